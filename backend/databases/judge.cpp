@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "databases/judge.h"
+
+#include <algorithm>
+
+namespace indoubt::databases {
+
+Keeping keeping(const Maker& maker) {
+    const std::string id = maker.global;
+    switch (maker.manager) {
+        case Manager::narayana:
+            return {"in its object store, as the file AtomicAction/" + (maker.record.empty() ? std::string("...") : maker.record),
+                    "without that file it has not decided to commit: ROLLBACK, once it is stopped or has given up",
+                    "it looks every two minutes, and settles what the nodes have made that it is set up for"};
+        case Manager::atomikos:
+            return {
+                "in its files tmlog*.log, in the line that begins with " + id,
+                "without that line it never decided to commit: ROLLBACK, once the transaction is older than the manager's time limit (five "
+                "minutes unless it was changed)",
+                "it looks at its start and every few minutes, and settles what bears its name"};
+        case Manager::bitronix:
+            return {"in its files btm1.tlog and btm2.tlog",
+                    "without a record there it has not decided to commit: ROLLBACK, once it is stopped or has given up",
+                    "it looks at its start and every minute, and settles what bears its own server id"};
+        case Manager::seata:
+            return {"in the tables global_table and branch_table of its store",
+                    "that says nothing: rows of finished transactions are deleted, so ask whoever runs the coordinator", ""};
+        case Manager::citus:
+            return {"in the table pg_dist_transaction of the node that began it",
+                    "without a row there, and once that transaction no longer runs: ROLLBACK", "it looks every minute"};
+        case Manager::postgres_fdw_plus:
+            return {"in the table pgfdw_plus.xact_commits of the server that began it",
+                    "that alone says nothing: look there how the transaction ended", ""};
+        case Manager::npgsql:
+            return {"in the log of MSDTC on the Windows machine that began it",
+                    "without a record there it never decided to commit: ROLLBACK", ""};
+        case Manager::msdtc:
+            return {"in the log of MSDTC on the Windows machine that began it",
+                    "without a record there it never decided to commit: ROLLBACK", "MSDTC settles it once it reaches this server again"};
+        case Manager::websphere:
+            return {"in its transaction log (the directory tranlog, or a database)",
+                    "that is not known: ask whoever runs the application server", ""};
+        case Manager::weblogic:
+            return {"in its transaction log", "that is not known: ask whoever runs the application server", ""};
+        case Manager::subscription:
+            return {"at the server that it was copied from", "that says nothing",
+                    "the subscription settles it as soon as the publisher has, and stops for good if somebody else does"};
+        case Manager::sqlalchemy:
+        case Manager::unknown:
+            break;
+    }
+    return {"nowhere but in the application that made it", "ask whoever runs the application", ""};
+}
+
+std::string told(const Held::Session& session) {
+    std::string text = session.user;
+    if (!session.program.empty()) text += " with " + session.program;
+    if (!session.from.empty()) text += " from " + session.from;
+    return text;  // without their number, which changes all the time
+}
+
+std::string_view word(Judgement::Sure sure) {
+    switch (sure) {
+        case Judgement::Sure::certain:
+            return "certain";
+        case Judgement::Sure::likely:
+            return "likely";
+        case Judgement::Sure::unknown:
+            return "unknown";
+        case Judgement::Sure::leave_alone:
+            return "leave alone";
+    }
+    return {};
+}
+
+Judgement judge(const Global& global, const std::vector<Decisions>& decisions) {
+    using Sure = Judgement::Sure;
+    const Maker& maker = global.maker();
+    const Keeping kept = keeping(maker);
+    if (maker.leave_alone) return {Sure::leave_alone, {}, kept.by_itself};
+    std::string unread;
+    for (const Decisions& log : decisions) {
+        if (log.manager() != maker.manager) continue;
+        switch (log.of(maker)) {
+            case Decided::commit:
+                return {Sure::certain, Way::commit, "its manager decided to commit: " + log.place()};
+            case Decided::unclear:
+                return {Sure::unknown, {}, "its manager has written something that is no plain decision: " + log.place()};
+            case Decided::unread:
+                unread = log.unread();
+                break;
+            // Several managers of a kind may each have a log: another one may know it.
+            case Decided::nothing:
+                break;
+        }
+    }
+    if (!unread.empty()) return {Sure::unknown, {}, "its manager's log cannot be read whole: " + unread};
+    const bool read = std::any_of(decisions.begin(), decisions.end(), [&](const Decisions& log) { return log.manager() == maker.manager; });
+    if (read)
+        return {Sure::likely, Way::rollback,
+                "its manager's log holds no decision. That is certain once this manager is stopped, and if the log is its own"};
+    return {Sure::unknown, {}, "nobody has read its manager's decision yet"};
+}
+
+}  // namespace indoubt::databases

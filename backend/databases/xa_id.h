@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The id that a transaction manager gives to one branch (X/Open XA): a format, the global transaction's id and the branch's own.
+// MariaDB keeps the three apart. PostgreSQL knows one text, and drivers write the three into it. Pure functions; any thread.
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace indoubt::databases {
+
+struct XaId {
+    std::int32_t format = 0;
+    std::string global, branch;  // bytes: 1 to 64 and 0 to 64
+    friend bool operator==(const XaId&, const XaId&) = default;
+};
+
+// A gid of pg_prepared_xacts as pgjdbc and psycopg write it: format_base64(global)_base64(branch). Nothing: a plain text.
+std::optional<XaId> xa_of_gid(std::string_view gid);
+std::string gid_of(const XaId& id);
+
+// The column `data` of XA RECOVER FORMAT='SQL': 'global','branch',format or the same in hexadecimal digits.
+std::optional<XaId> xa_of_sql(std::string_view data);
+// As XA COMMIT and XA ROLLBACK take it. Always in hexadecimal digits, so no byte of it can end the text that it stands in.
+std::string sql_of(const XaId& id);
+
+// For people: the text if it is one, else hexadecimal digits.
+bool is_readable(std::string_view bytes);  // text without control characters
+std::string readable(std::string_view bytes);
+
+}  // namespace indoubt::databases
