@@ -8,7 +8,9 @@ namespace indoubt::events {
 
 namespace {
 
-constexpr std::string_view begins = "alert", ends = "alert is over", given_by = "rule ";
+// translated: the audit shows them as what was done
+constexpr std::string_view begins = "alert", ends = "alert is over";
+constexpr std::string_view given_by = "rule ";
 constexpr std::string_view counts = "; it counts\u00a0";  // with a space that no line breaks at
 
 }  // namespace

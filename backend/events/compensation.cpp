@@ -8,7 +8,7 @@ Payment compensation_of(const Payment& payment, NodeId node, Outcome decision) {
     owed.elsewhere.clear();
     std::erase_if(owed.legs, [](const Leg& leg) { return !leg.moves_money(); });
     if (decision == Outcome::abort)
-        for (Leg& leg : owed.legs) leg.kind = leg.kind == LegKind::debit ? LegKind::credit : LegKind::debit;
+        for (Leg& leg : owed.legs) leg.kind = takes(leg.kind) ? LegKind::credit : LegKind::debit;
     return owed;
 }
 

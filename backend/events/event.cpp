@@ -3,6 +3,7 @@
 
 #include "base/account_number.h"
 #include "base/overloaded.h"
+#include "events/clearing_leg.h"
 #include "events/pointees.h"
 
 namespace indoubt::events {
@@ -73,6 +74,7 @@ std::string mask_account(std::string_view account) {
     for (char c : account)
         if (c != ' ') plain += c;
     if (plain.size() <= 8) return plain;  // nothing would be hidden
+    if (is_own_name(plain)) return plain;
     auto boundary = [&](std::size_t at) {  // never cuts a UTF-8 character
         while (at > 0 && (static_cast<unsigned char>(plain[at]) & 0xc0) == 0x80) --at;
         return at;

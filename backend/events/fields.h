@@ -72,7 +72,7 @@ constexpr void visit_fields(V& v, In<V, Enrolled>& x) {
 template <class V>
 constexpr void visit_fields(V& v, In<V, Leg>& x) {
     v.node(1, "node", x.node);
-    v.kind(2, "kind", x.kind, 4);
+    v.kind(2, "kind", x.kind, leg_kinds);
     v.name(3, "account", x.account);
     v.part(4, "amount", x.amount);
     v.name(5, "bank", x.bank);
@@ -110,6 +110,9 @@ constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.name(9, "execution_date", x.execution_date);
     v.list(10, "elsewhere", x.elsewhere, base::limits::legs_max);
     v.name(11, "by", x.by);
+    v.name(12, "type", x.type);
+    v.name(13, "follows", x.follows);
+    v.name(14, "reason_code", x.reason_code);
 }
 
 template <class V>
@@ -185,6 +188,14 @@ constexpr void visit_fields(V& v, In<V, AccountLine>& x) {
     v.zigzag(5, "limit_minor", x.limit_minor);
     v.name(6, "bank", x.bank);
     v.flag(7, "alone", x.alone);
+    v.word(8, "kind", x.kind, account_kinds);
+    v.word(9, "state", x.state, account_states);
+    v.zigzag(10, "floor_minor", x.floor_minor);
+    v.zigzag(11, "ceiling_minor", x.ceiling_minor);
+    v.zigzag(12, "day_limit_minor", x.day_limit_minor);
+    v.name(13, "aliases", x.aliases);
+    v.zigzag(14, "spent_minor", x.spent_minor);
+    v.name(15, "spent_day", x.spent_day);
 }
 
 template <class V>
@@ -271,7 +282,7 @@ constexpr void visit_fields(V& v, In<V, Note>& x) {
     v.word(7, "outcome", x.outcome, 2);
     v.word(8, "refusal", x.refusal, refusal_kinds);
     v.word(9, "heuristic", x.heuristic, 4);
-    v.optional_kind(10, "leg", x.leg, 4, [&] { return !x.account.empty(); });
+    v.optional_kind(10, "leg", x.leg, leg_kinds, [&] { return !x.account.empty(); });
     v.part(11, "other", x.other);
     v.number(12, "count", x.count);
     v.plain(13, "duration_ns", x.duration_ns);

@@ -6,6 +6,7 @@
 
 #include "events/named_reason.h"
 #include "events/order.h"
+#include "events/withdrawal.h"
 
 namespace indoubt::events {
 
@@ -26,6 +27,7 @@ OperatorNote release_as_written(OperatorNote given) {
 
 OperatorNote as_given(const OperatorNote& written) {
     OperatorNote given = written;
+    if (is_withdrawal(written)) given.action = withdraws_request;
     if (!is_release(written)) return given;
     given.action = word(OrderKind::release_claim);
     if (auto parts = parts_of_reason(released_by, written.reason)) std::tie(given.actor, given.reason) = std::move(*parts);
@@ -33,7 +35,8 @@ OperatorNote as_given(const OperatorNote& written) {
 }
 
 std::shared_ptr<const OperatorNote> as_given(const std::shared_ptr<const OperatorNote>& written) {
-    return written && is_release(*written) ? std::make_shared<const OperatorNote>(as_given(*written)) : written;
+    return written && (is_release(*written) || is_withdrawal(*written)) ? std::make_shared<const OperatorNote>(as_given(*written))
+                                                                        : written;
 }
 
 std::string text(const TakeOver& take_over) {

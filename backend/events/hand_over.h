@@ -15,7 +15,7 @@
 namespace indoubt::events {
 
 OperatorNote release_as_written(OperatorNote given);
-// What a person has ordered, of any note: only that of a release is written otherwise.
+// What a person has ordered, of any note: a release and a withdrawal are written otherwise.
 OperatorNote as_given(const OperatorNote& written);
 std::shared_ptr<const OperatorNote> as_given(const std::shared_ptr<const OperatorNote>& written);
 

@@ -25,6 +25,13 @@ std::string_view iso_reason(Refusal refusal) {
         case Refusal::balance_overflow: return "AM12";
         case Refusal::suspected_duplicate: return "AM05";
         case Refusal::operator_order: return "DS02";
+        case Refusal::account_closed: return "AC04";
+        case Refusal::account_frozen: return "AC06";
+        case Refusal::over_ceiling: return "AM21";
+        case Refusal::over_day_limit: return "AM14";
+        case Refusal::type_not_allowed: return "AG01";
+        case Refusal::over_cap: return "AM23";
+        case Refusal::beyond_rest: return "ARDT";
         case Refusal::timeout:
         case Refusal::lock_timeout: return "AB06";  // the agent that the payer instructed: only debits wait for a lock
         default: return "MS03";

@@ -30,6 +30,9 @@ base::Result<> validate_texts(const Payment& payment) {
         {&payment.creditor.bic, "creditor.bic"},
         {&payment.execution_date, "execution_date"},
         {&payment.by, "by"},
+        {&payment.type, "type"},
+        {&payment.follows, "follows"},
+        {&payment.reason_code, "reason_code"},
     };
     for (const auto& [text, field] : texts)
         if (auto result = within(*text, limits::text_bytes_max, field); !result) return result;
@@ -119,6 +122,9 @@ std::uint64_t hash_value(const Payment& payment) {
     }
     if (!payment.execution_date.empty()) hasher.add(payment.execution_date);
     if (!payment.by.empty()) hasher.add("by").add(payment.by);
+    if (!payment.type.empty()) hasher.add("type").add(payment.type);
+    if (!payment.follows.empty()) hasher.add("follows").add(payment.follows);
+    if (!payment.reason_code.empty()) hasher.add("reason_code").add(payment.reason_code);
     for (const Leg& leg : payment.elsewhere) hasher.add(leg.node.packed()).add(leg.name()).add(static_cast<std::uint64_t>(leg.signed_minor()));
     return hasher.add(payment.legs.size()).add(static_cast<std::uint64_t>(payment.due_at_ns)).add(payment.remark).value();
 }

@@ -19,9 +19,13 @@ using base::Incarnation;
 using base::NodeId;
 using base::Xid;
 
-// debit takes, credit and fee give, check moves nothing (a limit, sanctions) and votes READ-ONLY.
-enum class LegKind : std::uint8_t { debit = 1, credit = 2, fee = 3, check = 4 };
+// debit takes, credit and fee give, check moves nothing (a limit, sanctions) and votes READ-ONLY. own-out and own-in move money between a
+// bank's own accounts: they take and give like the others, but are no part of the payment's amount.
+enum class LegKind : std::uint8_t { debit = 1, credit = 2, fee = 3, check = 4, own_out = 5, own_in = 6 };
+inline constexpr int leg_kinds = 6;
 std::string_view word(LegKind kind);
+constexpr bool takes(LegKind kind) { return kind == LegKind::debit || kind == LegKind::own_out; }
+constexpr bool gives(LegKind kind) { return kind == LegKind::credit || kind == LegKind::fee || kind == LegKind::own_in; }
 
 // What a participant's books call an account. An IBAN identifies it alone; any other number does so together with its bank, and whoever
 // makes a leg or a line names that bank there, and only there.
@@ -34,9 +38,7 @@ struct Leg {
     Amount amount;        // positive; a check leg names the amount that is checked
     std::string bank = {};  // BIC, where the number does not identify the account alone
 
-    std::int64_t signed_minor() const {
-        return kind == LegKind::debit ? -amount.minor : kind == LegKind::check ? 0 : amount.minor;
-    }
+    std::int64_t signed_minor() const { return takes(kind) ? -amount.minor : gives(kind) ? amount.minor : 0; }
     std::string name() const { return account_name(account, bank); }
     bool moves_money() const { return kind != LegKind::check && amount.minor != 0; }
     friend bool operator==(const Leg&, const Leg&) = default;
@@ -64,6 +66,9 @@ struct Payment {
     std::string execution_date = {};  // the day the payer asked for, YYYY-MM-DD; empty: none was named
     // In a PREPARE only: the legs of the other branches. Whoever keeps it can tell a node that has lost its log what it had booked.
     std::vector<Leg> elsewhere = {};
+    std::string type = {};         // transfer, card-capture...; empty: made before there were types, or by hand
+    std::string follows = {};      // idempotency key of the payment that it continues
+    std::string reason_code = {};  // ISO 20022: why money goes back
     std::string by = {};  // the person who made it by hand or handed in its file; empty: a program made it, or an older client
     friend bool operator==(const Payment&, const Payment&) = default;
 };

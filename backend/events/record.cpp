@@ -33,6 +33,10 @@ void add(base::Hasher& hasher, const AccountLine& line) {
     hasher.add(line.account).add(line.holder).add(line.currency.packed());
     hasher.add(static_cast<std::uint64_t>(line.posted_minor)).add(static_cast<std::uint64_t>(line.limit_minor));
     if (!line.bank.empty() || line.alone) hasher.add(line.bank).add(line.alone ? 1u : 0u);  // as above
+    const bool plain = line.kind == AccountKind::current && line.state == AccountState::open && line.aliases.empty() && line.spent_day.empty();
+    if (plain && line.floor_minor == 0 && line.ceiling_minor == 0 && line.day_limit_minor == 0) return;
+    hasher.add(static_cast<std::uint64_t>(line.kind) << 8 | static_cast<std::uint64_t>(line.state)).add(line.aliases).add(line.spent_day);
+    for (const std::int64_t minor : {line.floor_minor, line.ceiling_minor, line.day_limit_minor, line.spent_minor}) hasher.add(static_cast<std::uint64_t>(minor));
 }
 
 }  // namespace

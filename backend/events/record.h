@@ -53,6 +53,22 @@ enum class RecordKind : std::uint8_t {
 inline constexpr int record_kinds = 27;
 std::string_view word(RecordKind kind);  // "PREPARED", "COMMIT"... are made by word(const Record&)
 
+enum class AccountKind : std::uint8_t {
+    current = 0,     // a customer's; a credit card is one with a credit line
+    wallet = 1,      // a customer's, with a ceiling
+    loan = 2,        // a customer's, below zero by nature
+    own = 3,         // the bank's: fees, interest, money of open authorisations, money without an owner
+    outside = 4,     // cash and the world beyond: money enters and leaves the cluster only here
+    settlement = 5,  // another bank's, at its agent
+    mirror = 6,      // what a bank itself keeps of its account at the agent: the same amount with the other sign
+};
+inline constexpr int account_kinds = 6;
+std::string_view word(AccountKind kind);
+
+enum class AccountState : std::uint8_t { open = 0, no_payments_out = 1, frozen = 2, closing = 3, closed = 4 };
+inline constexpr int account_states = 4;
+std::string_view word(AccountState state);
+
 struct AccountLine {
     std::string account, holder;
     Currency currency;
@@ -60,6 +76,14 @@ struct AccountLine {
     std::int64_t limit_minor = -1;  // most that one payment may debit; -1 = none
     std::string bank = {};          // BIC, where the number does not identify the account alone
     bool alone = false;             // one debit at a time: each waits until the one before is decided
+    AccountKind kind = AccountKind::current;
+    AccountState state = AccountState::open;
+    std::int64_t floor_minor = 0;      // the least that may be left; -50000 is a credit line of 500.00
+    std::int64_t ceiling_minor = 0;    // the most that may lie there; 0 = any amount
+    std::int64_t day_limit_minor = 0;  // the most that may go out on one day; 0 = any amount
+    std::string aliases = {};          // other names, with a blank between them: a phone number, a card's token
+    std::int64_t spent_minor = 0;      // in snapshots: what went out on `spent_day`
+    std::string spent_day = {};        // YYYY-MM-DD
     std::string name() const { return account_name(account, bank); }
     friend bool operator==(const AccountLine&, const AccountLine&) = default;
 };

@@ -43,6 +43,8 @@ void each_searched_text(const Payment& payment, const Take& take) {
     for (const ReferenceKind& kind : reference_kinds) take(payment.refs.*kind.text);
     take(payment.idempotency_key);
     take(payment.remark);
+    take(payment.type);
+    take(payment.follows);
     for (const Party* party : {&payment.debtor, &payment.creditor}) {
         take(party->name);
         take(party->account);

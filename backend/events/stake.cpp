@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <limits>
 
+#include "events/clearing_leg.h"
+
 namespace indoubt::events {
 
 void add(Sums& sums, Currency currency, std::int64_t minor) {
@@ -16,16 +18,17 @@ std::int64_t in(const Sums& sums, Currency currency) {
     return at == sums.end() ? 0 : at->second;
 }
 
+// What banks owe each other for a payment is its money once more, and not counted here.
 Sums held_of(const Payment& payment, NodeId node) {
     Sums sums;
     for (const Leg& leg : payment.legs)
-        if (leg.node == node && leg.kind == LegKind::debit) add(sums, leg.amount);
+        if (leg.node == node && takes(leg.kind) && !keeps_position(leg)) add(sums, leg.amount);
     return sums;
 }
 
 void Stake::add_branch(const Payment& payment, NodeId node) {
     for (const Leg& leg : payment.legs)
-        if (leg.node == node && leg.moves_money()) add(leg.kind == LegKind::debit ? m_debits : m_credits, leg.amount);
+        if (leg.node == node && leg.moves_money() && !keeps_position(leg)) add(takes(leg.kind) ? m_debits : m_credits, leg.amount);
 }
 
 Sums Stake::sums() const {

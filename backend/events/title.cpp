@@ -117,6 +117,7 @@ std::string note_title(const Event& event, const Note& note) {
         case EventKind::fault_off: return with(kind, note.text) + (note.order ? " by " + note.order->actor : "");
         case EventKind::refuse: return note.count == 0 ? because(kind, note) : turned_away_words(note);
         case EventKind::gap: return with("gap of " + std::to_string(note.count) + (note.count == 1 ? " event" : " events"), note.text);
+        case EventKind::note: return with(kind, note.text.substr(0, note.text.find('\n')));  // what follows is for programs (at_server.h)
         default: return with(kind, note.text);
     }
 }

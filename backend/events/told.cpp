@@ -3,6 +3,7 @@
 
 #include "events/named_reason.h"
 #include "events/order.h"
+#include "events/second_person.h"
 
 namespace indoubt::events {
 
@@ -38,7 +39,8 @@ std::vector<std::string> told_in(std::string_view note) {
 
 std::vector<std::string> told_by(std::string_view action, std::string_view reason) {
     if (action == word(OrderKind::note)) return told_in(reason);
-    if (action != word(OrderKind::force_commit) && action != word(OrderKind::force_rollback)) return {};
+    // Whoever only asks for an outcome has told them all the same, whatever becomes of the request.
+    if (action != word(OrderKind::force_commit) && action != word(OrderKind::force_rollback) && !asked_of(action)) return {};
     const auto at = reason.rfind(told_behind);
     return at == reason.npos ? std::vector<std::string>() : std::vector{std::string(reason.substr(at + told_behind.size()))};
 }

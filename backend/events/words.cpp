@@ -148,6 +148,13 @@ constexpr Kind about(Refusal refusal) {
         case Refusal::paid_before: return {"paid before"};
         case Refusal::suspected_duplicate: return {"suspected duplicate"};
         case Refusal::bank_unclear: return {"bank unclear"};
+        case Refusal::account_closed: return {"account closed"};
+        case Refusal::account_frozen: return {"account frozen"};
+        case Refusal::over_ceiling: return {"above the ceiling"};
+        case Refusal::over_day_limit: return {"above the day's limit"};
+        case Refusal::type_not_allowed: return {"type not allowed"};
+        case Refusal::over_cap: return {"above the bank's cap"};
+        case Refusal::beyond_rest: return {"beyond what is left"};
     }
     return {"unknown"};
 }
@@ -204,6 +211,32 @@ std::string_view word(LegKind kind) {
         case LegKind::credit: return "credit";
         case LegKind::fee: return "fee";
         case LegKind::check: return "check";
+        case LegKind::own_out: return "own-out";
+        case LegKind::own_in: return "own-in";
+    }
+    return "unknown";
+}
+
+std::string_view word(AccountKind kind) {
+    switch (kind) {  // translated: lists of accounts show them
+        case AccountKind::current: return "current";
+        case AccountKind::wallet: return "wallet";
+        case AccountKind::loan: return "loan";
+        case AccountKind::own: return "own";
+        case AccountKind::outside: return "outside";
+        case AccountKind::settlement: return "settlement";
+        case AccountKind::mirror: return "mirror";
+    }
+    return "unknown";
+}
+
+std::string_view word(AccountState state) {
+    switch (state) {  // translated: lists of accounts show them
+        case AccountState::open: return "open";
+        case AccountState::no_payments_out: return "no payments out";
+        case AccountState::frozen: return "frozen";
+        case AccountState::closing: return "closing";
+        case AccountState::closed: return "closed";
     }
     return "unknown";
 }

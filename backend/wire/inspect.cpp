@@ -44,7 +44,9 @@ std::string enum_text(const google::protobuf::EnumDescriptor& type, std::uint64_
     if (name == "EventKind") word = as(events::EventKind{}, events::event_kinds);
     else if (name == "MessageKind") word = as(events::MessageKind{}, events::message_kinds);
     else if (name == "RecordKind") word = as(events::RecordKind{}, events::record_kinds);
-    else if (name == "LegKind") word = as(events::LegKind{}, 4);
+    else if (name == "LegKind") word = as(events::LegKind{}, events::leg_kinds);
+    else if (name == "AccountKind") word = as(events::AccountKind{}, events::account_kinds);
+    else if (name == "AccountState") word = as(events::AccountState{}, events::account_states);
     else if (name == "ParkedEnd") word = as(events::ParkedEnd{}, events::parked_ends);
     else if (name == "Vote") word = as(events::Vote{}, 3);
     else if (name == "Outcome") word = as(events::Outcome{}, 2);

@@ -75,6 +75,8 @@ class EventTest : public QObject {
         QCOMPARE(mask_account("DE37 9000 0001 0000 4711 08"), std::string("DE37 .. 1108"));
         QCOMPARE(mask_account("DE37900000010000471108"), std::string("DE37 .. 1108"));
         QCOMPARE(mask_account("A-1"), std::string("A-1"));
+        QCOMPARE(mask_account("A/clearing"), std::string("A/clearing"));  // the bank's own
+        QCOMPARE(mask_account("2000145399/0800"), std::string("2000 .. 0800"));
         QCOMPARE(mask_account("aaa\xc3\xa4zzzzzzzz"), std::string("aaa .. zzzz"));
     }
     void payloads_compare_and_hash_by_value() {

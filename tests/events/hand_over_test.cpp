@@ -2,6 +2,7 @@
 #include "events/hand_over.h"
 
 #include "events/order.h"
+#include "events/withdrawal.h"
 #include "support/test_main.h"
 
 using namespace indoubt::events;
@@ -32,6 +33,15 @@ class HandOverTest : public QObject {
         QVERIFY(written.reason.starts_with("released by " + given.actor));
         QVERIFY(as_given(written) == given);
         QCOMPARE(std::string(word(OrderKind::release_claim)), given.action);
+    }
+    // The log has one word for both.
+    void who_takes_a_request_back_does_not_decline_it() {
+        OperatorNote note{"ana", "", "", "decline", "key", 0};
+        note.evidence = "T down, A prepared";
+        QCOMPARE(as_given(note).action, std::string("decline"));
+        note.evidence = withdrawal_mark;
+        QCOMPARE(as_given(note).action, std::string("withdraw request"));
+        QCOMPARE(as_given(std::make_shared<const OperatorNote>(note))->action, std::string("withdraw request"));
     }
     void all_other_notes_are_read_as_they_are_written() {
         for (const char* action : {"claim", "note", "abort"}) {

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "events/at_server.h"
+
+#include <algorithm>
+#include <charconv>
+#include <initializer_list>
+#include <utility>
+
+namespace indoubt::events {
+
+namespace {
+
+constexpr std::string_view lead = "asked the server: ";
+constexpr std::string_view forgot = " does not remember how it ended)";
+constexpr std::size_t waiters_most = 20;  // in one event; there may be hundreds
+
+// Fields may hold anything: a backslash, a tab and the end of a line are written as \\, \t and \n.
+std::string line_of(std::string_view key, std::initializer_list<std::string_view> fields) {
+    std::string line = '\n' + std::string(key);
+    for (const std::string_view field : fields) {
+        line += '\t';
+        for (const char c : field) {
+            if (c == '\\' || c == '\t' || c == '\n')
+                line += c == '\\' ? "\\\\" : c == '\t' ? "\\t" : "\\n";
+            else
+                line += c;
+        }
+    }
+    return line;
+}
+
+std::string_view cut(std::string_view& rest, char at) {
+    const std::string_view piece = rest.substr(0, rest.find(at));
+    rest.remove_prefix(std::min(rest.size(), piece.size() + 1));
+    return piece;
+}
+
+std::string field_of(std::string_view& line) {
+    const std::string_view written = cut(line, '\t');
+    std::string field;
+    for (std::size_t i = 0; i < written.size(); ++i) {
+        if (written[i] != '\\' || i + 1 == written.size()) {
+            field += written[i];
+            continue;
+        }
+        const char c = written[++i];
+        field += c == 't' ? '\t' : c == 'n' ? '\n' : c;
+    }
+    return field;
+}
+
+template <class Number>
+Number number_of(std::string_view& line) {
+    const std::string field = field_of(line);
+    Number number = 0;
+    std::from_chars(field.data(), field.data() + field.size(), number);
+    return number;
+}
+
+std::string title_of(const std::vector<AtServer>& branches) {
+    std::size_t tables = 0, waiters = 0;
+    bool looked = true;
+    for (const AtServer& one : branches) {
+        tables += one.tables.size();
+        waiters += one.waiters.size() + one.more_wait;
+        looked = looked && one.looked;
+    }
+    if (!looked && waiters == 0) return std::string(lead) + "it does not tell who waits";
+    const std::string waits = waiters == 0   ? "nobody waits for it"
+                              : waiters == 1 ? "1 session waits for it"
+                                             : std::to_string(waiters) + " sessions wait for it";
+    if (tables == 0) return std::string(lead) + waits;
+    return std::string(lead) + (tables == 1 ? "1 table is locked" : std::to_string(tables) + " tables are locked") + ", " + waits;
+}
+
+void read_line(std::string_view line, std::vector<AtServer>& branches) {
+    const std::string_view key = cut(line, '\t');
+    if (key == "branch") {
+        AtServer& one = branches.emplace_back();
+        one.database = field_of(line);
+        one.owner = field_of(line);
+        return;
+    }
+    if (branches.empty()) return;
+    AtServer& one = branches.back();
+    if (key == "age") one.age_ms = number_of<std::int64_t>(line);
+    if (key == "vacuum") one.dead_rows_of = number_of<std::uint64_t>(line);
+    if (key == "undo") one.keeps_undo = true;
+    if (key == "unknown") one.looked = false;
+    if (key == "locked") {
+        AtServer::Table& table = one.tables.emplace_back(AtServer::Table{field_of(line), {}});
+        if (!line.empty()) table.rows = number_of<std::uint64_t>(line);
+    }
+    if (key == "waits") {
+        AtServer::Waiter& waiter = one.waiters.emplace_back();
+        waiter.session = field_of(line);
+        waiter.user = field_of(line);
+        if (line.starts_with('\t'))
+            cut(line, '\t');
+        else
+            waiter.waits_ms = number_of<std::int64_t>(line);
+        waiter.query = field_of(line);
+    }
+    if (key == "more") one.more_wait = number_of<std::uint64_t>(line);
+    if (key == "connected") one.connected.push_back(field_of(line));
+    if (key == "missing") one.missing.push_back(field_of(line));
+    if (key == "commit") one.commit = field_of(line);
+    if (key == "rollback") one.rollback = field_of(line);
+}
+
+}  // namespace
+
+std::string text(const std::vector<AtServer>& branches) {
+    std::string all = title_of(branches);
+    // untranslated: a program reads it
+    const auto add = [&all](std::string_view key, std::initializer_list<std::string_view> fields) { all += line_of(key, fields); };
+    for (const AtServer& one : branches) {
+        add("branch", {one.database, one.owner});
+        if (one.age_ms) add("age", {std::to_string(*one.age_ms)});
+        if (one.dead_rows_of > 0) add("vacuum", {std::to_string(one.dead_rows_of)});
+        if (one.keeps_undo) add("undo", {});
+        if (!one.looked) add("unknown", {});
+        for (const auto& table : one.tables) {
+            if (table.rows)
+                add("locked", {table.name, std::to_string(*table.rows)});
+            else
+                add("locked", {table.name});
+        }
+        const std::size_t named = std::min(one.waiters.size(), waiters_most);
+        for (std::size_t i = 0; i < named; ++i) {
+            const auto& waiter = one.waiters[i];
+            add("waits", {waiter.session, waiter.user, waiter.waits_ms ? std::to_string(*waiter.waits_ms) : std::string(), waiter.query});
+        }
+        if (const std::uint64_t more = one.more_wait + one.waiters.size() - named; more > 0) add("more", {std::to_string(more)});
+        for (const std::string& session : one.connected) add("connected", {session});
+        for (const std::string& missing : one.missing) add("missing", {missing});
+        if (!one.commit.empty()) add("commit", {one.commit});
+        if (!one.rollback.empty()) add("rollback", {one.rollback});
+    }
+    return all;
+}
+
+std::vector<AtServer> at_server_of(std::string_view text) {
+    std::vector<AtServer> branches;
+    if (!text.starts_with(lead)) return branches;
+    cut(text, '\n');
+    while (!text.empty()) read_line(cut(text, '\n'), branches);
+    return branches;
+}
+
+std::string by_word(const std::string& reason, const std::string& server) { return reason + " (" + server + std::string(forgot); }
+
+ByWord by_word_of(const std::string& reason) {
+    const std::size_t open = reason.rfind(" (");
+    if (open == std::string::npos || !reason.ends_with(forgot) || open + 2 + forgot.size() > reason.size()) return {reason, {}};
+    return {reason.substr(0, open), reason.substr(open + 2, reason.size() - forgot.size() - open - 2)};
+}
+
+std::string without_ages(const std::vector<AtServer>& branches) {
+    std::vector<AtServer> still = branches;
+    for (AtServer& one : still) {
+        one.age_ms.reset();
+        one.dead_rows_of = 0;
+        for (auto& waiter : one.waiters) waiter.waits_ms.reset();
+    }
+    return text(still);
+}
+
+}  // namespace indoubt::events

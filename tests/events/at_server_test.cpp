@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "events/at_server.h"
+
+#include "events/event.h"
+#include "support/test_main.h"
+
+using namespace indoubt::events;
+
+class AtServerTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void what_a_server_tells_comes_back_as_it_was() {
+        AtServer shop;
+        shop.database = "shop";
+        shop.owner = "an\towner";
+        shop.age_ms = 54'321;
+        shop.dead_rows_of = 12;
+        shop.tables = {{"orders", 2}, {"\"odd\nname\"", {}}};
+        shop.waiters = {{"4123", "ana", "UPDATE orders\n\tSET note = '\\n'", 5'000}, {"4124", "ben", "SELECT 1", {}}};
+        shop.connected = {"ana with payroll from 10.0.0.7"};
+        shop.missing = {"GRANT SELECT ON orders would show more"};
+        shop.commit = "COMMIT PREPARED 'a\\b';";
+        shop.rollback = "ROLLBACK PREPARED 'a\\b';";
+        AtServer nothing;
+        nothing.keeps_undo = true;
+        nothing.looked = false;
+        const std::vector<AtServer> all{shop, nothing};
+        QVERIFY(at_server_of(text(all)) == all);
+        QVERIFY(at_server_of("a remark of somebody").empty());
+    }
+
+    void who_has_said_how_it_ended_comes_back() {
+        const auto word = by_word_of(by_word("the shop (ana) says so", "orders"));
+        QCOMPARE(word.reason, std::string("the shop (ana) says so"));
+        QCOMPARE(word.server, std::string("orders"));
+        for (const char* plain : {"", "paid (cash)", " does not remember how it ended)"}) {
+            QCOMPARE(by_word_of(plain).reason, std::string(plain));
+            QVERIFY(by_word_of(plain).server.empty());
+        }
+    }
+
+    void its_event_has_one_line_for_people() {
+        AtServer shop;
+        shop.database = "shop";
+        shop.tables = {{"orders", 2}};
+        auto note = std::make_shared<Note>();
+        note->text = text({shop});
+        Event event;
+        event.kind = EventKind::note;
+        event.payload = std::shared_ptr<const Note>(note);
+        QCOMPARE(QString::fromStdString(title(event)), QStringLiteral("note asked the server: 1 table is locked, nobody waits for it"));
+    }
+
+    void what_nobody_could_look_at_is_not_called_free() {
+        AtServer silent;
+        silent.looked = false;
+        QVERIFY(text({silent}).starts_with("asked the server: it does not tell who waits\n"));
+    }
+
+    // There may be hundreds, and an event is kept in memory.
+    void a_crowd_of_sessions_is_counted() {
+        AtServer shop;
+        for (int i = 0; i < 300; ++i) shop.waiters.push_back({std::to_string(i), "ana", "SELECT 1", i});
+        const std::string told = text({shop});
+        QVERIFY(told.starts_with("asked the server: 300 sessions wait for it\n"));
+        const auto known = at_server_of(told);
+        QCOMPARE(known.front().waiters.size() + known.front().more_wait, std::size_t{300});
+        QVERIFY(known.front().waiters.size() <= 20);
+        QCOMPARE(text(known), told);
+    }
+
+    void time_alone_changes_nothing() {
+        AtServer before;
+        before.age_ms = 1;
+        before.dead_rows_of = 1;
+        before.waiters = {{"1", "ana", "SELECT 1", 1}};
+        AtServer after = before;
+        after.age_ms = 2;
+        after.dead_rows_of = 2;
+        after.waiters.front().waits_ms = 2;
+        QCOMPARE(without_ages({before}), without_ages({after}));
+        after.waiters.clear();
+        QVERIFY(without_ages({before}) != without_ages({after}));
+    }
+};
+
+INDOUBT_TEST(AtServerTest);
+#include "at_server_test.moc"
