@@ -114,12 +114,23 @@ Advice by_facts(const std::vector<Reading>& readings, const Quorum& quorum) {
     };
     if (coordinator && coordinator->reached && coordinator->fact == Fact::preparing) return fence(Ground::abort_at_coordinator, *coordinator);
     if (const auto open = find([](const Reading& r) { return r.updater && r.reached && r.fact == Fact::nothing; })) return fence(Ground::ask_to_refuse, *open);
+    // One that is away and cannot have voted can refuse as soon as it is back. A coordinator that comes back without its vote has no COMMIT.
+    const auto absent = find([](const Reading& r) { return r.updater && !r.reached && r.fact == Fact::nothing; });
+    Advice refusal;
+    if (absent) {
+        refusal = fence(Ground::ask_to_refuse, *absent);
+        if (coordinator && !coordinator->lost) refusal.would_settle.push_back(coordinator->node);
+        refusal.would_settle.push_back(absent->node);
+    }
     if (coordinator && !coordinator->lost) advice.would_settle.push_back(coordinator->node);
     for (const Reading& reading : readings)
         if (!reading.coordinator && reading.updater && ((!reading.reached && reading.fact == Fact::unknown) || reading.fact == Fact::refusing)) advice.would_settle.push_back(reading.node);
-    if (lost) return with(Verdict::undetermined, Ground::records_lost, *coordinator, std::move(advice));
     const bool alone = quorum.size == 0 || (coordinator && !coordinator->reached && quorum.keepers.size() == 1 && quorum.keepers.front().node == coordinator->node);
-    return alone ? advice : by_quorum(quorum, std::move(advice));
+    if (absent && (lost || alone)) return refusal;
+    if (lost) return with(Verdict::undetermined, Ground::records_lost, *coordinator, std::move(advice));
+    if (alone) return advice;
+    Advice found = by_quorum(quorum, std::move(advice));
+    return absent && found.verdict == Verdict::undetermined ? refusal : found;
 }
 
 }  // namespace

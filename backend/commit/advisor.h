@@ -21,7 +21,7 @@ namespace indoubt::commit {
 
 enum class Fact : std::uint8_t {
     unknown,    // not reached, and nothing durable was received from it before
-    nothing,    // reached: no record of this XID (a branch that has not voted; a coordinator that has forgotten)
+    nothing,    // reached, or away and certain: no record of this XID (a branch that has not voted; a coordinator that has forgotten)
     preparing,  // coordinator reached: still collects
     prepared,   // durable YES
     read_only,  // voted READ-ONLY: out of it

@@ -6,19 +6,19 @@
 #include <utility>
 
 #include "base/limits.h"
+#include "events/clearing_leg.h"
 #include "ledger/wording.h"
 
 namespace indoubt::ledger {
 
 using base::add_minor;
+using events::AccountState;
 using events::LegKind;
 
 namespace {
 
-constexpr std::int64_t balance_most = std::int64_t{1} << 62;
-
-bool debits(const Leg& leg) { return leg.kind == LegKind::debit && leg.amount.minor != 0; }
-bool credits(const Leg& leg) { return (leg.kind == LegKind::credit || leg.kind == LegKind::fee) && leg.amount.minor != 0; }
+bool debits(const Leg& leg) { return events::takes(leg.kind) && leg.amount.minor != 0; }
+bool credits(const Leg& leg) { return events::gives(leg.kind) && leg.amount.minor != 0; }
 bool checks(const Leg& leg) { return leg.kind == LegKind::check; }
 bool takes_lock(const Leg& leg) { return debits(leg) || credits(leg) || checks(leg); }
 
@@ -26,6 +26,17 @@ bool names_bank(const std::string& name, const Account& account) { return !accou
 
 // Of an account without a bank in its name: payments have named this bank for it, perhaps among others.
 bool may_be_at(const Account& account, const std::string& bank) { return (" " + account.bank + " ").find(" " + bank + " ") != std::string::npos; }
+
+// `limited`: not for what makes good a damaged branch. Only the last state is in the way of that.
+Verdict state_refusal(const std::string& name, const Account& account, std::int64_t debit_minor, std::int64_t credit_minor, bool limited) {
+    if (account.state == AccountState::closed) return wording::account_closed(name, false);
+    if (!limited) return {};
+    if (account.state == AccountState::frozen) return wording::account_frozen(name, false);
+    if (account.state == AccountState::no_payments_out && debit_minor != 0) return wording::account_frozen(name, true);
+    if (account.state != AccountState::closing) return {};
+    const bool takes_all = debit_minor != 0 && debit_minor == account.posted_minor && credit_minor == 0 && account.held_minor == 0 && account.expected_minor == 0;
+    return takes_all ? Verdict{} : wording::account_closed(name, true);
+}
 
 // Capped, so that a hostile sum cannot wrap.
 void add_capped(std::int64_t& sum, std::int64_t minor) {
@@ -47,12 +58,7 @@ base::Result<std::size_t> Ledger::open(const std::vector<AccountLine>& lines) {
     for (const AccountLine& line : lines) {
         const auto [it, is_new] = m_accounts.try_emplace(line.name());
         if (!is_new) continue;
-        it->second.holder = line.holder;
-        it->second.currency = line.currency;
-        it->second.posted_minor = line.posted_minor;
-        it->second.limit_minor = line.limit_minor;
-        it->second.bank = line.bank;
-        it->second.alone = line.alone;
+        it->second.restore(line);
         ++opened;
     }
     return opened;
@@ -77,23 +83,28 @@ base::Result<std::vector<AccountLine>> Ledger::unopened(const std::vector<Accoun
 }
 
 void Ledger::restore_accounts(const std::vector<AccountLine>& lines) {
-    for (const AccountLine& line : lines) {
-        Account& account = m_accounts[line.name()];
-        account.holder = line.holder;
-        account.currency = line.currency;
-        account.posted_minor = line.posted_minor;
-        account.limit_minor = line.limit_minor;
-        account.bank = line.bank;
-        account.alone = line.alone;
-    }
+    for (const AccountLine& line : lines) m_accounts[line.name()].restore(line);
+}
+
+base::Result<> Ledger::may_set(const std::string& name, const AccountLine& line) const {
+    const Account* account = find(name);
+    if (!account || account->state == line.state) return base::Ok{};
+    const std::string who = "account " + wording::tail(name);
+    if (account->state == AccountState::closed) return base::failed_precondition(who + " is closed for good; open another one");
+    if (line.state != AccountState::closed && line.state != AccountState::closing) return base::Ok{};
+    if (account->posted_minor < 0)
+        return base::failed_precondition(who + " is " + base::text({-account->posted_minor, account->currency}) + " below zero; that has to be paid back before it is closed");
+    if (line.state == AccountState::closing) return base::Ok{};
+    if (account->held_minor != 0 || account->expected_minor != 0 || !locks_of(name).idle())
+        return base::failed_precondition(who + " has payments under way; it can be closed once they are over");
+    if (account->posted_minor != 0) return base::failed_precondition(who + " still has " + base::text({account->posted_minor, account->currency}) + "; pay that out first");
+    return base::Ok{};
 }
 
 void Ledger::set(const std::string& name, const AccountLine& line, std::vector<Granted>& granted) {
     const auto it = m_accounts.find(name);
     if (it == m_accounts.end()) return;
-    it->second.holder = line.holder;
-    it->second.limit_minor = line.limit_minor;
-    it->second.alone = line.alone;
+    it->second.set(line);
     if (!names_bank(name, it->second)) it->second.bank = line.bank;
     grant_waiters(name, granted);
 }
@@ -114,6 +125,7 @@ void Ledger::Locks::forget_passed() {
 
 std::vector<Ledger::Want> Ledger::wants(const Payment& branch) {
     std::vector<Want> list;
+    std::int64_t paid_minor = 0;
     for (const Leg& leg : branch.legs) {
         std::string name = leg.name();
         auto want = std::find_if(list.begin(), list.end(), [&](const Want& known) { return known.name == name; });
@@ -121,7 +133,11 @@ std::vector<Ledger::Want> Ledger::wants(const Payment& branch) {
         if (debits(leg)) add_capped(want->debit_minor, leg.amount.minor);
         if (credits(leg)) add_capped(want->credit_minor, leg.amount.minor);
         want->checks = want->checks || checks(leg);
+        want->position = want->position || events::keeps_position(leg);
+        if (debits(leg) && events::is_at_agent(leg)) add_capped(paid_minor, leg.amount.minor);
     }
+    for (Want& want : list)
+        if (want.position) want.paid_minor = paid_minor;  // else a bank that has spent since what it is owed could not be paid
     return list;
 }
 
@@ -129,9 +145,9 @@ std::vector<Ledger::Want> Ledger::wants(const Payment& branch) {
 Ledger::Answer Ledger::answer(const Account& account, const Locks& locks, std::int64_t debit_minor, bool checks) {
     if (debit_minor == 0 && !(checks && account.alone)) return Answer::yes;
     if (account.alone && (!locks.debits.empty() || !locks.waiters.empty() || (debit_minor != 0 && !locks.checks.empty()))) return Answer::waits;
-    if (debit_minor > account.posted_minor) return Answer::no;
-    if (debit_minor > account.posted_minor - account.held_minor) return Answer::waits;
-    if (!locks.waiters.empty() && debit_minor > account.posted_minor - locks.passed_minor - locks.waiters.front().asked_minor) return Answer::waits;
+    if (debit_minor > account.reachable_minor()) return Answer::no;
+    if (debit_minor > account.available_minor()) return Answer::waits;
+    if (!locks.waiters.empty() && debit_minor > account.reachable_minor() - locks.passed_minor - locks.waiters.front().asked_minor) return Answer::waits;
     return Answer::yes;
 }
 
@@ -139,7 +155,7 @@ Ledger::Answer Ledger::answer(const Account& account, const Locks& locks, std::i
 void Ledger::name_blockers(const Account& account, const Locks& locks, std::int64_t debit_minor, Verdict& verdict) {
     const std::set<Xid>* holders = &locks.debits;
     if (account.alone && locks.debits.empty()) holders = debit_minor == 0 ? nullptr : &locks.checks;
-    if (!account.alone && debit_minor <= account.posted_minor - account.held_minor) holders = nullptr;
+    if (!account.alone && debit_minor <= account.available_minor()) holders = nullptr;
     if (holders && !holders->empty()) {
         verdict.blocking = holders->size();
         for (auto it = holders->begin(); it != holders->end() && verdict.blockers.size() < blockers_max; ++it) verdict.blockers.push_back(*it);
@@ -159,8 +175,10 @@ Verdict Ledger::refusal(const Payment& branch, const std::vector<Want>& wants, b
             return alone && may_be_at(*alone, leg.bank) ? wording::bank_unclear(leg.account, alone->bank) : wording::unknown_account(name);
         }
         if (account->currency != leg.amount.currency) return wording::wrong_currency(name, account->currency, leg.amount.currency);
-        if (account->limit_minor < 0 || !limited) continue;
         const auto want = std::find_if(wants.begin(), wants.end(), [&](const Want& one) { return one.name == name; });
+        if (account->state != AccountState::open && takes_lock(leg))
+            if (Verdict barred = state_refusal(name, *account, want->debit_minor, want->credit_minor, limited); barred.vote != Vote::none) return barred;
+        if (account->limit_minor < 0 || !limited || account->state == AccountState::closing) continue;  // one that closes gives all at once
         const std::int64_t asked = checks(leg) ? leg.amount.minor : want->debit_minor;
         if (asked > account->limit_minor) return wording::over_limit(name, account->limit_minor, asked, account->currency);
     }
@@ -168,16 +186,23 @@ Verdict Ledger::refusal(const Payment& branch, const std::vector<Want>& wants, b
 }
 
 // NO, or the account that keeps it waiting; neither: nothing is in its way. One NO is enough, whatever it would wait for elsewhere.
-Verdict Ledger::judge(const std::vector<Want>& wants) const {
+Verdict Ledger::judge(const std::vector<Want>& wants, bool limited) const {
     const Want* waits = nullptr;
     for (const Want& want : wants) {
         const Account& account = m_accounts.at(want.name);
         const Answer found = answer(account, locks_of(want.name), want.debit_minor, want.checks);
-        if (found == Answer::no) return wording::insufficient_funds(want.name, account.posted_minor - account.held_minor, want.debit_minor, account.currency);
+        if (found == Answer::no) return wording::insufficient_funds(want.name, account.available_minor(), want.debit_minor, account.currency);
+        if (limited && account.day_limit_minor != 0 && want.debit_minor != 0 && account.state != AccountState::closing) {
+            const std::int64_t spent = spent_today(want.name, account);
+            if (want.debit_minor > account.day_limit_minor - spent)
+                return wording::over_day_limit(want.name, account.day_limit_minor, spent, want.debit_minor, account.currency);
+        }
         if (found == Answer::waits && !waits) waits = &want;
         std::int64_t balance = account.posted_minor;
         const bool fits = add_minor(balance, account.expected_minor) && add_minor(balance, want.credit_minor);
         if (want.credit_minor != 0 && (!fits || balance > balance_most)) return wording::balance_overflow(want.name);
+        if (limited && want.credit_minor > want.paid_minor && account.ceiling_minor != 0 && balance > account.ceiling_minor)
+            return (want.position ? wording::over_cap : wording::over_ceiling)(want.name, account.ceiling_minor, balance - want.credit_minor, want.credit_minor, account.currency);
     }
     Verdict verdict;
     if (!waits) return verdict;
@@ -186,10 +211,32 @@ Verdict Ledger::judge(const std::vector<Want>& wants) const {
     return verdict;
 }
 
+// Whoever has some of it on hold has perhaps spent it.
+std::int64_t Ledger::spent_today(const std::string& name, const Account& account) const {
+    std::int64_t spent = account.spent_on(m_today.day);
+    for (const Xid& xid : locks_of(name).debits) {
+        const Branch& branch = m_branches.at(xid);
+        if (branch.day != m_today.day) continue;
+        for (const Leg& leg : branch.payment->legs)
+            if (debits(leg) && leg.name() == name) add_capped(spent, leg.amount.minor);
+    }
+    return spent;
+}
+
+events::Day Ledger::counts_on(const Xid& xid) const {
+    const auto it = m_branches.find(xid);
+    return it == m_branches.end() ? 0 : it->second.day;
+}
+
+events::Day Ledger::day_of(const Payment& branch) const {
+    const bool counts = std::any_of(branch.legs.begin(), branch.legs.end(), [this](const Leg& leg) { return debits(leg) && find(leg.name())->day_limit_minor != 0; });
+    return counts ? m_today.day : 0;
+}
+
 Verdict Ledger::decide(const Xid& xid, const PaymentPtr& branch, std::vector<Touch>& touched) {
     const std::vector<Want> all = wants(*branch);
     if (Verdict verdict = refusal(*branch, all, true); verdict.vote != Vote::none) return verdict;
-    Verdict verdict = judge(all);
+    Verdict verdict = judge(all, true);
     if (verdict.vote == Vote::no || !verdict.account.empty()) return verdict;
     take(xid, *branch, touched);
     const bool changes = std::any_of(branch->legs.begin(), branch->legs.end(), [](const Leg& leg) { return leg.moves_money(); });
@@ -201,7 +248,7 @@ Verdict Ledger::prepare(const Xid& xid, const PaymentPtr& branch, std::vector<To
     INDOUBT_CHECK(branch && !m_branches.contains(xid), "a branch asks for its locks once");
     Verdict verdict = decide(xid, branch, touched);
     if (verdict.vote == Vote::none) enqueue(xid, *branch, verdict);
-    if (verdict.vote != Vote::no) m_branches[xid] = {branch, verdict.account};
+    if (verdict.vote != Vote::no) m_branches[xid] = {branch, verdict.account, verdict.account.empty() ? day_of(*branch) : 0};
     return verdict;
 }
 
@@ -209,7 +256,7 @@ Verdict Ledger::hold_owed(const Xid& xid, const PaymentPtr& branch) {
     INDOUBT_CHECK(branch && !m_branches.contains(xid), "a damaged branch holds nothing any more");
     const std::vector<Want> all = wants(*branch);
     if (Verdict verdict = refusal(*branch, all, false); verdict.vote != Vote::none) return verdict;
-    Verdict verdict = judge(all);
+    Verdict verdict = judge(all, false);
     if (verdict.vote == Vote::no || !verdict.account.empty()) return verdict;
     restore(xid, branch);
     verdict.vote = Vote::yes;
@@ -236,7 +283,7 @@ Verdict Ledger::waited(const Xid& xid, std::int64_t ms) const {
     const Account& account = m_accounts.at(name);
     const std::vector<Waiter>& waiters = locks_of(name).waiters;
     const auto own = std::find_if(waiters.begin(), waiters.end(), [&](const Waiter& waiter) { return waiter.xid == xid; });
-    const std::int64_t available = account.posted_minor - account.held_minor;
+    const std::int64_t available = account.available_minor();
     if (own->asked_minor <= available) return wording::not_its_turn(name, ms);
     return wording::money_on_hold(name, available, own->asked_minor, account.held_minor, account.currency, ms);
 }
@@ -253,7 +300,7 @@ void Ledger::cancel_wait(const Xid& xid, std::vector<Granted>& granted) {
     grant_waiters(account, granted);  // who stood behind it may have waited for nothing else
 }
 
-void Ledger::restore(const Xid& xid, const PaymentPtr& branch) {
+void Ledger::restore(const Xid& xid, const PaymentPtr& branch, events::Day day) {
     INDOUBT_CHECK(branch, "a prepared branch has legs");
     for (const Leg& leg : branch->legs) INDOUBT_CHECK(find(leg.name()), "a prepared record names an account that the log never opened");
     std::vector<Touch> touched;
@@ -269,7 +316,8 @@ void Ledger::restore(const Xid& xid, const PaymentPtr& branch) {
         }
         take(xid, missing, touched);
     }
-    held = {branch, {}};
+    held = {branch, {}, day};
+    m_today.day = std::max(m_today.day, day);  // until somebody says which day it is
 }
 
 void Ledger::take(const Xid& xid, const Payment& branch, std::vector<Touch>& touched) {
@@ -308,6 +356,7 @@ std::vector<Touch> Ledger::release(const Xid& xid, bool post, std::vector<Grante
         return touched;
     }
     const PaymentPtr payment = it->second.payment;
+    const events::Day day = it->second.day;
     m_branches.erase(it);
     for (const Leg& leg : payment->legs) {
         if (!takes_lock(leg)) continue;
@@ -321,6 +370,7 @@ std::vector<Touch> Ledger::release(const Xid& xid, bool post, std::vector<Grante
         if (post) {
             amount.minor = leg.signed_minor();
             INDOUBT_CHECK(add_minor(account.posted_minor, amount.minor), "a posting overflows although its prepare was checked");
+            if (day != 0 && debits(leg)) account.spend(leg.amount.minor, day);
         }
         touched.push_back({std::move(name), leg.kind, amount, account.posted_minor, account.held_minor});
     }
@@ -338,7 +388,7 @@ void Ledger::grant_waiters(const std::string& name, std::vector<Granted>& grante
         const std::vector<Waiter> queue = std::exchange(locks.waiters, {});  // those who stay are put back: each has before it who came before
         for (auto waiter = queue.begin(); waiter != queue.end(); ++waiter) {
             if (locks.waiters.empty() && waiter != queue.begin()) locks.forget_passed();  // another is the first now
-            if (answer(account, locks, waiter->asked_minor, waiter->asked_minor == 0) == Answer::waits) {
+            if (account.state == AccountState::open && answer(account, locks, waiter->asked_minor, waiter->asked_minor == 0) == Answer::waits) {
                 if (account.alone) {  // and so does everybody behind it
                     locks.waiters.assign(waiter, queue.end());
                     break;
@@ -351,7 +401,7 @@ void Ledger::grant_waiters(const std::string& name, std::vector<Granted>& grante
             grant.verdict = decide(waiter->xid, branch.payment, grant.locked);
             if (grant.verdict.vote == Vote::none) enqueue(waiter->xid, *branch.payment, grant.verdict);
             if (grant.verdict.vote == Vote::no) m_branches.erase(waiter->xid);
-            else branch.waits_at = grant.verdict.account;
+            else branch.waits_at = grant.verdict.account, branch.day = branch.waits_at.empty() ? day_of(*branch.payment) : 0;
             granted.push_back(std::move(grant));
         }
         if (locks.waiters.empty()) locks.forget_passed();
@@ -376,7 +426,7 @@ std::optional<AccountLine> Ledger::line(const std::string& name) const {
     const Account* account = find(name);
     if (!account) return std::nullopt;
     const std::string number = names_bank(name, *account) ? name.substr(0, name.size() - account->bank.size() - 1) : name;  // as account_name() joined them
-    return AccountLine{number, account->holder, account->currency, account->posted_minor, account->limit_minor, account->bank, account->alone};
+    return account->line(number);
 }
 
 std::vector<AccountLine> Ledger::lines() const {
@@ -412,11 +462,7 @@ std::uint64_t Ledger::hash() const {
     // Sums of element hashes: equal ledgers may keep their maps in different orders.
     std::uint64_t accounts = 0, locks = 0, branches = 0;
     for (const auto& [name, account] : m_accounts) {
-        base::Hasher hasher;
-        hasher.add(name).add(account.holder).add(account.currency.packed()).add(static_cast<std::uint64_t>(account.posted_minor));
-        hasher.add(static_cast<std::uint64_t>(account.held_minor)).add(static_cast<std::uint64_t>(account.expected_minor));
-        hasher.add(static_cast<std::uint64_t>(account.limit_minor)).add(account.bank).add(account.alone ? 1u : 0u);
-        accounts += hasher.value();
+        accounts += base::Hasher().add(name).add(account.hash()).value();
     }
     for (const auto& [name, who] : m_locks) {
         base::Hasher hasher;
@@ -429,7 +475,7 @@ std::uint64_t Ledger::hash() const {
         locks += hasher.add(static_cast<std::uint64_t>(who.passed_minor)).value();
     }
     for (const auto& [xid, branch] : m_branches)
-        branches += base::Hasher().add(base::hash_value(xid)).add(events::hash_value(*branch.payment)).add(branch.waits_at).value();
+        branches += base::Hasher().add(base::hash_value(xid)).add(events::hash_value(*branch.payment)).add(branch.waits_at).add(static_cast<std::uint64_t>(branch.day)).value();
     return base::Hasher().add(accounts).add(locks).add(branches).add(m_accounts.size()).add(m_branches.size()).value();
 }
 

@@ -2,12 +2,17 @@
 // One participant's money: accounts, holds, locks and who waits. A value, event-sourced: its durable part is the replay of
 // account, prepared, decision and heuristic records; what belongs to branches that have not voted is volatile.
 //
-// Who waits (escrow locking: O'Neil, The Escrow Transactional Method, 1986). Available = posted - held. A debit gets
+// Who waits (escrow locking: O'Neil, The Escrow Transactional Method, 1986). Available = posted - held - floor. A debit gets
 //   YES at once if it is available: that is enough whatever becomes of the undecided payments, for each of them has its part on hold;
-//   NO at once if it is more than posted: not enough even if all of them are undone;
+//   NO at once if it is more than posted - floor: not enough even if all of them are undone;
 //   else its answer hangs on theirs, and it queues.
 // An undecided credit is nobody's money yet and counts on neither side: a debit that waited for one could wait in a ring. A credit or a
 // check never waits, and nobody waits for it. A limit is asked of each payment by itself, so no undecided payment matters to it.
+// A ceiling and the limit of a day count what is undecided as if it were committed, and say NO at once: so no outcome of any payment
+// passes them, and nobody waits for money to come or to stay. Whoever was refused only for that may try again.
+//
+// Bounds and states are asked at the vote, once. A branch that is prepared ends as decided, whatever became of its accounts since. Whoever
+// queues has no vote yet: if its account is frozen, it has its NO at once.
 //
 // Who may pass a queue: a debit that is available, and whose amount is there beside that of the first in the queue. So those who need
 // not wait do not, and the first, once those whom it found are decided, waits at most for the few that have passed it by then: nobody
@@ -28,6 +33,7 @@
 #include <vector>
 
 #include "events/record.h"
+#include "ledger/account.h"
 
 namespace indoubt::ledger {
 
@@ -39,18 +45,6 @@ using events::Payment;
 using events::PaymentPtr;
 using events::Refusal;
 using events::Vote;
-
-struct Account {
-    std::string holder;
-    Currency currency;
-    std::int64_t posted_minor = 0;
-    std::int64_t held_minor = 0;
-    std::int64_t expected_minor = 0;  // credits of branches that hold it: a balance can never overflow at a commit
-    std::int64_t limit_minor = -1;
-    std::string bank;           // in the account's name; else set since (events::AccountSettings)
-    bool alone = false;
-    friend bool operator==(const Account&, const Account&) = default;
-};
 
 struct Verdict {
     Vote vote = Vote::none;  // none: it waits for a lock
@@ -87,10 +81,17 @@ class Ledger {
     // Which of these are to be opened: each once, and not those that exist. Errors: an account that exists in another currency,
     // or is named twice with different words.
     base::Result<std::vector<AccountLine>> unopened(const std::vector<AccountLine>& lines) const;
-    // New settings (holder, limit, alone) of an account that exists; its balance stays. Whoever waited because of the old ones goes on.
+    // Whether an account may be changed so: a closed one never opens again, and closed is only what is empty and has nothing under way.
+    base::Result<> may_set(const std::string& account, const AccountLine& line) const;
+    // New settings of an account that exists; its balance stays. Whoever waited because of the old ones goes on.
     void set(const std::string& account, const AccountLine& line, std::vector<Granted>& granted);
     // Accounts as a snapshot has them, whatever their balance: it can be below zero until the records behind it are replayed.
     void restore_accounts(const std::vector<AccountLine>& lines);
+
+    // The day has begun on which payments count from now on. No part of the value.
+    void begin_day(events::Day day) { m_today.day = day; }
+    // On which day the branch counts towards the limits of its accounts; 0: none of them has one. PREPARED keeps that (Core::release).
+    events::Day counts_on(const Xid& xid) const;
 
     // Tries to lock and hold all legs of the branch (all or none). Verdict YES/READ-ONLY/NO, or none = queued behind a lock.
     // `touched` gets one entry per lock taken.
@@ -101,8 +102,8 @@ class Ledger {
     Verdict waited(const Xid& xid, std::int64_t ms) const;
     // The waiter gives up. Who stood behind it may go on.
     void cancel_wait(const Xid& xid, std::vector<Granted>& granted);
-    // Rebuilds the holds and locks of a prepared branch from its record, unconditionally and in any order (recovery).
-    void restore(const Xid& xid, const PaymentPtr& branch);
+    // Rebuilds the holds and locks of a prepared branch from its record, unconditionally and in any order (recovery). `day`: as it counted.
+    void restore(const Xid& xid, const PaymentPtr& branch, events::Day day = 0);
 
     // Posts all legs / releases all holds; both free the locks and may grant waiters. No effect for an unknown XID.
     std::vector<Touch> apply(const Xid& xid, std::vector<Granted>& granted);
@@ -124,7 +125,8 @@ class Ledger {
     struct Branch {
         PaymentPtr payment;
         std::string waits_at;  // the account whose queue it stands in; empty: it holds its locks
-        friend bool operator==(const Branch& a, const Branch& b) { return a.waits_at == b.waits_at && *a.payment == *b.payment; }
+        events::Day day = 0;   // counts_on()
+        friend bool operator==(const Branch& a, const Branch& b) { return a.waits_at == b.waits_at && a.day == b.day && *a.payment == *b.payment; }
     };
     struct Waiter {
         Xid xid;
@@ -148,14 +150,22 @@ class Ledger {
         std::string name;
         std::int64_t debit_minor = 0, credit_minor = 0;
         bool checks = false;
+        bool position = false;       // what the bank owes the others (events/clearing_leg.h)
+        std::int64_t paid_minor = 0;  // of that, what it is paid at the agent: no cap is in the way of it
     };
     enum class Answer : std::uint8_t { yes, no, waits };
+    struct Today {
+        events::Day day = 0;
+        friend bool operator==(const Today&, const Today&) { return true; }
+    };
 
     static std::vector<Want> wants(const Payment& branch);
     static Answer answer(const Account& account, const Locks& locks, std::int64_t debit_minor, bool checks);
     static void name_blockers(const Account& account, const Locks& locks, std::int64_t debit_minor, Verdict& verdict);
     Verdict refusal(const Payment& branch, const std::vector<Want>& wants, bool limited) const;
-    Verdict judge(const std::vector<Want>& wants) const;
+    Verdict judge(const std::vector<Want>& wants, bool limited) const;
+    events::Day day_of(const Payment& branch) const;
+    std::int64_t spent_today(const std::string& name, const Account& account) const;
     Verdict decide(const Xid& xid, const PaymentPtr& branch, std::vector<Touch>& touched);
     void enqueue(const Xid& xid, const Payment& branch, Verdict& verdict);
     void take(const Xid& xid, const Payment& branch, std::vector<Touch>& touched);
@@ -166,6 +176,7 @@ class Ledger {
     std::unordered_map<std::string, Account> m_accounts;
     std::unordered_map<std::string, Locks> m_locks;
     std::unordered_map<Xid, Branch, base::IdHash> m_branches;
+    Today m_today;
 };
 
 }  // namespace indoubt::ledger

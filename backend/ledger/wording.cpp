@@ -62,6 +62,29 @@ Verdict insufficient_funds(const std::string& account, std::int64_t available_mi
               "account " + tail(account) + " has " + base::text({available_minor, currency}) + " available, " + base::text({asked_minor, currency}) + " is asked");
 }
 
+Verdict account_closed(const std::string& account, bool closing) {
+    return no(Refusal::account_closed, "account " + tail(account) + (closing ? " is being closed" : " is closed"));
+}
+
+Verdict account_frozen(const std::string& account, bool only_out) {
+    return no(Refusal::account_frozen, "account " + tail(account) + (only_out ? " may not pay at present" : " is frozen"));
+}
+
+Verdict over_ceiling(const std::string& account, std::int64_t ceiling_minor, std::int64_t there_minor, std::int64_t asked_minor, Currency currency) {
+    return no(Refusal::over_ceiling, "account " + tail(account) + " may hold at most " + base::text({ceiling_minor, currency}) + "; " + base::text({there_minor, currency}) +
+                                         " is there or on its way, " + base::text({asked_minor, currency}) + " would come");
+}
+
+Verdict over_cap(const std::string&, std::int64_t cap_minor, std::int64_t owed_minor, std::int64_t asked_minor, Currency currency) {
+    return no(Refusal::over_cap, "the payer's bank may owe other banks at most " + base::text({cap_minor, currency}) + "; " + base::text({owed_minor, currency}) +
+                                     " is owed or promised, " + base::text({asked_minor, currency}) + " would come");
+}
+
+Verdict over_day_limit(const std::string& account, std::int64_t limit_minor, std::int64_t spent_minor, std::int64_t asked_minor, Currency currency) {
+    return no(Refusal::over_day_limit, "account " + tail(account) + " may pay at most " + base::text({limit_minor, currency}) + " a day; " + base::text({spent_minor, currency}) +
+                                           " is paid or on hold, " + base::text({asked_minor, currency}) + " is asked");
+}
+
 Verdict balance_overflow(const std::string& account) { return no(Refusal::balance_overflow, "account " + tail(account) + " cannot hold that much"); }
 
 Verdict no_lock(std::int64_t ms) { return no(Refusal::lock_timeout, "no lock within " + std::to_string(ms) + " ms"); }

@@ -21,6 +21,15 @@ std::optional<ledger::Verdict> Books::prepare(const Xid& xid, const events::Paym
     return m_ledger.prepare(xid, branch, touched);
 }
 
+std::string Books::counts_on(const Xid& xid) const {
+    const events::Day day = m_ledger.counts_on(xid);
+    return day == 0 ? std::string() : events::date_text(day);
+}
+
+void Books::hold_again(const events::Record& prepared) {
+    m_ledger.restore(prepared.xid, prepared.payment, events::day_of(prepared.text).value_or(0));
+}
+
 std::vector<ledger::Touch> Books::hold(const Xid& xid, const events::PaymentPtr& branch) {
     std::vector<ledger::Touch> touched;
     (void)m_ledger.prepare(xid, branch, touched);
@@ -97,14 +106,16 @@ void Books::post(const Xid& xid, const events::PaymentPtr& legs, Granted& grante
     m_ledger.apply(xid, granted);
 }
 
-std::vector<events::RecordPtr> Books::records(const std::vector<events::PaymentPtr>& posted_again) const {
+std::vector<events::RecordPtr> Books::records(const std::vector<events::RecordPtr>& posted_again) const {
     auto lines = m_ledger.lines();
-    for (const auto& payment : posted_again)
-        for (const auto& leg : payment->legs) {
+    for (const auto& prepared : posted_again)
+        for (const auto& leg : prepared->payment->legs) {
             const std::string name = leg.name();
             const auto before = [](const auto& line, const std::string& wanted) { return line.name() < wanted; };
             const auto at = std::lower_bound(lines.begin(), lines.end(), name, before);
-            if (at != lines.end() && at->name() == name) at->posted_minor -= leg.signed_minor();
+            if (at == lines.end() || at->name() != name) continue;
+            at->posted_minor -= leg.signed_minor();
+            if (events::takes(leg.kind) && !prepared->text.empty() && prepared->text == at->spent_day) at->spent_minor -= leg.amount.minor;
         }
     std::vector<events::RecordPtr> list;
     for (std::size_t i = 0; i < lines.size(); i += lines_of_a_record) {

@@ -33,6 +33,10 @@ class Books {
     std::vector<ledger::Touch> hold(const Xid& xid, const events::PaymentPtr& branch);
     // It has waited too long for others: its vote.
     ledger::Verdict give_up(const Xid& xid, std::int64_t waited_ms, Granted& granted);
+    // The day on which payments count towards the limits of accounts; and on which this branch does, for its PREPARED record. Empty: on
+    // none.
+    void begin_day(events::Day day) { m_ledger.begin_day(day); }
+    std::string counts_on(const Xid& xid) const;
     bool holds(const Xid& xid) const { return m_ledger.holds(xid); }  // or waits for others to release what it needs
     // COMMIT posts what is on hold, ABORT releases it. An XID that holds nothing changes nothing.
     std::vector<ledger::Touch> settle(const Xid& xid, events::Outcome outcome, Granted& granted);
@@ -52,6 +56,7 @@ class Books {
         return m_ledger.unopened(lines);
     }
     base::Result<> open(const std::vector<events::AccountLine>& lines);
+    base::Result<> may_set(const std::string& account, const events::AccountLine& line) const { return m_ledger.may_set(account, line); }
     void set(const std::string& account, const events::AccountLine& line, Granted& granted) { m_ledger.set(account, line, granted); }
     // Its opening was lost, and somebody says what it was: that is added to what payments have proved since.
     void open_again(const events::AccountLine& line);
@@ -63,14 +68,14 @@ class Books {
     void restore(const std::vector<events::AccountLine>& balances) { m_ledger.restore_accounts(balances); }
     // The first account that it names and no record has opened; empty: there is none.
     std::string unknown_account(const events::Payment& payment) const;
-    void hold_again(const Xid& xid, const events::PaymentPtr& branch) { m_ledger.restore(xid, branch); }
+    void hold_again(const events::Record& prepared);
     // Of a branch whose records were lost: what is on accounts that are known here. Later calls take what has become known since.
     void hold_known_part(const Xid& xid, const events::PaymentPtr& branch);
     // Legs that nobody has on hold are posted as they are, whatever the balance.
     void post(const Xid& xid, const events::PaymentPtr& legs, Granted& granted);
-    // Accounts and their settings as records of a snapshot. `posted_again`: branches that are in the balances and that their own records,
-    // which are in the snapshot too, will post once more.
-    std::vector<events::RecordPtr> records(const std::vector<events::PaymentPtr>& posted_again) const;
+    // Accounts and their settings as records of a snapshot. `posted_again`: PREPARED records of branches that are in the balances and that
+    // their own records, which are in the snapshot too, will post once more.
+    std::vector<events::RecordPtr> records(const std::vector<events::RecordPtr>& posted_again) const;
 
     const ledger::Ledger& ledger() const { return m_ledger; }  // for tests: everybody else asks the functions above
     friend bool operator==(const Books& a, const Books& b) { return a.m_ledger == b.m_ledger; }

@@ -6,6 +6,7 @@
 
 #include "base/check.h"
 #include "base/overloaded.h"
+#include "runtime/account_change.h"
 #include "runtime/digest.h"
 #include "runtime/lost_branch.h"
 
@@ -392,8 +393,11 @@ void Core::on_set(const SetAccount& set, std::uint64_t token, Outputs& outputs) 
     if (!line) {
         answer.code = base::ErrorCode::not_found;
         answer.text = "there is no account " + set.account + " at " + m_config.self.name();
+    } else if (auto can = can_set(*this, set.account, after); !can) {
+        answer.code = can.error().code;
+        answer.text = can.error().message;
     }
-    if (!line || after == *line) {  // nothing to write down
+    if (answer.code != base::ErrorCode::ok || after == *line) {  // nothing to write down
         outputs.push_back({std::move(answer), 0, token});
         return;
     }
@@ -404,7 +408,8 @@ void Core::on_set(const SetAccount& set, std::uint64_t token, Outputs& outputs) 
     record.forced = true;
     record.text = set.account;
     record.accounts = {after};
-    record.accounts.front().posted_minor = 0;  // no setting
+    record.accounts.front().posted_minor = record.accounts.front().spent_minor = 0;  // no settings
+    record.accounts.front().spent_day.clear();
     record.order = std::move(note);
     chain(record);
     events::Note seen;

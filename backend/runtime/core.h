@@ -85,7 +85,8 @@ struct SetAccount { std::uint64_t request = 0; std::string account; events::Acco
 // With an XID it is a remark on that payment: its machines never hear of it.
 struct AuditOrder { std::uint64_t request = 0; std::shared_ptr<const events::OperatorNote> note; Xid xid = {}; };
 // What the other nodes' logs prove of records that are lost here (runtime/amends.h), ready to be written down; what is known is passed over.
-struct Amends { std::uint64_t request = 0; std::vector<events::RecordPtr> records; };
+// Or, `found`: branches that a database server of the user's own holds prepared, and decisions that their managers have written down.
+struct Amends { std::uint64_t request = 0; std::vector<events::RecordPtr> records; bool found = false; };
 struct PeerUp { NodeId node; Incarnation incarnation; };  // from the stream handshake
 struct PeerDown { NodeId node; };                           // a failure detector's report
 struct ExternalVote { Xid xid; commit::LocalVote vote; events::PaymentPtr branch = nullptr; };  // branch: what a YES holds, where the ledger knows the accounts

@@ -130,6 +130,7 @@ void Core::release(const Key& key, Outputs& outputs) {
         if (out && front.lsn == 0) {
             auto record = std::make_shared<events::Record>(std::move(out->record));
             if (record->coordinator || m_guards_keys || ends_alone(*record)) record->at_ns = m_now_ns;  // dates an idempotency key
+            if (record->kind == RecordKind::prepared && !record->coordinator) record->text = m_books.counts_on(key.xid);
             const bool forced = record->forced, binds = binds_outcome(record->kind), refused = record->kind == RecordKind::refused;
             if (!record->coordinator && record->outcome == events::Outcome::commit && m_losses.cover(key.xid, m_config.self))
                 for (const auto& known : instance.records)

@@ -263,13 +263,18 @@ void Core::on_amends(const Amends& amends, std::uint64_t token, Outputs& outputs
     std::uint64_t done = 0;
     std::vector<ledger::Granted> list;
     for (const auto& record : amends.records) {
+        if (amends.found && record->coordinator) {  // evidence for people: no machine here speaks for that manager
+            append(record, {}, token, 0, outputs);
+            ++done;
+            continue;
+        }
         if (record->kind == RecordKind::decision) {
             done += settle_again(record, list, token, outputs) ? 1 : 0;
             continue;
         }
         if (record->kind == RecordKind::prepared) {
             if (m_instances.contains({record->xid, false}) || m_finished.contains(record->xid)) continue;
-            if (!m_losses.cover(record->xid, m_config.self)) continue;
+            if (!amends.found && !m_losses.cover(record->xid, m_config.self)) continue;
             if (m_books.in_other_currency(*record->payment)) continue;  // this node had said NO
             stand_again(record, token, outputs);
             ++done;

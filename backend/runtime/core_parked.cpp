@@ -84,6 +84,7 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
 // The clock may have been set back: then the others wait on.
 void Core::on_day(events::Day day, std::uint64_t token, Outputs& outputs) {
     m_today = day;
+    m_books.begin_day(day);
     m_parked_tries = 0;
     if (m_parked.waiting() > 0) try_parked_again(token, outputs);
 }

@@ -105,7 +105,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
             guard_again(key, m_instances[key], *record);
             m_finished.low_water(record->xid.coordinator, record->xid.incarnation, record->low_water);
             if (m_losses.any()) m_books.hold_known_part(record->xid, record->payment);
-            else m_books.hold_again(record->xid, record->payment);
+            else m_books.hold_again(*record);
             break;
         }
         case RecordKind::refused:
@@ -114,6 +114,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
         case RecordKind::decision: {
             std::vector<ledger::Granted> nobody;
             if (record->coordinator) {
+                if (!m_config.shape->manages(record->xid.coordinator)) break;  // read in another manager's log: Amends::found
                 if (record->outcome != Outcome::commit && record->enrolled.empty()) {  // nobody has to acknowledge it: nothing is kept
                     m_instances.erase(key);
                     if (m_several_managers) over(record->xid, record->outcome);  // what it had accepted is gone: it must not accept anew
@@ -286,10 +287,10 @@ std::vector<events::RecordPtr> Core::snapshot() const {
 
     for (const auto& lost : m_losses.records()) list.push_back(lost);
 
-    std::vector<events::PaymentPtr> forced;  // to COMMIT: in the balances, and their own records post them again at replay
+    std::vector<events::RecordPtr> forced;  // to COMMIT: in the balances, and their own records post them again at replay
     for (const auto& [key, instance] : m_instances)
         for (const auto& record : instance.records)
-            if (instance.posted && record->kind == RecordKind::prepared) forced.push_back(record->payment);
+            if (instance.posted && record->kind == RecordKind::prepared) forced.push_back(record);
     for (auto& record : m_books.records(forced)) list.push_back(std::move(record));
     for (auto& record : m_finished.records()) list.push_back(std::move(record));
     for (const auto& record : m_ended.records()) {

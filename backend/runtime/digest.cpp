@@ -9,6 +9,7 @@
 
 #include "base/limits.h"
 #include "base/utf8.h"
+#include "events/clearing_leg.h"
 #include "events/references.h"
 
 namespace indoubt::runtime {
@@ -55,7 +56,9 @@ base::Digest128 payment_digest(const events::Payment& payment) {
     text.add(payment.amount).add(payment.debtor.account).add(payment.creditor.account);
     for (const events::ReferenceKind& kind : events::reference_kinds)
         if (kind.identifies) text.add(payment.refs.*kind.text);
-    for (const auto& leg : payment.legs) text.add(leg.node.packed()).add(static_cast<std::uint64_t>(leg.kind)).add(leg.account).add(leg.amount);
+    for (const auto& leg : payment.legs)
+        if (!events::keeps_position(leg))  // the service adds it, from some day on
+            text.add(leg.node.packed()).add(static_cast<std::uint64_t>(leg.kind)).add(leg.account).add(leg.amount);
     return sha256(text.text());
 }
 

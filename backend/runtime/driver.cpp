@@ -64,6 +64,8 @@ void Driver::announce() {
 bool Driver::handle(DriverInput&& input) {
     if (m_crashed) return false;
     read_clock();
+    // Accounts have limits of a day. Where payments wait for theirs, a timer tells it, and begins them.
+    if (m_core.parked().waiting() == 0 && m_ports.clock.cluster_ns() >= m_day_until_ns && !tell_day()) return false;
     ++m_stats.inputs;
     return std::visit(base::Overloaded{
                           [&](events::Envelope& envelope) { return deliver(std::move(envelope), true); },
@@ -95,6 +97,7 @@ bool Driver::handle(DriverInput&& input) {
                           },
                           [&](Lost& lost) { return tell_of(EventKind::drop, lost.envelope, lost.envelope.message->to, lost.fault), true; },
                           [&](Suspension& suspension) { return tell_of(suspension), true; },
+                          [&](Seen& seen) { return tell_of(seen), true; },
                           [&](FaultNotice& fault) { return tell_of(fault), true; },
                       },
                       input);
@@ -113,6 +116,14 @@ void Driver::tell_of(const Suspension& suspension) {
     auto note = std::make_shared<events::Note>();
     note->text = suspension.text;
     Event event = make(suspension.on ? EventKind::suspend : EventKind::resume, {}, {});
+    event.payload = std::shared_ptr<const events::Note>(std::move(note));
+    record_event(std::move(event));
+}
+
+void Driver::tell_of(const Seen& seen) {
+    auto note = std::make_shared<events::Note>();
+    note->text = seen.text;
+    Event event = make(EventKind::note, seen.xid, {});
     event.payload = std::shared_ptr<const events::Note>(std::move(note));
     record_event(std::move(event));
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The driver and the index of what was paid: who waits for its answers, and how keys get there from the core (ports/paid.h).
+#include "base/overloaded.h"
 #include "runtime/driver.h"
 
 namespace indoubt::runtime {
@@ -25,11 +26,14 @@ bool Driver::answered(const ports::PaidAnswer& answer) {
     if (auto snapshot = m_desk.take_page(answer, m_core.parked())) return send(*snapshot, std::get<OutSend>(snapshot->body));
     auto waited = m_desk.take(answer);
     if (!waited) return true;
-    if (auto* prepare = std::get_if<WaitingPrepare>(&waited->input))
-        return receive(std::move(prepare->envelope), prepare->faults, waited->paid);
-    Submit& submit = std::get<Submit>(waited->input);
-    submit.paid = waited->paid;
-    return step(submit, {});
+    return std::visit(base::Overloaded{
+                          [&](WaitingPrepare& prepare) { return receive(std::move(prepare.envelope), prepare.faults, waited->paid); },
+                          [&](Submit& submit) {
+                              submit.paid = waited->paid;
+                              return step(submit, {});
+                          },
+                      },
+                      waited->input);
 }
 
 void Driver::hand_over(bool all) {

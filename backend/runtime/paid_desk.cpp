@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/overloaded.h"
 #include "runtime/digest.h"
 
 namespace indoubt::runtime {
@@ -33,8 +34,12 @@ bool PaidDesk::must_ask(const KeyTable& recent, const std::string& key) const {
 }
 
 void PaidDesk::ask(Input&& input) {
-    const auto* submit = std::get_if<Submit>(&input);
-    const std::string& key = (submit ? submit->payment : std::get<WaitingPrepare>(input).envelope.message->payment)->idempotency_key;
+    const events::PaymentPtr payment = std::visit(base::Overloaded{
+                                                      [](const Submit& submit) { return submit.payment; },
+                                                      [](const WaitingPrepare& prepare) { return prepare.envelope.message->payment; },
+                                                  },
+                                                  input);
+    const std::string& key = payment->idempotency_key;
     const std::uint64_t number = m_next++;
     const ports::PaidQuestion question{number, key_digest(key), key};
     m_waiting.emplace(number, Waiting{std::move(input), question.key, std::nullopt});
@@ -58,8 +63,12 @@ std::optional<PaidDesk::Answered> PaidDesk::take(const ports::PaidAnswer& answer
 
 std::uint64_t PaidDesk::request_of(std::uint64_t question) const {
     const auto found = m_waiting.find(question);
-    const auto* submit = found == m_waiting.end() ? nullptr : std::get_if<Submit>(&found->second.input);
-    return submit ? submit->request : 0;
+    if (found == m_waiting.end()) return 0;
+    return std::visit(base::Overloaded{
+                          [](const Submit& submit) { return submit.request; },
+                          [](const WaitingPrepare&) { return std::uint64_t{0}; },
+                      },
+                      found->second.input);
 }
 
 void PaidDesk::ask_page(const KeyTable& recent, Output&& snapshot) {

@@ -200,10 +200,30 @@ bool passes(Refusal refusal) {
         case Refusal::operator_order:
         case Refusal::suspected_duplicate:
         case Refusal::bank_unclear:
+        case Refusal::account_closed:
+        case Refusal::account_frozen:
+        case Refusal::over_ceiling:
+        case Refusal::over_day_limit:
+        case Refusal::type_not_allowed:
+        case Refusal::over_cap:
+        case Refusal::beyond_rest:
             return false;
-        default:
+        case Refusal::none:
+        case Refusal::lock_timeout:
+        case Refusal::wrong_incarnation:
+        case Refusal::already_finished:
+        case Refusal::asked_to_refuse:
+        case Refusal::injected:
+        case Refusal::timeout:
+        case Refusal::coordinator_restart:
+        case Refusal::too_many_waiters:
+        case Refusal::not_leader:
+        case Refusal::deposed:
+        case Refusal::terminated:
+        case Refusal::paid_before:
             return true;
     }
+    return true;
 }
 
 }  // namespace indoubt::runtime

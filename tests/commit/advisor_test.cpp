@@ -105,6 +105,13 @@ class AdvisorTest : public QObject {
         QCOMPARE(advice.verdict, Verdict::safe_once_fenced);
         QCOMPARE(advice.ground, Ground::ask_to_refuse);
     }
+    // It was down before the payment began: it can refuse once it is back, and a coordinator that comes back has no COMMIT without its vote.
+    void a_branch_that_is_away_and_cannot_have_voted_can_be_fenced_later() {
+        const auto advice = advise({coordinator(Fact::unknown, false), branch("A", Fact::prepared), branch("B", Fact::nothing, false)});
+        QCOMPARE(advice.verdict, Verdict::safe_once_fenced);
+        QCOMPARE(advice.ground, Ground::ask_to_refuse);
+        QCOMPARE(advice.would_settle, (std::vector<NodeId>{T, B}));
+    }
     void an_unreached_branch_may_have_voted_so_nothing_is_safe() {
         QCOMPARE(advise({coordinator(Fact::unknown, false), branch("A", Fact::prepared), branch("B", Fact::unknown, false)}).verdict, Verdict::undetermined);
     }

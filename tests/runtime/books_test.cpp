@@ -64,7 +64,9 @@ class BooksTest : public QObject {
         Books::Granted nobody;
         books.post(first, forced, nobody);
         Books again;
-        for (const auto& record : books.records({forced})) again.restore(record->accounts);
+        const auto prepared = std::make_shared<events::Record>();
+        prepared->payment = forced;
+        for (const auto& record : books.records({prepared})) again.restore(record->accounts);
         QCOMPARE(again.ledger().find("DE1")->posted_minor, std::int64_t{1000});
         again.post(first, forced, nobody);
         QVERIFY(again == books);
