@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What people read of types: "captured", and on a button "Capture". Types of a user's own have their name.
+#pragma once
+#include <string>
+#include <string_view>
+
+#include "events/payment.h"
+
+namespace indoubt::types {
+
+std::string done_word(const events::Payment& payment);  // "captured"; "wages back"
+std::string title(std::string_view type);               // "Capture"; "Wages back"
+
+}  // namespace indoubt::types
