@@ -52,16 +52,19 @@ class Places {
 
     // One that is damaged ends it with DATA_LOSS.
     base::Result<> read(const std::set<std::uint64_t>& lsns, std::vector<events::Event>& events) {
+        for (const std::uint64_t lsn : lsns)
+            if (auto done = read(lsn, events); !done.ok()) return done;
+        return base::Ok{};
+    }
+    base::Result<> read(std::uint64_t lsn, std::vector<events::Event>& events) {
         StoredRecord record;
-        for (const std::uint64_t lsn : lsns) {
-            const auto there = m_records.at(lsn, record);
-            if (!there.ok()) return there.error();
-            if (!*there) return base::data_loss("record " + std::to_string(lsn) + " of " + m_connection.path() + " cannot be read");
-            auto event = wire::decode_event(record.event, wire::Origin::own);
-            if (!event.ok() || record_checksum(lsn, record.event) != record.checksum)
-                return base::data_loss("record " + std::to_string(lsn) + " of " + m_connection.path() + " is damaged");
-            events.push_back(std::move(*event));
-        }
+        const auto there = m_records.at(lsn, record);
+        if (!there.ok()) return there.error();
+        if (!*there) return base::data_loss("record " + std::to_string(lsn) + " of " + m_connection.path() + " cannot be read");
+        auto event = wire::decode_event(record.event, wire::Origin::own);
+        if (!event.ok() || record_checksum(lsn, record.event) != record.checksum)
+            return base::data_loss("record " + std::to_string(lsn) + " of " + m_connection.path() + " is damaged");
+        events.push_back(std::move(*event));
         return base::Ok{};
     }
 
@@ -175,11 +178,16 @@ bool ArchiveWriter::index(const events::Event& event) {
 base::Result<std::vector<FoundRecords>> records_of_payments(Connection& connection, std::span<const base::Xid> xids) {
     Places places(connection);
     std::vector<FoundRecords> found(xids.size());
+    // In the order of the log, whichever payment comes first: so each block is unpacked once, and from its beginning.
+    std::vector<std::pair<std::uint64_t, std::size_t>> all;
     for (std::size_t i = 0; i < xids.size(); ++i) {
         std::set<std::uint64_t> lsns;
         if (auto placed = places.of(xids[i], lsns); !placed.ok()) return placed.error();
-        if (auto read = places.read(lsns, found[i].events); !read.ok()) return read.error();
+        for (const std::uint64_t lsn : lsns) all.emplace_back(lsn, i);
     }
+    std::sort(all.begin(), all.end());
+    for (const auto& [lsn, i] : all)
+        if (auto read = places.read(lsn, found[i].events); !read.ok()) return read.error();
     return found;
 }
 

@@ -117,7 +117,7 @@ base::Result<std::unique_ptr<OrderIndex::Parts>> OrderIndex::try_open(const std:
         {&parts->older,
          "SELECT hlc, lsn FROM orders WHERE node = ?1 AND (hlc, lsn) > "
          "(SELECT coalesce(max(hlc), -1), coalesce(max(lsn), -1) FROM looking WHERE node = ?1) ORDER BY hlc, lsn LIMIT ?2"},
-        {&parts->last_said, "SELECT DISTINCT hlc, lsn FROM said WHERE node = ?1 ORDER BY lsn"},
+        {&parts->last_said, "SELECT DISTINCT hlc, lsn, xid FROM said WHERE node = ?1 ORDER BY lsn"},
         {&parts->settle, "DELETE FROM said WHERE xid = ?1"},
     };
     for (const auto& [statement, sql] : all) {
@@ -303,8 +303,10 @@ base::Result<std::vector<OrderPlace>> OrderIndex::last_said(base::NodeId node) {
     Statement& select = m_parts->last_said;
     select.bind(1, name);
     auto step = select.step();
-    for (; step == Statement::Step::row; step = select.step())
-        places.push_back({node, static_cast<std::uint64_t>(select.number(1)), select.number(0), {}});
+    for (; step == Statement::Step::row; step = select.step()) {
+        const auto xid = base::Xid::parse(select.bytes(2));
+        places.push_back({node, static_cast<std::uint64_t>(select.number(1)), select.number(0), {}, xid ? *xid : base::Xid{}});
+    }
     select.reset();
     if (step == Statement::Step::error) return m_parts->connection.error("reading");
     return places;

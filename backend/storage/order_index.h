@@ -22,6 +22,7 @@ struct OrderPlace {
     std::uint64_t lsn = 0;
     std::int64_t hlc = 0;
     std::string agreed;  // events/order_record.h
+    base::Xid xid = {};  // last_said() knows of which payment it is
 };
 
 class OrderIndex {

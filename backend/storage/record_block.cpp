@@ -3,6 +3,8 @@
 
 #include <zstd.h>
 
+#include <algorithm>
+
 #include "storage/record_columns.h"
 #include "storage/schema.h"
 
@@ -71,9 +73,20 @@ std::string pack_records(std::span<const StoredRecord> records) {
 // The views are into `whole`.
 struct UnpackedRecords::Rest {
     std::string whole;
-    std::string_view rows, xids, pieces;
+    std::vector<std::string_view> columns;
+    std::string_view rows, xids, pieces;  // what is left of the first three
     std::unique_ptr<RecordColumns> events;
-    std::uint64_t records = 0, last = 0;
+    std::uint64_t records = 0, read = 0, last = 0;
+    bool passed_over = false, every = false;  // some were; none is to be
+
+    void begin() {
+        rows = columns[0];
+        xids = columns[1];
+        pieces = columns[2];
+        events = std::make_unique<RecordColumns>(std::vector<std::string_view>(columns.begin() + 3, columns.end()));
+        read = last = 0;
+        passed_over = false;
+    }
 };
 
 UnpackedRecords::UnpackedRecords() = default;
@@ -101,36 +114,55 @@ base::Result<UnpackedRecords> UnpackedRecords::none_yet(std::string_view packed)
     std::vector<std::uint64_t> sizes(number);
     for (std::uint64_t& size : sizes)
         if (!take_varint(left, size)) return no_block("its head is damaged");
-    std::vector<std::string_view> columns;
     for (const std::uint64_t size : sizes) {
         if (size > left.size()) return no_block("a column is missing");
-        columns.push_back(left.substr(0, size));
+        rest->columns.push_back(left.substr(0, size));
         left.remove_prefix(size);
     }
-    rest->rows = columns[0];
-    rest->xids = columns[1];
-    rest->pieces = columns[2];
-    rest->events = std::make_unique<RecordColumns>(std::vector<std::string_view>(columns.begin() + 3, columns.end()));
+    rest->begin();
     UnpackedRecords unpacked;
-    unpacked.m_places.reserve(rest->records);
-    unpacked.m_bytes.reserve(rest->whole.size() * 2);
     if (rest->records > 0) unpacked.m_rest = std::move(rest);
     return unpacked;
 }
 
-base::Result<> UnpackedRecords::up_to(std::uint64_t lsn) {
-    while (m_rest && (m_places.empty() || m_places.back().lsn < lsn))
-        if (auto done = next(); !done.ok()) return done;
-    return base::Ok{};
+base::Result<bool> UnpackedRecords::find(std::uint64_t lsn, StoredRecord& record) {
+    const auto found = [&] {
+        const auto place =
+            std::lower_bound(m_places.begin(), m_places.end(), lsn, [](const Place& one, std::uint64_t of) { return one.lsn < of; });
+        if (place == m_places.end() || place->lsn != lsn) return false;
+        record = (*this)[static_cast<std::size_t>(place - m_places.begin())];
+        return true;
+    };
+    if (found()) return true;
+    if (m_rest && m_rest->read > 0 && lsn <= m_rest->last) {
+        if (!m_rest->passed_over) return false;
+        begin_anew();
+    }
+    while (m_rest && m_rest->read < m_rest->records && (m_rest->read == 0 || m_rest->last < lsn))
+        if (auto done = next(lsn); !done.ok()) return done.error();
+    return found();
 }
 
 base::Result<> UnpackedRecords::all() {
+    if (m_rest && m_rest->passed_over) begin_anew();
+    if (m_rest) {
+        m_places.reserve(m_rest->records);
+        m_bytes.reserve(m_rest->whole.size() * 2);
+    }
     while (m_rest)
-        if (auto done = next(); !done.ok()) return done;
+        if (auto done = next(0); !done.ok()) return done;
     return base::Ok{};
 }
 
-base::Result<> UnpackedRecords::next() {
+void UnpackedRecords::begin_anew() {
+    m_places.clear();
+    m_bytes.clear();
+    m_rest->begin();
+    m_rest->every = true;
+}
+
+// One that stands before `wanted` is passed over.
+base::Result<> UnpackedRecords::next(std::uint64_t wanted) {
     Rest& rest = *m_rest;
     std::string& bytes = m_bytes;
     const auto damaged = [&rest](const char* why) {
@@ -138,10 +170,10 @@ base::Result<> UnpackedRecords::next() {
         return no_block(why);
     };
     // Takes so many bytes as stand before them.
-    const auto copy = [&bytes](std::string_view& from) {
+    const auto take = [](std::string_view& from, std::string* into) {
         std::uint64_t size = 0;
         if (!take_varint(from, size) || size > from.size()) return false;
-        bytes += from.substr(0, size);
+        if (into) into->append(from.substr(0, size));
         from.remove_prefix(size);
         return true;
     };
@@ -153,14 +185,21 @@ base::Result<> UnpackedRecords::next() {
     place.lsn = rest.last = step_from(rest.last, step);
     place.kind = static_cast<std::int64_t>(step_from(0, kind));
     place.begin = bytes.size();
-    if (!copy(rest.xids)) return damaged("an xid is missing");
+    const bool passed_over = place.lsn < wanted && !rest.every;
+    std::string* const into = passed_over ? nullptr : &bytes;
+    if (!take(rest.xids, into)) return damaged("an xid is missing");
     place.xid = bytes.size() - place.begin;
-    if (!(in_one_piece != 0 ? copy(rest.pieces) : rest.events->take(bytes))) return damaged("an event is missing");
-    place.event = bytes.size() - place.begin - place.xid;
-    const std::string_view event = std::string_view(bytes).substr(place.begin + place.xid);
-    place.checksum = record_checksum(place.lsn, event) ^ static_cast<std::uint32_t>(difference);
-    m_places.push_back(place);
-    if (m_places.size() < rest.records) return base::Ok{};
+    const bool whole = in_one_piece != 0 ? take(rest.pieces, into) : passed_over ? rest.events->pass_over() : rest.events->take(bytes);
+    if (!whole) return damaged("an event is missing");
+    ++rest.read;
+    rest.passed_over = rest.passed_over || passed_over;
+    if (!passed_over) {
+        place.event = bytes.size() - place.begin - place.xid;
+        const std::string_view event = std::string_view(bytes).substr(place.begin + place.xid);
+        place.checksum = record_checksum(place.lsn, event) ^ static_cast<std::uint32_t>(difference);
+        m_places.push_back(place);
+    }
+    if (rest.read < rest.records || rest.passed_over) return base::Ok{};
     m_rest.reset();
     bytes.shrink_to_fit();
     return base::Ok{};

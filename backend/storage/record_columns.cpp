@@ -95,6 +95,7 @@ struct RecordColumns::Field {
     std::uint64_t tag = 0;
     std::size_t column = 0;
     std::uint64_t last = 0;             // number
+    std::size_t passed_over = 0;        // so many values still stand in the column in front of the next one
     const FieldShape* shape = nullptr;  // null: it holds no fields of its own
     std::unique_ptr<Message> message;   // instead of a column
 };
@@ -172,6 +173,40 @@ void RecordColumns::split(std::string_view bytes, const FieldShape& shape, Messa
     put_varint(m_written[message.tags], 0);
 }
 
+// Only what fields there are is looked at. Their values are counted, and passed over when somebody wants one behind them.
+bool RecordColumns::pass_over() { return pass_over(event_shape, *m_event); }
+
+bool RecordColumns::pass_over(const FieldShape& shape, Message& message) {
+    std::string_view tags = m_left[message.tags];
+    for (std::uint64_t tag = 0;;) {
+        if (!take_varint(tags, tag)) return false;
+        if (tag == 0) break;
+        Field& field = field_of(message, tag, shape);
+        if (!field.shape)
+            ++field.passed_over;
+        else if (!pass_over(*field.shape, *field.message))
+            return false;
+    }
+    m_left[message.tags] = tags;
+    return true;
+}
+
+bool RecordColumns::catch_up(Field& field) {
+    std::string_view left = m_left[field.column], value;
+    std::uint64_t number = 0, last = field.last;
+    const bool bytes = (field.tag & 7) == wire_bytes;
+    for (; field.passed_over > 0; --field.passed_over) {
+        if (!take_varint(left, number)) return false;
+        if (!bytes)
+            last = step_from(last, number);
+        else if (!take_bytes(left, number, value))
+            return false;
+    }
+    field.last = last;
+    m_left[field.column] = left;
+    return true;
+}
+
 bool RecordColumns::take(std::string& out) { return join(out, event_shape, *m_event); }
 
 bool RecordColumns::join(std::string& out, const FieldShape& shape, Message& message) {
@@ -193,6 +228,7 @@ bool RecordColumns::join(std::string& out, const FieldShape& shape, Message& mes
             out.insert(begin + 1, rest);
             continue;
         }
+        if (field.passed_over > 0 && !catch_up(field)) return false;
         if (!take_varint(m_left[field.column], number)) return false;
         if ((tag & 7) == wire_bytes) {
             std::string_view value;

@@ -48,6 +48,8 @@ class RecordColumns {
     const std::vector<std::string>& columns() const { return m_written; }
     // Appends the next event to `out`. False: the columns do not hold it.
     bool take(std::string& out);
+    // The same for one that nobody wants, in a third of the time.
+    bool pass_over();
 
   private:
     struct Field;
@@ -56,6 +58,8 @@ class RecordColumns {
     Field& field_of(Message& message, std::uint64_t tag, const struct FieldShape& shape);
     void split(std::string_view bytes, const struct FieldShape& shape, Message& message);
     bool join(std::string& out, const struct FieldShape& shape, Message& message);
+    bool pass_over(const struct FieldShape& shape, Message& message);
+    bool catch_up(Field& field);
 
     std::vector<std::string> m_written;
     std::vector<std::string_view> m_left;

@@ -51,17 +51,8 @@ base::Error RecordReader::damaged(const UnpackedBlocks::Block& block, const base
                            m_connection->path() + " cannot be read: " + why.message);
 }
 
-base::Result<> RecordReader::unpack(UnpackedBlocks::Block& block, std::uint64_t lsn, bool whole) {
-    auto done = whole ? block.records.all() : block.records.up_to(lsn);
-    if (done.ok() && block.records.size() == 0) done = base::data_loss("their block is empty");
-    return done.ok() ? done : damaged(block, done.error());
-}
-
-base::Result<UnpackedBlocks::Ptr> RecordReader::block_from(std::uint64_t lsn, bool whole) {
-    if (auto known = m_connection->unpacked().of(lsn)) {
-        if (auto done = unpack(*known, lsn, whole); !done.ok()) return done.error();
-        return known;
-    }
+base::Result<UnpackedBlocks::Ptr> RecordReader::block_from(std::uint64_t lsn) {
+    if (auto known = m_connection->unpacked().of(lsn)) return known;
     if (!m_block.is_prepared()) {
         const auto there = has_blocks(*m_connection);
         if (!there.ok()) return there.error();
@@ -84,9 +75,9 @@ base::Result<UnpackedBlocks::Ptr> RecordReader::block_from(std::uint64_t lsn, bo
                        ? UnpackedRecords::none_yet(bytes)
                        : base::Result<UnpackedRecords>(base::data_loss("the checksum of their block is wrong"));
     m_block.reset();
+    if (records.ok() && records->holds_none()) records = base::data_loss("their block is empty");
     if (!records.ok()) return damaged(*block, records.error());
     block->records = std::move(*records);
-    if (auto done = unpack(*block, lsn, whole); !done.ok()) return done.error();
     m_connection->unpacked().keep(block);
     return UnpackedBlocks::Ptr(std::move(block));
 }
@@ -110,17 +101,14 @@ base::Result<bool> RecordReader::at(std::uint64_t lsn, StoredRecord& record) {
         if (step == Statement::Step::error) return m_connection->error("cannot read");
         if (step == Statement::Step::row) return true;
     }
-    const auto block = block_from(lsn, false);
+    const auto block = block_from(lsn);
     if (!block.ok()) return block.error();
     if (!*block || lsn < (*block)->first_lsn) return false;
-    const UnpackedRecords& records = (*block)->records;
-    // In its place, or before it, where others are missing.
-    for (std::size_t i = std::min<std::uint64_t>(lsn - (*block)->first_lsn, records.size() - 1);; --i) {
-        const StoredRecord found = records[i];
-        if (found.lsn > lsn && i > 0) continue;
-        if (found.lsn == lsn) copy(found);
-        return found.lsn == lsn;
-    }
+    StoredRecord found;
+    const auto there = (*block)->records.find(lsn, found);
+    if (!there.ok()) return damaged(**block, there.error());
+    if (*there) copy(found);
+    return *there;
 }
 
 base::Result<> RecordReader::each(std::uint64_t from_lsn, const Take& take) {
@@ -133,7 +121,9 @@ base::Result<> RecordReader::each(std::uint64_t from_lsn, const Take& take) {
         const auto row =
             step == Statement::Step::row ? static_cast<std::uint64_t>(m_rows.number(0)) : std::numeric_limits<std::uint64_t>::max();
         if (step != Statement::Step::error && row != next) {
-            const auto block = block_from(next, true);
+            auto block = block_from(next);
+            if (block.ok() && *block)
+                if (auto done = (*block)->records.all(); !done.ok()) block = damaged(**block, done.error());
             if (!block.ok() || (*block && (*block)->first_lsn < row)) m_rows.reset();
             if (!block.ok()) return block.error();
             if (*block && (*block)->first_lsn < row) {

@@ -44,9 +44,8 @@ class RecordReader {
     Range lost() const { return m_lost; }
 
   private:
-    // That has it, or else the next one; null: there is none. Unpacked up to that record, or whole.
-    base::Result<UnpackedBlocks::Ptr> block_from(std::uint64_t lsn, bool whole);
-    base::Result<> unpack(UnpackedBlocks::Block& block, std::uint64_t lsn, bool whole);
+    // That has it, or else the next one; null: there is none.
+    base::Result<UnpackedBlocks::Ptr> block_from(std::uint64_t lsn);
     base::Error damaged(const UnpackedBlocks::Block& block, const base::Error& why);
     base::Result<> prepare(Statement& statement, const char* sql);
 

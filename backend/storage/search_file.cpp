@@ -106,6 +106,11 @@ base::Result<> SearchFile::clear() {
 }
 
 base::Result<> SearchFile::put(const GrowingPart& part, IndexedUpTo up_to) { return write(&part, up_to); }
+base::Result<> SearchFile::put_unfinished(const GrowingPart& part, IndexedUpTo up_to) {
+    auto done = write(&part, up_to);
+    if (done.ok()) --m_next_part;
+    return done;
+}
 base::Result<> SearchFile::put(IndexedUpTo up_to) { return write(nullptr, up_to); }
 
 base::Result<> SearchFile::write(const GrowingPart* part, IndexedUpTo up_to) {

@@ -35,7 +35,8 @@ class SearchFile {
     IndexedUpTo indexed() const { return m_indexed; }
     std::int64_t next_part() const { return m_next_part; }
     base::Result<> put(const GrowingPart& part, IndexedUpTo up_to);
-    base::Result<> put(IndexedUpTo up_to);  // there was no payment in between
+    base::Result<> put_unfinished(const GrowingPart& part, IndexedUpTo up_to);  // as take_up_last() leaves it: it goes on growing
+    base::Result<> put(IndexedUpTo up_to);                                      // there was no payment in between
     // The last part, if it has fewer than `full` payments: it goes on growing in memory, and the next put() writes it anew. Until then it
     // is here as it was. Else an empty one.
     base::Result<GrowingPart> take_up_last(std::size_t full);

@@ -17,6 +17,8 @@ namespace {
 constexpr std::size_t records_of_a_read = 2000;
 constexpr std::size_t queued_most = 20'000;             // records; what is more is read from the log
 constexpr std::uint64_t records_of_a_part = 1'000'000;  // so that a start has not much to read again
+constexpr std::size_t written_between = 4;              // a growing part is saved whenever another quarter is full: a killed process loses
+                                                        // at most that quarter
 constexpr auto after_start = std::chrono::seconds(2);
 constexpr auto after_failure = std::chrono::seconds(30);  // the disk may have room again
 constexpr int behind_commits = 10;                        // as `nice` has it
@@ -139,6 +141,7 @@ base::Result<> SearchIndex::follow(SearchFile& file) {
         m_part_number = file.next_part();
         m_indexed = file.indexed();
         m_part_from = m_indexed.lsn + 1;
+        m_changed.notify_all();  // it may know all that there is
     }
     if (auto forgotten = forget(file); !forgotten.ok()) return forgotten;
     for (;;) {
@@ -231,8 +234,10 @@ base::Result<> SearchIndex::passed(SearchFile& file, IndexedUpTo record) {
         m_hurry = m_hurry && record.lsn < m_durable;
         m_changed.notify_all();
     }
-    if (m_part.size() < m_settings.payments_of_part && record.lsn - m_part_from < records_of_a_part) return base::Ok{};
-    return write_part(file);
+    if (m_part.size() >= m_settings.payments_of_part || record.lsn - m_part_from >= records_of_a_part) return write_part(file);
+    if (m_part.size() < m_taken_up + std::max<std::size_t>(m_settings.payments_of_part / written_between, 1)) return base::Ok{};
+    m_taken_up = m_part.size();
+    return file.put_unfinished(m_part, record);
 }
 
 base::Result<> SearchIndex::write_part(SearchFile& file) {
@@ -309,6 +314,7 @@ base::Result<FoundPayments> SearchIndex::search(const events::SearchTerms& terms
     {
         std::lock_guard lock(m_mutex);
         if (m_indexed.lsn < m_durable) found.indexed_hlc = std::max<std::int64_t>(m_indexed.hlc, 1);
+        found.unread = m_unread;
         found.complete = found.indexed_hlc == 0 && !m_unread;
     }
     std::int64_t below = 0;

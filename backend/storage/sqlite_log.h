@@ -25,7 +25,7 @@ namespace indoubt::storage {
 
 class VfsShim;
 
-inline constexpr int schema_version = 5;
+inline constexpr int schema_version = 6;
 
 struct LogOptions {
     std::string node;                                   // names the threads: "T-log", "T-checkpoint"

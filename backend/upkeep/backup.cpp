@@ -36,8 +36,8 @@ void clear(const std::filesystem::path& directory) {
     for (const auto& entry : std::filesystem::directory_iterator(directory, ignored)) std::filesystem::remove_all(entry.path(), ignored);
 }
 
-// What lies beside the logs: who may do what, whose tokens go on working at the copy, and the rules for alerts. What these files say is not
-// judged here: the cluster that starts with them does. Nothing: there is no such file.
+// What lies beside the logs: who may do what, whose tokens go on working at the copy, the rules for alerts, and types of payments. What
+// these files say is not judged here: the cluster that starts with them does. Nothing: there is no such file.
 base::Result<std::optional<FileSum>> copy_beside(std::string_view name, const std::filesystem::path& from,
                                                  const std::filesystem::path& to) {
     std::error_code code;
@@ -92,7 +92,8 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
         return base::data_loss("no log can be read: " + why);
     }
     for (const auto& [name, sum] :
-         {std::pair(std::string_view(storage::people_file), &manifest.people), std::pair(rules::book_file, &manifest.rules)}) {
+         {std::pair(std::string_view(storage::people_file), &manifest.people), std::pair(rules::book_file, &manifest.rules),
+          std::pair(std::string_view(storage::types_file), &manifest.types)}) {
         const auto copied = copy_beside(name, source.data_directory, directory);
         if (!copied) return copied.error();
         *sum = *copied;
@@ -161,7 +162,8 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
             return base::data_loss("the backup is damaged: " + file.string() + " is not as it was written; use another backup");
     }
     for (const auto& [name, written] :
-         {std::pair(std::string_view(storage::people_file), manifest->people), std::pair(rules::book_file, manifest->rules)}) {
+         {std::pair(std::string_view(storage::people_file), manifest->people), std::pair(rules::book_file, manifest->rules),
+          std::pair(std::string_view(storage::types_file), manifest->types)}) {
         if (!written) continue;
         const auto file = directory / name;
         const auto sum = sum_of(file);
@@ -185,6 +187,8 @@ base::Result<Manifest> restore(const std::filesystem::path& directory, const std
             if (auto put = put_log(directory, log, data, *random); !put) return put;
         if (manifest->people)
             if (auto copied = copy_beside(storage::people_file, directory, data); !copied) return copied.error();
+        if (manifest->types)
+            if (auto copied = copy_beside(storage::types_file, directory, data); !copied) return copied.error();
         if (auto copied = copy_rules(directory, data); !copied) return copied;
         if (!manifest->protocol.empty())
             if (auto kept = security::write_private_file(data / storage::protocol_file, manifest->protocol + "\n"); !kept) return kept;

@@ -54,7 +54,8 @@ std::string text(const Manifest& manifest) {
             << "\n";
         if (!log.damage.empty()) out << "damaged " << log.written_lsn << " " << on_one_line(log.damage) << "\n";
     }
-    for (const auto& [name, sum] : {std::pair("people ", manifest.people), std::pair("rules ", manifest.rules)})
+    for (const auto& [name, sum] :
+         {std::pair("people ", manifest.people), std::pair("rules ", manifest.rules), std::pair("types ", manifest.types)})
         if (sum) out << name << sum->bytes << " " << hex(sum->checksum, 8) << "\n";
     const std::string lines = out.str();
     return lines + "end " + hex(wire::crc32c(lines), 8) + "\n";
@@ -84,8 +85,8 @@ base::Result<Manifest> parse_manifest(const std::string& text) {
             manifest.name = line.substr(5);
         else if (word == "protocol")
             manifest.protocol = line.substr(9);
-        else if (word == "people" || word == "rules") {
-            FileSum& sum = (word == "people" ? manifest.people : manifest.rules).emplace();
+        else if (word == "people" || word == "rules" || word == "types") {
+            FileSum& sum = (word == "people" ? manifest.people : word == "rules" ? manifest.rules : manifest.types).emplace();
             words >> sum.bytes >> std::hex >> sum.checksum;
         } else if (word == "log") {
             SavedLog log;

@@ -41,6 +41,7 @@ struct Manifest {
     std::vector<SavedLog> logs;
     std::optional<FileSum> people = {};  // who may do what there; nothing: nobody but its owner
     std::optional<FileSum> rules = {};   // for alerts; nothing: there are none, or an earlier version made the backup and did not say
+    std::optional<FileSum> types = {};   // of payments; nothing: those that every cluster knows
     std::vector<base::NodeId> damaged() const;
 };
 

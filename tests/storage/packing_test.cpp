@@ -5,6 +5,7 @@
 
 #include <QFile>
 #include <QTemporaryDir>
+#include <algorithm>
 #include <limits>
 
 #include "formats/unpack.h"
@@ -114,6 +115,36 @@ class PackingTest : public QObject {
         QCOMPARE(comes_back(records), QString());
     }
 
+    // Those that nobody asks for are passed over; each is there all the same when its turn comes, in whatever order.
+    void one_record_of_a_block_is_found_without_the_others() {
+        std::vector<Kept> records;
+        for (std::uint64_t lsn = 1; lsn <= 600; ++lsn)
+            if (lsn % 9 != 0) records.push_back(sample(lsn));
+        for (std::size_t i = 0; i < records.size(); i += 13) records[i].event += "\x18\x81";  // no codec wrote that: it stays in one piece
+        std::vector<StoredRecord> all;
+        for (const Kept& kept : records) all.push_back(stored(kept));
+        const std::string block = storage::pack_records(all);
+        base::Prng random(8);
+        StoredRecord record;
+        for (int round = 0; round < 60; ++round) {
+            auto unpacked = storage::UnpackedRecords::none_yet(block);
+            QVERIFY(unpacked.ok());
+            std::uint64_t lsn = 0;
+            for (int i = 0; i < 12; ++i) {
+                lsn = round % 3 == 0 ? random.below(700) : std::min<std::uint64_t>(lsn + random.below(120), 700);
+                const auto kept = std::find_if(records.begin(), records.end(), [lsn](const Kept& one) { return one.lsn == lsn; });
+                const auto found = unpacked->find(lsn, record);
+                QVERIFY(found.ok());
+                QCOMPARE(*found, kept != records.end());
+                if (*found) QVERIFY(keep(record) == *kept);
+            }
+            QVERIFY(unpacked->all().ok());
+            QCOMPARE(unpacked->size(), records.size());
+            for (std::size_t i = 0; i < records.size(); ++i) QVERIFY(keep((*unpacked)[i]) == records[i]);
+            QVERIFY(*unpacked->find(records[5].lsn, record) && keep(record) == records[5]);
+        }
+    }
+
     void damaged_blocks_are_refused_and_never_crash() {
         std::vector<Kept> records;
         for (std::uint64_t lsn = 1; lsn <= 100; ++lsn) records.push_back(sample(lsn));
@@ -131,6 +162,10 @@ class PackingTest : public QObject {
                 one = static_cast<char>(one ^ static_cast<char>(1 + random.below(255)));
             }
             const auto unpacked = storage::UnpackedRecords::of(hurt);
+            StoredRecord record;
+            if (auto some = storage::UnpackedRecords::none_yet(hurt); some.ok())
+                for (int i = 0; i < 4; ++i)
+                    if (const auto found = some->find(random.below(110), record); found.ok() && *found) (void)keep(record);
             if (round % 4 == 0) QVERIFY(!unpacked.ok());
             for (std::size_t i = 0; unpacked.ok() && i < unpacked->size(); ++i) (void)keep((*unpacked)[i]);
         }

@@ -227,6 +227,30 @@ class SearchIndexTest : public QObject {
         ask(log);
     }
 
+    // Of a part that is not full yet, a quarter at most is in memory alone.
+    void after_a_crash_little_is_read_again() {
+        const std::string file = path("killed.db");
+        constexpr std::uint64_t records_of_payment = 2;
+        std::uint64_t lsn = 0, first = 1;
+        for (const std::uint64_t last : {payments_of_part - 10, payments_of_part + 70, payments}) {
+            WaitedLog log(file, options());
+            log.log().index_payments();
+            for (; first <= last; first += 10) {
+                lsn = write(log, first, std::min(first + 9, last), lsn);
+                QVERIFY(lsn != 0 && log.log().catch_up_search(20'000));
+            }
+            log.log().abandon();
+            const auto kept = storage::SearchFile::open(storage::search_file_of(file));
+            QVERIFY(kept.ok());
+            QVERIFY2(lsn - kept->indexed().lsn <= records_of_payment * (payments_of_part / 4 + 10),
+                     qPrintable(QString::number(lsn - kept->indexed().lsn)));
+        }
+        WaitedLog log(file, options());
+        log.log().index_payments();
+        QVERIFY(log.log().catch_up_search(20'000));
+        ask(log);
+    }
+
     void a_file_that_is_damaged_in_its_middle_is_made_anew() {
         const std::string file = path("hurt.db"), index = storage::search_file_of(file);
         {
