@@ -30,14 +30,14 @@ events::Heuristic forced_at_payer(const view::Transaction& t) {
     return events::Heuristic::none;
 }
 
-// Whether the payer's bank has the amount on hold. One that does not answer may have done more than it has told.
+// Whether the payer's bank has the amount on hold. One that went down meanwhile may have done more than it has told.
 enum class Hold { on, none, unknown };
 Hold hold_at_payer(const view::View& view, const view::Transaction& t) {
     Hold hold = t.payment ? Hold::none : Hold::unknown;
     for (const auto& branch : t.branches) {
         if (!t.payment || !takes_from_payer(*t.payment, branch.node)) continue;
         if (branch.locked) return Hold::on;
-        if (!reached(view, branch.node)) hold = Hold::unknown;
+        if (branch_fact(view, t, branch) == commit::Fact::unknown) hold = Hold::unknown;
     }
     return hold;
 }
@@ -86,7 +86,13 @@ std::string not_again() {
 }
 
 Sentences settled(const view::View& view, const view::Transaction& t) {
-    if (t.decision == events::Outcome::commit || t.state == view::PaymentState::committed) return {"Your payment went through."};
+    if (t.decision == events::Outcome::commit || t.state == view::PaymentState::committed) {
+        const std::string type = t.payment ? t.payment->type : std::string();
+        if (type == "card-authorise") return {"Your card was accepted. The shop takes the money when it delivers."};
+        if (type == "card-release") return {"The shop has given the money back before taking it."};
+        if (type == "refund" || type == "return") return {"The money was sent back."};
+        return {"Your payment went through."};
+    }
     if (paid_again(view, t)) return {"Your payment was not carried out.", not_again()};
     return {"Your payment was not carried out. You may pay again."};
 }
@@ -99,13 +105,16 @@ Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view
             return {being_settled(view, t)};
         case commit::Verdict::safe_to_commit:
             return {"Your payment is going through; the booking is late.",
-                    t.held_minor() > 0 ? "The amount is reserved: please do not pay again." : "Please do not pay again."};
+                    hold_at_payer(view, t) == Hold::on ? "The amount is reserved: please do not pay again." : "Please do not pay again."};
         case commit::Verdict::safe_to_roll_back:
             // Safe is not done: until its bank has heard of it the amount is on hold.
-            if (t.held_minor() > 0)
+            if (hold_at_payer(view, t) == Hold::on)
                 return {
                     "Your payment will not be carried out. The amount is still reserved and is being released; please do not pay again "
                     "until we confirm."};
+            if (hold_at_payer(view, t) == Hold::unknown)
+                return {
+                    "Your payment will not be carried out. The amount may still be reserved; please do not pay again until we confirm."};
             if (paid_again(view, t)) return {"Your payment was not carried out. The amount is released.", not_again()};
             return {"Your payment was not carried out. The amount is released; you may pay again."};
         case commit::Verdict::settled:

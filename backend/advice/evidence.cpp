@@ -33,7 +33,19 @@ Fact coordinator_fact(const view::View& view, const view::Transaction& t) {
     return others_decide ? Fact::unknown : Fact::preparing;
 }
 
-Fact branch_fact(const view::View& view, const view::Branch& branch) {
+// It has no record of the payment, and no YES under way that a node which is away may yet come back with. A node knows what it has. Of one
+// that is away it is certain where it was down or suspended before the payment began, or went away only once that was over.
+static bool has_nothing(const view::View& view, const view::Transaction& t, const view::Branch& branch) {
+    if (reached(view, branch.node)) return true;
+    const auto* row = view.node(branch.node);
+    if (!row) return false;
+    // Whoever only heard that it is away (batch/surroundings.h) cannot tell since when; who saw it go was told why.
+    if (!row->why_down.empty() && row->since_hlc < t.begun_hlc) return true;
+    const bool was_there = row->incarnation != 0;  // else it has not started in all the time that is known
+    return was_there && !view.may_have_written(branch.node, t.xid) && !t.open() && t.ended_hlc != 0 && t.ended_hlc < row->since_hlc;
+}
+
+Fact branch_fact(const view::View& view, const view::Transaction& t, const view::Branch& branch) {
     // Forced one way and standing the other: its damage is made good by what was decided.
     if (branch.heuristic == events::Heuristic::rollback && branch.phase == BranchPhase::committed) return Fact::committed;
     if (branch.heuristic == events::Heuristic::commit && branch.phase == BranchPhase::aborted) return Fact::aborted;
@@ -47,7 +59,7 @@ Fact branch_fact(const view::View& view, const view::Branch& branch) {
             return view::decision_record(branch) ? Fact::refused : Fact::refusing;
         case BranchPhase::read_only: return Fact::read_only;
         case BranchPhase::forgotten: return Fact::nothing;
-        default: return reached(view, branch.node) ? Fact::nothing : Fact::unknown;
+        default: return has_nothing(view, t, branch) ? Fact::nothing : Fact::unknown;
     }
 }
 
@@ -66,7 +78,7 @@ std::vector<commit::Reading> readings_of(const view::View& view, const view::Tra
     if (t.pre_committed) readings.front().leans = events::Outcome::commit;
     if (elsewhere) readings.push_back({t.decided_at, true, false, reached(view, t.decided_at), decides, lsn, as_of(t.decided_at)});
     for (const auto& branch : t.branches) {
-        Fact fact = branch_fact(view, branch);
+        Fact fact = branch_fact(view, t, branch);
         if (fact == Fact::nothing && view.may_have_lost(branch.node, t.xid)) fact = Fact::unknown;  // it may have said YES
         readings.push_back({branch.node, false, branch.updater, reached(view, branch.node), fact, view::evidence_lsn(branch), as_of(branch.node)});
         if (branch.stand != view::Branch::Stand::none) readings.back().leans = branch.stand == view::Branch::Stand::pre_committed ? events::Outcome::commit : events::Outcome::abort;

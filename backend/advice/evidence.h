@@ -13,7 +13,7 @@ namespace indoubt::advice {
 
 bool reached(const view::View& view, base::NodeId node);
 commit::Fact coordinator_fact(const view::View& view, const view::Transaction& transaction);
-commit::Fact branch_fact(const view::View& view, const view::Branch& branch);
+commit::Fact branch_fact(const view::View& view, const view::Transaction& transaction, const view::Branch& branch);
 // The coordinator first, then the branches in the order of enrolment.
 std::vector<commit::Reading> readings_of(const view::View& view, const view::Transaction& transaction);
 // Who keeps the decision beside the coordinator, and what they have accepted; size 0: nobody does.

@@ -146,17 +146,24 @@ std::optional<Remedy> remedy_of(const commit::Advice& advice) {
     return Remedy{OrderKind::retry};
 }
 
-base::NodeId start_first(const view::View& view, const commit::Advice& advice) {
-    const bool undetermined = advice.verdict == Verdict::undetermined;
-    if (!undetermined) {
-        const auto remedy = remedy_of(advice);
+std::vector<base::NodeId> all_to_start(const view::View& view, const commit::Advice& advice) {
+    const auto remedy = remedy_of(advice);
+    const bool refuser_away = remedy && remedy->order == events::OrderKind::refuse && !reached(view, remedy->branch);
+    const bool has_to_answer = advice.verdict == Verdict::undetermined || refuser_away;
+    if (!has_to_answer) {
         if (!remedy || (remedy->order != events::OrderKind::deliver && remedy->order != events::OrderKind::retry)) return {};
         if (std::any_of(advice.to_tell.begin(), advice.to_tell.end(), [&](base::NodeId node) { return reached(view, node); })) return {};
     }
-    for (const auto node : undetermined ? advice.would_settle : advice.to_tell)
+    std::vector<base::NodeId> away;
+    for (const auto node : has_to_answer ? advice.would_settle : advice.to_tell)
         if (const auto* row = view.node(node); row && (row->state == view::NodeState::down || row->state == view::NodeState::suspended))
-            return node;
-    return {};
+            away.push_back(node);
+    return away;
+}
+
+base::NodeId start_first(const view::View& view, const commit::Advice& advice) {
+    const auto away = all_to_start(view, advice);
+    return away.empty() ? base::NodeId() : away.front();
 }
 
 // untranslated: commands

@@ -41,6 +41,8 @@ std::optional<Remedy> remedy_of(const commit::Advice& advice);
 // The node that has to be started or resumed first: it is down or suspended, and without it no order changes anything, for nobody who is up
 // knows the decision, or nobody who is up misses it. Empty: none.
 base::NodeId start_first(const view::View& view, const commit::Advice& advice);
+// That one, and behind it all others that are away and might do as well.
+std::vector<base::NodeId> all_to_start(const view::View& view, const commit::Advice& advice);
 
 // The next step as it is typed, "indoubtctl node restart B": the command line and a report say the same. Empty: there is none that forces
 // nothing, and can make nothing wrong that was forced.

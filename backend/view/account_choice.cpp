@@ -14,6 +14,9 @@ std::vector<AccountRow> accounts_of(const View& view, NodeId node, std::string_v
         if (auto alone = view.account(at.node, number)) found.push_back(std::move(*alone));
         for (auto& row : view.accounts_at_banks(at.node, number)) found.push_back(std::move(row));
     }
+    if (!found.empty()) return found;
+    found = view.accounts_by_alias(number);
+    std::erase_if(found, [&](const AccountRow& row) { return !node.empty() && row.node != node; });
     return found;
 }
 
@@ -45,6 +48,10 @@ ChosenAccount choose_account(const std::vector<AccountRow>& of_number, std::stri
         if (of_number.size() < 2) return chosen;
         std::string all;
         for (const AccountRow& row : of_number) all += (all.empty() ? "" : ", ") + full_name(row) + " at " + row.node.name();
+        if (base::parts_of(of_number.front().account).number != base::parts_of(of_number.back().account).number) {
+            chosen.unclear = "BE23: several accounts have this other name (" + all + "); name one of them by its number";
+            return chosen;
+        }
         chosen.unclear =
             "several accounts have the number " + base::parts_of(of_number.front().account).number + " (" + all + "); name the bank";
         return chosen;

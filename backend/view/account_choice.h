@@ -13,7 +13,8 @@
 
 namespace indoubt::view {
 
-// Every account with that number, whatever its bank, at one participant (`node` empty: at all of them).
+// Every account with that number, whatever its bank, at one participant (`node` empty: at all of them). If there is none: the account that
+// has it for another name, such as a phone number.
 std::vector<AccountRow> accounts_of(const View& view, NodeId node, std::string_view number);
 
 // An IBAN that is written in another way than books name it, and no account there was opened with that spelling.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/account_number.h"
+#include "view/account_line.h"
 #include "view/balance_at.h"
 
 namespace indoubt::view {
@@ -12,6 +13,7 @@ namespace indoubt::view {
 namespace {
 
 std::uint64_t hash_of(NodeId node, std::string_view account) { return base::Hasher().add(node.packed()).add(account).value(); }
+std::uint64_t alias_hash(std::string_view alias) { return base::Hasher().add(alias).value(); }
 
 }  // namespace
 
@@ -32,6 +34,7 @@ void AccountTable::set(NodeId node, const events::AccountLine& line, std::int64_
         m_index.insert(hash_of(node, line.name()), slot);
         if (const auto parts = base::parts_of(line.name()); !parts.bank.empty()) m_at_banks.insert(hash_of(node, parts.number), slot);
         m_entries.push_back(std::move(entry));
+        take_settings(slot, line);
         m_order.insert(node, static_cast<AccountOrder::Slot>(slot), [this](AccountOrder::Slot other) { return std::string_view(m_entries[other]->row.account); });
         m_sums[line.currency] += line.posted_minor;
         return;
@@ -46,13 +49,11 @@ void AccountTable::set(NodeId node, const events::AccountLine& line, std::int64_
     }
     const AccountRow& old = m_entries[known]->row;
     const bool as_known = old.posted_minor == line.posted_minor && old.currency == line.currency && old.known_hlc != 0;
-    if (as_known && old.holder == line.holder && old.limit_minor == line.limit_minor && old.alone == line.alone) return;
+    if (as_known && has_settings(old, line)) return;
     AccountRow& row = own(m_entries.edit(known)).row;
     m_sums[row.currency] -= row.posted_minor;
-    row.holder = line.holder;
+    take_settings(known, line);
     row.currency = line.currency;
-    row.limit_minor = line.limit_minor;
-    row.alone = line.alone;
     row.posted_minor = line.posted_minor;
     row.changed_hlc = hlc;
     if (!as_known) {  // something was not seen: what the account held before is not known
@@ -67,11 +68,28 @@ void AccountTable::settle(NodeId node, std::string_view account, const events::A
     const std::uint64_t slot = slot_of(node, account);
     if (slot == CowIndex::none) return;
     AccountRow& row = own(m_entries.edit(slot)).row;
-    row.holder = line.holder;
-    row.limit_minor = line.limit_minor;
-    row.alone = line.alone;
+    take_settings(slot, line);
     row.bank = line.bank;
     row.changed_hlc = hlc;
+}
+
+void AccountTable::take_settings(std::uint64_t slot, const events::AccountLine& line) {
+    AccountRow& row = own(m_entries.edit(slot)).row;
+    if (row.aliases != line.aliases)
+        for (const std::string_view alias : aliases_of(line.aliases))
+            if (const auto hash = alias_hash(alias); m_aliases.find(hash, [&](std::uint64_t other) { return other == slot; }) == CowIndex::none) m_aliases.insert(hash, slot);
+    set_line(row, line);
+}
+
+std::vector<AccountRow> AccountTable::by_alias(std::string_view alias) const {
+    std::vector<AccountRow> found;
+    (void)m_aliases.find(alias_hash(alias), [&](std::uint64_t slot) {
+        const AccountRow& row = m_entries[slot]->row;
+        const auto aliases = aliases_of(row.aliases);
+        if (std::find(aliases.begin(), aliases.end(), alias) != aliases.end()) found.push_back(row);
+        return false;  // there may be another one
+    });
+    return found;
 }
 
 void AccountTable::lose(NodeId node, std::int64_t hlc) {

@@ -44,6 +44,7 @@ class AccountTable {
     void visit(NodeId node, std::string_view after, const std::function<bool(const AccountRow&)>& visit) const;
     // Those that the node's books call NUMBER@BANK, of one number; sorted by bank.
     std::vector<AccountRow> at_banks(NodeId node, std::string_view number) const;
+    std::vector<AccountRow> by_alias(std::string_view alias) const;  // one, if nobody made a mistake
     std::map<Currency, std::int64_t> sums() const { return m_sums; }
 
   private:
@@ -53,9 +54,11 @@ class AccountTable {
         std::shared_ptr<const AccountRow> before;  // its node lost records, and has not named it since
     };
     std::uint64_t slot_of(NodeId node, std::string_view account) const;
+    void take_settings(std::uint64_t slot, const events::AccountLine& line);
     CowDeque<std::shared_ptr<Entry>, 64> m_entries;
     CowIndex m_index;
     CowIndex m_at_banks;  // by node and bare number: each payment asks, and a search in the sorted list would cost it twenty comparisons
+    CowIndex m_aliases;   // by the hash of each that an account has or had
     AccountOrder m_order;
     std::map<Currency, std::int64_t> m_sums;
 };

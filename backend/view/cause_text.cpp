@@ -6,7 +6,9 @@
 #include <set>
 
 #include "view/causes.h"
+#include "view/foreign.h"
 #include "view/obstacles.h"
+#include "view/other_program.h"
 
 namespace indoubt::view {
 
@@ -52,15 +54,23 @@ std::string over_text(const std::string& name, const Cause& cause) {
 
 std::string text(const View& view, const Cause& cause) {
     using Kind = Cause::Kind;
-    const std::string name = name_in(view, cause.node);
+    const bool foreign = is_other_program(view, cause.node);
+    const std::string name = foreign ? program_name(view, cause) : name_in(view, cause.node);
     if (cause.over()) return over_text(name, cause);
     const bool mended = cause.mended_hlc != 0;
+    if (cause.node == own_node) return "a decision has yet to be carried out by a server";
+    if (foreign && settles_itself(cause.node))
+        return "a PostgreSQL subscription has prepared transactions: leave them alone, it ends them by itself";
+    if (foreign) return name + " has prepared transactions and does not end them";
+    if (cause.kind == Kind::damage && view.shape() && has_databases(*view.shape()))
+        return name + " has ended a transaction against the decision";
     switch (cause.kind) {
         case Kind::node_down:
             return mended ? name + " is back, and what waited for it has yet to be tried again" : name + " does not answer";
         case Kind::node_suspended:
             return mended ? name + " goes on, and what waited for it has yet to be tried again" : name + " is suspended";
         case Kind::no_answer:
+            if (!cause.said.empty()) return name + " is slow: " + cause.said;
             return name + (cause.late ? " answers late" : " is up but does not answer");
         case Kind::held_message:
             return "a message to " + name + " is held back";
@@ -68,6 +78,13 @@ std::string text(const View& view, const Cause& cause) {
             if (mended)
                 return "the link between " + cause.node.name() + " and " + cause.peer.name() +
                        " is whole again, and what waited for it is not over yet";
+            // cut_text() begins with the same words and goes on that both are up, which is wrong while one of them is away. Without the
+            // mark behind the bracket these would pass for a part of that sentence, and nobody would translate them.
+            if (is_away(view, cause.node) || is_away(view, cause.peer)) {  // translated: whole sentences
+                const std::string from = cause.node.name(), to = cause.peer.name();
+                return cause.both_ways ? "the link between " + from + " and " + to + " is cut"
+                                       : "the link from " + from + " to " + to + " is cut";
+            }
             return cut_text({cause.node, cause.peer, cause.both_ways});
         }
         case Kind::lock_wait:
@@ -84,6 +101,7 @@ std::string text(const View& view, const Cause& cause) {
         case Kind::lost_records:
             return name + " has lost its records of that time, and no branch that answers knows the outcome";
         case Kind::not_known:
+            if (!cause.said.empty()) return "not known who is slow: " + cause.said;
             return "not known: no record tells what payments waited for then";
         case Kind::rule:
             return cause.rule + ": " + cause.said;
@@ -92,12 +110,15 @@ std::string text(const View& view, const Cause& cause) {
 }
 
 bool waited_for_besides(const View& view, const Cause& cause, std::int64_t now_hlc) {
-    if (!cause.payments.empty() || cause.over() || (cause.kind != Cause::Kind::node_down && cause.kind != Cause::Kind::node_suspended))
-        return false;
+    const bool link = cause.kind == Cause::Kind::cut_link && cause.mended_hlc == 0;
+    const bool node = cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended;
+    if (!cause.payments.empty() || cause.over() || (!link && !node)) return false;
     const auto open = view.open_transactions();
     return std::any_of(open.begin(), open.end(), [&](const Xid& xid) {
         const TransactionPtr tx = view.find(xid);
         if (!tx || !tx->stuck(now_hlc)) return false;
+        const NodeRow* coordinator = view.node(xid.coordinator);
+        if (link) return keeps_apart({cause.node, cause.peer, cause.both_ways}, *tx, coordinator ? coordinator->incarnation : 0);
         const Branch* branch = tx->branch(cause.node);
         return branch ? branch->in_doubt() || vote_missing(*tx, *branch) : tx->xid.coordinator == cause.node;
     });

@@ -10,6 +10,7 @@
 #include "view/causes.h"
 #include "view/damage.h"
 #include "view/obstacles.h"
+#include "view/pace.h"
 #include "view/state.h"
 #include "view/why.h"
 
@@ -270,8 +271,13 @@ std::vector<Cause> View::causes(std::int64_t now_hlc) const {
         const Break& one = state.breaks[i];
         if (one.lasts() && (one.hurts || one.kind != Kind::cut_link)) groups.of(one.kind, one.node, one.since_hlc, i);
     }
-    for (const Spell& one : state.spells)
-        if (one.again && now_hlc - one.until_hlc <= quiet_ns && one.kind != Kind::heuristic && one.kind != Kind::damage && one.kind != Kind::held_message) groups.of(one.kind, one.node, one.since_hlc, none);
+    for (const Spell& one : state.spells) {
+        const auto stuck = [&](const Groups::Group& group) { return group.broken == none && root(group.cause.kind) == root(one.kind) && group.cause.node == one.node; };
+        if (!one.again || now_hlc - one.until_hlc > quiet_ns || one.kind == Kind::held_message) continue;
+        if (one.nameless() && one.in_time) continue;  // nobody was waited for, who could answer in time again
+        if (one.took_ns != 0 && std::any_of(groups.all.begin(), groups.all.end(), stuck)) continue;
+        groups.of(one.kind, one.node, one.since_hlc, none);
+    }
     for (Groups::Group& group : groups.all) {
         Cause& cause = group.cause;
         if (group.broken != none) {
@@ -282,9 +288,12 @@ std::vector<Cause> View::causes(std::int64_t now_hlc) const {
             group.hurts = broken.hurts || !group.members.empty();
         } else if (const Spell* spell = state.spell(cause.kind, cause.node, cause.since_hlc)) {
             cause.since_hlc = spell->since_hlc;
-            cause.late = root(cause.kind) == Kind::no_answer && spell->gets_on;
+            const bool slow = spell->took_ns != 0 && group.members.empty();  // else it does not just take a while any more
+            if (slow) cause.said = pace_text(*spell);
+            cause.late = root(cause.kind) == Kind::no_answer && (slow || spell->gets_on);
             const auto unsure = [spell](const Transaction* tx) { return under_way(*spell, *tx); };
-            if (group.members.empty() && (spell->in_time || std::none_of(well.begin(), well.end(), unsure))) {
+            const bool goes_on = slow && !spell->in_time;  // the next payment is as slow
+            if (group.members.empty() && !goes_on && (spell->in_time || std::none_of(well.begin(), well.end(), unsure))) {
                 cause.mended_hlc = spell->until_hlc;
                 cause.leaves_hlc = spell->until_hlc + quiet_ns;
                 cause.in_time = spell->in_time;
@@ -319,6 +328,11 @@ bool View::waits_for(const Transaction& tx, std::string_view written, std::int64
     const auto since_then = [&](const State::Reason& reason, std::string_view since) {
         const auto begins = [since](std::int64_t hlc) { return std::to_string(hlc) == since; };
         if (reason.broken != State::Reason::none) return begins(state.breaks[reason.broken].since_hlc);
+        if (reason.kind == Kind::heuristic || reason.kind == Kind::damage)
+            return std::any_of(state.notable.begin(), state.notable.end(), [&](State::Slot other) {
+                const auto same = state.why_forced(*state.transactions.get(other));
+                return same && same->kind == reason.kind && same->node == reason.node && begins(same->since_hlc);
+            });
         if (const Spell* spell = state.spell(reason.kind, reason.node, reason.since_hlc)) return begins(spell->since_hlc);
         if (begins(reason.since_hlc)) return true;
         const auto open = state.open_slots();  // the cause began with the first of those that wait for the same

@@ -14,6 +14,9 @@ inline constexpr std::int64_t catch_up_ns = base::limits::backoff_most_ms * 1'00
 // A slow node keeps one payment waiting, then the next. With less than this between them that is one cause, and it has not ended yet.
 inline constexpr std::int64_t quiet_ns = 15'000'000'000;
 
+// Nobody calls a payment slow that takes no longer. From stuck_after_ns on it has a cause of its own.
+inline constexpr std::int64_t slow_ns = 400'000'000;
+
 // A node that is slow is late with its votes and with what it is told: that is one cause.
 inline Cause::Kind root(Cause::Kind kind) { return kind == Cause::Kind::not_delivered ? Cause::Kind::no_answer : kind; }
 

@@ -109,7 +109,8 @@ CsvCells payment_cells(const Transaction& payment, const CsvLook& look) {
 
 CsvCells account_heads() {
     // untranslated: programs and formulas read them
-    return {"node", "account", "bank", "holder", "currency", "posted", "on_hold", "available", "changed"};
+    return {"node",    "account", "bank",  "holder", "currency", "posted",    "on_hold", "available",
+            "changed", "kind",    "state", "floor",  "ceiling",  "day_limit", "aliases"};
 }
 
 CsvCells account_cells(const AccountRow& account, const CsvLook& look) {
@@ -120,8 +121,14 @@ CsvCells account_cells(const AccountRow& account, const CsvLook& look) {
             account.currency.code(),
             decimal(account.posted_minor, account.currency),
             decimal(account.held_minor, account.currency),
-            decimal(account.posted_minor - account.held_minor, account.currency),
-            iso_time(account.changed_hlc, look.zone)};
+            events::has_floor(account.kind) ? decimal(account.available_minor(), account.currency) : std::string(),
+            iso_time(account.changed_hlc, look.zone),
+            std::string(events::word(account.kind)),
+            std::string(events::word(account.state)),
+            decimal(account.floor_minor, account.currency),
+            account.ceiling_minor == 0 ? std::string() : decimal(account.ceiling_minor, account.currency),
+            account.day_limit_minor == 0 ? std::string() : decimal(account.day_limit_minor, account.currency),
+            account.aliases};
 }
 
 CsvCells event_heads() {

@@ -84,6 +84,8 @@ void blame_refusal(Transaction& tx) {
     tx.reason = first->node.name() + " voted NO: " + first->reason;
 }
 
+}  // namespace
+
 bool is_among(const std::vector<std::uint64_t>& ascending, std::uint64_t slot) { return std::binary_search(ascending.begin(), ascending.end(), slot); }
 
 void keep_among(std::vector<std::uint64_t>& ascending, std::uint64_t slot, bool in) {
@@ -92,8 +94,6 @@ void keep_among(std::vector<std::uint64_t>& ascending, std::uint64_t slot, bool 
     if (in && !there) ascending.insert(place, slot);
     if (!in && there) ascending.erase(place);
 }
-
-}  // namespace
 
 void View::State::derive(Transaction& tx, Slot slot, std::int64_t hlc) {
     blame_refusal(tx);
@@ -133,7 +133,14 @@ void View::State::derive(Transaction& tx, Slot slot, std::int64_t hlc) {
         if (now) now->oldest_in_doubt_ns = std::max(now->oldest_in_doubt_ns, hlc - was_in_doubt);
     }
 
-    if (was_open && !tx.open()) close(tx, hlc);
+    if (was_open && !tx.open()) {
+        close(tx, hlc);
+        keep_pace(slot, tx);
+    }
+    if (!tx.open() && is_among(handed_over, slot)) {
+        keep_among(handed_over, slot, false);
+        if (tx.look_again_ns == 0) tx.look_again_ns = tx.ended_hlc;
+    }
     const bool was_kept = is_among(notable, slot) || is_among(awaited, slot);
     const bool touched = tx.heuristic != Heuristic::none || tx.damage || tx.order;  // few are: all others need no look at their branches
     keep_among(notable, slot, touched && tx.forced_open());

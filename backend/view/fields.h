@@ -135,6 +135,7 @@ constexpr void visit_fields(V& v, In<V, Transaction>& x) {
     v.shared(39, "request", x.request);
     v.fixed(40, "look_again_ns", x.look_again_ns);
     v.fixed(41, "told_hlc", x.told_hlc);
+    v.fixed(42, "order_hlc", x.order_hlc);
 }
 
 template <class V>
@@ -154,6 +155,12 @@ constexpr void visit_fields(V& v, In<V, AccountRow>& x) {
     v.name(15, "bank", x.bank);
     v.name(16, "name", x.account);
     v.flag(20, "unopened", x.unopened);
+    v.word(21, "kind", x.kind, events::account_kinds);
+    v.word(22, "state", x.state, events::account_states);
+    v.zigzag(23, "floor_minor", x.floor_minor);
+    v.zigzag(24, "ceiling_minor", x.ceiling_minor);
+    v.zigzag(25, "day_limit_minor", x.day_limit_minor);
+    v.name(26, "aliases", x.aliases);
 }
 
 template <class V>

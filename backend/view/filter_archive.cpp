@@ -100,7 +100,9 @@ SearchTerms value_term(const FilterNode& term, const FilterValue& value) {
         case FilterField::uetr:
         case FilterField::file:
         case FilterField::party:
+        case FilterField::follows:
         case FilterField::bic: return text_term(value);
+        case FilterField::type: return value.needle.within("transfer") ? SearchTerms{} : text_term(value);  // most payments name no type
         case FilterField::account: return account_term(value);
         case FilterField::currency: return holds(events::search_key(value.currency.code()));
         case FilterField::amount: return amount_term(term, value);

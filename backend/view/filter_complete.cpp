@@ -57,9 +57,12 @@ void suggest_values(FilterCompletion& completion, const FilterFieldInfo& field, 
         if (field.field == FilterField::by && tx.order) offer(tx.order->actor);
         if (field.field == FilterField::claimed) offer(tx.claimed_by);
         if (field.field == FilterField::protocol) offer(tx.protocol.name);
+        if (field.field == FilterField::manager) offer(tx.xid.coordinator.name());
         if (!tx.payment) continue;
         const auto& payment = *tx.payment;
         if (field.field == FilterField::ref) offer(payment.refs.reference);
+        if (field.field == FilterField::type) offer(payment.type);
+        if (field.field == FilterField::follows) offer(payment.follows);
         if (field.field == FilterField::e2e) offer(payment.refs.end_to_end_id);
         if (field.field == FilterField::uetr) offer(payment.refs.uetr);
         if (field.field == FilterField::file) offer(payment.refs.file);

@@ -43,6 +43,9 @@ const std::vector<FilterFieldInfo>& filter_fields() {
         {F::message, "message", T::choice, "message:", "an event about such a message", true},
         {F::record, "record", T::choice, "record:", "an event about such a record", true},
         {F::protocol, "protocol", T::text, "protocol:", "commit protocol"},
+        {F::manager, "manager", T::text, "manager:", "who decides: a node, or narayana and the like at a database"},
+        {F::type, "type", T::text, "type:", "transfer, card-capture, refund and the like"},
+        {F::follows, "follows", T::text, "follows:", "the payment that it continues, by its idempotency key; *: any"},
     };
     return fields;
 }
@@ -54,13 +57,13 @@ struct OtherName {
     bool same = false;  // and not only near
 };
 constexpr OtherName other_names[] = {
-    {"status", "state", true},  {"reference", "ref", true}, {"iban", "account", true},   {"swift", "bic", true},      {"ccy", "currency", true}, {"endtoend", "e2e", true},
+    {"status", "state", true},  {"server", "node", true},  {"reference", "ref", true}, {"iban", "account", true},   {"swift", "bic", true},      {"ccy", "currency", true}, {"endtoend", "e2e", true},
     {"end-to-end", "e2e", true}, {"operator", "by", true},   {"name", "party"},           {"customer", "party"},       {"debtor", "party"},       {"creditor", "party"},
     {"payer", "party"},         {"payee", "party"},         {"bank", "bic"},             {"date", "at"},              {"time", "at"},            {"day", "at"},
     {"begun", "at"},            {"started", "at"},          {"from", "since"},           {"after", "since"},          {"duration", "took"},      {"older", "age"},
     {"sum", "amount"},          {"value", "amount"},        {"money", "amount"},         {"id", "ref"},               {"invoice", "ref"},        {"error", "reason"},
     {"claim", "claimed", true},  {"claimed-by", "claimed", true}, {"claimed_by", "claimed", true}, {"owner", "claimed"},        {"assignee", "claimed"},
-    {"why", "reason"},          {"type", "kind"},           {"event", "kind"},           {"user", "by"},              {"transaction", "xid"},    {"locked", "held"},
+    {"why", "reason"},          {"event", "kind"},           {"user", "by"},              {"transaction", "xid"},    {"locked", "held"},
     {"\u72b6\u6001", "state", true}, {"\u91d1\u989d", "amount", true}, {"\u8d27\u5e01", "currency", true}, {"\u5e01\u79cd", "currency", true}, {"\u8282\u70b9", "node", true},  {"\u8d26\u6237", "account", true},
     {"\u8d26\u53f7", "account", true}, {"\u539f\u56e0", "reason", true}, {"\u65f6\u95f4", "at", true},      {"\u53c2\u8003\u53f7", "ref", true}, {"\u6587\u4ef6", "file", true},
     {"\u8ba4\u9886", "claimed", true}, {"\u8ba4\u9886\u4eba", "claimed", true}};
@@ -123,7 +126,8 @@ const std::vector<FilterChoice>& filter_choices(FilterField field) {
         {"overdue", "past its due time and open"},
         {"undelivered", "COMMIT is decided, and a branch has not heard it"}, {"unheard", "COMMIT or ABORT is decided, and a branch in doubt has not heard it"}, {"uncompared", "a forced outcome that still has to be compared and forgotten"}, {"uncorrected", "damage neither put right nor forgotten"},
         {"to-approve", "somebody asks a second person to approve a forced outcome"},
-        {"to-tell", "over and claimed, and the customer has not been told since how it ended"},
+        {"to-tell", "over, and its customer waits to hear how it ended"},
+        {"look-again", "to be looked at again: its time has come, or it ended before a colleague took it"},
         {"refused", "nothing was paid; in the Audit: an order that was refused"},
         {"faulted", "an injected fault touched it"}, {"drill", "belongs to a drill"}, {"watched", "watched by you"}, {"mine", "you ordered something"}};
     static const std::vector<FilterChoice> none;

@@ -124,6 +124,7 @@ bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& conte
         case FilterIs::uncorrected: return tx.damage_open();
         case FilterIs::to_approve: return tx.to_approve();
         case FilterIs::to_tell: return tx.to_tell();
+        case FilterIs::look_again: return tx.look_again_ns != 0 && tx.look_again_ns <= context.now_hlc;
         case FilterIs::refused: return tx.state == PaymentState::aborted && !tx.repeats_another();
         case FilterIs::faulted: return tx.faulted;
         case FilterIs::drill: return context.view && context.view->shape() && context.view->shape()->environment == "drill";
@@ -196,6 +197,10 @@ bool term_matches(const FilterNode& term, const Transaction& tx, const FilterCon
             });
         case FilterField::xid: return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return xid_matches(value, tx.xid); });
         case FilterField::protocol: return any_text(term, tx.protocol.name);
+        // That of a database's transaction says its whole name where others have the payer's: a node's has 8 letters.
+        case FilterField::manager: return any_text(term, tx.xid.coordinator.name()) || (payment && payment->legs.empty() && any_text(term, payment->debtor.name));
+        case FilterField::type: return payment && any_text(term, payment->type.empty() ? std::string_view("transfer") : std::string_view(payment->type));
+        case FilterField::follows: return payment && !payment->follows.empty() && any_text(term, payment->follows);
         case FilterField::words: return words_match(term.values.front(), tx);
         case FilterField::kind:
         case FilterField::message:

@@ -2,6 +2,7 @@
 // What the fold remembers of what went wrong, so that a cause is the same one for as long as it lasts, although the payments that tell of
 // it come and go.
 #include <algorithm>
+#include <utility>
 
 #include "events/alert.h"
 #include "view/causes.h"
@@ -105,6 +106,7 @@ std::optional<View::State::Reason> View::State::remember_why(Slot slot, std::int
             same.again = same.again || reason->since_hlc + stuck_after_ns > same.until_hlc;
             same.until_hlc = std::max(same.until_hlc, hlc);
             same.in_time = false;
+            if (std::exchange(same.took_ns, 0) != 0) same.kind = reason->kind;  // it is more than slow
             return;
         }
         std::erase_if(spells, [&](const Spell& one) { return hlc - one.fresh_hlc() > 2 * quiet_ns; });
@@ -118,7 +120,8 @@ std::optional<View::State::Reason> View::State::remember_why(Slot slot, std::int
     };
     const auto open_for = tx.open() ? why_open(slot, tx, hlc) : std::nullopt;
     remember(open_for);
-    if (tx.heuristic != Heuristic::none || tx.damage) remember(why_forced(tx));
+    if (tx.heuristic != Heuristic::none || tx.damage)
+        if (const auto forced = why_forced(tx)) know(forced->kind, forced->node, {});
     return open_for;
 }
 
@@ -137,7 +140,7 @@ void View::State::remember_progress(Slot slot, const std::optional<Reason>& befo
 // Whoever took part in it answers as it should: all that it was asked came in time.
 void View::State::answered(const Transaction& tx) {
     for (Spell& one : spells)
-        if (tx.begun_hlc >= one.until_hlc && tx.ended_hlc - tx.begun_hlc <= stuck_after_ns &&
+        if (tx.begun_hlc >= one.until_hlc && tx.ended_hlc - tx.begun_hlc <= (one.took_ns != 0 ? slow_ns : stuck_after_ns) &&
             (one.node == tx.xid.coordinator || tx.branch(one.node)))
             one.in_time = true;
 }

@@ -83,7 +83,7 @@ void View::State::hold_unheard(NodeId id, const std::vector<events::AccountLine>
         const Branch* branch = tx.branch(id);
         if (!branch || !branch->locked || !tx.payment) continue;
         for (const auto& leg : tx.payment->legs)
-            if (leg.node == id && leg.kind == events::LegKind::debit && unheard.contains(leg.name()))
+            if (leg.node == id && events::takes(leg.kind) && unheard.contains(leg.name()))
                 accounts.hold(id, leg.name(), leg.amount.minor, hlc);
     }
 }

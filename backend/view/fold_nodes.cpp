@@ -67,6 +67,8 @@ void View::State::fold_node(const Event& event) {
         case EventKind::restart: fold_restart(event, heard_hlc); break;
         case EventKind::suspend:
             turn(event.node, NodeState::suspended, event.hlc);
+            // Whoever only heard that it is suspended (batch/surroundings.h) cannot tell since when: no node made that event.
+            if (event.seq != 0) nodes[index].why_down = note && !note->text.empty() ? note->text : std::string(word(NodeState::suspended));
             node_changed(event.node, event.hlc);
             break;
         case EventKind::resume:
@@ -124,6 +126,7 @@ void View::State::end_faults(std::int64_t hlc) {
         if (row.since_hlc < hlc) row.active = false;
     mend([hlc](const Break& one) { return one.kind == Cause::Kind::cut_link && one.since_hlc < hlc; }, hlc);
     std::erase_if(held, [hlc](const Held& one) { return one.hlc < hlc; });
+    for (NodeBook& book : books) book.slow = book.slow_unnamed = {};
     std::erase_if(spells, [hlc](const Spell& one) { return one.until_hlc < hlc && (root(one.kind) == Cause::Kind::no_answer || one.kind == Cause::Kind::lock_wait); });
 }
 
@@ -291,12 +294,14 @@ void View::State::decided(Transaction& tx, Outcome outcome, std::int64_t hlc) {
         for (const Branch& branch : tx.branches)
             if (branch.vote != Vote::none) heard_from(branch.node, tx);
     }
+    if (shape && !shape->manages(tx.xid.coordinator)) return;  // of another program: nothing is done until its servers have done it
     if (FlowBucket* now = bucket(hlc)) ++(outcome == Outcome::commit ? now->committed : now->aborted);
 }
 
 void View::State::took(const Transaction& tx) {
     FlowBucket* now = bucket(tx.ended_hlc);
     if (!now) return;
+    if (shape && !shape->manages(tx.xid.coordinator)) ++(tx.decision == Outcome::commit ? now->committed : now->aborted);
     const std::int64_t us = std::clamp<std::int64_t>(tx.age_ns(tx.ended_hlc) / 1000, 0, 0xffffffff);
     // Reservoir sampling (Vitter 1985, algorithm R) with a hash for the die, so that every fold of the same events agrees.
     auto& latency = tx.decision == Outcome::commit ? now->latency : now->abort_latency;

@@ -221,7 +221,7 @@ void View::State::fold_note(const Event& event, Transaction& tx, Slot slot) {
         case EventKind::order:
         case EventKind::approval:
             if (!note || !note->order || events::is_refused(*note->order) || events::lapse_of(*note->order)) return;
-            tx.order = events::as_given(note->order);
+            order_given(tx, events::as_given(note->order), event.hlc);
             tx.last_event = tx.order->actor + ": " + tx.order->action;
             return;
         case EventKind::fault_on: tx.faulted = true; return;

@@ -3,10 +3,6 @@
 #include <algorithm>
 
 #include "events/compensation.h"
-#include "events/hand_over.h"
-#include "events/lapse.h"
-#include "events/order.h"
-#include "events/told.h"
 #include "view/state.h"
 
 namespace indoubt::view {
@@ -127,9 +123,18 @@ void View::State::coordinator_record(Transaction& tx, NodeId node, const events:
         tx.last_event = "PRE-COMMITTED on disk";
         return;
     }
+    // Of another program's transaction people may say something else until a server has carried it out: the last record counts.
+    const bool others = shape && !shape->manages(tx.xid.coordinator), anew = others && node == tx.decided_at && lsn != tx.decision_lsn;
+    if (anew && lsn < tx.decision_lsn) return;
+    if (anew) tx.decided_hlc = 0;
     tx.decision = record.outcome;
     tx.decision_durable = true;
-    if (tx.decided_at.empty() || tx.decision_lsn == 0 || node == tx.xid.coordinator) {  // of several managers each keeps its own
+    // Who has said how another program's transaction ends, and why. What people write down later does not take its place.
+    if (record.order && others) {
+        tx.order = record.order;
+        tx.reason = (record.order->actor == tx.xid.coordinator.name() ? std::string() : record.order->actor + ": ") + record.order->reason;
+    }
+    if (tx.decided_at.empty() || tx.decision_lsn == 0 || node == tx.xid.coordinator || anew) {  // of several managers each keeps its own
         tx.decided_at = node;
         tx.decision_lsn = lsn;
         tx.decision_on_disk = lsn != 0 && lsn <= this->node(node).synced_lsn;
@@ -151,7 +156,7 @@ void View::State::coordinator_record(Transaction& tx, NodeId node, const events:
 // A damaged branch does after all what was decided, once: what it posts for that stands in its record.
 static void compensate_by(Transaction& tx, Branch& branch, const events::Record& record, AccountTable& accounts, std::uint64_t lsn, std::int64_t hlc) {
     const auto done = record.outcome == Outcome::commit ? BranchPhase::committed : BranchPhase::aborted;
-    tx.order = record.order;
+    order_given(tx, record.order, hlc);
     tx.last_event = "damage at " + branch.node.name() + " compensated";
     if (branch.phase == done) return;
     branch.phase = done;
@@ -193,20 +198,7 @@ void View::State::branch_record(Transaction& tx, Slot slot, NodeId node, const e
     learn_payment(tx, record.payment, false);
     if (!record.enrolled.empty() && (record.kind == RecordKind::prepared || record.kind == RecordKind::heuristic)) enrol(tx, record.enrolled);
     if (record.kind == RecordKind::order) {  // makes no branch of the node: it may be the coordinator's
-        if (!record.order) return;
-        if (events::is_refused(*record.order)) return;  // nothing came of it
-        if (events::lapse_of(*record.order)) {          // nobody has ordered it
-            take_request(tx, *record.order, hlc);
-            return;
-        }
-        tx.order = events::as_given(record.order);
-        take_request(tx, *record.order, hlc);
-        if (record.order->action == events::word(events::OrderKind::claim)) tx.claimed_by = record.order->actor;  // a release: nobody
-        if (const std::int64_t again = record.order->look_again_ns) tx.look_again_ns = again == events::OperatorNote::look_no_more ? 0 : again;
-        else if (hlc >= tx.look_again_ns && (tx.order->action == events::word(events::OrderKind::note) || tx.order->action == events::word(events::OrderKind::release_claim)))
-            tx.look_again_ns = 0;  // the time had come, and somebody has looked
-        if (!events::told_by(record.order->action, record.order->reason).empty()) tx.told_hlc = hlc;
-        tx.last_event = tx.order->actor + ": " + tx.order->action;
+        if (record.order) take_order(slot, record.order, hlc);
         return;
     }
     Branch& branch = branch_of(tx, node);
@@ -221,6 +213,12 @@ void View::State::branch_record(Transaction& tx, Slot slot, NodeId node, const e
             branch.vote = Vote::yes;
             branch.prepared_lsn = lsn;
             branch.prepared_hlc = hlc;
+            // A branch of another manager's transaction, at a database of the user's own: it was prepared before anybody here looked. At a
+            // start that is told before the nodes are known; but every payment moves something.
+            if (record.at_ns != 0 && record.at_ns < hlc && (shape ? !shape->manages(tx.xid.coordinator) : record.payment && record.payment->legs.empty())) {
+                branch.prepared_hlc = record.at_ns;
+                tx.begun_hlc = std::min(tx.begun_hlc, record.at_ns);
+            }
             stop_waiting(slot, branch);
             set_phase(tx, branch, BranchPhase::prepared, hlc);
             tx.last_event = node.name() + " prepared";
@@ -263,7 +261,7 @@ void View::State::branch_record(Transaction& tx, Slot slot, NodeId node, const e
             branch.heuristic = commit ? Heuristic::commit : Heuristic::rollback;
             decided_by(branch, lsn, hlc);
             branch.asked_hlc = 0;
-            tx.order = record.order ? record.order : tx.order;
+            if (record.order) order_given(tx, record.order, hlc);
             tx.last_event = node.name() + (commit ? " forced COMMIT" : " forced ROLLBACK");
             return;
         }
@@ -280,7 +278,7 @@ void View::State::branch_record(Transaction& tx, Slot slot, NodeId node, const e
         case RecordKind::forget:
             branch.phase = BranchPhase::forgotten;
             branch.closed_by = record.order;
-            tx.order = record.order ? record.order : tx.order;
+            if (record.order) order_given(tx, record.order, hlc);
             tx.last_event = node.name() + " forgotten";
             return;
         default: return;
@@ -399,7 +397,7 @@ void View::State::set_locked(Transaction& tx, Branch& branch, bool locked, std::
     for (const auto& leg : tx.payment->legs) {
         if (leg.node != branch.node || !leg.moves_money()) continue;
         ++legs;
-        if (leg.kind != events::LegKind::debit) continue;
+        if (!events::takes(leg.kind)) continue;
         accounts.hold(leg.node, leg.name(), locked ? leg.amount.minor : -leg.amount.minor, hlc);
     }
     if (locked) branch.held_minor = events::in(events::held_of(*tx.payment, branch.node), tx.payment->amount.currency);
@@ -409,6 +407,7 @@ void View::State::set_locked(Transaction& tx, Branch& branch, bool locked, std::
 
 void View::State::stop_waiting(Slot slot, Branch& branch) {
     if (!branch.waiting) return;
+    if (std::find(queued.begin(), queued.end(), slot) == queued.end()) queued.push_back(slot);
     branch.waiting = false;
     branch.waiting_hlc = 0;
     branch.waits_for = {};

@@ -44,7 +44,7 @@ class Queues {
         if (!payment.open()) return;
         if (payment.payment)
             for (const auto& leg : payment.payment->legs) {
-                const Branch* branch = leg.kind == events::LegKind::debit && leg.moves_money() ? payment.branch(leg.node) : nullptr;
+                const Branch* branch = events::takes(leg.kind) && leg.moves_money() ? payment.branch(leg.node) : nullptr;
                 if (!branch || !branch->locked) continue;
                 if (const auto queue = m_queues.find({leg.node, leg.name()}); queue != m_queues.end()) add(queue->second, payment, *branch);
             }

@@ -2,6 +2,7 @@
 #include "view/obstacles.h"
 
 #include <algorithm>
+#include <cctype>
 #include <sstream>
 
 namespace indoubt::view {
@@ -48,6 +49,42 @@ std::optional<LostMessages> lost_by(const std::string& rule) {
     return again ? std::optional(lost) : std::nullopt;
 }
 
+// "not-delivered.B": B. "cut-link.T.B": T and B. Of a rule nothing: it counts payments anywhere.
+std::vector<NodeId> nodes_in(const View& view, std::string_view cause) {
+    const auto alike = [](char a, char b) {
+        return std::tolower(static_cast<unsigned char>(a)) == std::tolower(static_cast<unsigned char>(b));
+    };
+    std::vector<NodeId> nodes;
+    std::istringstream parts{std::string(cause)};
+    std::string part;
+    if (!std::getline(parts, part, '.') || part == word(Cause::Kind::rule)) return nodes;
+    while (std::getline(parts, part, '.'))
+        for (const NodeRow& row : view.nodes())
+            if (const auto name = row.node.name(); std::equal(name.begin(), name.end(), part.begin(), part.end(), alike))
+                nodes.push_back(row.node);
+    return nodes;
+}
+
+// "crash before send YES at B", "drop COMMIT from T to B always", "cut T and B". An end that it does not name is any node; but branches
+// send each other nothing that a payment needs.
+bool strikes_at(const View& view, const std::string& rule, const std::vector<NodeId>& place) {
+    std::istringstream words(rule);
+    std::string one, name;
+    NodeId at, from, to;
+    while (words >> one)
+        if ((one == "at" || one == "from" || one == "to") && words >> name)
+            (one == "at" ? at : one == "from" ? from : to) = NodeId::of(name);
+    if (const auto cut = cut_of(rule)) from = cut->from, to = cut->to;
+    if (!at.empty()) return place.size() == 1 && place.front() == at;
+    const auto manages = [&](NodeId node) { return node.empty() || (view.shape() && view.shape()->manages(node)); };
+    const auto is_end = [&](NodeId node, NodeId end, NodeId other) {
+        return end == node || (end.empty() && (manages(node) || manages(other)));
+    };
+    if (place.size() == 1) return is_end(place.front(), from, to) || is_end(place.front(), to, from);
+    const auto joins = [&](NodeId a, NodeId b) { return (from.empty() || from == a) && (to.empty() || to == b); };
+    return place.size() == 2 && (joins(place.front(), place.back()) || joins(place.back(), place.front()));
+}
+
 }  // namespace
 
 NodeId answer_at(const Transaction& tx) {
@@ -90,12 +127,20 @@ std::vector<CutLink> cuts_of(const std::vector<FaultFacts>& faults) {
 }
 
 std::optional<FaultRow> fault_behind(const View& view, const Cause& cause) {
-    if ((cause.kind != Cause::Kind::not_delivered && cause.kind != Cause::Kind::no_answer) || cause.over()) return std::nullopt;
+    using Kind = Cause::Kind;
+    const bool silent = cause.kind == Kind::not_delivered || cause.kind == Kind::no_answer;
+    const bool away = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended;  // or it was, and is tried again now
+    const bool whole = cause.kind == Kind::cut_link && cause.mended_hlc != 0;
+    if ((!silent && !away && !whole) || cause.over()) return std::nullopt;
+    const auto ended = [](const Branch& branch) {
+        return branch.phase != BranchPhase::none && branch.phase != BranchPhase::active && !branch.in_doubt();
+    };
     const auto between = [&](const LostMessages& lost, const Transaction& tx) {
         const NodeId answer = answer_at(tx);
         return lost.concerns(tx) && (lost.xid.empty() || lost.xid == tx.xid.text()) &&
                std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) {
-                   const bool concerned = cause.node == answer || cause.node == branch.node;
+                   if (!silent && ended(branch)) return false;
+                   const bool concerned = cause.node == answer || cause.node == branch.node || (whole && cause.peer == branch.node);
                    return concerned && (lost.lose(answer, branch.node) || lost.lose(branch.node, answer));
                });
     };
@@ -108,6 +153,13 @@ std::optional<FaultRow> fault_behind(const View& view, const Cause& cause) {
         if (lost && std::any_of(cause.payments.begin(), cause.payments.end(), waits)) return std::move(fault);
     }
     return std::nullopt;
+}
+
+std::vector<FaultRow> faults_at(const View& view, std::string_view cause) {
+    const auto place = nodes_in(view, cause);
+    std::vector<FaultRow> faults = view.faults();
+    std::erase_if(faults, [&](const FaultRow& fault) { return !fault.active || !strikes_at(view, fault.rule, place); });
+    return faults;
 }
 
 }  // namespace indoubt::view

@@ -4,6 +4,7 @@
 #pragma once
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "view/facts.h"
@@ -21,8 +22,10 @@ bool keeps_apart(const CutLink& link, const Transaction& tx, Incarnation life);
 // "cut T and B", "cut T to B for XID": of the runtime's rules those that cut a link; nothing: another one.
 std::optional<CutLink> cut_of(const std::string& rule);
 std::vector<CutLink> cuts_of(const std::vector<FaultFacts>& faults);  // those that are cut now
-// The fault that loses or delays what the payments of this cause wait for: "drop COMMIT to B always". Nothing: the node is slow by itself,
-// or the fault has struck as often as it was to.
+// The fault that loses or delays what the payments of this cause wait for: "drop COMMIT to B always". It may strike also what waits for a
+// node that is down, or for one that is back. Nothing: the node is slow by itself, or the fault has struck as often as it was to.
 std::optional<FaultRow> fault_behind(const View& view, const Cause& cause);
+// Faults that are set at the node or on the link that a cause names ("not-delivered.B", "cut-link.T.B"): they may bring it back.
+std::vector<FaultRow> faults_at(const View& view, std::string_view cause);
 
 }  // namespace indoubt::view

@@ -6,16 +6,12 @@
 #include "events/hand_over.h"
 #include "events/order_record.h"
 #include "events/second_person.h"
+#include "view/account_line.h"
 #include "view/filter_node.h"
 
 namespace indoubt::view {
 
 namespace {
-
-std::string settings_words(const events::AccountLine& line) {
-    if (!line.bank.empty()) return line.alone ? "one debit at a time; belongs to " + line.bank : "belongs to " + line.bank;
-    return line.alone ? "one debit at a time" : "debits wait only where money is short";
-}
 
 // What the program writes of nodes is "restart node B", and more words may follow; of faults "add fault: crash after force COMMIT at B".
 NodeId named_node(std::string_view action) {

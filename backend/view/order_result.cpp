@@ -90,8 +90,7 @@ bool was_forced_before(const ForceRequest& request, const ForceRequest& next) {
 Became end_of(const ForceRequest& request, const ForceRequest* next, const Transaction& payment) {
     if (request.stands() && !next) return Became::awaited;
     if (request.end == ForceRequest::End::none) return Became::lapsed;
-    if (request.end == ForceRequest::End::declined)
-        return lower(request.ended_by) == lower(request.asked_by) ? Became::withdrawn : Became::declined;
+    if (request.end == ForceRequest::End::declined) return is_withdrawn(request) ? Became::withdrawn : Became::declined;
     const bool forced = next ? was_forced_before(request, *next) : was_forced(payment, request.kind(), request.branch);
     return forced ? Became::approved : Became::no_effect;
 }

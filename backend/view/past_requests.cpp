@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "view/text_match.h"
 #include "view/transaction.h"
 
 namespace indoubt::view {
@@ -21,6 +22,10 @@ std::vector<ForceRequest> requests_in(std::vector<events::Event> events) {
         requests.back() = *alone.request;
     }
     return requests;
+}
+
+bool is_withdrawn(const ForceRequest& request) {
+    return request.end == ForceRequest::End::declined && lower(request.ended_by) == lower(request.asked_by);
 }
 
 }  // namespace indoubt::view

@@ -56,9 +56,7 @@ Standing View::standing(std::string_view written, std::int64_t now_hlc) const {
         if (one.lasts() || (now_hlc - one.mended_hlc <= catch_up_ns && std::any_of(open.begin(), open.end(), left))) return Standing::lasts;
     }
     for (const Spell& one : state.spells) {
-        const bool forced = one.kind == Cause::Kind::heuristic || one.kind == Cause::Kind::damage;  // over when somebody says so
-        if (!forced && now_hlc - one.until_hlc <= quiet_ns && names(id, place_of(one.kind, one.node, {}, one.since_hlc).id()))
-            return Standing::lasts;
+        if (now_hlc - one.until_hlc <= quiet_ns && names(id, place_of(one.kind, one.node, {}, one.since_hlc).id())) return Standing::lasts;
     }
     const std::string_view place = std::string_view(id).substr(0, since == 0 ? id.size() : id.rfind('.'));
     const auto was = [&](const CausePlace& one) { return names(place, place_of(one.kind, one.node, one.peer, 0).place()); };

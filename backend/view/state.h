@@ -38,7 +38,15 @@ struct Spell {
     bool gets_on = false;                 // what was stuck for it got on after all: somebody is late, not silent
     bool in_time = false;                 // since `until` a payment that began later has gone through there in time
     std::int64_t asked_hlc = 0;           // after `until` nobody was there to ask, until then; 0: somebody always was
+    std::int64_t took_ns = 0;             // pace.cpp: what payments take there; 0: others than that have told of it
+    std::int64_t usual_ns = 0;            // and what they took before; 0: not known
     std::int64_t fresh_hlc() const { return until_hlc > asked_hlc ? until_hlc : asked_hlc; }
+    bool nameless() const { return kind == Cause::Kind::not_known && took_ns != 0; }  // they are slow, and nobody can tell who is
+};
+// Payments that were slow, one after the other.
+struct SlowRun {
+    std::int64_t since_hlc = 0, until_hlc = 0;  // when the first began, and the last was over
+    std::uint32_t payments = 0;
 };
 // Where something has been wrong, whenever that was.
 struct CausePlace {
@@ -64,6 +72,7 @@ struct View::State {
         std::shared_ptr<events::Losses> losses;  // the same; null: its log is whole
         bool untold = false;                  // nobody wrote down how it stands (untold.h)
         bool from_log = false;                // it is known from its records alone: not what was sent, held back or waited for
+        SlowRun slow, slow_unnamed;           // pace.cpp: for this node alone; and all that it has coordinated
         std::int64_t answered_hlc = 0;        // when the last payment began for which it has given its vote, or has decided
     };
     struct Wait {
@@ -85,9 +94,12 @@ struct View::State {
     std::size_t open_gone = 0;
     CowDeque<Slot, 1024> finished;            // clean ones, in order of their end: the first to leave
     std::vector<Slot> notable;                // ascending: a forced branch that nobody has forgotten
+    std::vector<Slot> handed_over;            // ascending: released with a remark for whoever takes it, and nobody has by now
     std::vector<Slot> awaited;                // ascending: over, and somebody has yet to look at it or to tell the customer (awaited.h)
     std::vector<Wait> waits;                  // first come first
     std::vector<Held> held;                   // messages that a fault holds back
+    std::vector<Slot> queued;                 // pace.cpp: of those open, which have waited behind a lock: no node is slow for that
+    std::int64_t usual_ns = 0;                // what a commit takes while nothing slows it down; 0: not known
     std::map<Slot, std::int64_t> late_votes;  // when the last vote reached the coordinator of a payment that had long been in doubt
     std::vector<FaultRow> faults;
     std::vector<AlertRow> alerts;             // first come first
@@ -149,6 +161,7 @@ struct View::State {
     void accepted(NodeId node, const events::Record& record);  // any record, once it is on disk
     void take_back(NodeId node, const events::Record& record, std::int64_t hlc);
     void never_began(Transaction& tx, std::int64_t hlc);
+    void take_order(Slot slot, const std::shared_ptr<const events::OperatorNote>& written, std::int64_t hlc);  // fold_orders.cpp
     void branch_record(Transaction& tx, Slot slot, NodeId node, const events::Record& record, std::uint64_t lsn, std::int64_t hlc);
     void coordinator_record(Transaction& tx, NodeId node, const events::Record& record, std::uint64_t lsn, std::int64_t hlc);
     void set_phase(Transaction& tx, Branch& branch, BranchPhase phase, std::int64_t hlc);
@@ -171,6 +184,10 @@ struct View::State {
     void answered(const Transaction& tx);     // it has committed everywhere
     void heard_from(NodeId node, const Transaction& tx);  // its vote has come, or it has decided
     bool answers_since(NodeId node, const Transaction& tx) const;  // for payments that began later
+
+    // pace.cpp: who slows payments down that get on all the same
+    void keep_pace(Slot slot, const Transaction& tx);  // it has just ended
+    void slowed(Cause::Kind kind, NodeId node, SlowRun& run, const Transaction& tx);
 
     // causes.cpp: why a payment does not get on
     struct Reason {
@@ -208,7 +225,10 @@ struct View::State {
 
 inline constexpr std::string_view submitted = "submitted";  // the last that is known of a payment which has not begun
 Branch& branch_of(Transaction& tx, NodeId node);
+bool is_among(const std::vector<std::uint64_t>& ascending, std::uint64_t slot);
+void keep_among(std::vector<std::uint64_t>& ascending, std::uint64_t slot, bool in);
 void enrol(Transaction& tx, const std::vector<events::Enrolled>& enrolled);
+void order_given(Transaction& tx, std::shared_ptr<const events::OperatorNote> order, std::int64_t hlc);  // the last one, if none is newer
 // Adds the legs that are not known yet; a whole payment replaces parts.
 void learn_payment(Transaction& tx, const PaymentPtr& payment, bool whole);
 

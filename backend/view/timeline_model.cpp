@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Lanes, messages, writes, locks and marks of one payment's diagram. Bands are in timeline_bands.cpp, axes and cost in
-// timeline_axes.cpp.
+// Lanes, messages, writes and locks of one payment's diagram. Marks are in timeline_marks.cpp, bands in timeline_bands.cpp, axes and cost
+// in timeline_axes.cpp.
 #include "view/timeline_model.h"
 
 #include <algorithm>
 #include <limits>
 #include <map>
 
+#include "events/clearing_leg.h"
 #include "events/hand_over.h"
 #include "events/replication.h"
 #include "view/damage.h"
@@ -81,8 +82,10 @@ namespace {
 
 LaneRole role_of(events::LegKind kind) {
     switch (kind) {
-        case events::LegKind::debit: return LaneRole::debit;
-        case events::LegKind::credit: return LaneRole::credit;
+        case events::LegKind::debit:
+        case events::LegKind::own_out: return LaneRole::debit;
+        case events::LegKind::credit:
+        case events::LegKind::own_in: return LaneRole::credit;
         case events::LegKind::fee: return LaneRole::fee;
         case events::LegKind::check: return LaneRole::check;
     }
@@ -144,7 +147,7 @@ void build_lanes(TimelineModel& model, const Transaction& tx, const TimelineOpti
         lane.reason = branch.reason;
         if (!tx.payment) continue;
         for (const auto& leg : tx.payment->legs) {
-            if (leg.node != branch.node) continue;
+            if (leg.node != branch.node || events::keeps_position(leg)) continue;
             const LaneRole role = role_of(leg.kind);
             if (lane.role != LaneRole::none && role >= lane.role) continue;
             lane.role = role;
@@ -344,70 +347,6 @@ void build_locks(TimelineModel& model) {
         });
         for (TimelineLock& lock : model.locks)
             if (lock.lane == lane && lock.end < 0 && lock.begin < static_cast<int>(i) && !prepared) lock.end = static_cast<int>(i);
-    }
-}
-
-std::string fault_label(const Event& event) {
-    if (const auto* message = event.message()) {
-        const std::string name(events::word(message->kind));
-        if (event.kind == EventKind::drop) return "FAULT drop " + name + " to " + message->to.name();
-        if (event.kind == EventKind::hold) return "FAULT hold " + name + " from " + message->from.name();
-        return "FAULT " + name + " to " + message->to.name();
-    }
-    if (event.kind == EventKind::crash) return "FAULT crash " + event.node.name();
-    return "FAULT";
-}
-
-void build_marks(TimelineModel& model) {
-    for (std::size_t i = 0; i < model.events.size(); ++i) {
-        const Event& event = model.events[i];
-        const int lane = model.lane_index(event.node);
-        if (lane < 0) continue;
-        const auto* note = event.note();
-        const auto add = [&](MarkKind kind, std::string label) { model.marks.push_back({kind, lane, static_cast<int>(i), std::move(label), event.fault != 0}); };
-        switch (event.kind) {
-            case EventKind::submit: add(MarkKind::submit, "submit"); break;
-            case EventKind::decide:
-                if (note) {
-                    const std::string why = note->refusal == Refusal::none ? "" : ", " + std::string(events::word(note->refusal));
-                    add(MarkKind::decide, note->outcome == Outcome::commit ? commit_text(commit_fate(model, static_cast<int>(i))) : "decides " + std::string(events::word(note->outcome)) + why);
-                }
-                break;
-            case EventKind::end: add(MarkKind::end, "END"); break;
-            case EventKind::crash: add(MarkKind::crash, event.node.name() + " crashes"); break;
-            case EventKind::restart: {
-                std::uint64_t reads = 0;
-                for (const TimelineWrite& write : model.writes)
-                    if (write.lane == lane && write.append < static_cast<int>(i) && write.lsn <= event.lsn && !write.lost) reads = std::max(reads, write.lsn);
-                add(MarkKind::restart, reads != 0 ? "restart, reads record " + std::to_string(reads) : "restart, knows nothing of it");
-                break;
-            }
-            case EventKind::suspend: add(MarkKind::suspend, "suspended"); break;
-            case EventKind::resume: add(MarkKind::resume, "resumes"); break;
-            case EventKind::order:
-            case EventKind::approval:
-                if (const auto order = note ? events::as_given(note->order) : nullptr) add(MarkKind::order, order->actor + ": " + order->action);
-                break;
-            case EventKind::ask: add(MarkKind::ask, "asks " + (event.peer.empty() ? model.xid.coordinator.name() : event.peer.name())); break;
-            case EventKind::timer: add(MarkKind::timer, note ? note->text : ""); break;
-            case EventKind::elect:
-                if (note) add(MarkKind::elect, note->text);
-                break;
-            case EventKind::answer:
-                if (note) add(MarkKind::answer, "answers " + std::string(events::word(note->outcome)));
-                break;
-            case EventKind::vote:
-                if (note) add(MarkKind::vote, std::string(events::word(note->vote)));
-                break;
-            case EventKind::wait:
-                if (note) add(MarkKind::wait, "waits for " + events::text(events::in_the_way(*note)));
-                break;
-            case EventKind::forget: add(MarkKind::forget, "forgotten"); break;
-            case EventKind::refuse: add(MarkKind::refuse, note ? "refused, " + (note->text.empty() ? std::string(events::word(note->refusal)) : note->text) : "refused"); break;
-            case EventKind::gap: add(MarkKind::gap, gap_label(event)); break;
-            default: break;
-        }
-        if (event.fault != 0 && event.kind != EventKind::fault_on && event.kind != EventKind::fault_off) add(MarkKind::fault, fault_label(event));
     }
 }
 

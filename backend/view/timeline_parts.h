@@ -41,6 +41,7 @@ struct BlockedTurns {
     void follow(const Transaction& tx, const events::Event& at);  // as it is right behind this event
 };
 
+void build_marks(TimelineModel& model);
 void build_bands(TimelineModel& model, const BlockedTurns& turns);
 void build_axes(TimelineModel& model, const TimelineOptions& options);
 void build_cost(TimelineModel& model, const Transaction& tx, const TimelineOptions& options);

@@ -39,6 +39,8 @@ std::string_view Branch::state() const {
     return word(phase);
 }
 
+bool Transaction::to_tell() const { return !open() && payment && (!claimed_by.empty() || told_hlc != 0) && told_hlc < ended_hlc; }
+
 const Branch* Transaction::branch(NodeId node) const {
     for (const Branch& branch : branches)
         if (branch.node == node) return &branch;

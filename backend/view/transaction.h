@@ -106,6 +106,7 @@ struct Transaction {
     bool traced = false;                     // message events were seen: counts are complete
     std::string last_event;                  // "COMMIT sent, 1 ACK", for the list
     std::shared_ptr<const events::OperatorNote> order;  // the last operator's order that concerned it; null: none
+    std::int64_t order_hlc = 0;              // when that was given; 0: there is none, or an older service does not tell
     std::string claimed_by;                  // who works on it; empty: nobody has said so
     std::int64_t look_again_ns = 0;          // when somebody should look at it again, as a person has said; 0: nobody has, or somebody has looked since
     std::int64_t told_hlc = 0;               // when the customer was last told how it stands (events/told.h); 0: nobody has written that down
@@ -123,8 +124,9 @@ struct Transaction {
     // Some branches committed and some aborted, and nobody forced them: what a broken protocol comes to.
     bool contradictory() const;
     bool to_approve() const { return request && request->stands(); }
-    // It is over, and whoever has claimed it has yet to tell the customer how it ended: what they were told before was that it is not settled.
-    bool to_tell() const { return !open() && payment && !claimed_by.empty() && told_hlc < ended_hlc; }
+    // It is over, and somebody has yet to tell the customer how it ended: whoever has claimed it, or anybody where the customer was told before
+    // that it is not settled, and so waits for a confirmation.
+    bool to_tell() const;
     bool open() const { return state != PaymentState::committed && state != PaymentState::aborted; }
     // When it wants a person next: when it is due itself, or before that when somebody has said. UTC ns; 0: nobody knows.
     std::int64_t next_due_ns() const {

@@ -3,6 +3,7 @@
 // changes; an index is the place among those that are left.
 #pragma once
 #include <algorithm>
+#include <array>
 #include <memory>
 #include <vector>
 
@@ -10,6 +11,17 @@
 #include "view/transaction.h"
 
 namespace indoubt::view {
+
+// An order about a payment, as it is written.
+struct Said {
+    std::int64_t hlc = 0;
+    std::shared_ptr<const events::OperatorNote> order;
+};
+
+// What the fold keeps of a payment, and what nobody else has to know.
+struct FoldedTransaction : Transaction {
+    std::shared_ptr<const std::vector<Said>> said;  // in the order of time (fold_orders.cpp); null: nothing
+};
 
 class TransactionTable {
   public:
@@ -19,17 +31,17 @@ class TransactionTable {
     std::uint64_t find(const Xid& xid) const {
         return m_index.find(base::hash_value(xid), [&](std::uint64_t slot) { return get(slot)->xid == xid; });
     }
-    const std::shared_ptr<Transaction>& get(std::uint64_t slot) const { return m_chunks[place_of(slot)].rows->at(slot % chunk_rows); }
+    const std::shared_ptr<FoldedTransaction>& get(std::uint64_t slot) const { return m_chunks[place_of(slot)].rows->at(slot % chunk_rows); }
     bool alive(std::uint64_t slot) const {
         const std::size_t place = place_of(slot);
         return place < m_chunks.size() && m_chunks[place].rows->at(slot % chunk_rows) != nullptr;
     }
-    Transaction& edit(std::uint64_t slot) { return own(own(m_chunks[place_of(slot)].rows)[slot % chunk_rows]); }
+    FoldedTransaction& edit(std::uint64_t slot) { return own(own(m_chunks[place_of(slot)].rows)[slot % chunk_rows]); }
 
     std::uint64_t append(const Xid& xid) {
         if (m_next % chunk_rows == 0 || m_chunks.empty()) m_chunks.push_back({m_next / chunk_rows, 0, m_size, std::make_shared<Rows>()});
         const std::uint64_t slot = m_next++;
-        auto row = std::make_shared<Transaction>();
+        auto row = std::make_shared<FoldedTransaction>();
         row->xid = xid;
         own(m_chunks.back().rows)[slot % chunk_rows] = std::move(row);
         ++m_chunks.back().alive;
@@ -47,7 +59,7 @@ class TransactionTable {
         if (m_chunks[place].alive == 0 && place + 1 < m_chunks.size()) m_chunks.erase(m_chunks.begin() + static_cast<std::ptrdiff_t>(place));
     }
 
-    const std::shared_ptr<Transaction>& at(std::size_t index) const {
+    const std::shared_ptr<FoldedTransaction>& at(std::size_t index) const {
         auto chunk = std::upper_bound(m_chunks.begin(), m_chunks.end(), index, [](std::size_t i, const Chunk& c) { return i < c.first_index; });
         // An emptied last chunk shares its first index with nobody before it; step over to the one that has rows.
         do --chunk; while (chunk->alive == 0);
@@ -67,7 +79,7 @@ class TransactionTable {
 
   private:
     static constexpr std::size_t chunk_rows = 128;
-    using Rows = std::array<std::shared_ptr<Transaction>, chunk_rows>;
+    using Rows = std::array<std::shared_ptr<FoldedTransaction>, chunk_rows>;
     struct Chunk {
         std::uint64_t number;      // slot / chunk_rows
         std::size_t alive;

@@ -166,7 +166,7 @@ std::vector<LockRow> View::locks() const {
             const Branch* branch = leg.moves_money() ? tx.branch(leg.node) : nullptr;
             if (!branch || !branch->locked) continue;
             // Credits never conflict: whoever waits at this account waits for its debits.
-            const auto queue = leg.kind == events::LegKind::debit && !queues.empty() ? queues.find({leg.node, leg.name()}) : queues.end();
+            const auto queue = events::takes(leg.kind) && !queues.empty() ? queues.find({leg.node, leg.name()}) : queues.end();
             rows.push_back({leg.node, leg.name(), tx.xid, leg.amount, branch->prepared_hlc, queue == queues.end() ? nobody : queue->second});
         }
     }
@@ -177,7 +177,7 @@ std::vector<LockRow> View::locks() const {
 static bool keeps(const Transaction& tx, NodeId node, const std::string& account, const Branch& waiter) {
     const Branch* branch = tx.branch(node);
     if (!branch || (!branch->locked && branch->phase != BranchPhase::none && branch->phase != BranchPhase::active)) return false;
-    const auto takes = [&](const events::Leg& leg) { return leg.kind == events::LegKind::debit && leg.node == node && leg.name() == account; };
+    const auto takes = [&](const events::Leg& leg) { return events::takes(leg.kind) && leg.node == node && leg.name() == account; };
     if (branch->locked && tx.payment && std::any_of(tx.payment->legs.begin(), tx.payment->legs.end(), takes)) return true;
     const auto& named = waiter.waits_for.xids;
     return std::find(named.begin(), named.end(), tx.xid) != named.end();
@@ -216,6 +216,8 @@ void View::visit_accounts(NodeId node, std::string_view after, const std::functi
 std::optional<std::int64_t> View::balance_at(NodeId node, std::string_view account, std::int64_t hlc) const { return m_state->accounts.balance_at(node, account, hlc); }
 std::vector<AccountRow> View::accounts_at_banks(NodeId node, std::string_view number) const { return m_state->accounts.at_banks(node, number); }
 std::size_t View::account_count() const { return m_state->accounts.size(); }
+std::vector<AccountRow> View::accounts_by_alias(std::string_view alias) const { return m_state->accounts.by_alias(alias); }
+
 std::optional<AccountRow> View::account(NodeId node, std::string_view account) const { return m_state->accounts.find(node, account); }
 std::vector<Posting> View::postings(NodeId node, std::string_view account) const { return m_state->accounts.postings(node, account); }
 std::map<Currency, std::int64_t> View::sums() const { return m_state->accounts.sums(); }
@@ -249,6 +251,15 @@ bool View::may_have_lost(NodeId node, const Xid& xid) const {
     for (std::size_t i = 0; i < m_state->nodes.size(); ++i)
         if (m_state->nodes[i].node == node) return m_state->books[i].losses && m_state->books[i].losses->cover(xid, node);
     return false;
+}
+
+bool View::may_have_written(NodeId node, const Xid& xid) const {
+    const auto* row = m_state->find_node(node);
+    const auto* book = m_state->find_book(node);
+    if (!row || !book || m_state->is_up(node)) return false;  // who is suspended goes on with it
+    return std::any_of(book->unsynced.begin(), book->unsynced.end(), [&](const State::Unsynced& one) {
+        return one.record->xid == xid && !one.record->coordinator && one.record->kind != events::RecordKind::order;
+    });
 }
 
 std::int64_t View::flow_since() const { return m_state->flow_since; }

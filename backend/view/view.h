@@ -11,6 +11,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "events/account_settings.h"
 #include "view/transaction.h"
 
 namespace indoubt::view {
@@ -60,6 +61,12 @@ struct AccountRow {
     // nobody knows whose it is; empty: nobody has named one.
     std::string bank = {};
     bool unopened = false;                    // payments prove it, and what it was opened with is lost: the balance lacks that
+    events::AccountKind kind = events::AccountKind::current;
+    events::AccountState state = events::AccountState::open;
+    std::int64_t floor_minor = 0, ceiling_minor = 0, day_limit_minor = 0;  // as in events::AccountLine
+    std::string aliases = {};                 // other names, with a blank between them
+    // What could go out now, if that is bounded at all (events::has_floor).
+    std::int64_t available_minor() const { return posted_minor - held_minor - (events::has_floor(kind) ? floor_minor : 0); }
 };
 
 struct Posting {                              // one line of an account's history
@@ -176,7 +183,7 @@ class View {
 
     std::vector<Xid> open_transactions() const;               // oldest first
     std::vector<Xid> to_look_at_again() const;                // over, and a person has named a time: until somebody has looked
-    std::vector<Xid> to_tell() const;                         // over and claimed, and the customer does not know yet how they ended
+    std::vector<Xid> to_tell() const;                         // over, and a customer waits to hear how they ended
     std::vector<Cause> causes(std::int64_t now_hlc) const;
     // Whether causes() would count the payment to this one: named by its id, or by how that begins ("cut-link.T.B").
     bool waits_for(const Transaction& tx, std::string_view cause, std::int64_t now_hlc) const;
@@ -199,6 +206,7 @@ class View {
     std::vector<AccountRow> accounts_at_banks(NodeId node, std::string_view number) const;  // those called NUMBER@BANK
     std::size_t account_count() const;
     std::optional<AccountRow> account(NodeId node, std::string_view account) const;
+    std::vector<AccountRow> accounts_by_alias(std::string_view alias) const;
     std::optional<std::int64_t> balance_at(NodeId node, std::string_view account, std::int64_t hlc) const;  // nothing: not known, or not open then
     std::vector<Posting> postings(NodeId node, std::string_view account) const;  // those seen, oldest first
     std::map<Currency, std::int64_t> sums() const;
@@ -215,6 +223,8 @@ class View {
     std::vector<events::InstanceVote> accepted(const Transaction& transaction, NodeId node) const;
     // Its log has lost records, and may have known this payment: that it has nothing of it proves nothing.
     bool may_have_lost(NodeId node, const Xid& xid) const;
+    // It went down while it wrote something of its own part of this payment: until it is back, nobody knows whether that is on its disk.
+    bool may_have_written(NodeId node, const Xid& xid) const;
     std::int64_t flow_since() const;                          // the second from which on it has every payment, as this state was told; 0: nobody said
     std::int64_t last_commit_hlc() const;                     // 0: none was decided yet
     std::uint64_t folded() const;                             // events

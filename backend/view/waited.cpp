@@ -10,8 +10,11 @@
 
 namespace indoubt::view {
 
-static bool has_part(const Transaction& payment, NodeId node) {
-    return node.empty() || payment.xid.coordinator == node || payment.branch(node);
+// A branch that had written down how it ended before that began waited for nothing any more.
+static bool has_part(const Transaction& payment, NodeId node, std::int64_t since_hlc) {
+    if (node.empty() || payment.xid.coordinator == node) return true;
+    const Branch* branch = payment.branch(node);
+    return branch && (branch->decided_hlc == 0 || branch->decided_hlc > since_hlc);
 }
 
 bool had_to_wait(const Transaction& payment, std::int64_t from_hlc, std::int64_t until_hlc, std::int64_t now_hlc) {
@@ -38,7 +41,8 @@ bool waited_for(const Transaction& payment, const Cause& cause, std::int64_t unt
     const std::int64_t took = payment.age_ns(now_hlc);
     if (listed) return payment.open() || payment.begun_hlc == 0 || took > stuck_after_ns;
     const bool meanwhile = payment.begun_hlc + took > cause.since_hlc && (until_hlc == 0 || payment.begun_hlc < until_hlc);
-    return payment.begun_hlc != 0 && took > stuck_after_ns && meanwhile && has_part(payment, cause.node) && has_part(payment, cause.peer);
+    return payment.begun_hlc != 0 && took > stuck_after_ns && meanwhile && has_part(payment, cause.node, cause.since_hlc) &&
+           has_part(payment, cause.peer, cause.since_hlc);
 }
 
 std::string ended_id(const Cause& cause, std::int64_t until_hlc) { return cause.id() + "." + std::to_string(until_hlc); }

@@ -13,10 +13,15 @@ namespace indoubt::view {
 
 namespace {
 
+const LostNode* lost_of(const Broken& broken, NodeId node) {
+    const auto found = std::find_if(broken.nodes.begin(), broken.nodes.end(), [node](const LostNode& one) { return one.node == node; });
+    return found == broken.nodes.end() ? nullptr : &*found;
+}
+
 // "T is down"; empty: it can be reached.
 std::string away(const Broken& broken, NodeId node) {
-    const auto found = std::find_if(broken.nodes.begin(), broken.nodes.end(), [node](const LostNode& one) { return one.node == node; });
-    return found == broken.nodes.end() ? std::string() : found->text;
+    const LostNode* found = lost_of(broken, node);
+    return found ? found->text : std::string();
 }
 
 // What is broken between the payment and its end, in the order in which causes blame it. Who has nothing to say or to hear any more is not.
@@ -142,7 +147,11 @@ std::string why(const Transaction& tx, const Branch& branch, const Broken& broke
     if (branch.refusal != Refusal::none) return std::string(events::word(branch.refusal));
     if (!tx.open()) return "";
     if (branch.phase == BranchPhase::none || branch.phase == BranchPhase::active) {
-        if (std::string so = away(broken, branch.node); !so.empty()) return branch.vote == Vote::none ? so + ": " + meaning::out_of_reach : so;
+        if (const LostNode* gone = lost_of(broken, branch.node)) {
+            if (branch.vote != Vote::none) return gone->text;
+            const bool never_asked = gone->since_hlc != 0 && gone->since_hlc < tx.begun_hlc;
+            return gone->text + (never_asked ? ", and has not voted: " : ": ") + (never_asked ? meaning::not_voted : meaning::out_of_reach);
+        }
         if (branch.vote == Vote::none) return std::string("has not voted: ") + meaning::not_voted;
     }
     if (branch.phase == BranchPhase::committed && owes_an_ack(branch)) return "has committed; " + tx.xid.coordinator.name() + " has not heard so";

@@ -24,6 +24,7 @@ inline constexpr const char* forgotten = "forgotten";
 struct LostNode {
     NodeId node;
     std::string text;
+    std::int64_t since_hlc = 0;  // 0: not known
 };
 using LostNodes = std::vector<LostNode>;
 LostNode lost(NodeId node, std::string_view state);  // a word of NodeState; another one: it is not reached

@@ -15,7 +15,7 @@ namespace {
 enum class Holds { always, until_it_gets_on, briefly };
 
 constexpr FilterIs brief[] = {FilterIs::stuck, FilterIs::overdue, FilterIs::undelivered, FilterIs::unheard,
-                              FilterIs::drill, FilterIs::watched, FilterIs::mine};
+                              FilterIs::drill, FilterIs::watched, FilterIs::mine,        FilterIs::look_again};
 
 bool means_who_asks(const FilterValue& value) { return lower(value.text) == "me"; }
 
@@ -59,6 +59,9 @@ Holds holds(const FilterNode& term) {
         case FilterField::bic:
         case FilterField::xid:
         case FilterField::protocol:
+        case FilterField::manager:
+        case FilterField::type:
+        case FilterField::follows:
             return Holds::always;
     }
     return Holds::always;

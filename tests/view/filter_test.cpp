@@ -110,6 +110,9 @@ class FilterTest : public QObject {
         row("took<1s", "12");
         row("node:A", "1234");
         row("node:Z", "");
+        row("server:A", "1234");
+        row("manager:T", "1234");
+        row("manager:narayana", "");
         row("vote:no", "2");
         row("A.vote:no", "2");
         row("B.vote:no", "");

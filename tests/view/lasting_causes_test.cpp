@@ -18,21 +18,30 @@ namespace {
 constexpr std::int64_t ms = 1'000'000, second = 1000 * ms;
 constexpr std::int64_t breaks_at = 5 * second, healed_at = 35 * second, over_at = 60 * second;
 
-// A fault as people type it, or a disk that takes so long for each sync.
+// A fault as people type it, or a disk that takes so long for each sync; with neither it is every disk.
 struct Broken {
     std::string fault;
     NodeId disk;
     std::int64_t sync_ns = 0;
+    std::int64_t for_ns = healed_at - breaks_at;
+};
+
+struct Traffic {
+    std::int64_t every_ns = 100 * ms;
+    int together = 1;    // payments each time
+    int burst = 0;       // and so many more once, right after it broke
+    bool alone = false;  // an account takes one payment at a time
 };
 
 class SteadyTraffic {
   public:
-    SteadyTraffic(Broken broken, std::int64_t payment_every_ns) : m_broken(std::move(broken)), m_every(payment_every_ns), m_world(setup()) {
+    SteadyTraffic(Broken broken, std::int64_t payment_every_ns) : SteadyTraffic(std::move(broken), Traffic{payment_every_ns}) {}
+    SteadyTraffic(Broken broken, const Traffic& traffic) : m_broken(std::move(broken)), m_traffic(traffic), m_world(setup()) {
         for (const NodeId node : m_world.nodes()) m_world.start(node);
         m_world.run_until(50 * ms);
         for (const NodeId node : m_world.participants()) {
             auto lines = simulation::seed_accounts(node);
-            for (auto& line : lines) line.alone = false;
+            for (auto& line : lines) line.alone = m_traffic.alone;
             m_world.open_accounts(node, lines);
         }
         m_world.run_until(second);
@@ -44,8 +53,10 @@ class SteadyTraffic {
         std::size_t folded = 0;
         for (std::int64_t now = second; now < over_at; now += 100 * ms) {
             if (now == breaks_at) turn(true);
-            if (now == healed_at) turn(false);
-            if (now % m_every == 0) pay();
+            if (now == breaks_at + m_broken.for_ns) turn(false);
+            int due = now % m_traffic.every_ns == 0 ? m_traffic.together : 0;
+            if (now == breaks_at) due += m_traffic.burst;
+            while (due-- > 0) pay();
             m_world.run_until(now + 100 * ms);
             for (; folded < m_world.trace().size(); ++folded) view.fold(m_world.trace()[folded]);
             for (const Cause& cause : view.causes(simulation::epoch_ns + now + 100 * ms)) look(now, cause, view::text(view, cause));
@@ -61,7 +72,8 @@ class SteadyTraffic {
 
     void turn(bool on) {
         if (m_broken.fault.empty()) {
-            m_world.disk(m_broken.disk).sync_ns = on ? m_broken.sync_ns : 400'000;
+            for (const NodeId node : m_world.nodes())
+                if (m_broken.disk.empty() || node == m_broken.disk) m_world.disk(node).sync_ns = on ? m_broken.sync_ns : 400'000;
             return;
         }
         if (on)
@@ -86,7 +98,7 @@ class SteadyTraffic {
     }
 
     Broken m_broken;
-    std::int64_t m_every;
+    Traffic m_traffic;
     simulation::World m_world;
     std::uint64_t m_rule = 0, m_number = 0;
 };
@@ -157,6 +169,70 @@ class LastingCausesTest : public QObject {
         QVERIFY2(wrong.empty(), wrong.c_str());
         QVERIFY(late);
         QCOMPARE(ids.size(), std::size_t{1});
+    }
+
+    // Nothing is ever stuck, and yet each payment takes a hundred times as long as before.
+    void who_slows_payments_down_is_one_cause_data() {
+        QTest::addColumn<int>("payment_every_ms");
+        QTest::addColumn<QString>("fault");
+        QTest::addColumn<QString>("disk");
+        QTest::addColumn<QString>("said");
+        const QString none, a = QStringLiteral("Participant A is slow: payments take "),
+                            nobody = QStringLiteral("not known who is slow: payments take ");
+        QTest::newRow("asked late") << 100 << QStringLiteral("delay 800ms PREPARE from T to A") << none << a;
+        QTest::newRow("told late") << 100 << QStringLiteral("delay 800ms COMMIT from T to A") << none << a;
+        QTest::newRow("little traffic") << 4000 << QStringLiteral("delay 800ms COMMIT from T to A") << none << a;
+        QTest::newRow("the disk of A") << 500 << none << QStringLiteral("A") << a;
+        // Records do not tell these apart.
+        QTest::newRow("votes on their way") << 100 << QStringLiteral("delay 800ms YES from A to T") << none << nobody;
+        QTest::newRow("the disk of T") << 500 << none << QStringLiteral("T") << nobody;
+        QTest::newRow("much traffic, and the disk of T") << 100 << none << QStringLiteral("T") << nobody;
+        QTest::newRow("every disk") << 500 << none << none << nobody;
+    }
+    void who_slows_payments_down_is_one_cause() {
+        QFETCH(int, payment_every_ms);
+        QFETCH(QString, fault);
+        QFETCH(QString, disk);
+        QFETCH(QString, said);
+        std::set<std::string> ids;
+        std::string wrong;
+        std::int64_t first = 0, last = 0;
+        const Broken broken{fault.toStdString(), disk.isEmpty() ? NodeId{} : NodeId::of(disk.toStdString()), 450 * ms};
+        SteadyTraffic(broken, payment_every_ms * ms).run([&](std::int64_t now, const Cause& cause, const std::string& text) {
+            ids.insert(cause.id());
+            if (first == 0) first = now;
+            if (cause.over()) return;
+            last = now;
+            const QString told = QString::fromStdString(text);
+            if (wrong.empty() && (!told.startsWith(said) || !told.contains(QStringLiteral(", usually "))))
+                wrong = std::to_string(now / ms) + " ms: " + text;
+        });
+        QVERIFY2(wrong.empty(), wrong.c_str());
+        QCOMPARE(ids.size(), std::size_t{1});
+        QVERIFY2(first < breaks_at + 15 * second && last >= healed_at - 100 * ms && last < healed_at + 5 * second,
+                 qPrintable(QStringLiteral("%1 to %2 ms").arg(first / ms).arg(last / ms)));
+    }
+
+    void what_is_a_little_slower_raises_nothing_data() {
+        QTest::addColumn<Broken>("broken");
+        QTest::addColumn<Traffic>("traffic");
+        const NodeId a = NodeId::of("A");
+        const Traffic steady{100 * ms};
+        QTest::newRow("a disk that is a little slower") << Broken{{}, a, 20 * ms} << steady;
+        QTest::newRow("the way to A") << Broken{"delay 60ms COMMIT from T to A", {}} << steady;
+        QTest::newRow("the way to all") << Broken{"delay 60ms PREPARE from T", {}} << steady;
+        QTest::newRow("one write of a second") << Broken{{}, a, second, 100 * ms} << steady;
+        QTest::newRow("a queue at an account") << Broken{{}, {}, 20 * ms} << Traffic{second, 8, 0, true};
+        QTest::newRow("a burst of 200 payments") << Broken{{}, {}, 200 * ms, second} << Traffic{100 * ms, 1, 200};
+    }
+    void what_is_a_little_slower_raises_nothing() {
+        QFETCH(Broken, broken);
+        QFETCH(Traffic, traffic);
+        std::string wrong;
+        SteadyTraffic(broken, traffic).run([&](std::int64_t now, const Cause&, const std::string& text) {
+            if (wrong.empty()) wrong = std::to_string(now / ms) + " ms: " + text;
+        });
+        QVERIFY2(wrong.empty(), wrong.c_str());
     }
 
     void what_is_over_says_so_as_soon_as_that_is_known_data() {

@@ -50,6 +50,35 @@ class PressesTest : public QObject {
         QCOMPARE(view::result_of(presses[1]), std::string("refused"));
         QCOMPARE(presses[1].payments, std::size_t{2});
     }
+    void what_is_not_written_down_is_counted_all_the_same() {
+        std::vector<GivenOrder> orders;
+        for (const std::uint64_t payment : {5, 4, 3}) orders.push_back(deliver(payment, "T", "refused/k"));
+        for (GivenOrder& order : orders) order.action = "refused: deliver";
+        orders[0].reason = "number 300 of one order for many payments, of which not all are written down: it is over";
+        orders[1].reason = "number 128 of one order for many payments, of which not all are written down: it is over";
+        const auto presses = view::presses_in(orders);
+        QCOMPARE(presses.size(), std::size_t{1});
+        QCOMPARE(presses[0].all, std::size_t{300});
+        QCOMPARE(view::subject_of(presses[0]), std::string("300 payments, 3 listed: 360.00 EUR"));
+    }
+    // Of a long press only the last may be written down, or listed.
+    void one_that_says_how_many_there_were_is_no_single_payment() {
+        std::vector<GivenOrder> orders{deliver(5, "T", "refused/k")};
+        orders[0].action = "refused: deliver";
+        orders[0].reason = "number 300 of one order for many payments, of which not all are written down: it is over";
+        const auto presses = view::presses_in(orders);
+        QCOMPARE(presses.size(), std::size_t{1});
+        QCOMPARE(view::subject_of(presses[0]), std::string("300 payments, 1 listed: 120.00 EUR"));
+    }
+    void what_a_person_writes_is_no_count() {
+        std::vector<GivenOrder> orders{deliver(1, "B", "k"), deliver(2, "B", "k")};
+        for (GivenOrder& order : orders) order.reason = "number 9000 of one order for many payments, of which I know two";
+        const auto presses = view::presses_in(orders);
+        QCOMPARE(presses.size(), std::size_t{1});
+        QCOMPARE(presses[0].all, std::size_t{2});
+        orders.pop_back();
+        QCOMPARE(view::presses_in(orders)[0].payments, std::size_t{0});
+    }
     void one_payment_stays_as_its_orders_are() {
         const auto presses = view::presses_in({deliver(1, "B", "k"), deliver(1, "C", "k")});
         QCOMPARE(presses.size(), std::size_t{2});

@@ -59,6 +59,9 @@ class WhyTest : public QObject {
         says(tx, 0, {}, "no vote from C: may not decide alone");
         says(tx, 2, {}, "has not voted: may still refuse");
         says(tx, 2, {{{NodeId::of("C"), "C is down"}}, {}}, "C is down: may have voted, not known");
+        tx.begun_hlc = 100;
+        says(tx, 2, {{{NodeId::of("C"), "C is down", 100}}, {}}, "C is down: may have voted, not known");
+        says(tx, 2, {{{NodeId::of("C"), "C is down", 99}}, {}}, "C is down, and has not voted: may still refuse");
     }
 
     // C said YES, and its message was held back: "no vote from C" would contradict the tick beside it.

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What database servers tell of a transaction that is stuck there (events/at_server.h), in words: the Desk, a report and the terminal say
+// the same. Any thread.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "events/at_server.h"
+#include "events/event.h"
+
+namespace indoubt::advice {
+
+// The last that each server has told, in the order of the events.
+struct ToldThere {
+    base::NodeId node;
+    std::int64_t hlc = 0;  // when it was asked
+    std::vector<events::AtServer> branches;
+};
+std::vector<ToldThere> told_at_servers(const std::vector<events::Event>& events);  // of one transaction
+
+struct ServerFact {
+    enum class Kind { words, data, command } kind = Kind::words;  // data: a name, in no language; command: to be typed at that server
+    std::string name;                                             // "has locked"; empty: that of the line before
+    std::string text;                                             // "orders, 2 rows"
+};
+// `later_ns`: since the server was asked; the branch has grown older by that.
+std::vector<ServerFact> facts_of(const events::AtServer& branch, std::int64_t later_ns = 0);
+
+}  // namespace indoubt::advice

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Each order about a payment is in the log of one node, and a node that was away tells its own late. What people said last counts.
+#include "events/hand_over.h"
+#include "events/second_person.h"
+#include "events/told.h"
+#include "support/test_main.h"
+#include "view/history.h"
+#include "view/script.h"
+
+using namespace indoubt;
+using namespace indoubt::tests;
+
+namespace {
+
+constexpr std::int64_t an_hour = 3'600'000'000'000;
+
+// What T wrote of people's orders is told when everything else has been.
+struct ToldLate {
+    Script s;
+    base::Xid xid = s.xid(1);
+    std::vector<Event> late;
+
+    ToldLate() { s.all_yes(xid, s.payment("INV-2042")); }
+    std::int64_t order(base::NodeId node, const std::string& actor, const std::string& action, const std::string& reason = {},
+                       std::int64_t look_again_ns = 0) {
+        events::Record record;
+        record.kind = RecordKind::order;
+        record.forced = true;
+        record.xid = xid;
+        events::OperatorNote note{actor, reason, "", action, "", 0};
+        note.look_again_ns = look_again_ns;
+        if (action == "release claim") note = events::release_as_written(std::move(note));
+        record.order = std::make_shared<events::OperatorNote>(std::move(note));
+        s.append(node, std::move(record));
+        const std::int64_t given = s.log.back().hlc;
+        if (node == s.T) {
+            late.push_back(s.log.back());
+            late.back().durable = false;  // as logs are told again
+            s.log.pop_back();
+        } else {
+            s.sync(node);
+        }
+        return given;
+    }
+    // By a console that was open all the time, and drops what it has already.
+    view::Transaction seen() const {
+        view::History history;
+        for (const auto& event : s.log) history.append(event);
+        for (const auto& event : late) history.append(event);
+        for (const auto& event : s.log) history.append(event);
+        return *history.now().find(xid);
+    }
+};
+
+}  // namespace
+
+class LateOrdersTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void who_claimed_it_last_has_it() {
+        ToldLate at;
+        at.order(at.s.T, "ana", "claim");
+        at.order(at.s.A, "ben", "claim", events::text(events::TakeOver{"ana", "she is at lunch"}));
+        QCOMPARE(at.seen().claimed_by, std::string("ben"));
+        QCOMPARE(at.seen().order->actor, std::string("ben"));
+        at.order(at.s.A, "ben", "release claim");
+        QCOMPARE(at.seen().claimed_by, std::string());
+    }
+    void a_note_that_came_later_is_no_claim() {
+        ToldLate at;
+        at.order(at.s.T, "ana", "claim");
+        at.order(at.s.A, "ben", "note", "the shop called");
+        QCOMPARE(at.seen().claimed_by, std::string("ana"));
+        QCOMPARE(at.seen().order->actor, std::string("ben"));
+    }
+    void the_last_reminder_stands_until_somebody_has_looked() {
+        ToldLate at;
+        const std::int64_t early = at.s.now + an_hour, late = at.s.now + 3 * an_hour;
+        at.order(at.s.T, "ana", "note", "", early);
+        QCOMPARE(at.seen().look_again_ns, early);
+        at.order(at.s.A, "ben", "note", "", late);
+        QCOMPARE(at.seen().look_again_ns, late);
+        at.s.wait_ns(4 * an_hour);
+        at.order(at.s.A, "ben", "note", "done");
+        QCOMPARE(at.seen().look_again_ns, std::int64_t{0});
+        at.order(at.s.T, "ana", "note", "", at.s.now + an_hour);
+        at.order(at.s.A, "ben", "note", "", events::OperatorNote::look_no_more);
+        QCOMPARE(at.seen().look_again_ns, std::int64_t{0});
+    }
+    void what_a_colleague_has_taken_is_handed_over_to_nobody() {
+        ToldLate at;
+        at.order(at.s.T, "ana", "claim");
+        at.order(at.s.T, "ana", "release claim", "Ben takes it");
+        const auto end = at.s;
+        const auto commit = [&] {
+            at.s.decide_commit(at.xid);
+            for (const auto node : {at.s.A, at.s.B, at.s.C}) {
+                at.s.take_commit(at.xid, at.s.payment("INV-2042"), node, at.s.send_decision(at.xid, node, MessageKind::commit));
+                at.s.ack(at.xid, node);
+            }
+            at.s.end(at.xid);
+        };
+        commit();
+        QVERIFY(!at.seen().open() && at.seen().look_again_ns == at.seen().ended_hlc);
+        at.s = end;
+        at.order(at.s.A, "ben", "claim");
+        commit();
+        QVERIFY(!at.seen().open() && at.seen().look_again_ns == 0);
+        QCOMPARE(at.seen().claimed_by, std::string("ben"));
+    }
+    void the_customer_was_told_when_they_last_were() {
+        ToldLate at;
+        const std::string told = events::told_note({"We are looking into it."});
+        at.order(at.s.T, "ana", "note", told);
+        const std::int64_t last = at.order(at.s.A, "ben", "note", told);
+        QCOMPARE(at.seen().told_hlc, last);
+    }
+    void a_request_that_was_declined_does_not_stand_again() {
+        ToldLate at;
+        at.order(at.s.T, "ana", events::text(events::Asked{events::OrderKind::force_rollback, at.s.A}));
+        QVERIFY(at.seen().request);
+        at.order(at.s.A, "ben", std::string(events::word(events::OrderKind::decline_request)));
+        QVERIFY(at.seen().request->end == view::ForceRequest::End::declined);
+        at.order(at.s.A, "ben", events::text(events::Asked{events::OrderKind::force_rollback, at.s.B}));
+        QVERIFY(at.seen().request->branch == at.s.B);
+    }
+};
+
+INDOUBT_TEST(LateOrdersTest);
+#include "late_orders_test.moc"
