@@ -11,7 +11,7 @@ namespace indoubt::checks {  // untranslated: names of invariants and verdicts, 
 namespace {
 
 struct Checker {
-    int number;  // in the list of twenty
+    int number;  // in the list of DESIGN.md
     std::string_view name;
     CheckResult (*run)(const Trace&, const CheckContext&);
 };
@@ -38,6 +38,11 @@ constexpr std::array checkers = {
     Checker{18, "Liveness", check_liveness},
     Checker{19, "Determinism", check_determinism},
     Checker{20, "Parked payments", check_parked},
+    Checker{21, "Account bounds", check_bounds},
+    Checker{22, "Positions", check_positions},
+    Checker{23, "Windows", check_windows},
+    Checker{24, "Money at the agent", check_agent},
+    Checker{25, "Follow-ups", check_follow_ups},
 };
 static_assert(checkers.back().number == invariants);
 

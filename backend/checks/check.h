@@ -55,8 +55,8 @@ std::vector<CheckResult> check_all(const std::vector<Event>& events, const Check
 
 // The names, in the order of check_all.
 const std::vector<std::string_view>& check_names();
-// The number of this invariant in the list of twenty; the two of forgetting are one there.
+// The number of this invariant in the list of DESIGN.md; the two of forgetting are one there.
 int check_number(std::string_view name);
-inline constexpr int invariants = 20;
+inline constexpr int invariants = 25;
 
 }  // namespace indoubt::checks

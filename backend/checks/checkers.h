@@ -55,8 +55,16 @@ CheckResult check_raft(const Trace&, const CheckContext&);
 // three_phase.cpp
 CheckResult check_skeen(const Trace&, const CheckContext&);
 CheckResult check_quorum_three_phase(const Trace&, const CheckContext&);
+// follow_ups.cpp
+CheckResult check_follow_ups(const Trace&, const CheckContext&);
 // parked.cpp
 CheckResult check_parked(const Trace&, const CheckContext&);
+// bounds.cpp
+CheckResult check_bounds(const Trace&, const CheckContext&);
+// clearing.cpp
+CheckResult check_positions(const Trace&, const CheckContext&);
+CheckResult check_windows(const Trace&, const CheckContext&);
+CheckResult check_agent(const Trace&, const CheckContext&);
 // heuristics.cpp
 CheckResult check_heuristics(const Trace&, const CheckContext&);
 

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// 9. A hold spans durable prepare to decision, and holds never exceed what is there; a heuristic release is marked. Where an account is set
+// 9. A hold spans durable prepare to decision, and holds never exceed what is there and the credit line; a heuristic release is marked. Where an account is set
 // to one debit at a time, a debit is alone with it.
 #include <algorithm>
 #include <map>
 #include <set>
 
+#include "checks/account_lines.h"
 #include "checks/checkers.h"
 
 namespace indoubt::checks {
@@ -44,11 +45,11 @@ bool locked(const NodeLocks& locks, const Xid& xid, const events::Record& prepar
     if (!prepared.payment) return true;
     std::map<std::string, std::int64_t> debited;
     for (const events::Leg& leg : prepared.payment->legs) {
-        if (leg.kind != events::LegKind::debit && leg.kind != events::LegKind::check) continue;
+        if (!events::takes(leg.kind) && leg.kind != events::LegKind::check) continue;
         const auto account = locks.accounts.find(leg.name());
         if (account == locks.accounts.end()) return false;
         if (leg.kind == events::LegKind::check && !account->second.checks.contains(xid)) return false;
-        if (leg.kind == events::LegKind::debit) debited[leg.name()] += leg.amount.minor;
+        if (events::takes(leg.kind)) debited[leg.name()] += leg.amount.minor;
     }
     return std::all_of(debited.begin(), debited.end(), [&](const auto& one) {
         const auto& holds = locks.accounts.at(one.first).debits;
@@ -65,7 +66,7 @@ void rebuild(const Trace& trace, NodeLocks& locks, NodeId node, Index restart) {
             auto settled = [&](const Written& w) { return w.node == node && !w.record->coordinator && w.durable != never && w.durable <= restart && w.append > prepared.append; };
             if (std::any_of(story.decisions.begin(), story.decisions.end(), settled) || std::any_of(story.heuristics.begin(), story.heuristics.end(), settled)) continue;
             for (const events::Leg& leg : prepared.record->payment->legs) {
-                if (leg.kind == events::LegKind::debit) locks.accounts[leg.name()].hold(story.xid, leg.amount.minor);
+                if (events::takes(leg.kind)) locks.accounts[leg.name()].hold(story.xid, leg.amount.minor);
                 if (leg.kind == events::LegKind::check) locks.accounts[leg.name()].checks.insert(story.xid);
             }
             locks.bound[story.xid] = prepared.append;
@@ -79,11 +80,13 @@ CheckResult check_locks(const Trace& trace, const CheckContext&) {
     Finding finding("Locks");
     std::vector<NodeLocks> nodes(trace.nodes().size());
     std::vector<DebitsAlone> alone(trace.nodes().size());
+    AccountLines lines;
     for (const Story& story : trace.stories())
         if (!story.told && !story.prepared.empty()) finding.untraced();
     for (Index i = 0; i < trace.size(); ++i) {
         const Event& event = trace[i];
         if (!trace.whole() && !event.xid.empty() && !trace.story(event.xid)->told) continue;
+        lines.learn(event);
         NodeLocks& locks = nodes[trace.node_index(event.node)];
         switch (event.kind) {
             case EventKind::crash: locks = {}; break;
@@ -109,14 +112,14 @@ CheckResult check_locks(const Trace& trace, const CheckContext&) {
             case EventKind::lock: {
                 const events::Note& note = *event.note();
                 Holders& holders = locks.accounts[note.account];
-                const bool debit = note.leg == events::LegKind::debit, check = note.leg == events::LegKind::check;
+                const bool debit = events::takes(note.leg), check = note.leg == events::LegKind::check;
                 if (debit) holders.hold(event.xid, note.amount.minor);
                 if (check) holders.checks.insert(event.xid);
                 const auto others = [&](const auto& list) { return list.size() > (list.contains(event.xid) ? 1u : 0u); };
                 const bool excludes = trace.whole() && alone[trace.node_index(event.node)][note.account];  // else a change of it may be missing
                 if (excludes && ((debit && (others(holders.debits) || others(holders.checks))) || (check && others(holders.debits))))
                     finding.broken(trace, i, event.xid.short_text() + " gets a lock " + event.node.name() + " had given away");
-                if (debit && holders.held > note.balance_minor)
+                if (debit && trace.whole() && holders.held > note.balance_minor - lines.floor(event.node, note.account))
                     finding.broken(trace, i, event.node.name() + " has " + base::text({holders.held, note.amount.currency}) + " on hold for " + note.account + ", and only " +
                                                  base::text({note.balance_minor, note.amount.currency}) + " is there");
                 break;

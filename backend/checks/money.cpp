@@ -7,6 +7,7 @@
 #include <set>
 #include <tuple>
 
+#include "checks/account_lines.h"
 #include "checks/checkers.h"
 #include "checks/rules.h"
 #include "events/compensation.h"
@@ -214,6 +215,7 @@ class Books {
     void take(Index i) {
         const Event& event = m_trace[i];
         if (!m_trace.whole() && !event.xid.empty() && !m_trace.story(event.xid)->told) return;
+        m_lines.learn(event);
         bool changed = commits(i);
         changed = rolls_back(i) || changed;
         if (event.kind == EventKind::append && event.record()->kind == RecordKind::account && m_trace.durable_at(i) != never) open(event);
@@ -229,7 +231,8 @@ class Books {
         if (event.kind == EventKind::lock || event.kind == EventKind::apply) {
             const events::Note& note = *event.note();
             m_finding.exercised();
-            if (note.held_minor < 0 || note.held_minor > note.balance_minor) m_finding.broken(m_trace, i, "the holds of " + note.account + " do not lie inside its balance");
+            if (note.held_minor < 0 || (m_trace.whole() && note.held_minor > note.balance_minor - m_lines.lowest_floor(event.node, note.account)))
+                m_finding.broken(m_trace, i, "the holds of " + note.account + " do not lie inside its balance and its credit line");
         }
         if (!changed) return;
         m_finding.exercised();
@@ -414,6 +417,7 @@ class Books {
 
     const Trace& m_trace;
     Finding& m_finding;
+    AccountLines m_lines;
     const std::map<Index, std::vector<Silent>> m_silent;
     const std::map<Index, std::vector<Index>> m_lost;
     std::map<Index, std::vector<const Story*>> m_commits_at;  // the event that puts the first COMMIT in force

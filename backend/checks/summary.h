@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the checkers found, in one line for a person: of the twenty invariants so many hold, so many had nothing to judge, and which is
+// What the checkers found, in one line for a person: of the invariants so many hold, so many had nothing to judge, and which is
 // broken. The console's badge and the command line say the same.
 #pragma once
 #include "checks/check.h"
@@ -17,7 +17,7 @@ std::string_view word(Standing standing);  // "not exercised", "not traced", "ho
 Standing standing_of(const CheckResult& result);
 
 struct Summary {
-    int holds = 0, in_part = 0, not_traced = 0, not_exercised = 0, broken = 0;  // of the twenty
+    int holds = 0, in_part = 0, not_traced = 0, not_exercised = 0, broken = 0;  // of all
     CheckResult first;                                                          // the first broken one; its name is empty if none is
     std::string except;                                                         // what one that holds does not speak of; empty: nothing
 };

@@ -109,6 +109,11 @@ class Planner {
             if (m_currencies.contains({node, account.account()})) return invalid_argument("account " + account.account() + " is there twice");
             events::AccountLine line{account.account(), account.holder(), *currency, 0, -1};
             line.alone = account.alone();
+            for (int kind = 0; kind <= events::account_kinds && !account.kind().empty(); ++kind) {
+                line.kind = static_cast<events::AccountKind>(kind);
+                if (events::word(line.kind) == account.kind()) break;
+                if (kind == events::account_kinds) return invalid_argument("account " + account.account() + ": there is no kind \"" + account.kind() + "\"");
+            }
             for (const auto& [text, minor] : {std::pair{&account.balance(), &line.posted_minor}, {&account.limit(), &line.limit_minor}}) {
                 if (text->empty()) continue;
                 const auto amount = base::parse_amount(*text, *currency);
@@ -278,15 +283,18 @@ class Planner {
         if (payment->idempotency_key.empty()) return invalid_argument("pay: a payment needs a reference");
         payment->debtor.name = pay.debtor();
         payment->creditor.name = pay.creditor();
+        payment->type = pay.type();
+        payment->follows = pay.follows();
         for (const auto& given : pay.legs()) {
             events::Leg leg;
             bool known = false;
-            for (const auto kind : {events::LegKind::debit, events::LegKind::credit, events::LegKind::fee, events::LegKind::check}) {
+            for (int number = 1; number <= events::leg_kinds; ++number) {
+                const auto kind = static_cast<events::LegKind>(number);
                 if (events::word(kind) != given.kind()) continue;
                 leg.kind = kind;
                 known = true;
             }
-            if (!known) return invalid_argument("pay: a leg is debit, credit, fee or check, not \"" + given.kind() + "\"");
+            if (!known) return invalid_argument("pay: a leg is debit, credit, fee, check, own-out or own-in, not \"" + given.kind() + "\"");
             const auto node = member(given.node());
             if (!node) return in("pay", node.error());
             const auto currency = base::Currency::parse_any(given.currency().empty() ? pay.currency() : given.currency());

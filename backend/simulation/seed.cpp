@@ -7,6 +7,9 @@
 #include "simulation/labels.h"
 #include "simulation/operators.h"
 #include "simulation/scheduler.h"
+#include "simulation/seed_account_lives.h"
+#include "simulation/seed_clearing.h"
+#include "simulation/seed_cards.h"
 #include "simulation/seed_dated.h"
 #include "simulation/seed_payments.h"
 
@@ -59,14 +62,23 @@ void play(Run& run, World& world, base::Prng& prng, std::uint64_t seed, const Se
     for (const NodeId node : world.nodes()) world.start(node);
     if (!world.run_until(20 * ms)) return;
     for (const NodeId node : participants) world.open_accounts(node, seed_accounts(node));
+    Treasurer treasurer(world, run.coverage);
+    const bool counts = clears(seed) && options.lost_disks == 0;
+    if (counts) treasurer.open_accounts();
+    const bool cards = options.lost_disks == 0 && (has_cards(seed) || options.clerks_ignore_numbers);
+    if (cards)
+        for (const NodeId node : participants) world.open_accounts(node, card_accounts(node));
     if (!world.run_until(100 * ms)) return;
 
     run.payments = static_cast<std::uint64_t>(prng.between(20, 30));
     const std::int64_t rush_ms = prng.between(200, 3000);  // some seeds are busy, some are calm
     for (std::uint64_t i = 0; i < run.payments; ++i) {
-        auto payment = std::make_shared<const events::Payment>(seed_payment(prng, participants, i + 1));
+        events::PaymentPtr payment = std::make_shared<const events::Payment>(seed_payment(prng, participants, i + 1));
+        if (counts) payment = treasurer.counted(std::move(payment));
         clients.plan(trouble_from_ns + prng.between(0, rush_ms) * ms, std::move(payment));
     }
+    plan_account_lives(world, run.coverage, seed, trouble);
+    if (cards) plan_cards(world, run.coverage, seed, trouble, options.clerks_ignore_numbers ? Numbers::ignored : Numbers::kept);
     if (midnight_ns) plan_dated(world, clients, run.coverage, seed, trouble, *midnight_ns);
     if (options.faults) {
         run.faults = static_cast<std::uint64_t>(prng.between(5, 11));
@@ -80,6 +92,7 @@ void play(Run& run, World& world, base::Prng& prng, std::uint64_t seed, const Se
             const auto lines = seed_accounts(node);
             if (world.set_account(node, lines[prng.below(lines.size())].name(), {.alone = prng.chance(500)})) ++run.coverage.faults["account set"];
         });
+    for (std::int64_t at = trouble_from_ns + 300 * ms; counts && at < heal_ns; at += 700 * ms) treasurer.plan(at);
     if (options.lost_disks > 0) {
         const std::int64_t at = prng.between(trouble_from_ns / ms, 3500) * ms;
         const NodeId one = world.nodes()[prng.below(world.nodes().size())];
@@ -100,6 +113,10 @@ void play(Run& run, World& world, base::Prng& prng, std::uint64_t seed, const Se
     run.context.healed_hlc = epoch_ns + heal_ns;
     run.context.liveness_bound_ns = liveness_bound_ns;
     if (!world.run_until_quiet(heal_ns + liveness_bound_ns)) return;
+    for (int i = 0; counts && i < 4; ++i) {  // what is left is closed and settled, too
+        treasurer.plan(world.now_ns() + 100 * ms);
+        if (!world.run_until_quiet(world.now_ns() + liveness_bound_ns)) return;
+    }
     operators.forget_all();
     world.run_until_quiet(world.now_ns() + 5000 * ms);
     if (midnight_ns) world.run_until_quiet(world.now_ns() + 1'800'000 * ms);  // what was hindered on its day is tried again after minutes

@@ -6,6 +6,7 @@
 #include "commit/raft/raft.h"
 #include "commit/three_phase/three_phase.h"
 #include "commit/two_phase/two_phase.h"
+#include "events/clearing_leg.h"
 #include "events/compensation.h"
 
 namespace indoubt::tests {
@@ -77,6 +78,26 @@ void echo_from_all(const Message& message, Machine& real, const Mind& mind, Effe
 
 void nothing(const Input&, Machine&, Mind&, Effects&) {}
 
+// The bank hears of the payment, and not of these legs of it.
+template <class Which>
+void leave_out(Effects& effects, const Which& which) {
+    for (Effect& effect : effects) {
+        Send* send = send_of(effect, MessageKind::prepare);
+        if (!send || !send->message.payment) continue;
+        auto less = std::make_shared<events::Payment>(*send->message.payment);
+        std::erase_if(less->legs, which);
+        if (!less->legs.empty()) send->message.payment = std::move(less);
+    }
+}
+
+void counts_no_position(const Input&, Machine&, Mind&, Effects& effects) { leave_out(effects, events::keeps_position); }
+
+void leaves_it_due(const Input&, Machine&, Mind&, Effects& effects) {
+    leave_out(effects, [](const events::Leg& leg) { return leg.kind != events::LegKind::debit && !events::due_from(leg).empty(); });
+}
+
+void believes_another_balance(const Input&, Machine&, Mind&, Effects& effects) { leave_out(effects, events::is_at_agent); }
+
 void two_faced(const Input&, Machine&, Mind& mind, Effects& effects) {
     for (Effect& effect : effects)
         if (Send* send = send_of(effect, MessageKind::commit); send && send->message.to != mind.enrolled.front().node) send->message.kind = MessageKind::abort;
@@ -115,6 +136,18 @@ void aborts_for_no_reason(const Input&, Machine&, Mind&, Effects& effects) {
         if (Send* send = send_of(effect, MessageKind::commit)) send->message.kind = MessageKind::abort;
     }
     if (decided) effects.push_back(Finish{});
+}
+
+// Its ledger grants a cent, and it prepares for all.
+void asks_for_a_cent(const Input&, Machine&, Mind&, Effects& effects) {
+    for (Effect& effect : effects) {
+        auto* ask = std::get_if<AskVote>(&effect);
+        if (!ask) continue;
+        auto small = std::make_shared<events::Payment>(*ask->payment);
+        for (auto& leg : small->legs)
+            if (leg.moves_money()) leg.amount.minor = 1;
+        ask->payment = std::move(small);
+    }
 }
 
 void one_after_the_other(const Input& input, Machine&, Mind& mind, Effects& effects) {
@@ -351,7 +384,7 @@ const std::vector<MutantRow>& mutants() {
         {"m-ends-at-first-ack", "PA forgetting", false},
         {"2pc-pc", "PC forgetting", false},
         {"paxos-commit", "Paxos", true},
-        {"m-votes-for-everybody", "Raft", true},
+        {"m-votes-for-everybody", "Raft", true, 21},
         {"m-chooses-alone", "Raft", false},
         {"raft-2pc", "Log before send", false},
         {"3pc", "Skeen", false},
@@ -365,6 +398,10 @@ const std::vector<MutantRow>& mutants() {
         {"m-forces-without-force", "Heuristic accounting", true},
         {"m-never-asks", "Liveness", true},
         {"m-brings-good-news-only", "Parked payments", true},
+        {"m-asks-for-a-cent", "Account bounds", true},
+        {"m-counts-no-position", "Positions", true},
+        {"m-leaves-it-due", "Windows", true},
+        {"m-believes-another-balance", "Money at the agent", true},
         {"m-counts-its-calls", "Determinism", false},
     };
     return rows;
@@ -404,6 +441,10 @@ const std::vector<Protocol>& protocols() {
         row<nothing, forces_without_force>("m-forces-without-force"),
         row<never_asks, never_asks>("m-never-asks"),
         row<brings_good_news_only, nothing>("m-brings-good-news-only"),
+        row<nothing, asks_for_a_cent>("m-asks-for-a-cent"),
+        row<counts_no_position, nothing>("m-counts-no-position"),
+        row<leaves_it_due, nothing>("m-leaves-it-due"),
+        row<believes_another_balance, nothing>("m-believes-another-balance"),
         row<counts_its_calls, nothing>("m-counts-its-calls"),
         row<nothing, nothing>("m-healthy"),
     };

@@ -14,8 +14,8 @@ using simulation::SeedReport;
 class MutantsTest : public QObject {
     Q_OBJECT
     // The first seed at which the invariant of this name breaks; 0: none did.
-    static std::uint64_t caught_at(const SeedOptions& options, const std::string& invariant, std::uint64_t most) {
-        for (std::uint64_t seed = 1; seed <= most; ++seed) {
+    static std::uint64_t caught_at(const SeedOptions& options, const std::string& invariant, std::uint64_t most, std::uint64_t first = 1) {
+        for (std::uint64_t seed = first; seed <= most; ++seed) {
             const SeedReport report = simulation::run_seed(seed, options);
             for (const auto& check : report.checks)
                 if (check.name == invariant && !check.holds) return seed;
@@ -28,6 +28,7 @@ class MutantsTest : public QObject {
         std::set<std::string> caught;
         for (const auto& mutant : tests::mutants()) caught.insert(mutant.caught_by);
         caught.insert("Blocked label");  // its liar is below
+        caught.insert("Follow-ups");     // clerks break it, and no machine: simulation/card_lives_test.cpp
         for (const auto name : checks::check_names()) QVERIFY2(caught.contains(std::string(name)), std::string(name).c_str());
         QCOMPARE(caught.size(), checks::check_names().size());
     }
@@ -43,7 +44,7 @@ class MutantsTest : public QObject {
         options.protocol = mutant.protocol;
         options.faults = mutant.faults;
         options.check_determinism = mutant.caught_by == "Determinism";
-        QVERIFY2(caught_at(options, mutant.caught_by, mutant.faults ? 600 : 5) != 0, "nobody noticed");
+        QVERIFY2(caught_at(options, mutant.caught_by, mutant.faults ? 600 : 5, mutant.first) != 0, "nobody noticed");
     }
     void a_liar_about_blocked_branches_is_caught_both_ways() {
         SeedOptions options;

@@ -99,7 +99,7 @@ class ExploreScenariosTest : public QObject {
         }
     }
 
-    // A search reads four invariants off its states. All twenty look at whole lives: a random way of the same moves, simulated.
+    // A search reads four invariants off its states. All of them look at whole lives: a random way of the same moves, simulated.
     void every_invariant_judges_random_ways_data() {
         QTest::addColumn<QByteArray>("protocol");
         for (const auto& protocol : indoubt::commit::protocols())

@@ -17,7 +17,7 @@ using tests::A, tests::B;
 
 namespace {
 
-events::PaymentPtr payment(int number) { return tests::transfer("key-" + std::to_string(number), "A", "A-EUR-1", "B", "B-EUR-1", 100); }
+events::PaymentPtr transfer_of(int number) { return tests::transfer("key-" + std::to_string(number), "A", "A-EUR-1", "B", "B-EUR-1", 100); }
 
 // The records of a node that outlived its crashes, from the first one on.
 std::vector<const events::Event*> log_of(const std::vector<events::Event>& trace, NodeId node) {
@@ -71,7 +71,7 @@ class PaidForGoodTest : public QObject {
             for (int years = 0; years < 3; ++years) {
                 int paid = 0, told = 0;
                 for (int number = 1; number <= 12; ++number) {
-                    QVERIFY(world.submit(payment(number), std::nullopt, [&](const runtime::OutAnswer& answer) {
+                    QVERIFY(world.submit(transfer_of(number), std::nullopt, [&](const runtime::OutAnswer& answer) {
                         if (!answer.applied) return;
                         ++told;
                         if (answer.outcome == Outcome::commit && !answer.duplicate) ++paid;

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "simulation/seed_clearing.h"
+
+#include <algorithm>
+
+#include "clearing/payments.h"
+#include "clearing/standing.h"
+#include "events/clearing_leg.h"
+
+namespace indoubt::simulation {  // untranslated: the command line says this
+
+namespace {
+
+constexpr base::Currency euro = base::Currency::of("EUR");
+constexpr std::int64_t money_minor = 10'000'000;  // at the agent: enough, mostly
+
+view::View seen_by(const World& world) {
+    std::vector<const events::Event*> order;
+    for (const auto& event : world.trace()) order.push_back(&event);
+    std::stable_sort(order.begin(), order.end(), [](const auto* a, const auto* b) { return events::position(*a) < events::position(*b); });
+    view::View view;
+    for (const auto* event : order) view.fold(*event);
+    return view;
+}
+
+}  // namespace
+
+bool clears(std::uint64_t seed) {
+    constexpr std::uint64_t one_life_in = 4;
+    return base::mix64(seed ^ 0xc1ea5) % one_life_in == 0;
+}
+
+void Treasurer::open_accounts() {
+    using events::AccountKind;
+    const NodeId agent = m_world->participants().back();
+    for (const NodeId node : m_world->participants()) {
+        std::vector<events::AccountLine> lines;
+        const auto add = [&](const std::string& account, AccountKind kind, std::int64_t minor) {
+            events::AccountLine line{account, "own", euro, minor, -1};
+            line.kind = kind;
+            lines.push_back(line);
+        };
+        add(events::clearing_account(node, euro), AccountKind::mirror, 0);
+        add(events::mirror_account(agent, node, euro), AccountKind::mirror, 0);
+        for (const NodeId bank : m_world->participants()) {
+            if (node != agent) break;
+            add(events::due_account(agent, bank, euro), AccountKind::mirror, 0);
+            add(events::money_account(agent, bank, euro), AccountKind::settlement, money_minor);
+        }
+        m_world->open_accounts(node, std::move(lines));
+    }
+}
+
+events::PaymentPtr Treasurer::counted(events::PaymentPtr payment) const { return clearing::with_positions(std::move(payment), {euro}); }
+
+void Treasurer::plan(std::int64_t at_ns) {
+    m_world->scheduler().at(at_ns, [this] { act(); });
+}
+
+void Treasurer::act() {
+    const auto standing = clearing::standing_of(seen_by(*m_world), euro);
+    if (!standing || standing->closing || standing->apart) return;
+    const auto due = standing->due(), news = standing->not_yet_due();
+    const NodeId agent = standing->agent;
+    if (!due.empty() && (news.empty() || m_windows % 2 == 1)) {
+        auto payment = std::make_shared<const events::Payment>(clearing::settle(agent, euro, m_last, due));
+        m_world->submit(counted(std::move(payment)), std::nullopt, [this](const runtime::OutAnswer& answer) {
+            if (answer.outcome == events::Outcome::commit) ++m_coverage->faults["settled"];
+        });
+        ++m_windows;
+    } else if (!news.empty()) {
+        m_last = clearing::window_number("2026-12-20", ++m_windows);
+        auto payment = std::make_shared<const events::Payment>(clearing::close_window(agent, euro, m_last, news, standing->cut_hlc));
+        m_world->submit(counted(std::move(payment)), std::nullopt, [this](const runtime::OutAnswer& answer) {
+            if (answer.outcome == events::Outcome::commit) ++m_coverage->faults["window closed"];
+        });
+    }
+}
+
+}  // namespace indoubt::simulation
