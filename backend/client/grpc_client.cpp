@@ -12,6 +12,7 @@
 #include "client/payment_pages.h"
 #include "client/rule_target.h"
 #include "client/session.h"
+#include "client/settlement_target.h"
 #include "client/sources.h"
 #include "client/watch.h"
 #include "view/filter.h"
@@ -45,9 +46,9 @@ void sign(Request& request, const Order& order, const char* what) {
     request.set_idempotency_key(order.idempotency_key.empty() ? fresh_key(what) : order.idempotency_key);
 }
 
-class GrpcClient final : public OperatorClient {
+class GrpcClient final : public OperatorClient, public HasSettlement {
   public:
-    explicit GrpcClient(Connection connection) : m_target(std::make_shared<Target>(std::move(connection))), m_rules(make_rule_calls(m_target)) {}
+    explicit GrpcClient(Connection connection) : m_target(std::make_shared<Target>(std::move(connection))), m_rules(make_rule_calls(m_target)), m_settlement(make_settlement_calls(m_target)) {}
 
     Result<ClusterInfo> info() override {
         const auto reply = ask(&Stub::GetInfo, v1::GetInfoRequest(), question_most);
@@ -102,11 +103,16 @@ class GrpcClient final : public OperatorClient {
     Result<NodeStatus> node(NodeId node, NodeAction action, const std::string& actor, Coverages* coverage) override {
         return control(node, static_cast<v1::NodeAction>(action), {}, actor, coverage);
     }
+    Result<NodeStatus> restart(NodeId node, base::Incarnation seen, const std::string& actor) override {
+        return control(node, v1::NODE_ACTION_RESTART, {}, actor, nullptr, seen);
+    }
     Result<NodeStatus> accept_loss(NodeId node, const std::string& reason, const std::string& actor, Coverages* coverage) override {
         return control(node, v1::NODE_ACTION_ACCEPT_LOSS, reason, actor, coverage);
     }
-    Result<NodeStatus> control(NodeId node, v1::NodeAction action, const std::string& reason, const std::string& actor, Coverages* coverage) {
+    Result<NodeStatus> control(NodeId node, v1::NodeAction action, const std::string& reason, const std::string& actor, Coverages* coverage,
+                               std::optional<base::Incarnation> seen = {}) {
         v1::ControlNodeRequest request;
+        if (seen) request.set_seen_incarnation(*seen);
         request.set_node(node.name());
         request.set_action(action);
         request.set_actor(actor);
@@ -154,6 +160,7 @@ class GrpcClient final : public OperatorClient {
         return m_target->call(&Stub::KeepTrace, request, reply, question_most);
     }
     RuleCalls& rules() override { return *m_rules; }
+    SettlementCalls& settlement() override { return *m_settlement; }
     Result<view::People> people() override {
         const auto reply = ask(&Stub::ListPeople, v1::ListPeopleRequest(), question_most);
         if (!reply) return reply.error();
@@ -214,6 +221,7 @@ class GrpcClient final : public OperatorClient {
 
     std::shared_ptr<Target> m_target;
     const std::unique_ptr<RuleCalls> m_rules;
+    const std::unique_ptr<SettlementCalls> m_settlement;
     std::atomic<bool> m_reminds = false;  // it was asked, and does
 };
 
@@ -245,6 +253,11 @@ Result<std::size_t> GrpcClient::open_accounts(NodeId node, const std::vector<eve
             line->set_posted_minor(lines[at].posted_minor);
             line->set_limit_minor(lines[at].limit_minor);
             line->set_alone(lines[at].alone);
+            line->set_kind(static_cast<v1::AccountKind>(lines[at].kind));
+            line->set_floor_minor(lines[at].floor_minor);
+            line->set_ceiling_minor(lines[at].ceiling_minor);
+            line->set_day_limit_minor(lines[at].day_limit_minor);
+            line->set_aliases(lines[at].aliases);
             line->set_bank(lines[at].bank);
             bytes += line->ByteSizeLong();
         }
@@ -261,6 +274,11 @@ Result<view::AccountRow> GrpcClient::set_account(const AccountOrder& order, Cove
     if (order.node) request.set_node(order.node->name());
     sign(request, order, "account");
     if (order.settings.alone) request.set_alone(*order.settings.alone);
+    if (order.settings.state) request.set_state(static_cast<v1::AccountState>(*order.settings.state));
+    if (order.settings.floor_minor) request.set_floor_minor(*order.settings.floor_minor);
+    if (order.settings.ceiling_minor) request.set_ceiling_minor(*order.settings.ceiling_minor);
+    if (order.settings.day_limit_minor) request.set_day_limit_minor(*order.settings.day_limit_minor);
+    if (order.settings.aliases) request.set_aliases(*order.settings.aliases);
     if (order.settings.bank) request.set_bank(*order.settings.bank);
     const auto reply = ask(&Stub::SetAccount, request, act, coverage);
     if (!reply) return reply.error();
@@ -323,6 +341,8 @@ Result<TransactionList> GrpcClient::list(const std::string& filter, std::size_t 
         list.transactions.erase(again, list.transactions.end());
         list.coverage = from_message(reply.coverage());
         list.complete = list.complete && !reply.incomplete();
+        list.looked_back_hlc = reply.looked_back_hlc();
+        list.missing = reply.missing();
         if (reply.indexed_hlc() != 0) list.indexed_hlc = list.indexed_hlc == 0 ? reply.indexed_hlc() : std::min<std::int64_t>(list.indexed_hlc, reply.indexed_hlc());
         request.set_limit(limit - std::min(limit, list.transactions.size()));
         // The service has searched the logs for a few seconds, and says so. Who wants more asks for something narrower.

@@ -7,12 +7,13 @@
 
 #include "client/merged_parts.h"
 #include "client/past.h"
+#include "client/settlement_calls.h"
 #include "client/sources.h"
 
 namespace indoubt::client {
 namespace {
 
-class MergedClient final : public OperatorClient {
+class MergedClient final : public OperatorClient, public HasSettlement {
   public:
     explicit MergedClient(std::vector<std::unique_ptr<OperatorClient>> parts) : m_parts(std::move(parts)) {}
 
@@ -80,6 +81,9 @@ class MergedClient final : public OperatorClient {
     Result<NodeStatus> node(NodeId node, NodeAction action, const std::string& actor, Coverages* coverage) override {
         return ask(host_of(node), [&](OperatorClient& host) { return host.node(node, action, actor, coverage); });
     }
+    Result<NodeStatus> restart(NodeId node, base::Incarnation seen, const std::string& actor) override {
+        return ask(host_of(node), [&](OperatorClient& host) { return host.restart(node, seen, actor); });
+    }
     Result<NodeStatus> accept_loss(NodeId node, const std::string& reason, const std::string& actor, Coverages* coverage) override {
         return ask(host_of(node), [&](OperatorClient& host) { return host.accept_loss(node, reason, actor, coverage); });
     }
@@ -96,6 +100,10 @@ class MergedClient final : public OperatorClient {
         return ask(host_of(node), [&](OperatorClient& host) { return host.older_bookings(node, account, before_hlc); });
     }
     RuleCalls& rules() override { return m_parts.front()->rules(); }  // each service has its own: those of the first that was named
+    SettlementCalls& settlement() override {  // banks settle where payments are begun
+        const auto host = host_of_coordinator();
+        return client::settlement(host ? **host : *m_parts.front());
+    }
     Result<> keep_trace(const Xid& xid) override;
     // Each service keeps its own; whoever keeps the coordinator answers for all.
     Result<view::People> people() override {

@@ -250,6 +250,9 @@ class OperatorClient {
     virtual Result<OrderReply> order(const OrderRequest& request) = 0;
     virtual Result<OrderList> orders(const OrderQuestion& question) = 0;  // who did what, when and why
     virtual Result<NodeStatus> node(NodeId node, NodeAction action, const std::string& actor, Coverages* coverage = nullptr) = 0;
+    // Restarts it, but only if it has not begun another life since the one that somebody saw (0: none): FAILED_PRECONDITION then says who
+    // restarted it. An older service restarts it in any case.
+    virtual Result<NodeStatus> restart(NodeId node, base::Incarnation seen, const std::string& actor) = 0;
     // Restarts it although records of its log are gone. It goes on with what there is, and the log keeps who decided so and why.
     virtual Result<NodeStatus> accept_loss(NodeId node, const std::string& reason, const std::string& actor, Coverages* coverage = nullptr) = 0;
     virtual Result<Fault> add_fault(const std::string& rule, const std::string& actor, Coverages* coverage = nullptr) = 0;

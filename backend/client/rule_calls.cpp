@@ -3,9 +3,11 @@
 
 #include <atomic>
 #include <chrono>
+#include <utility>
 
 #include "client/convert.h"
 #include "client/rule_target.h"
+#include "client/type_target.h"
 #include "wire/rules.h"
 
 namespace indoubt::client {
@@ -16,15 +18,37 @@ constexpr auto rule_question_most = 10s;
 constexpr auto rule_act_most = 20s;
 constexpr auto way_most = 60s;      // a webhook has 10 seconds to answer, and others may be tried before
 constexpr auto trial_most = 10min;  // the service ends it sooner
+constexpr auto causes_most = 60s;   // with hundreds of thousands of payments there is much to tell
 
 std::string fresh_rule_key() {
     static std::atomic<std::uint64_t> count{0};
     return "rule-" + std::to_string(std::chrono::system_clock::now().time_since_epoch().count()) + "-" + std::to_string(++count);
 }
 
+view::Cause cause_from(const v1::Cause& message) {
+    using Kind = view::Cause::Kind;
+    view::Cause cause;
+    for (auto kind = Kind::node_down; kind <= Kind::rule; kind = static_cast<Kind>(static_cast<int>(kind) + 1))
+        if (view::word(kind) == message.kind()) cause.kind = kind;
+    if (const auto node = base::NodeId::parse(message.node())) cause.node = *node;
+    if (const auto peer = base::NodeId::parse(message.peer())) cause.peer = *peer;
+    cause.both_ways = message.both_ways();
+    cause.late = message.late();
+    cause.since_hlc = message.since_hlc();
+    cause.mended_hlc = message.mended_hlc();
+    cause.leaves_hlc = message.leaves_hlc();
+    cause.in_time = message.in_time();
+    for (const auto& held : message.held()) cause.held_minor[base::Currency::of(held.currency())] = held.minor();
+    cause.first_due_ns = message.first_due_ns();
+    cause.rule = message.rule();
+    cause.said = message.said();
+    cause.filter = message.filter();
+    return cause;
+}
+
 class GrpcRules final : public RuleCalls {
   public:
-    explicit GrpcRules(std::shared_ptr<Target> target) : m_target(std::move(target)) {}
+    explicit GrpcRules(std::shared_ptr<Target> target) : m_target(std::move(target)), m_types(make_type_calls(m_target)) {}
 
     Result<RuleList> list() override {
         v1::ListRulesReply reply;
@@ -95,6 +119,34 @@ class GrpcRules final : public RuleCalls {
         if (auto done = m_target->call(&Stub::TestWay, request, reply, way_most); !done) return done.error();
         return reply.text();
     }
+    Result<WhatIsWrong> what_is_wrong() override {
+        v1::ListCausesRequest request;
+        request.set_evidence(true);
+        WhatIsWrong wrong;
+        std::string last;
+        bool complete = false;
+        const auto take = [&](const v1::ListCausesReply& reply) -> Result<> {
+            complete = reply.complete();
+            for (const auto& part : reply.causes()) {
+                if (std::exchange(last, part.id()) != part.id() || wrong.causes.empty()) wrong.causes.push_back(cause_from(part));
+                for (const auto& message : part.payments()) {
+                    auto xid = from_message(message);
+                    if (!xid) return xid.error();
+                    wrong.causes.back().payments.push_back(*xid);
+                }
+            }
+            if (!reply.has_events()) return base::Ok{};
+            const auto events = events_of(reply.events());
+            if (!events) return events.error();
+            for (const auto& event : *events) wrong.known.fold(event);
+            return base::Ok{};
+        };
+        if (auto done = m_target->call<v1::ListCausesRequest, v1::ListCausesReply>(&Stub::ListCauses, request, causes_most, take); !done)
+            return done.error();
+        if (!complete) return base::unavailable("the answer of " + m_target->name() + " broke off; try again");
+        return wrong;
+    }
+    TypeCalls& types() override { return *m_types; }
 
   private:
     template <class Request>
@@ -110,6 +162,7 @@ class GrpcRules final : public RuleCalls {
         return reply;
     }
     const std::shared_ptr<Target> m_target;
+    const std::unique_ptr<TypeCalls> m_types;
 };
 
 // A simulation or an import's rehearsal rings nobody.

@@ -39,10 +39,18 @@ struct RuleTrial {
     Coverages coverage;
 };
 
+// What is wrong now, by cause, the most urgent first. `known` has their payments and the nodes, and nothing else.
+struct WhatIsWrong {
+    std::vector<view::Cause> causes;
+    view::View known;
+};
+
 // Who orders it, and why. Without a key each call is an intent of its own.
 struct By {
     std::string actor, reason = {}, idempotency_key = {};
 };
+
+class TypeCalls;  // client/type_calls.h
 
 class RuleCalls {
   public:
@@ -57,6 +65,11 @@ class RuleCalls {
     virtual Result<RuleTrial> attempt(const rules::Rule& rule, std::int64_t from_hlc, const std::function<void(double)>& progress = {},
                                       std::stop_token stop = {}) = 0;
     virtual Result<std::string> test(rules::Way way, const By& by) = 0;  // what came of it, in words
+    // As the service itself has judged it, of the nodes that it serves. An older one: UNIMPLEMENTED.
+    virtual Result<WhatIsWrong> what_is_wrong() {  // untranslated: whoever hears it asks for all events
+        return base::Error{base::ErrorCode::unimplemented, "this cluster does not say what is wrong"};
+    }
+    virtual TypeCalls& types();  // of payments; a source that has none says so at every call
 };
 
 }  // namespace indoubt::client

@@ -37,6 +37,7 @@ storage::FoundPayments BranchSearch::search(const events::SearchTerms& terms, co
     std::unique_lock lock(m_mutex, std::defer_lock);
     while (!lock.try_lock_for(std::chrono::milliseconds(wait_ms))) {
         found.complete = false;
+        found.unread = is_far_behind(nodes);
         if (Clock::now() >= until || stop()) return found;
     }
     if (lives != m_lives) {
@@ -54,7 +55,12 @@ storage::FoundPayments BranchSearch::search(const events::SearchTerms& terms, co
     }
     found = m_lost.search(terms, before, most);
     found.complete = m_read && m_whole;
+    found.unread = !m_whole || (!m_read && is_far_behind(nodes));  // under load an index is always a moment behind
     return found;
+}
+
+bool BranchSearch::is_far_behind(const std::vector<Asked>& nodes) {
+    return std::any_of(nodes.begin(), nodes.end(), [](const Asked& one) { return one.life && !is_ready_soon(one.life->log()); });
 }
 
 bool BranchSearch::look(const std::vector<Asked>& nodes, Clock::time_point until, const Stop& stop) {

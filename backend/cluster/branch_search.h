@@ -29,6 +29,7 @@ class BranchSearch {
         base::Incarnation incarnation = 0;  // 0: it is not up
         std::shared_ptr<Life> life = nullptr;
     };
+    static bool is_far_behind(const std::vector<Asked>& nodes);
     // With m_mutex. False: not all that is there has been read yet.
     bool look(const std::vector<Asked>& nodes, Clock::time_point until, const Stop& stop);
     bool look_for(const Asked& manager, const std::vector<Asked>& nodes, const Stop& stop);

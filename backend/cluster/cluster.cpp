@@ -74,11 +74,14 @@ base::Result<> Cluster::Impl::start() {
     m_hub.start();
     m_node_control.run();
     for (const auto node : m_options.accept_loss) m_audit.write("start node " + node.name() + " although records are lost", m_options.accept_note, node);
-    if (auto done = open_first_accounts(); !done) return done;
+    if (m_options.databases.empty())
+        if (auto done = open_first_accounts(); !done) return done;
+    if (!m_options.databases.empty()) m_databases = std::make_unique<DatabaseNodes>(m_options, m_members, m_hub, m_node_control);
     if (auto done = serve(); !done) return done;
     m_mender = std::make_unique<Mender>(Mender::Cluster{m_members.all(), [this](const Node& lost) { return m_lost_records.witnesses_of(lost); },
                                                         [this](base::NodeId id) { return m_members.shape().managers().size() == 1 || !m_members.shape().manages(id); },
                                                         [this](const std::string& line) { m_log(line, Remark::trouble); }});
+    if (m_retelling.lacks_claims()) m_given_orders.once_all_known([this](const SaidPlaces& said) { return m_retelling.tell_late_claims(said); });
     m_given_orders.start();
     m_directory.remember(m_started);  // what was refused is no preference
     m_tidied = std::async(std::launch::async, give_memory_back);  // nobody waits for it
@@ -102,7 +105,7 @@ base::Result<> Cluster::Impl::prepare() {
     m_facts.address = m_options.listen == "unix" ? security::socket_address(*sockets / "operator.sock") : m_options.listen;
     m_facts.data_directory = m_directory.path().string();
     m_facts.trace = word(m_options.trace);
-    m_facts.faults_allowed = m_options.environment == "sandbox" || m_options.environment == "drill";
+    m_facts.faults_allowed = m_options.databases.empty() && (m_options.environment == "sandbox" || m_options.environment == "drill");
     m_facts.prepare_timeout_ms = m_options.prepare_timeout_ms;
     const MemoryShares shares = share_out(m_options.memory_mb, m_members.shape().members.size());
     m_hub.limit(shares.hub);
@@ -198,6 +201,7 @@ void Cluster::Impl::stop() {
     m_stopped = true;
     m_registration.reset();
     if (m_server) m_server->stop();
+    m_databases.reset();
     if (m_desk) m_desk->stop();
     if (m_mender) m_mender->stop();
     m_given_orders.stop();

@@ -45,14 +45,36 @@ void GivenOrders::stop() {
 }
 
 void GivenOrders::run() {
-    Clock::duration next = orders_after_start;
+    Clock::duration next = orders_after_start, again = orders_pause;
+    auto due_at = Clock::now();
     for (;;) {
         {
             std::unique_lock lock(m_stop_mutex);
             if (m_wake.wait_for(lock, next, [this] { return m_stopping; })) return;
         }
-        next = follow_all() ? Clock::duration(orders_pause_behind) : Clock::duration(orders_pause);
+        const std::size_t up = m_up;
+        const bool more = follow_all();
+        if (m_up > up) {
+            due_at = Clock::now();
+            again = orders_pause;
+        }
+        next = more ? Clock::duration(orders_pause_behind) : Clock::duration(orders_pause);
+        if (more || !m_due || Clock::now() < due_at) continue;
+        if (do_what_is_due()) m_due = nullptr;
+        due_at = Clock::now() + again;
+        again *= 2;  // what cannot be read may never be
     }
+}
+
+bool GivenOrders::do_what_is_due() {
+    SaidPlaces said;
+    {
+        std::lock_guard lock(m_mutex);  // whoever asks for orders waits for the index alone
+        auto index = this->index();
+        if (!index) return false;
+        said = said_places(m_members, **index);
+    }
+    return m_due(said);
 }
 
 base::Result<storage::OrderIndex*> GivenOrders::index() {
@@ -66,9 +88,11 @@ base::Result<storage::OrderIndex*> GivenOrders::index() {
 
 bool GivenOrders::follow_all() {
     bool more = false;
+    m_up = 0;
     for (const auto& node : m_members) {
         const auto life = node->reach();
         if (!life) continue;
+        ++m_up;
         std::lock_guard lock(m_mutex);
         const auto known = follow(**life, node->id(), orders_step);
         more = more || (known && !(known->all && known->looked));

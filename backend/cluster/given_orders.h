@@ -3,10 +3,12 @@
 // (storage/order_index.h); a question reads on itself where that is a little behind, and says where it is more.
 #pragma once
 #include <condition_variable>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <thread>
 
+#include "cluster/awaited_past.h"
 #include "cluster/members.h"
 #include "operator/host.h"
 #include "storage/order_index.h"
@@ -19,6 +21,8 @@ class GivenOrders {
     ~GivenOrders() { stop(); }
     GivenOrders(const GivenOrders&) = delete;
     GivenOrders& operator=(const GivenOrders&) = delete;
+    // What is due when the index has every order, on its thread; false: it is due again later, and when a node is back. Before start().
+    void once_all_known(std::function<bool(const SaidPlaces&)> due) { m_due = std::move(due); }
     void start();  // once the nodes run
     void stop();
 
@@ -27,6 +31,7 @@ class GivenOrders {
   private:
     void run();
     base::Result<storage::OrderIndex*> index();  // m_mutex
+    bool do_what_is_due();
     // One step in each log that is up; true: there is more to read.
     bool follow_all();
     base::Result<storage::OrderIndex::Known> follow(Life& life, base::NodeId node, std::size_t most);  // m_mutex
@@ -37,7 +42,9 @@ class GivenOrders {
     std::optional<storage::OrderIndex> m_index;  // m_mutex
     std::mutex m_stop_mutex;
     std::condition_variable m_wake;
-    bool m_stopping = false;  // m_stop_mutex
+    bool m_stopping = false;                       // m_stop_mutex
+    std::function<bool(const SaidPlaces&)> m_due;  // none: nothing is
+    std::size_t m_up = 0;                          // nodes whose logs were followed last; its thread
     std::thread m_thread;
 };
 

@@ -22,6 +22,7 @@ std::vector<operators::NodeFacts> Cluster::Impl::nodes() const {
 
 base::Result<> Cluster::Impl::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                                      operators::ProgressCallback progress) {
+    if (m_databases) return base::failed_precondition("these are databases of your own: nobody pays here");
     const events::PaymentPtr asked = payment;
     const auto asked_for = protocol;
     auto begun = begin(std::move(payment), std::move(protocol), std::move(progress));
@@ -84,6 +85,10 @@ base::Result<> Cluster::Impl::withdraw_parked(const std::string& idempotency_key
 base::Result<> Cluster::Impl::order(base::NodeId id, runtime::OperatorOrder order, operators::AnswerCallback answer) {
     auto life = m_members.reach(id);
     if (!life) return life.error();
+    if (DatabaseNode* server = m_databases ? m_databases->find(id) : nullptr) {
+        server->order(std::move(order), std::move(answer));
+        return base::Ok{};
+    }
     return (*life)->order(std::move(order), std::move(answer));
 }
 

@@ -5,6 +5,7 @@
 #include <future>
 
 #include "cluster/cluster.h"
+#include "cluster/database_nodes.h"
 #include "cluster/fault_control.h"
 #include "cluster/given_orders.h"
 #include "cluster/leader_desk.h"
@@ -51,9 +52,13 @@ class Cluster::Impl : public operators::Host {
                           operators::AnswerCallback answer) override;
 
     // ---- nodes and faults ----
-    void keep_trace(const base::Xid& xid) override { m_node_control.keep_trace(xid); }
-    base::Result<operators::NodeFacts> control(base::NodeId node, operators::NodeAction action, const events::OperatorNote& note) override {
-        return m_node_control.control(node, action, note, !m_facts.faults_allowed);
+    void keep_trace(const base::Xid& xid) override {
+        if (m_databases) m_databases->look_at(xid);
+        m_node_control.keep_trace(xid);
+    }
+    base::Result<operators::NodeFacts> control(base::NodeId node, operators::NodeAction action, const events::OperatorNote& note,
+                                               std::optional<base::Incarnation> seen) override {
+        return m_node_control.control(node, action, note, !m_facts.faults_allowed, seen);
     }
     base::Result<operators::FaultFacts> add_fault(const std::string& rule, const events::OperatorNote& note) override {
         return m_fault_control.add(rule, note);
@@ -110,13 +115,14 @@ class Cluster::Impl : public operators::Host {
     Links m_links{m_members};
     const Audit m_audit{m_members, m_log};
     LostRecords m_lost_records{m_members, m_hub, m_log};
-    Retelling m_retelling{m_members, m_hub, m_clock, m_options.retold_events_max, m_directory.orders_file()};
+    Retelling m_retelling{m_members, m_hub, m_clock, m_options.retold_events_max, m_directory.orders_file(), m_options.index_wait_ms};
     const LogQueries m_queries{m_members, m_clock, m_options.index_wait_ms};
     FaultControl m_fault_control{m_members, m_faults, m_audit};
     NodeControl m_node_control{{m_members, m_links, m_lost_records, m_retelling, m_audit}, m_options, m_log};
     GivenOrders m_given_orders{m_members, m_directory.orders_file()};
     std::unique_ptr<Mender> m_mender;    // of nodes that have lost records
     std::unique_ptr<LeaderDesk> m_desk;  // where any of several managers may lead
+    std::unique_ptr<DatabaseNodes> m_databases;  // null: this cluster has participants of its own
     std::unique_ptr<operators::OperatorServer> m_server;
     std::optional<security::Registration> m_registration;
     std::future<void> m_tidied;

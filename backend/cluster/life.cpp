@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "base/overloaded.h"
 #include "commit/machine.h"
 #include "runtime/amends.h"
 #include "runtime/paid_reader.h"
@@ -137,12 +138,15 @@ void Life::run() {
         for (auto& input : batch) {
             if (m_pause_wanted.load(std::memory_order_relaxed)) stand_still();
             if (m_ending.load(std::memory_order_relaxed)) break;
-            if (auto* wake = std::get_if<Wake>(&input)) {
-                if (wake->after_batch) after_batch.push_back(std::move(wake->after_batch));
-            } else if (!process(std::move(std::get<runtime::DriverInput>(input)))) {
-                lives = false;
-                break;
-            }
+            lives = std::visit(base::Overloaded{
+                                   [&](runtime::DriverInput& driven) { return process(std::move(driven)); },
+                                   [&](Wake& wake) {
+                                       if (wake.after_batch) after_batch.push_back(std::move(wake.after_batch));
+                                       return true;
+                                   },
+                               },
+                               input);
+            if (!lives) break;
         }
         if (lives && !m_ending.load()) {
             const auto due = m_driver->next_timer_ns();
@@ -305,9 +309,9 @@ base::Result<> Life::withdraw(const std::string& idempotency_key, const events::
     return gone();
 }
 
-base::Result<> Life::amend(std::vector<events::RecordPtr> records, operators::AnswerCallback answer) {
+base::Result<> Life::amend(std::vector<events::RecordPtr> records, operators::AnswerCallback answer, bool found) {
     const std::uint64_t request = m_requests.add(std::move(answer));
-    if (post(runtime::Amends{request, std::move(records)})) return base::Ok{};
+    if (post(runtime::Amends{request, std::move(records), found})) return base::Ok{};
     m_requests.remove(request);
     return gone();
 }

@@ -85,7 +85,7 @@ class Life : private transport::Receiver, private ports::Network {
     base::Result<> open_accounts(std::vector<events::AccountLine> lines, std::shared_ptr<const events::OperatorNote> note, operators::AnswerCallback answer);
     base::Result<> set_account(runtime::SetAccount set, operators::AnswerCallback answer);
     base::Result<> withdraw(const std::string& idempotency_key, const events::OperatorNote& note, operators::AnswerCallback answer);
-    base::Result<> amend(std::vector<events::RecordPtr> records, operators::AnswerCallback answer);
+    base::Result<> amend(std::vector<events::RecordPtr> records, operators::AnswerCallback answer, bool found = false);
     base::Result<> audit(std::shared_ptr<const events::OperatorNote> note, operators::AnswerCallback answer, const base::Xid& xid = {});
 
     // They return once it processes nothing any more, or goes on. False: it has ended meanwhile.

@@ -2,8 +2,10 @@
 #include "cluster/log_queries.h"
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <functional>
+#include <thread>
 #include <utility>
 
 #include "base/account_number.h"
@@ -18,6 +20,24 @@ constexpr std::uint64_t ended_within_records = 512;  // what became of a payment
 
 void into_one_order(std::vector<events::Event>& events) {
     std::stable_sort(events.begin(), events.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
+}
+
+using OfPayments = base::Result<std::vector<storage::FoundRecords>>;
+
+// Each log is a file of its own, and most of the time goes into unpacking its records: a second thread halves it.
+std::vector<OfPayments> of_each(const std::vector<std::shared_ptr<Life>>& lives, std::span<const base::Xid> xids) {
+    constexpr std::size_t worth_a_thread = 8;  // payments: about a millisecond
+    std::vector<OfPayments> found(lives.size(), base::unavailable("the node is not up"));
+    std::atomic<std::size_t> next = 0;
+    const auto read = [&] {
+        for (std::size_t i = next++; i < lives.size(); i = next++)
+            if (lives[i]) found[i] = lives[i]->log().payments(xids);
+    };
+    std::jthread second;
+    if (xids.size() >= worth_a_thread && lives.size() > 1) second = std::jthread(read);
+    read();
+    if (second.joinable()) second.join();
+    return found;
 }
 
 // What was read is on disk: no sync will come that makes it so.
@@ -63,18 +83,25 @@ operators::Host::Past LogQueries::payment(const base::Xid& xid, bool wait) const
 std::vector<operators::Host::Past> LogQueries::payments(std::span<const base::Xid> xids) const {
     std::vector<Past> all(xids.size());
     std::int64_t indexed_hlc = INT64_MAX;
+    std::vector<std::shared_ptr<Life>> lives;
+    std::vector<base::NodeId> ids;
     for (const auto& node : m_members) {
-        auto life = node->reach();
-        auto found = life ? (*life)->log().payments(xids) : base::Result<std::vector<storage::FoundRecords>>(life.error());
+        const auto life = node->reach();
+        lives.push_back(life ? *life : nullptr);
+        ids.push_back(node->id());
+        if (!life) continue;
+        const auto stats = (*life)->log().stats();  // before the question: what is indexed meanwhile may not be in its answer
+        if (stats.indexed_lsn < stats.synced_lsn) indexed_hlc = std::min(indexed_hlc, stats.indexed_hlc);
+    }
+    auto answers = of_each(lives, xids);
+    for (std::size_t at = 0; at < lives.size(); ++at) {
+        auto& found = answers[at];
         for (std::size_t i = 0; i < xids.size(); ++i) {
             if (found) add(all[i], base::Result<storage::FoundRecords>(std::move((*found)[i])), true);
             if (found) continue;
             all[i].complete = false;
-            all[i].missing.push_back(node->id());
+            all[i].missing.push_back(ids[at]);
         }
-        if (!life) continue;
-        const auto stats = (*life)->log().stats();
-        if (stats.indexed_lsn < stats.synced_lsn) indexed_hlc = std::min(indexed_hlc, stats.indexed_hlc);
     }
     for (Past& past : all) {
         into_one_order(past.events);
@@ -92,6 +119,7 @@ operators::Host::PastPayments LogQueries::search(const events::SearchTerms& term
     const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds(m_index_wait_ms);
     const auto add = [&past](const base::Result<storage::FoundPayments>& found) {
         past.complete = past.complete && found && found->complete;
+        past.unread = past.unread || !found || found->unread;
         if (!found) return;
         past.xids.insert(past.xids.end(), found->xids.begin(), found->xids.end());
         past.more_below = std::max(past.more_below, found->more_below);
@@ -102,6 +130,7 @@ operators::Host::PastPayments LogQueries::search(const events::SearchTerms& term
         auto life = node->reach();
         if (!life) {
             past.complete = false;
+            past.unread = true;
             continue;
         }
         const auto& log = (*life)->log();

@@ -83,6 +83,7 @@ void Node::end(const std::string& why, bool gently, std::string problem) {
         own = std::move(m_life);
         m_life = nullptr;
         if (own) m_broken = own->broken();
+        if (own) m_last = own->figures();  // who asks while it ends must not hear of the life before
         if (!problem.empty()) m_problem = std::move(problem);
     }
     if (!own) return;

@@ -94,7 +94,8 @@ void NodeControl::stop() {
     for (auto& thread : ending) thread.join();
 }
 
-base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAction action, const events::OperatorNote& note, bool gently) {
+base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAction action, const events::OperatorNote& note, bool gently,
+                                                        std::optional<base::Incarnation> seen) {
     auto known_node = m_members.known(id);
     if (!known_node) return known_node.error();
     Node& node = **known_node;
@@ -113,15 +114,22 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
             audited = m_audit.write("start " + name, note, id);
             if (auto up = bring_up(node); !up) return up.error();
             if (!audited) m_audit.write("start " + name, note);  // it is the only one
+            m_started_by[id] = note.actor;
             break;
         case NodeAction::restart:
         case NodeAction::accept_loss: {
+            if (seen && life && life->incarnation() > *seen) {  // whoever asked for this had seen it down, and it is back by now
+                const auto who = m_started_by.find(id);
+                return base::failed_precondition(name + " has been restarted already" +
+                                                 (who == m_started_by.end() ? "" : " by " + who->second));
+            }
             const std::string what = "restart " + name + (action == NodeAction::restart ? "" : " although records are lost");
             audited = m_audit.write(what, note, id);
             if (life) take_down(node, (gently ? "stopped" : "crashed") + by, gently);
             life.reset();
             if (auto up = bring_up(node, action == NodeAction::restart ? nullptr : &note); !up) return up.error();
             if (!audited) m_audit.write(what, note);
+            m_started_by[id] = note.actor;
             break;
         }
         case NodeAction::stop:

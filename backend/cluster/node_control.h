@@ -6,8 +6,10 @@
 // ended() and announce() on a node's loop thread, where they only enqueue.
 #pragma once
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -35,9 +37,9 @@ class NodeControl {
     base::Result<> open();
     bool is_young() const { return m_young; }  // no log was there before this start: all of it must come up
     void run();
-    // `gently`: where nothing may be broken on purpose, a restart is a stop and a start.
+    // `gently`: where nothing may be broken on purpose, a restart is a stop and a start. `seen`: it is for no later life than this one.
     base::Result<operators::NodeFacts> control(base::NodeId node, operators::NodeAction action, const events::OperatorNote& note,
-                                               bool gently);
+                                               bool gently, std::optional<base::Incarnation> seen = {});
     // The Life of that incarnation has ended by itself. `broken`: its log has failed.
     void ended(base::NodeId node, base::Incarnation incarnation, const std::string& why, bool broken);
     void stop();
@@ -65,8 +67,9 @@ class NodeControl {
     const ClusterOptions& m_options;
     const ProgramLog m_log;
     bool m_young = false;
-    std::mutex m_mutex;                           // one node is started or ended at a time
-    operators::Worker m_worker{"cluster-shell"};  // takes down nodes that ended by themselves
+    std::mutex m_mutex;                                // one node is started or ended at a time
+    std::map<base::NodeId, std::string> m_started_by;  // whoever began its present life; nobody: it began with the cluster. m_mutex
+    operators::Worker m_worker{"cluster-shell"};       // takes down nodes that ended by themselves
 };
 
 }  // namespace indoubt::cluster

@@ -59,8 +59,9 @@ base::Result<> NodeControl::open() {
                                ". To go on without what is lost: indoubtd --accept-loss NODE --reason TEXT, with every such node");
     }
     if (auto named = identify(); !named) return named;
-    for (Node* node : opened())
-        if (auto fits = node->opening().log_shape().fits(m_members.shape(), node->facts().database); !fits) return fits;
+    if (m_options.databases.empty())  // else servers are attached and removed at will
+        for (Node* node : opened())
+            if (auto fits = node->opening().log_shape().fits(m_members.shape(), node->facts().database); !fits) return fits;
     for (Node* node : opened()) m_lost_records.hear(*node);
     m_lost_records.tell_copies(opened());
     for (Node* node : opened()) m_lost_records.tell(*node, accepts_loss(*node) ? &m_options.accept_note : nullptr);

@@ -11,6 +11,8 @@
 
 #include "base/limits.h"
 #include "cluster/trace_level.h"
+#include "databases/attached.h"
+#include "databases/server.h"
 #include "events/record.h"
 
 namespace indoubt::storage {
@@ -22,6 +24,8 @@ namespace indoubt::cluster {
 inline constexpr int faults_max = 2;  // F: up to 2F+1 = 5 managers
 
 enum class Remark : std::uint8_t { progress, trouble };
+
+using OpenDatabase = std::function<base::Result<std::unique_ptr<databases::Server>>(const databases::Opening&)>;
 
 struct ClusterOptions {
     std::filesystem::path data_directory;
@@ -48,6 +52,8 @@ struct ClusterOptions {
     bool announce = true;                       // enter the registry, so that indoubtctl finds it
     std::vector<base::NodeId> accept_loss;      // these go on although records of their logs are gone...
     events::OperatorNote accept_note;           // ...and who says so, and why
+    std::vector<databases::AttachedServer> databases;  // not empty: the participants stand for these servers, and nobody pays here
+    OpenDatabase open_database;                 // tests: a server that does what real ones do seldom; empty: databases::open
     std::function<std::shared_ptr<storage::VfsShim>(base::NodeId)> disk;  // tests and drills: the disk of a node, which may fail; empty: its own
     std::function<std::int64_t()> wall_ns;      // tests: the computer's clock, UTC, which people set and which runs on while it sleeps; empty: its own
     std::function<void(Remark, const std::string&)> log_line;  // any thread; may be empty

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "cluster/awaited_past.h"
 #include "cluster/last_stretch.h"
@@ -12,6 +13,26 @@
 namespace indoubt::cluster {
 
 static constexpr std::size_t last_records = 5'000;  // of long logs so many are told with their payments
+
+// What it has written of people's orders for payments that the others know to be open.
+static std::vector<events::Event> late_orders(const Life& late, const operators::Hub& hub) {
+    const auto known = hub.with_view([](const view::View& now) { return now.open_transactions(); });
+    const std::set<base::Xid> open(known.begin(), known.end());
+    auto orders = open_orders(late, open);
+    for (const auto& event : late.recovered().tail) {
+        if (!event->record() || event->record()->kind != events::RecordKind::order || !open.contains(event->xid)) continue;
+        orders.push_back(*event);
+        orders.back().durable = false;  // it is on disk: no sync will come that makes it so
+    }
+    return orders;
+}
+
+bool tell_in_turn(LateClaims& late, operators::Hub& hub, operators::HubSource& past) {
+    past.push(std::exchange(late.branches, {}));
+    if (!late.others.empty() && !hub.catch_up() && !hub.catch_up()) return false;
+    past.push(std::exchange(late.others, {}));
+    return true;
+}
 
 void Retelling::tell_history() {
     // The view is a fold over events, and events of earlier lives of this process are only in the logs: tell again what is open
@@ -30,7 +51,8 @@ void Retelling::tell_history() {
     whole = whole && total <= m_events_max;
     if (!whole) m_hub.tells_from(m_clock.host_ns());
     const Xids last = whole || lossy ? Xids{} : last_payments(m_members, std::min(m_events_max, last_records));
-    AwaitedPast awaited = whole ? AwaitedPast{} : awaited_past(m_members, m_orders_file, open);
+    AwaitedPast awaited = whole ? AwaitedPast{} : awaited_past(m_members, m_orders_file, open, m_index_wait);
+    m_lacks_claims = !awaited.all;
     operators::HubSource& source = *(m_past = &m_hub.add_source());
     for (const auto& node : m_members) {
         auto life = node->life();
@@ -52,7 +74,7 @@ void Retelling::tell_history() {
                     (all || open.contains(record.xid) || last.contains(record.xid) || awaited.xids.contains(record.xid)));
         };
         for (const auto& record : recovered.snapshot) {
-            if (!wanted(*record, false) || awaited.xids.contains(record->xid)) continue;  // of those the records themselves are told
+            if (!wanted(*record, false) || awaited.xids.contains(record->xid)) continue;  // their log records are sent below
             events::Event event;  // its place in the log is not in the snapshot; it is before everything that is
             event.node = node->id();
             event.seq = told.size() + 1;
@@ -87,16 +109,24 @@ void Retelling::tell_history() {
         }
         source.push(std::move(told));
     }
+    m_lacks_claims = m_lacks_claims || !m_untold.empty();
 }
 
-// What its accounts were opened with, or their balances of today would count as that. Its payments are told by the others' records.
+bool Retelling::tell_late_claims(const SaidPlaces& said) {
+    if (m_late.others.empty()) m_late = late_claims(m_members, said, m_hub.with_view([](const view::View& now) { return now; }));
+    return tell_in_turn(m_late, m_hub, *m_past) && m_late.all;
+}
+
+// What its accounts were opened with, or their balances of today would count as that. Its payments are told by the others' records, but for
+// what people have said of them.
 void Retelling::tell_books(const Node& late) {
     const auto life = late.life();
-    if (m_untold.erase(late.id()) == 0 || !life || life->recovered().snapshot_lsn != 0) return;
-    std::vector<events::Event> told;
+    if (m_untold.erase(late.id()) == 0 || !life) return;
+    std::vector<events::Event> told = late_orders(*life, m_hub);
+    const bool whole = life->recovered().snapshot_lsn == 0;
     for (const auto& event : life->recovered().tail) {
         const events::Record* record = event->record();
-        if (!record || (record->kind != events::RecordKind::account && record->kind != events::RecordKind::account_set)) continue;
+        if (!whole || !record || (record->kind != events::RecordKind::account && record->kind != events::RecordKind::account_set)) continue;
         told.push_back(*event);
         told.back().durable = false;
     }

@@ -30,7 +30,7 @@ NamedBank bank_of(const events::Leg& leg, const events::Payment& payment, const 
     return {code, !own || !payment.refs.file.empty()};
 }
 
-// Most numbers are IBANs, and those are nobody's question.
+// An IBAN identifies the account: no need to ask.
 bool is_settled(const events::Leg& leg, const events::Payment& payment) {
     if (!leg.bank.empty()) return false;
     const events::Party& party = leg.kind == events::LegKind::debit ? payment.debtor : payment.creditor;
@@ -67,6 +67,12 @@ Result<NamedPayment> name_accounts(const view::View& view, const events::Cluster
             return base::invalid_argument("payment.legs[" + std::to_string(&leg - changed->legs.data()) + "].bank: " + chosen.unclear);
         leg.bank = bank.certain ? bank.code : "";
         if (!chosen.row) continue;  // the participant says that there is none
+        if (const std::string number = base::parts_of(chosen.row->account).number;
+            number != leg.account) {  // it was called by another name
+            for (events::Party* party : {&changed->debtor, &changed->creditor})
+                if (party->account == leg.account) party->account = number;
+            leg.account = number;
+        }
         const auto banks = view::banks_of(*chosen.row);
         if (const std::string in_name = base::parts_of(chosen.row->account).bank; !in_name.empty())
             leg.bank = in_name;
@@ -138,6 +144,11 @@ static events::PaymentPtr made_today(Host& host, events::PaymentPtr payment) {
 
 // Whoever names a day is told at once that there is no such account, and not on that day.
 Result<> AccountDesk::pass_on(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
+    payment = m_cleared.with_positions(std::move(payment));
+    if (payment->legs.size() > static_cast<std::size_t>(base::limits::legs_max))
+        return base::invalid_argument("payment.legs: with a leg for what each bank owes the others there are " +
+                                      std::to_string(payment->legs.size()) + ", and a payment has at most " +
+                                      std::to_string(base::limits::legs_max));
     const auto day = events::day_of(payment->execution_date);
     if (!day || *day <= m_host.today())
         return m_host.submit(made_today(m_host, std::move(payment)), std::move(protocol), std::move(progress));

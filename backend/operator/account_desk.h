@@ -6,6 +6,7 @@
 // when a payment first names a bank for it, written down there as a setting of the account, and never asked again.
 #pragma once
 #include "ledger/ledger.h"
+#include "operator/cleared.h"
 #include "operator/host.h"
 #include "operator/worker.h"
 #include "view/account_choice.h"
@@ -14,14 +15,16 @@ namespace indoubt::operators {
 
 class AccountDesk {
   public:
-    explicit AccountDesk(Host& host) : m_host(host) {}
+    explicit AccountDesk(Host& host) : m_host(host), m_cleared(host) {}
     // As Host::submit. Any thread; never waits.
     Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
     void stop() { m_worker.stop(); }
+    Cleared& cleared() { return m_cleared; }
 
   private:
     Result<> pass_on(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
     Host& m_host;
+    Cleared m_cleared;
     Worker m_worker{"operator-bank"};
 };
 

@@ -6,11 +6,13 @@
 
 #include "base/account_number.h"
 #include "operator/account_desk.h"
+#include "operator/account_settings.h"
 #include "operator/act_parts.h"
 #include "operator/convert.h"
 #include "operator/coverage.h"
 #include "operator/queries.h"
 #include "runtime/faults.h"
+#include "view/account_line.h"
 
 namespace indoubt::operators {
 namespace {
@@ -39,7 +41,8 @@ Status control_node(Host& host, const v1::ControlNodeRequest& request, v1::Contr
         return to_status(base::invalid_argument("reason: records of " + node->name() + " that are gone cannot be had back afterwards; say why it goes on without them"));
     const bool breaks = action == NodeAction::crash || action == NodeAction::pause;
     if (breaks && !host.facts().faults_allowed) return no_faults(host);
-    auto facts = host.control(*node, action, *note);
+    const auto seen = request.has_seen_incarnation() ? std::optional<base::Incarnation>(request.seen_incarnation()) : std::nullopt;
+    auto facts = host.control(*node, action, *note, seen);
     if (!facts) return to_status(facts.error());
     host.hub().catch_up();
     to_message(*facts, *reply.mutable_node());
@@ -67,6 +70,7 @@ static Result<> fit_to_open(Host& host, NodeId node, std::vector<events::Account
             line.bank.clear();  // it says its bank itself
             if (auto one = is_nowhere_else(view, node, line.account); !one) return base::Error{one.error().code, "lines[" + std::to_string(i) + "].account: " + one.error().message};
         }
+        if (auto free = are_free(view, node, line.name(), line.aliases); !free) return base::Error{free.error().code, "lines[" + std::to_string(i) + "]." + free.error().message};
         const std::string fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : "";
         // Importers of every version leave an account out that the state forbids, and pay the rest of their file.
         if (!fault.empty() && !view.account(node, line.account)) return base::failed_precondition("lines[" + std::to_string(i) + "].account: " + line.account.substr(0, 40) + " cannot be opened: " + fault);
@@ -111,15 +115,11 @@ static Result<> may_be_at(const view::View& view, const view::AccountRow& row, c
 }
 
 Status set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAccountReply& reply) {
-    events::AccountSettings settings;
-    if (request.has_alone()) settings.alone = request.alone();
-    if (request.has_bank()) {
-        if (!base::looks_like_bank(request.bank())) return to_status(base::invalid_argument("bank: \"" + request.bank().substr(0, 40) + "\" does not have the form of a BIC (8 or 11 characters)"));
-        settings.bank = base::bank_code(request.bank());
-    }
-    if (settings == events::AccountSettings{}) return to_status(base::invalid_argument("alone, bank: name what to set"));
+    const auto asked = settings_from(request);
+    if (!asked) return to_status(asked.error());
+    const events::AccountSettings& settings = *asked;
     if (request.actor().empty()) return to_status(base::invalid_argument("actor: an order needs a name that stands for it"));
-    const auto note = note_of(request, "set account");
+    const auto note = note_of(request, action_of(settings));
     if (!note) return to_status(note.error());
     const auto now = [&](const std::string& node) {
         host.hub().catch_up();
@@ -127,6 +127,9 @@ Status set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAcco
     };
     auto row = now(request.node());
     if (!row) return to_status(row.error());
+    if (auto fits = fit_together(events::with_settings(view::line_of(*row), settings)); !fits) return to_status(fits.error());
+    if (settings.aliases)
+        if (auto free = host.hub().with_view([&](const view::View& view) { return are_free(view, row->node, row->account, *settings.aliases); }); !free) return to_status(free.error());
     if (settings.bank)
         if (auto fits = host.hub().with_view([&](const view::View& view) { return may_be_at(view, *row, *settings.bank); }); !fits) return to_status(fits.error());
     auto first = first_answer();

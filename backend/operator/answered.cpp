@@ -4,28 +4,60 @@
 #include <algorithm>
 
 #include "events/hand_over.h"
+#include "events/withdrawal.h"
+#include "operator/written_down.h"
 #include "view/damage.h"
 
 namespace indoubt::operators {
 namespace {
 
-// Records with that key. Of a payment that began in an earlier life of its coordinator the logs may know more than was told here.
-std::vector<events::Event> orders_of(Host& host, const Xid& xid, const std::string& key) {
+bool is_order(const events::Event& event, const std::string& key) {
+    const auto* record = event.record();
+    return event.kind == events::EventKind::append && record && record->kind == events::RecordKind::order && record->order &&
+           record->order->idempotency_key == key;
+}
+
+base::Error perhaps_written(NodeId node) {
+    return {base::ErrorCode::deadline_exceeded,
+            "node " + node.name() + " went down while it wrote this down, and may have it; start it, then repeat this"};
+}
+
+// Records with that key, as far as they are on disk. Of a payment that began in an earlier life of its coordinator the logs may know more
+// than was told here; and what a node wrote just before it went down its log may have lost. A log that cannot be asked is not taken to have
+// lost anything: an order given once too seldom can be repeated. Error: nobody knows yet whether one is on disk.
+Result<std::vector<events::Event>> orders_of(Host& host, const Xid& xid, const std::string& key) {
     std::vector<events::Event> found;
     if (key.empty()) return found;
-    const auto take = [&](const std::vector<events::Event>& events) {
-        for (const auto& event : events)
-            if (const auto* record = event.record(); event.kind == events::EventKind::append && record &&
-                                                     record->kind == events::RecordKind::order && record->order &&
-                                                     record->order->idempotency_key == key)
-                found.push_back(event);
-    };
-    take(host.hub().events_of(xid));
+    std::vector<events::Event> of_earlier_lives;
+    const auto told = host.hub().events_of(xid);
+    // Read the nodes after the events: an event of a life that they do not show yet counts as one that may be lost.
     const auto nodes = host.nodes();
+    for (const auto& event : told) {
+        if (!is_order(event, key)) continue;
+        const auto node = std::find_if(nodes.begin(), nodes.end(), [&](const NodeFacts& one) { return one.node == event.node; });
+        if (node != nodes.end() && node->incarnation > event.incarnation)
+            of_earlier_lives.push_back(event);
+        else if (node == nodes.end() || (node->incarnation == event.incarnation && event.lsn <= node->synced_lsn))
+            found.push_back(event);
+        else if (node->state == "down" || node->incarnation < event.incarnation)
+            return perhaps_written(event.node);
+        else
+            return base::Error{base::ErrorCode::deadline_exceeded, not_written_yet(event.node)};
+    }
     const bool young = std::any_of(nodes.begin(), nodes.end(), [&](const NodeFacts& node) {
         return node.node == xid.coordinator && node.incarnation == xid.incarnation;
     });
-    if (found.empty() && !young) take(host.past_payment(xid, true).events);
+    const bool ask_the_logs = !of_earlier_lives.empty() || (!young && found.empty());
+    if (!ask_the_logs) return found;
+    const auto add = [&](const events::Event& event) {
+        const auto same = [&](const events::Event& one) { return one.node == event.node && one.lsn == event.lsn; };
+        if (std::none_of(found.begin(), found.end(), same)) found.push_back(event);
+    };
+    const auto past = host.past_payment(xid, true);
+    for (const auto& event : past.events)
+        if (is_order(event, key)) add(event);
+    for (const auto& event : of_earlier_lives)
+        if (std::find(past.missing.begin(), past.missing.end(), event.node) != past.missing.end()) add(event);
     return found;
 }
 
@@ -85,10 +117,12 @@ Result<std::optional<Answered>> answered_before(Host& host, const events::Operat
                                                 const view::Transaction& transaction) {
     Answered answer;
     std::int64_t ordered_hlc = 0;
+    const auto orders = orders_of(host, transaction.xid, note.idempotency_key);
+    if (!orders) return orders.error();
     const auto reached = [&](NodeId node) {
         return std::any_of(answer.done.begin(), answer.done.end(), [node](const OrderStep& step) { return step.node == node; });
     };
-    for (const auto& event : orders_of(host, transaction.xid, note.idempotency_key)) {
+    for (const auto& event : *orders) {
         const events::OperatorNote& known = *event.record()->order;
         const auto kind = step_of(action, known.action);
         const bool same =
@@ -118,7 +152,9 @@ Result<std::optional<Answered>> answered_before(Host& host, const events::Operat
 }
 
 Result<bool> asked_before(Host& host, const events::OperatorNote& note, const events::Asked& asked, const Xid& xid) {
-    for (const auto& event : orders_of(host, xid, note.idempotency_key)) {
+    const auto orders = orders_of(host, xid, note.idempotency_key);
+    if (!orders) return orders.error();
+    for (const auto& event : *orders) {
         const events::OperatorNote& known = *event.record()->order;
         const auto before = events::asked_of(known.action);
         if (!before) continue;  // it needed nobody then
@@ -129,8 +165,12 @@ Result<bool> asked_before(Host& host, const events::OperatorNote& note, const ev
 }
 
 Result<std::optional<NodeId>> written_before(Host& host, const events::OperatorNote& note, const Xid& xid) {
-    for (const auto& event : orders_of(host, xid, note.idempotency_key)) {
+    const auto orders = orders_of(host, xid, note.idempotency_key);
+    if (!orders) return orders.error();
+    for (const auto& event : *orders) {
         events::OperatorNote known = events::as_given(*event.record()->order);
+        if (known.action == events::withdraws_request)
+            known.action = events::word(events::OrderKind::decline_request);  // as it was ordered
         if (known.reason != note.reason) known.reason = events::take_over_of(known.reason).why;
         if (known.action != note.action || !same_words(known, note) || known.look_again_ns != note.look_again_ns)
             return another_order(known);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Orders that came before this process began. Each is on the disk of every node that it reached, under the key of its caller: whoever
-// repeats it is told what it did, and nothing is done again. Internal to operator.
+// repeats it is told what it did, and nothing is done again. DEADLINE_EXCEEDED: its record is on its way to a disk, or its node went down
+// meanwhile, and may have it: nobody may call that refused. Internal to operator.
 #pragma once
 #include <optional>
 

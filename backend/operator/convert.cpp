@@ -4,6 +4,7 @@
 #include "base/account_number.h"
 #include "base/utf8.h"
 #include "events/likeness.h"
+#include "operator/account_settings.h"
 #include "view/fields.h"
 #include "wire/by_fields.h"
 #include "wire/codec.h"
@@ -85,7 +86,10 @@ Result<events::PaymentPtr> payment_from(const v1::Payment& payment) {
     if (!decoded) return decoded.error();  // names the field from "payment." on
     if (decoded->idempotency_key.empty())
         return base::invalid_argument("payment.idempotency_key: empty; choose one per payment, so that a retry cannot pay twice");
-    if (auto valid = events::validate(*decoded); !valid) return valid.error();
+    const bool wants_legs = decoded->legs.empty() && !decoded->type.empty();  // the service makes them: operator/type_desk.h
+    if (!decoded->follows.empty() && !wants_legs)
+        return base::invalid_argument("payment.follows: name the type, and leave out the legs; they are made of what is left of the other payment");
+    if (auto valid = wants_legs ? Result<>(base::Ok{}) : events::validate(*decoded); !valid) return valid.error();
     if (const std::string& date = decoded->execution_date; !date.empty() && !events::day_of(date))  // else it would be paid at once
         return base::invalid_argument("payment.execution_date: \"" + date + "\" is no day; write it as YYYY-MM-DD, such as 2026-12-31");
     return events::PaymentPtr(std::make_shared<events::Payment>(std::move(*decoded)));
@@ -124,7 +128,16 @@ Result<std::vector<events::AccountLine>> lines_from(const google::protobuf::Repe
         const std::string bank = base::bank_code(line.bank());
         if (!line.bank().empty() && bank.empty()) return base::invalid_argument(where + "bank: \"" + line.bank().substr(0, 40) + "\" does not have the form of a BIC (8 or 11 characters)");
         result.push_back({line.account(), line.holder(), *currency, line.posted_minor(), line.limit_minor(), bank});
-        result.back().alone = line.alone();
+        events::AccountLine& opened = result.back();
+        opened.alone = line.alone();
+        if (!v1::AccountKind_IsValid(line.kind())) return base::invalid_argument(where + "kind: is none of this version");
+        opened.kind = static_cast<events::AccountKind>(line.kind());
+        opened.floor_minor = line.floor_minor();
+        opened.ceiling_minor = line.ceiling_minor();
+        opened.day_limit_minor = line.day_limit_minor();
+        opened.aliases = line.aliases();
+        if (auto fits = fit_together(opened); !fits) return base::Error{fits.error().code, where + fits.error().message};
+        if (opened.ceiling_minor != 0 && opened.posted_minor > opened.ceiling_minor) return base::invalid_argument(where + "posted_minor: is more than may lie there");
     }
     return result;
 }

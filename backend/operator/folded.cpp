@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/account_number.h"
+#include "view/account_line.h"
 #include "view/awaited.h"
 #include "view/cow.h"
 #include "view/tries.h"
@@ -331,12 +332,14 @@ void Folded::restate_accounts(const Take& take) const {
             lines->kind = events::RecordKind::account;
             lines->accounts.reserve(lines_per_event);
         }
-        lines->accounts.push_back({row.account, row.holder, row.currency, row.posted_minor, row.limit_minor, "", row.alone});
+        lines->accounts.push_back(view::line_of(row));
         if (!row.bank.empty() && base::parts_of(row.account).bank.empty()) {  // a line that named it would be another account's
             auto record = std::make_shared<events::Record>();
             record->kind = events::RecordKind::account_set;
             record->text = row.account;
-            record->accounts = {{row.account, row.holder, row.currency, 0, row.limit_minor, row.bank, row.alone}};
+            record->accounts = {view::line_of(row)};
+            record->accounts.front().posted_minor = 0;
+            record->accounts.front().bank = row.bank;
             banks.push_back(std::move(record));
         }
         if (lines->accounts.size() == lines_per_event) tell_lines();
@@ -369,9 +372,17 @@ void Folded::restate(const Take& take) const {
     restate_open(take);
 }
 
-void Folded::restate_open(const Take& take) const {
+void Folded::restate(const Xids& payments, const Take& take) const {
+    for (const auto& event : m_node_events) take(events::Event(event));
+    restate_open(&payments, take);
+}
+
+void Folded::restate_open(const Take& take) const { restate_open(nullptr, take); }
+
+void Folded::restate_open(const Xids* wanted, const Take& take) const {
     std::vector<std::vector<events::Event>> open;
-    for (const auto& [xid, one] : m_open) open.push_back(events_of(*one));
+    for (const auto& [xid, one] : m_open)
+        if (!wanted || wanted->contains(xid)) open.push_back(events_of(*one));
     std::sort(open.begin(), open.end(),
               [](const auto& a, const auto& b) { return events::position(a.front()) < events::position(b.front()); });
     for (auto& list : open)

@@ -74,7 +74,8 @@ class Host {
 
     virtual void keep_trace(const Xid& xid) = 0;                          // returns once every node that is up has promoted it, or after 100 ms
     // What is done to nodes and faults is first written into a node's log, under the note's name.
-    virtual Result<NodeFacts> control(NodeId node, NodeAction action, const events::OperatorNote& note) = 0;
+    // `seen`: a restart is meant for no later life than this one.
+    virtual Result<NodeFacts> control(NodeId node, NodeAction action, const events::OperatorNote& note, std::optional<base::Incarnation> seen) = 0;
     virtual Result<FaultFacts> add_fault(const std::string& rule, const events::OperatorNote& note) = 0;
     virtual std::vector<FaultFacts> faults() const = 0;                   // quick
     virtual Result<std::size_t> clear_faults(std::optional<std::uint64_t> id, const events::OperatorNote& note) = 0;
@@ -91,6 +92,7 @@ class Host {
         std::vector<Xid> xids;         // newest first
         Xid more_below;                // not empty: the search ended here, and goes on below this one
         bool complete = true;
+        bool unread = false;           // and indexed_hlc does not say what is missing: a log could not be asked, or not be read to its end
         std::int64_t indexed_hlc = 0;  // payments that began later cannot be found yet; 0: all can
     };
     // `wait`: for indexes that are behind, at most a few seconds; past_account does.

@@ -284,7 +284,14 @@ std::vector<events::Event> Hub::events_of(const base::Xid& xid) const {
         events = m_history.of(xid);
     }
     std::stable_sort(events.begin(), events.end(), [](const events::Event& a, const events::Event& b) { return events::position(a) < events::position(b); });
+    const auto same = [](const events::Event& a, const events::Event& b) { return events::position(a) == events::position(b); };
+    events.erase(std::unique(events.begin(), events.end(), same), events.end());  // a late claim brings all records of its payment
     return events;
+}
+
+History Hub::history() const {
+    std::lock_guard lock(m_history_mutex);
+    return m_history;
 }
 
 Hub::Slice Hub::read(std::uint64_t cursor) const {

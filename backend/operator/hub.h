@@ -68,6 +68,8 @@ class Hub {
         return read(m_view);
     }
     std::vector<events::Event> events_of(const base::Xid& xid) const;
+    // All that late subscribers are told from, as of now. It shares the batches.
+    History history() const;
 
     // What happened to nodes since the last call, in the order of the stream: no log tells it again.
     std::vector<events::Event> take_node_events();

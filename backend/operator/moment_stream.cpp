@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ReadMoment: folded on a worker, then sent batch by batch.
 #include <algorithm>
-#include <deque>
 
+#include "operator/answer_stream.h"
 #include "operator/convert.h"
 #include "operator/coverage.h"
 #include "operator/moment.h"
 #include "operator/reactors.h"
-#include "operator/worker.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
@@ -15,7 +14,7 @@ namespace {
 
 constexpr std::size_t events_default = 1000, events_most = 200'000;
 
-class MomentStream : public grpc::ServerWriteReactor<v1::ReadMomentReply> {
+class MomentStream : public AnswerStream<v1::ReadMomentReply> {
   public:
     MomentStream(Host& host, const Keyframes& keyframes, LastFold& last, Worker& worker, const v1::ReadMomentRequest& request)
         : m_host(host),
@@ -24,16 +23,8 @@ class MomentStream : public grpc::ServerWriteReactor<v1::ReadMomentReply> {
           m_at(request.at_hlc()),
           m_most(request.most() == 0 ? events_default : std::min<std::uint64_t>(request.most(), events_most)),
           m_packed(request.packed()) {
-        if (!worker.run([this] { answer(); })) Finish({grpc::StatusCode::UNAVAILABLE, "the cluster is stopping"});
+        answer_on(worker, [this] { answer(); });
     }
-    void OnWriteDone(bool ok) override {
-        if (!ok)
-            Finish(grpc::Status::CANCELLED);
-        else
-            send();
-    }
-    void OnCancel() override { m_gone = true; }
-    void OnDone() override { delete this; }
 
   private:
     void answer() {
@@ -63,12 +54,6 @@ class MomentStream : public grpc::ServerWriteReactor<v1::ReadMomentReply> {
         cover(m_host, *last.mutable_coverage());
         send();
     }
-    void send() {
-        if (m_replies.empty()) return Finish(grpc::Status::OK);
-        m_sent = std::move(m_replies.front());
-        m_replies.pop_front();
-        StartWrite(&m_sent);
-    }
 
     Host& m_host;
     const Keyframes& m_keyframes;
@@ -76,9 +61,6 @@ class MomentStream : public grpc::ServerWriteReactor<v1::ReadMomentReply> {
     const std::int64_t m_at;
     const std::size_t m_most;
     const bool m_packed;
-    std::atomic<bool> m_gone{false};
-    std::deque<v1::ReadMomentReply> m_replies;
-    v1::ReadMomentReply m_sent;
 };
 
 }  // namespace

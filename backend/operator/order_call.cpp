@@ -41,24 +41,24 @@ std::string with_first(const std::string& text, const PaymentDesk::Act& first, s
     }
 }
 
-// One stands in the way of the other: a branch is forced once, one way or the other.
-bool excludes(Action done, Action wanted) {
+// Nothing is left for the second order after the first: it is the same one, or the branch is forced already, whichever way.
+bool leaves_nothing(Action done, Action wanted) {
     const auto forces = [](Action one) { return one == Action::force_commit || one == Action::force_rollback; };
     return done == wanted || (forces(done) && forces(wanted));
 }
 
-// Somebody else has done each of these steps, or what excludes it.
+// Somebody else has done each of these steps. Unless it has to be `exactly` the same, what leaves nothing of a step to do counts, too.
 bool did_all(const PaymentDesk::Act& first, const std::vector<OrderStep>& steps, bool exactly) {
     return std::all_of(steps.begin(), steps.end(), [&](const OrderStep& step) {
         return std::any_of(first.steps.begin(), first.steps.end(), [&](const OrderStep& one) {
-            return one.node == step.node && (exactly ? one.kind == step.kind : excludes(one.kind, step.kind));
+            return one.node == step.node && (exactly ? one.kind == step.kind : leaves_nothing(one.kind, step.kind));
         });
     });
 }
 
 // The same where no plan came of the order: perhaps because of what the first has done.
-bool did_the_same(const PaymentDesk::Act& first, Action action, std::optional<NodeId> branch) {
-    return excludes(first.action, action) &&
+bool left_nothing(const PaymentDesk::Act& first, Action action, std::optional<NodeId> branch) {
+    return leaves_nothing(first.action, action) &&
            (!branch || std::any_of(first.steps.begin(), first.steps.end(), [&](const OrderStep& one) { return one.node == *branch; }));
 }
 
@@ -71,7 +71,7 @@ std::optional<base::Error> done_just_now(const std::optional<PaymentDesk::Act>& 
     return base::failed_precondition(with_first(done_already, *first, came_ns));
 }
 
-// Two people at once: whoever comes second learns what the first has done. `first`: somebody did what is asked for now.
+// Two people at once: whoever comes second learns what the first has done. `first`: that act; null: it left something to do.
 base::Error with_last_order(base::Error error, const view::Transaction& payment, const std::string& actor, const PaymentDesk::Act* first,
                             std::int64_t came_ns) {
     constexpr std::int64_t a_minute_ns = 60'000'000'000;
@@ -79,7 +79,7 @@ base::Error with_last_order(base::Error error, const view::Transaction& payment,
         return {error.code, with_first(error.message, *first, came_ns)};
     const auto& last = payment.order;
     if (error.code != base::ErrorCode::failed_precondition || !last || last->actor.empty() || last->actor == actor) return error;
-    if (last->action == events::word(Action::note) || last->action == events::word(Action::claim)) return error;
+    if (last->action.empty() || last->action == events::word(Action::note) || last->action == events::word(Action::claim)) return error;
     return {error.code, error.message + "; the last order for it was \"" + last->action + "\" by " + last->actor};
 }
 
@@ -128,11 +128,11 @@ Status order(const Office& office, const Caller& caller, const v1::OrderRequest&
     if (!before) return to_status(before.error());
     if (*before) return tell(host, action, (*before)->done, {}, (*before)->missed, reply);
     const auto first = office.payments.last_act(*xid);
-    const auto refused = [&](const base::Error& error, bool same) {
-        return to_status(with_last_order(error, transaction, note->actor, same ? &*first : nullptr, came_ns));
+    const auto refused = [&](const base::Error& error, bool left_nothing_to_do) {
+        return to_status(with_last_order(error, transaction, note->actor, left_nothing_to_do ? &*first : nullptr, came_ns));
     };
     auto plan = plan_order(action, branch, request.reason(), transaction, host.nodes());
-    if (!plan) return refused(plan.error(), first && did_the_same(*first, action, branch));
+    if (!plan) return refused(plan.error(), first && left_nothing(*first, action, branch));
     if (const auto done = done_just_now(first, note->actor, came_ns, *plan)) return to_status(*done);
     if (forces)
         if (const auto above = office.people.second_above(transaction)) return second.ask(asked, *above);

@@ -32,10 +32,10 @@ bool named(const events::Payment& payment, const events::SearchTerms& asked) {
     return found;
 }
 
-// Folds candidates some at a time, until `take(xid, transaction)` says false; null: nothing can be read of it. `may_wait`: once, for indexes
-// that are behind.
+// Folds candidates some at a time, until `take(xid, past, transaction)` says false; null: nothing can be read of it. `may_wait`: once, for
+// indexes that are behind.
 template <class Take>
-bool each_folded(Host& host, std::span<const Xid> xids, bool& may_wait, bool& complete, const Take& take) {
+bool each_folded(Host& host, std::span<const Xid> xids, bool& may_wait, const Take& take) {
     for (std::size_t at = 0; at < xids.size(); at += folded_at_once) {
         const auto some = xids.subspan(at, std::min(folded_at_once, xids.size() - at));
         auto pasts = host.past_payments(some);
@@ -44,10 +44,8 @@ bool each_folded(Host& host, std::span<const Xid> xids, bool& may_wait, bool& co
             host.past_payment(some.front(), true);
             pasts = host.past_payments(some);
         }
-        for (std::size_t i = 0; i < some.size(); ++i) {
-            complete = complete && pasts[i].complete;
-            if (!take(some[i], fold(pasts[i], some[i]))) return false;
-        }
+        for (std::size_t i = 0; i < some.size(); ++i)
+            if (!take(some[i], pasts[i], fold(pasts[i], some[i]))) return false;
     }
     return true;
 }
@@ -128,6 +126,7 @@ class PastSearch {
         const auto next = m_host.search_past(m_terms, from, m_most, [this] { return m_patience.over(); });
         m_most = std::min(m_most * 4, asked_most);
         m_into.complete = m_into.complete && next.complete;
+        m_into.unread = m_into.unread || next.unread;
         if (next.indexed_hlc != 0) m_into.indexed_hlc = m_into.indexed_hlc == 0 ? next.indexed_hlc : std::min(m_into.indexed_hlc, next.indexed_hlc);
         for (Begun& one : m_all) {
             const bool untouched = one.back_to == not_looked_yet && one.candidates.empty() && one.manager < asked.manager;
@@ -151,8 +150,10 @@ class PastSearch {
         one.matches.clear();
         one.taken = 0;
         const std::size_t some = std::min(one.candidates.size() - one.looked_at, folded_at_once);
-        each_folded(m_host, std::span(one.candidates).subspan(one.looked_at, some), m_may_wait, m_into.complete,
-                    [&](const Xid&, view::TransactionPtr transaction) {
+        each_folded(m_host, std::span(one.candidates).subspan(one.looked_at, some), m_may_wait,
+                    [&](const Xid&, const Host::Past& past, view::TransactionPtr transaction) {
+                        m_into.complete = m_into.complete && past.complete;
+                        m_into.unread = m_into.unread || !past.missing.empty();
                         ++one.looked_at;
                         if (transaction && transaction->begun_hlc != 0) one.back_to = transaction->begun_hlc;
                         if (transaction && m_filter.matches(*transaction, m_context)) one.matches.push_back(std::move(transaction));
@@ -243,19 +244,22 @@ PastNamed past_named(Host& host, const std::string& text, std::size_t most, cons
     events::SearchTerms asked{.op = events::SearchTerms::Op::text, .text = events::search_key(text), .from_start = true, .to_end = true};
     if (asked.text.empty()) return found;
     bool may_wait = true;
+    std::vector<Xid> follow_ups;  // what continues a payment bears its reference: whoever quotes that means the first
     for (;;) {
         for (Xid below;;) {
             const auto next = host.search_past(asked, below, asked_first, [&] { return patience.over(); });
             found.complete = found.complete && next.complete;
-            each_folded(host, next.xids, may_wait, found.complete, [&](const Xid& xid, const view::TransactionPtr& transaction) {
+            each_folded(host, next.xids, may_wait, [&](const Xid& xid, const Host::Past& past, const view::TransactionPtr& transaction) {
+                found.complete = found.complete && past.complete;
                 const bool paid = transaction && transaction->payment && !transaction->repeats_another();
-                if (paid && named(*transaction->payment, asked)) found.xids.push_back(xid);
+                if (paid && named(*transaction->payment, asked)) (transaction->payment->follows.empty() ? found.xids : follow_ups).push_back(xid);
                 return found.xids.size() < most;
             });
             below = next.more_below;
             if (below.empty() || found.xids.size() >= most) break;
             if (patience.over()) return found.complete = false, found;
         }
+        if (found.xids.empty()) found.xids = std::exchange(follow_ups, {});
         if (!found.xids.empty() || !asked.from_start) return found;
         if (asked.to_end) asked.to_end = false;
         else asked.from_start = false;

@@ -37,6 +37,7 @@ struct Patience {
 struct PastMatches {
     std::vector<view::TransactionPtr> found;
     bool complete = true;              // every log could be asked
+    bool unread = false;               // one could not, or not be read to its end: indexed_hlc does not say what is missing
     std::vector<Xid> left;             // the logs go on below these, one for each manager that has begun payments; none: that was all
     std::int64_t looked_back_hlc = 0;  // the logs were searched back to this time; 0: not yet
     std::int64_t indexed_hlc = 0;      // payments that began later cannot be found yet; 0: all can

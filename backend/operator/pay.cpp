@@ -75,7 +75,7 @@ Result<events::PaymentPtr> payment_by(const Caller& caller, const v1::Payment& g
 // One submit call. The reactor may be gone (cancelled) before the coordinator answers: both meet in this state.
 class SubmitCall : public grpc::ServerUnaryReactor {
   public:
-    SubmitCall(AccountDesk& accounts, FileDesk& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) : m_shared(std::make_shared<Shared>()) {
+    SubmitCall(AccountDesk& accounts, TypeDesk& types, FileDesk& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) : m_shared(std::make_shared<Shared>()) {
         m_shared->reactor = this;
         m_shared->reply = &reply;
         m_shared->wait = request.wait();
@@ -95,7 +95,12 @@ class SubmitCall : public grpc::ServerUnaryReactor {
             told(*withdrawn);
             return;
         }
-        auto accepted = accounts.submit(std::move(payment).value(), protocol, told);
+        if (TypeDesk::wants_legs(**payment)) {
+            types.submit(**payment, protocol, told);
+            return;
+        }
+        auto accepted = TypeDesk::may_be_paid(**payment);
+        if (accepted) accepted = accounts.submit(std::move(payment).value(), protocol, told);
         if (!accepted) m_shared->finish(to_status(accepted.error()));
     }
     void OnCancel() override { m_shared->finish({grpc::StatusCode::CANCELLED, "the caller gave up; the payment goes its way"}); }
@@ -140,8 +145,8 @@ class SubmitCall : public grpc::ServerUnaryReactor {
 
 class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
   public:
-    PayStream(AccountDesk& accounts, FileDesk& files, std::function<Admission()> admit)
-        : m_accounts(accounts), m_files(files), m_admit(std::move(admit)), m_shared(std::make_shared<Shared>()) {
+    PayStream(AccountDesk& accounts, TypeDesk& types, FileDesk& files, std::function<Admission()> admit)
+        : m_accounts(accounts), m_types(types), m_files(files), m_admit(std::move(admit)), m_shared(std::make_shared<Shared>()) {
         m_shared->reactor = this;
         StartRead(&m_request);
     }
@@ -161,6 +166,8 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
             auto answer = answer_to(item);
             if (events::comes_from_file(*payment)) rows.push_back(file_row(payment, std::move(protocol), m_request.allow_duplicates(), std::move(answer)));
             else if (const auto withdrawn = m_files.withdrawn_before(*payment)) answer(*withdrawn);
+            else if (TypeDesk::wants_legs(*payment)) m_types.submit(*payment, std::move(protocol), std::move(answer));
+            else if (auto may = TypeDesk::may_be_paid(*payment); !may) refuse(item.id(), may.error());
             else if (auto accepted = m_accounts.submit(std::move(payment), std::move(protocol), std::move(answer)); !accepted) refuse(item.id(), accepted.error());
         }
         if (!rows.empty()) m_files.pay(import(), std::move(rows));
@@ -267,6 +274,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
     }
 
     AccountDesk& m_accounts;
+    TypeDesk& m_types;
     FileDesk& m_files;
     const std::function<Admission()> m_admit;
     Caller m_caller;  // of the message at hand
@@ -278,12 +286,12 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
 
 }  // namespace
 
-grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(AccountDesk& accounts, FileDesk& files, std::function<Admission()> admit) {
-    return new PayStream(accounts, files, std::move(admit));
+grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(AccountDesk& accounts, TypeDesk& types, FileDesk& files, std::function<Admission()> admit) {
+    return new PayStream(accounts, types, files, std::move(admit));
 }
 
-grpc::ServerUnaryReactor* make_submit(AccountDesk& accounts, FileDesk& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) {
-    return new SubmitCall(accounts, files, request, caller, reply);
+grpc::ServerUnaryReactor* make_submit(AccountDesk& accounts, TypeDesk& types, FileDesk& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) {
+    return new SubmitCall(accounts, types, files, request, caller, reply);
 }
 
 }  // namespace indoubt::operators

@@ -154,7 +154,10 @@ Status list_transactions(Host& host, const v1::ListTransactionsRequest& request,
         if (given_up && given_up()) return {grpc::StatusCode::CANCELLED, "the caller gave up"};
         reply.set_looked_back_hlc(past.looked_back_hlc);
         reply.set_indexed_hlc(past.indexed_hlc);
-        if (!past.complete) reply.set_missing(whose_log_is_missing(host));
+        const auto nodes = host.nodes();
+        const bool all_up = std::all_of(nodes.begin(), nodes.end(), [](const NodeFacts& node) { return node.state == "up"; });
+        // Under load an index is always a little behind: indexed_hlc says so, and no log is missing for that.
+        if (!past.complete && (past.indexed_hlc == 0 || past.unread || !all_up)) reply.set_missing(whose_log_is_missing(host));
         reply.set_incomplete(!past.complete || (!past.left.empty() && told + past.found.size() < limit));
         for (std::size_t i = 0; i < past.found.size(); ++i) {
             if (bytes >= reply_bytes_max) {

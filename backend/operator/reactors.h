@@ -7,6 +7,7 @@
 #include "operator/access.h"
 #include "operator/account_desk.h"
 #include "operator/file_desk.h"
+#include "operator/type_desk.h"
 
 namespace indoubt::operators {
 
@@ -14,14 +15,14 @@ namespace indoubt::operators {
 // and when it has fallen behind what is kept it gets a gap event and the state anew.
 grpc::ServerWriteReactor<v1::WatchReply>* make_watcher(Hub& hub, const v1::WatchRequest& request);
 // `admit` is asked again for each message: whoever loses the right to pay, loses it at once.
-grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(AccountDesk& accounts, FileDesk& files, std::function<Admission()> admit);
+grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(AccountDesk& accounts, TypeDesk& types, FileDesk& files, std::function<Admission()> admit);
 // The history around a time: moment.h.
 class Keyframes;
 class LastFold;
 class Worker;
 grpc::ServerWriteReactor<v1::ReadMomentReply>* make_moment_stream(Host& host, const Keyframes& keyframes, LastFold& last, Worker& worker, const v1::ReadMomentRequest& request);
 grpc::Status get_history_span(Host& host, const Keyframes& keyframes, const v1::GetHistorySpanRequest& request, v1::GetHistorySpanReply& reply);
-grpc::ServerUnaryReactor* make_submit(AccountDesk& accounts, FileDesk& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply);
+grpc::ServerUnaryReactor* make_submit(AccountDesk& accounts, TypeDesk& types, FileDesk& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply);
 
 // A stream or call that only says no.
 template <class Reactor>

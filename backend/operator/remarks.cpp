@@ -10,6 +10,7 @@
 #include "operator/coverage.h"
 #include "operator/order_steps.h"
 #include "operator/written_down.h"
+#include "view/awaited.h"
 
 namespace indoubt::operators {
 
@@ -86,7 +87,7 @@ grpc::Status remark(const Office& office, const v1::OrderRequest& request, const
     }
     if (note->look_again_ns > 0 && note->look_again_ns <= host.now_ns())
         return to_status(base::invalid_argument("look_again_ns: that time is over; name one that is ahead"));
-    if (note->look_again_ns > 0 && !transaction->open() && !transaction->forced_open() && transaction->look_again_ns == 0)
+    if (note->look_again_ns > 0 && !transaction->open() && !transaction->forced_open() && !view::waits_for_a_person(*transaction))
         return to_status(
             base::failed_precondition("the payment is over, and in no list of what waits: nobody would be told to look at it again"));
     if (turn) {

@@ -2,6 +2,7 @@
 // Which payment is meant by an XID, whole or short, or by a reference.
 #include <algorithm>
 #include <cctype>
+#include <set>
 
 #include "events/xid_reference.h"
 #include "operator/convert.h"
@@ -14,7 +15,7 @@ namespace {
 
 using grpc::Status;
 
-constexpr std::size_t named_most = 8;
+constexpr std::size_t named_most = 8, looked_at_most = 100;
 
 // "7f3a..91c2": a beginning and an end. Among millions of payments many may have both.
 std::optional<XidEnds> ends_of(std::string_view text) {
@@ -65,6 +66,17 @@ Status resolve_ends(Host& host, const std::string& text, const XidEnds& ends, v1
     return only_one(host, text, found, reply);
 }
 
+// A capture and its refunds bear the reference of the authorisation that they continue: whoever quotes it means the first of them.
+void keep_first_of_chains(const view::View& view, std::vector<Xid>& found) {
+    std::set<std::string> keys;
+    for (const Xid& xid : found)
+        if (const auto one = view.find(xid); one->payment) keys.insert(one->payment->idempotency_key);
+    std::erase_if(found, [&](const Xid& xid) {
+        const auto one = view.find(xid);
+        return one->payment && !one->payment->follows.empty() && keys.contains(one->payment->follows);
+    });
+}
+
 }  // namespace
 
 Status resolve_reference(Host& host, const v1::ResolveReferenceRequest& request, v1::ResolveReferenceReply& reply,
@@ -81,7 +93,9 @@ Status resolve_reference(Host& host, const v1::ResolveReferenceRequest& request,
     const auto whole = Xid::parse(text);
     std::vector<Xid> repetitions;
     auto found = host.hub().with_view([&](const view::View& view) {
-        auto all = view.search(text, named_most);
+        auto all = view.search(text, looked_at_most);
+        keep_first_of_chains(view, all);
+        if (all.size() > named_most) all.resize(named_most);
         const auto paid = std::stable_partition(all.begin(), all.end(), [&](const Xid& xid) { return !view.find(xid)->repeats_another(); });
         repetitions.assign(paid, all.end());
         all.erase(paid, all.end());

@@ -5,9 +5,12 @@
 
 #include "base/utf8.h"
 #include "events/order.h"
+#include "indoubt/v1/causes.pb.h"
 #include "indoubt/v1/operator.pb.h"
 #include "indoubt/v1/people.pb.h"
 #include "indoubt/v1/rules.pb.h"
+#include "indoubt/v1/settlement.pb.h"
+#include "indoubt/v1/types.pb.h"
 #include "operator/act_parts.h"
 #include "operator/convert.h"
 
@@ -30,12 +33,12 @@ const Rights& rights_of_all() {
         give<v1::GetInfoRequest, v1::WatchRequest, v1::GetClockRequest, v1::ListParkedRequest, v1::ListTransactionsRequest,
              v1::ResolveReferenceRequest, v1::GetTransactionRequest, v1::GetTimelineRequest, v1::ReadRecordsRequest, v1::CutLogsRequest,
              v1::ReadMomentRequest, v1::GetHistorySpanRequest, v1::ListOrdersRequest, v1::ListFaultsRequest, v1::ListAccountsRequest,
-             v1::GetAccountHistoryRequest, v1::KeepTraceRequest, v1::ListPeopleRequest, v1::ListRulesRequest, v1::TryRuleRequest>(
-            rights, Right::look);
+             v1::GetAccountHistoryRequest, v1::KeepTraceRequest, v1::ListPeopleRequest, v1::ListRulesRequest, v1::TryRuleRequest,
+             v1::ListCausesRequest, v1::GetPositionsRequest, v1::ListTypesRequest, v1::GetFollowUpsRequest>(rights, Right::look);
         give<v1::SubmitRequest, v1::PayRequest, v1::WithdrawParkedRequest, v1::OpenAccountsRequest, v1::SetAccountRequest, v1::OrderRequest,
              v1::ControlNodeRequest, v1::AddFaultRequest, v1::ClearFaultsRequest, v1::SetRuleRequest, v1::RemoveRuleRequest,
-             v1::TestWayRequest>(rights, Right::act);
-        give<v1::ChangePeopleRequest>(rights, Right::administer);
+             v1::TestWayRequest, v1::SettleRequest>(rights, Right::act);
+        give<v1::ChangePeopleRequest, v1::LoadTypesRequest>(rights, Right::administer);
         return rights;
     }();
     return all;
@@ -110,7 +113,8 @@ std::string what_is_asked(const google::protobuf::Message& request) {
           std::pair(v1::ClearFaultsRequest::descriptor(), "clear faults"),
           std::pair(v1::ChangePeopleRequest::descriptor(), "change people"), std::pair(v1::SubmitRequest::descriptor(), "pay"),
           std::pair(v1::PayRequest::descriptor(), "pay"), std::pair(v1::SetRuleRequest::descriptor(), "set rule"),
-          std::pair(v1::TestWayRequest::descriptor(), "test alerts")})
+          std::pair(v1::TestWayRequest::descriptor(), "test alerts"), std::pair(v1::SettleRequest::descriptor(), "settlement"),
+          std::pair(v1::LoadTypesRequest::descriptor(), "load types")})
         if (kind == asks) return words;
     return kind->name();
 }

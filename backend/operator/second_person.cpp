@@ -3,12 +3,14 @@
 
 #include <algorithm>
 
+#include "events/withdrawal.h"
 #include "operator/answered.h"
 #include "operator/convert.h"
 #include "operator/coverage.h"
 #include "operator/once.h"
 #include "operator/order_steps.h"
 #include "operator/written_down.h"
+#include "view/past_requests.h"
 #include "view/written_time.h"
 
 namespace indoubt::operators {
@@ -121,6 +123,8 @@ Status SecondPerson::as_it_stands(v1::OrderReply& reply) const {
         cover(m_office.host, *reply.mutable_coverage());
         return Status::OK;
     }
+    if (view::is_withdrawn(*request))
+        return to_status(base::failed_precondition("not carried out: " + request->ended_by + " has withdrawn the request"));
     if (request->end == End::declined)
         return to_status(base::failed_precondition("not carried out: " + request->ended_by + " has declined it: " + request->ended_reason));
     if (!request->changed.empty())
@@ -147,6 +151,8 @@ SecondPerson::Beginning SecondPerson::begin_answer(const std::string& action, st
     if (*before) return {Status::OK, true};
     if (is_another(asked_hlc)) return {to_status(another())};
     if (request->end == End::none) return {};
+    if (view::is_withdrawn(*request))
+        return {to_status(base::failed_precondition(request->ended_by + " has withdrawn it already, at " + time_of(request->ended_hlc)))};
     return {to_status(base::failed_precondition(request->ended_by + " has " + (request->end == End::approved ? "approved" : "declined") +
                                                 " it already, at " + time_of(request->ended_hlc)))};
 }
@@ -190,7 +196,8 @@ Status SecondPerson::decline(std::int64_t asked_hlc, v1::OrderReply& reply) cons
                               "only who may approve can decline what " + request->asked_by + " has asked for: " + who_else()});
         if (!own && m_note.reason.empty())
             return to_status(base::invalid_argument("reason: " + request->asked_by + " will ask; say why it is declined"));
-        if (const Status declined = write(action, evidence(), &reply); !declined.ok()) return declined;
+        const std::string rests_on = own ? std::string(events::withdrawal_mark) : evidence();
+        if (const Status declined = write(action, rests_on, &reply); !declined.ok()) return declined;
     }
     reply.set_text(own ? "done: the request is withdrawn" : "done: declined; nothing was forced");
     return Status::OK;

@@ -8,6 +8,7 @@
 #include "indoubt/v1/operator_service.grpc.pb.h"
 #include "operator/access.h"
 #include "operator/acts.h"
+#include "operator/causes_stream.h"
 #include "operator/convert.h"
 #include "operator/coverage.h"
 #include "operator/given_orders.h"
@@ -21,6 +22,8 @@
 #include "operator/queries.h"
 #include "operator/reactors.h"
 #include "operator/rule_calls.h"
+#include "operator/settle_desk.h"
+#include "operator/type_calls.h"
 #include "operator/worker.h"
 
 namespace indoubt::operators {
@@ -67,9 +70,13 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     void stop() {
         m_metrics.reset();
         m_rules.stop();
+        m_settlement.stop();
         m_files.stop();
+        m_types.stop();
         m_accounts_desk.stop();
-        for (Worker* worker : {&m_clock, &m_queries, &m_payments, &m_searches, &m_records, &m_past, &m_trials, &m_rule_calls, &m_audit, &m_accounts, &m_orders, &m_control}) worker->stop();
+        for (Worker* worker : {&m_clock, &m_queries, &m_payments, &m_searches, &m_records, &m_past, &m_causes, &m_trials,
+                               &m_rule_calls, &m_settling, &m_audit, &m_accounts, &m_orders, &m_control})
+            worker->stop();
         m_refusals.stop();  // those have told it what they refused
         m_keyframes.stop();
     }
@@ -93,12 +100,12 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* Pay(CallbackServerContext* context) override {
         const auto admit = [this, context] { return m_gate.admit(*context, v1::PayRequest::default_instance()); };
         if (auto admitted = admit(); !admitted.status.ok()) return new Refused<grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>>(admitted.status);
-        return make_pay_stream(m_accounts_desk, m_files, admit);
+        return make_pay_stream(m_accounts_desk, m_types, m_files, admit);
     }
     ServerUnaryReactor* Submit(CallbackServerContext* context, const v1::SubmitRequest* request, v1::SubmitReply* reply) override {
         const auto admitted = m_gate.admit(*context, *request);
         if (!admitted.status.ok()) return new Refused<ServerUnaryReactor>(admitted.status);
-        return make_submit(m_accounts_desk, m_files, *request, admitted.caller, *reply);
+        return make_submit(m_accounts_desk, m_types, m_files, *request, admitted.caller, *reply);
     }
 
     // ---- questions ----
@@ -189,6 +196,10 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         });
     }
 
+    grpc::ServerWriteReactor<v1::ListCausesReply>* ListCauses(CallbackServerContext* context, const v1::ListCausesRequest* request) override {
+        if (auto admitted = m_gate.admit(*context, *request); !admitted.status.ok()) return new Refused<grpc::ServerWriteReactor<v1::ListCausesReply>>(admitted.status);
+        return make_causes_stream(m_host, m_causes, *request);
+    }
     ServerUnaryReactor* ListRules(CallbackServerContext* context, const v1::ListRulesRequest* request, v1::ListRulesReply* reply) override {
         return on(m_queries, context, request, [this, reply](const Caller& caller) { return list_rules(m_host, m_rules, caller, *reply); });
     }
@@ -197,7 +208,23 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return make_trial_stream(m_host, m_keyframes, m_trials, *request);
     }
 
+    ServerUnaryReactor* GetPositions(CallbackServerContext* context, const v1::GetPositionsRequest* request, v1::GetPositionsReply* reply) override {
+        return on(m_queries, context, request, [this, reply] { return m_settlement.positions(*reply); });
+    }
+    ServerUnaryReactor* ListTypes(CallbackServerContext* context, const v1::ListTypesRequest* request, v1::ListTypesReply* reply) override {
+        return on(m_queries, context, request, [this, reply] { return list_types(m_host, m_types, *reply); });
+    }
+    ServerUnaryReactor* GetFollowUps(CallbackServerContext* context, const v1::GetFollowUpsRequest* request, v1::GetFollowUpsReply* reply) override {
+        return on(m_payments, context, request, [this, request, reply] { return get_follow_ups(m_host, m_types, *request, *reply); });
+    }
+
     // ---- acts ----
+    ServerUnaryReactor* Settle(CallbackServerContext* context, const v1::SettleRequest* request, v1::SettleReply* reply) override {
+        return once(m_settling, "settle", context, request, reply, [this](Host&, const auto& asked, auto& answer) { return m_settlement.order(asked, answer); });
+    }
+    ServerUnaryReactor* LoadTypes(CallbackServerContext* context, const v1::LoadTypesRequest* request, v1::LoadTypesReply* reply) override {
+        return once(m_orders, "types", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return load_types(host, m_types, asked, answer); });
+    }
     ServerUnaryReactor* SetRule(CallbackServerContext* context, const v1::SetRuleRequest* request, v1::SetRuleReply* reply) override {
         return once(m_rule_calls, "rule", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return set_rule(host, m_rules, asked, answer); });
     }
@@ -300,15 +327,19 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     LastFold m_last_fold;  // of m_past's thread
     // By what they wait for: a slow disk or a large account file holds up no order, and no order another one.
     AccountDesk m_accounts_desk{m_host};
+    TypeDesk m_types{m_host, m_accounts_desk};
     FileDesk m_files{m_host, m_accounts_desk};
+    SettleDesk m_settlement{m_host, m_accounts_desk};
     Worker m_clock{"operator-clock"};
     Worker m_queries{"operator-query"};
     Worker m_payments{"operator-payment", payment_threads};
     Worker m_searches{"operator-search", search_threads};
     Worker m_records{"operator-log"};
     Worker m_past{"operator-past"};
+    Worker m_causes{"operator-why"};      // waits for what is told late, and looks for evidence in all that is in memory
     Worker m_trials{"operator-trial"};    // of a rule on the past: perhaps minutes
     Worker m_rule_calls{"operator-rule"};  // a webhook may take its time to answer a test
+    Worker m_settling{"operator-settle"};  // waits for payments
     Worker m_audit{"operator-audit"};
     Worker m_accounts{"operator-open"};
     Worker m_orders{"operator-order", order_threads};

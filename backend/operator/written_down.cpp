@@ -17,6 +17,8 @@ std::optional<NodeId> writer_of(const Host& host, const view::Transaction* payme
     return node == facts.end() ? std::nullopt : std::optional(node->node);
 }
 
+std::string not_written_yet(NodeId node) { return "node " + node.name() + " has not written it down yet; look again before repeating it"; }
+
 Result<NodeId> write_down(Host& host, const Xid& xid, const view::Transaction* payment, events::OperatorNote note) {
     const auto node = writer_of(host, payment);
     if (!node) return base::unavailable("no node that could write it down is up; start one first");
@@ -24,8 +26,7 @@ Result<NodeId> write_down(Host& host, const Xid& xid, const view::Transaction* p
     auto sent = host.remark(*node, xid, std::make_shared<events::OperatorNote>(std::move(note)), std::move(first.callback));
     if (!sent) return sent.error();
     if (first.future.wait_for(order_answer_most) != std::future_status::ready)
-        return base::Error{base::ErrorCode::deadline_exceeded,
-                           "node " + node->name() + " has not written it down yet; look again before repeating it"};
+        return base::Error{base::ErrorCode::deadline_exceeded, not_written_yet(*node)};
     const auto answer = first.future.get();
     if (answer.code != base::ErrorCode::ok) return base::Error{answer.code, answer.text};
     return *node;

@@ -9,6 +9,7 @@
 #include <mutex>
 
 #include "client/operator_client.h"
+#include "client/rule_calls.h"
 #include "indoubt/v1/operator_service.grpc.pb.h"
 #include "support/test_main.h"
 
@@ -75,6 +76,13 @@ class OlderServiceTest : public QObject {
         QVERIFY(service.client->order(note("the bank calls back", 0)).ok());
         QVERIFY(service.client->order(note("nothing to do", -1)).ok());  // nobody is reminded there anyway
         QCOMPARE(service.written.size(), std::size_t{2});
+    }
+
+    // `indoubtctl alerts` then asks for all events, as it always did.
+    void a_service_that_does_not_say_what_is_wrong_is_told_apart_from_one_that_fails() {
+        OlderService service;
+        const auto told = service.client->rules().what_is_wrong();
+        QVERIFY(!told.ok() && told.error().code == base::ErrorCode::unimplemented);
     }
 
     void a_service_that_reminds_gets_the_time() {

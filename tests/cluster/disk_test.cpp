@@ -4,8 +4,10 @@
 #include <unistd.h>
 
 #include <fstream>
+#include <future>
 #include <map>
 
+#include "cluster/node_files.h"
 #include "storage/vfs_shim.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
@@ -50,6 +52,31 @@ class DiskTest : public QObject {
         QVERIFY(again.ok());
         QCOMPARE(again->outcome, events::Outcome::commit);
         QCOMPARE(live.posted("LU289990000000471200"), 43015);
+    }
+
+    // It waits for its disk, and whoever repeats an order asks meanwhile what that has.
+    void a_node_that_is_still_ending_tells_the_figures_of_this_life() {
+        tests::LiveCluster live;
+        std::shared_ptr<storage::VfsShim> disk;
+        auto options = live.options();
+        options.disk = [&](NodeId node) {
+            auto shim = std::make_shared<storage::VfsShim>();
+            if (node == NodeId::of("C")) disk = shim;
+            return shim;
+        };
+        QVERIFY(live.start(options).ok());
+        const auto before = tests::node_status(live, "C");
+        QVERIFY(before.incarnation != 0 && before.last_lsn != 0);
+        disk->set_sync_delay_ms(2000);
+        QVERIFY(live.client().submit(tests::story_payment("SLOW"), std::nullopt, Wait::none).ok());
+        QTRY_VERIFY(tests::node_status(live, "C").last_lsn > before.last_lsn);
+        auto crash = std::async(std::launch::async, [&] { return live.client().node(NodeId::of("C"), NodeAction::crash, "Ana").ok(); });
+        QTRY_COMPARE(tests::node_status(live, "C").state, std::string("down"));
+        const auto ending = tests::node_status(live, "C");
+        disk->set_sync_delay_ms(0);
+        QVERIFY(crash.get());
+        QCOMPARE(ending.incarnation, before.incarnation);
+        QVERIFY(ending.last_lsn > before.last_lsn);
     }
 
     void a_disk_that_fills_up_at_the_first_start_is_named() {

@@ -75,6 +75,28 @@ class NodesTest : public QObject {
         }
     }
 
+    // Both saw it down and pressed at once. The second press would crash what the first has brought back.
+    void of_two_who_restart_a_node_the_second_ends_no_newer_life() {
+        tests::LiveCluster live;
+        QVERIFY(live.start().ok());
+        const NodeId T = NodeId::of("T");
+        const auto down = live.client().node(T, NodeAction::crash, "Mara");
+        QVERIFY(down.ok());
+        const base::Incarnation seen = 1;
+        const auto first = live.client().restart(T, seen, "Ana");
+        QVERIFY2(first.ok(), first.ok() ? "" : first.error().message.c_str());
+        const auto second = live.client().restart(T, seen, "Ben");
+        QCOMPARE(second.error().code, ErrorCode::failed_precondition);
+        QCOMPARE(second.error().message, std::string("node T has been restarted already by Ana"));
+        const auto info = live.client().info();
+        QVERIFY(info.ok());
+        for (const auto& node : info->nodes)
+            if (node.node == T) QCOMPARE(node.incarnation, first->incarnation);
+        QVERIFY(live.client().restart(T, first->incarnation, "Ben").ok());        // who has seen this life may end it
+        const auto older = live.client().node(T, NodeAction::restart, "a script");  // and who names none means whichever runs
+        QVERIFY(older.ok() && older->incarnation == first->incarnation + 2);
+    }
+
     void every_call_needs_the_token() {
         tests::LiveCluster live;
         QVERIFY(live.start().ok());

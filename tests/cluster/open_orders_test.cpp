@@ -2,9 +2,12 @@
 // Who has claimed an open payment is known from the start on, whatever became of the indexes.
 #include "cluster/open_orders.h"
 
+#include <filesystem>
+
 #include "cluster/left_log.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
+#include "view/history.h"
 
 using namespace indoubt;
 
@@ -88,6 +91,56 @@ class OpenOrdersTest : public QObject {
                 live.path() + "/" + node + ".db",
                 "UPDATE records SET event = x'00' WHERE lsn = (SELECT min(lsn) FROM by_xid WHERE xid = (SELECT max(xid) FROM by_xid))"));
         QCOMPARE(told(live, open, 0), all / 2);
+    }
+
+    // The others know the payment, and not who has it: that is in the log of the node that was away.
+    void a_claim_in_the_log_of_a_node_that_starts_later_is_told_data() {
+        QTest::addColumn<bool>("snapshots");
+        QTest::newRow("a short history") << false;
+        QTest::newRow("a long one") << true;
+    }
+    void a_claim_in_the_log_of_a_node_that_starts_later_is_told() {
+        QFETCH(bool, snapshots);
+        tests::LiveCluster live;
+        auto options = live.options();
+        if (snapshots) options.retold_events_max = 0;
+        QVERIFY(live.start(options).ok());
+        QVERIFY(live.client().add_fault("drop COMMIT from T to B always", "Ana").ok());
+        std::vector<base::Xid> open;
+        for (const char* reference : {"HERS", "HIS"}) {
+            const auto payment = live.client().submit(tests::story_payment(reference, 1000, 10), std::nullopt, client::Wait::decided);
+            QVERIFY(payment.ok());
+            QVERIFY(live.client().order(claim(payment->xid)).ok());
+            open.push_back(payment->xid);
+        }
+        const auto shape = live.cluster().shape();
+        live.stop();
+        if (snapshots)
+            for (const char* node : {"T", "A", "B", "C"}) tests::take_snapshot(live.path() + "/" + node + ".db", node, shape);
+        const std::string log = live.path() + "/T.db", safe = live.path() + "/safe";
+        std::filesystem::rename(log, safe);
+        std::filesystem::create_directory(log);
+        QVERIFY(live.start(options).ok());
+        tests::FoldingSink sink;
+        const auto watching = live.client().watch(sink, 0);
+        const auto owner = [&](const base::Xid& xid) {
+            view::History console;  // drops what it has already
+            for (const auto& event : sink.seen()) console.append(event);
+            const auto payment = console.now().find(xid);
+            return !payment ? std::string("unknown") : !payment->open() ? std::string("over") : payment->claimed_by;
+        };
+        for (const auto& xid : open) QTRY_COMPARE(owner(xid), std::string());
+        auto taken = claim(open[1]);  // somebody takes the second one meanwhile
+        taken.actor = "Ben";
+        taken.idempotency_key = "ben";
+        QVERIFY(live.client().order(taken).ok());
+        QTRY_COMPARE(owner(open[1]), std::string("Ben"));
+        QVERIFY(live.client().add_fault("drop COMMIT from T to B always", "Ana").ok());
+        std::filesystem::remove(log);
+        std::filesystem::rename(safe, log);
+        QVERIFY(live.client().node(base::NodeId::of("T"), client::NodeAction::restart, "Ana").ok());
+        QTRY_COMPARE(owner(open[0]), std::string("Ana"));
+        QCOMPARE(owner(open[1]), std::string("Ben"));
     }
 };
 

@@ -290,6 +290,18 @@ class PeopleTest : public QObject {
         QVERIFY(ben->order(Desk::order(xid, events::OrderKind::decline_request, "", "T is back in ten minutes")).ok());
         QCOMPARE(desk.live.show(xid)->request->ended_reason, std::string("T is back in ten minutes"));
         QVERIFY(desk.live.show(xid)->branch(NodeId::of("A"))->in_doubt());
+        // Whoever reads of it later is told the same as she was.
+        const auto actions = [&](const std::string& by) {
+            std::vector<std::string> found;
+            if (const auto orders = desk.live.client().orders({}))
+                for (const auto& order : orders->orders)
+                    if (order.actor == by && order.xid == xid && !order.action.starts_with("ask to") &&
+                        !order.action.starts_with("refused: "))
+                        found.push_back(order.action);
+            return found;
+        };
+        QTRY_COMPARE(actions("Ana Ruiz"), std::vector<std::string>{"withdraw request"});
+        QTRY_COMPARE(actions("Ben Roth"), std::vector<std::string>{"decline"});
     }
     // Ben has read what Ana wants at A. Before he answers she withdraws it, and asks for the opposite.
     void an_answer_to_another_request_than_was_read_is_refused() {

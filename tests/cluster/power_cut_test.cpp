@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=300 serial
+// ctest: timeout=300
 #include "cluster/power_run.h"
 #include "support/test_main.h"
 

@@ -34,6 +34,41 @@ std::string nodes_of(const google::protobuf::RepeatedPtrField<v1::Coverage>& cov
     return text;
 }
 
+// A remark with the key "once", in T's log.
+events::Event note_at_the_coordinator(std::uint64_t number) {
+    auto record = std::make_shared<events::Record>();
+    record->kind = events::RecordKind::order;
+    record->xid = {NodeId::of("T"), 1, number};
+    record->order = std::make_shared<const events::OperatorNote>(events::OperatorNote{"Ana", "she calls back", {}, "note", "once"});
+    events::Event event;
+    event.node = NodeId::of("T");
+    event.lsn = 9;
+    event.kind = events::EventKind::append;
+    event.xid = record->xid;
+    event.payload = events::RecordPtr(std::move(record));
+    return event;
+}
+
+v1::OrderRequest same_note(std::uint64_t number) {
+    auto request = retry_of(number);
+    request.set_action(v1::ORDER_ACTION_NOTE);
+    request.set_reason("she calls back");
+    request.set_idempotency_key("once");
+    return request;
+}
+
+// Some logs cannot be asked, or not wholly.
+class ForgetfulHost : public FakeHost {
+  public:
+    std::vector<NodeId> unasked;
+    Past past_payment(const base::Xid& xid, bool wait) override {
+        Past known = FakeHost::past_payment(xid, wait);
+        known.complete = unasked.empty();
+        known.missing = unasked;
+        return known;
+    }
+};
+
 OnceTable::Answer answer(StatusCode code, const std::string& text = {}) { return {Status(code, text), text}; }
 
 }  // namespace
@@ -240,6 +275,78 @@ class ActsTest : public QObject {
         QCOMPARE(static_cast<int>(status.error_code()), static_cast<int>(StatusCode::UNAVAILABLE));
         QVERIFY2(status.error_message().find("A says no") != std::string::npos && status.error_message().find("B went away") != std::string::npos,
                  status.error_message().c_str());
+    }
+
+    // Its answer came late, and somebody sends it again: a slow disk may still be at it, and a crash lose it.
+    void a_note_is_not_called_written_before_it_is_on_disk() {
+        FakeHost host;
+        host.feed(tests::in_doubt(7, "INV-7"));
+        const events::Event event = note_at_the_coordinator(7);
+        host.feed({event});
+        const auto request = same_note(7);
+        auto& coordinator = host.node_facts.front();
+        coordinator.incarnation = 1;
+        coordinator.synced_lsn = 8;
+        v1::OrderReply reply;
+        Status status = tests::order(host, request, reply);
+        QCOMPARE(status.error_code(), StatusCode::DEADLINE_EXCEEDED);
+        QVERIFY2(status.error_message().starts_with("node T has not written it down yet"), status.error_message().c_str());
+        coordinator.synced_lsn = 9;
+        status = tests::order(host, request, reply);
+        QVERIFY2(status.ok(), status.error_message().c_str());
+        QCOMPARE(reply.text(), std::string("done: written down at T"));
+        QCOMPARE(host.acts, 0);
+        coordinator.incarnation = 2;  // only its log knows whether the note has outlived the crash
+        QVERIFY(tests::order(host, request, reply).ok());
+        QCOMPARE(host.acts, 1);
+        host.past[event.xid] = {event};
+        QVERIFY(tests::order(host, request, reply).ok());
+        QCOMPARE(host.acts, 1);
+    }
+    // It was told of a node that has begun anew since, and is down, suspended, or behind with its indexes.
+    void an_order_counts_while_nobody_can_ask_the_log_that_has_it() {
+        ForgetfulHost host;
+        host.feed(tests::in_doubt(7, "INV-7"));
+        host.feed({note_at_the_coordinator(7)});
+        auto& coordinator = host.node_facts.front();
+        coordinator.incarnation = 2;
+        host.unasked = {coordinator.node};
+        v1::OrderReply reply;
+        for (const char* state : {"down", "suspended", "up"}) {
+            coordinator.state = state;
+            QVERIFY(tests::order(host, same_note(7), reply).ok());
+            QCOMPARE(reply.text(), std::string("done: written down at T"));
+            QCOMPARE(host.acts, 0);
+        }
+        host.unasked = {NodeId::of("A")};  // T's was asked, and has lost it
+        QVERIFY(tests::order(host, same_note(7), reply).ok());
+        QCOMPARE(host.acts, 1);
+    }
+    // What was on its way to the disk when a node went down may have come there.
+    void an_order_that_a_node_may_have_is_not_given_again_before_it_is_back() {
+        FakeHost host;
+        host.feed(tests::in_doubt(7, "INV-7"));
+        host.feed({note_at_the_coordinator(7)});
+        auto& coordinator = host.node_facts.front();
+        coordinator.incarnation = 1;
+        coordinator.synced_lsn = 8;
+        coordinator.state = "down";
+        v1::OrderReply reply;
+        const Status status = tests::order(host, same_note(7), reply);
+        QCOMPARE(status.error_code(), StatusCode::DEADLINE_EXCEEDED);  // a batch does not call that refused
+        QVERIFY2(status.error_message().starts_with("node T went down"), status.error_message().c_str());
+        QCOMPARE(host.acts, 0);
+        coordinator.incarnation = 0;  // it is still ending, and its facts are those of a life before
+        coordinator.synced_lsn = 100;
+        const Status ending = tests::order(host, same_note(7), reply);
+        QCOMPARE(ending.error_code(), StatusCode::DEADLINE_EXCEEDED);
+        QCOMPARE(ending.error_message(), status.error_message());
+        QCOMPARE(host.acts, 0);
+        coordinator.state = "up";
+        coordinator.incarnation = 2;
+        host.past[base::Xid{NodeId::of("T"), 1, 7}] = {note_at_the_coordinator(7)};
+        QVERIFY(tests::order(host, same_note(7), reply).ok());
+        QCOMPARE(host.acts, 0);
     }
 
     void a_key_keeps_what_is_final_and_nothing_else() {

@@ -41,6 +41,7 @@ class FakeHost : public operators::Host {
     std::atomic<const std::function<void()>*> while_listing{nullptr};  // in nodes(), on whatever thread
     std::map<base::Xid, std::vector<events::Event>> past;  // payments that its logs know
     std::atomic<bool> all_logs_asked{true};                // else one of them is not up
+    std::atomic<std::int64_t> indexed_hlc{0};              // not 0: payments that began later are not in the index yet
     std::atomic<int> orders_sent{0}, payments{0};
     events::AccountSettings last_settings;
     int acts = 0;                               // what came through to a node, whatever it was
@@ -152,7 +153,7 @@ class FakeHost : public operators::Host {
     }
     Result<std::vector<std::string>> banks_named(NodeId, const std::string&) override { return std::vector<std::string>{}; }
     void keep_trace(const base::Xid&) override {}
-    Result<operators::NodeFacts> control(NodeId, operators::NodeAction, const events::OperatorNote&) override { return ++acts, none(); }
+    Result<operators::NodeFacts> control(NodeId, operators::NodeAction, const events::OperatorNote&, std::optional<base::Incarnation>) override { return ++acts, none(); }
     Result<operators::FaultFacts> add_fault(const std::string&, const events::OperatorNote&) override { return ++acts, none(); }
     std::vector<operators::FaultFacts> faults() const override { return {}; }
     Result<std::size_t> clear_faults(std::optional<std::uint64_t>, const events::OperatorNote&) override { return ++acts, none(); }
@@ -192,7 +193,9 @@ class FakeHost : public operators::Host {
     PastPayments search_past(const events::SearchTerms&, const base::Xid& before, std::size_t most, const std::function<bool()>&) override {
         if (while_searching) while_searching();
         PastPayments found;
-        found.complete = all_logs_asked;
+        found.indexed_hlc = indexed_hlc;
+        found.unread = !all_logs_asked;
+        found.complete = all_logs_asked && found.indexed_hlc == 0;
         std::map<NodeId, std::size_t> told;
         for (auto one = past.rbegin(); one != past.rend(); ++one) {
             const base::Xid& xid = one->first;

@@ -9,6 +9,7 @@
 #include <grpc/grpc.h>
 
 #include "client/convert.h"
+#include "client/rule_calls.h"
 #include "operator/fake_service.h"
 #include "operator/queries.h"
 #include "support/test_main.h"
@@ -142,6 +143,55 @@ class PastPagesTest : public QObject {
         QVERIFY(fed);
         QCOMPARE(list->transactions.size(), std::size_t{count});
         for (std::uint64_t i = 0; i < count; ++i) QCOMPARE(list->transactions[i]->xid.counter, count - i);
+    }
+
+    void an_index_that_is_a_little_behind_is_no_log_that_is_missing() {
+        FakeHost host;
+        host.indexed_hlc = host.now_ns();
+        v1::ListTransactionsReply reply;
+        QVERIFY(operators::list_transactions(host, {}, reply).ok());
+        QVERIFY(reply.incomplete() && reply.indexed_hlc() != 0);
+        QCOMPARE(reply.missing(), std::string());
+        host.all_logs_asked = false;  // one of them cannot be read to its end, whatever else is behind
+        reply.Clear();
+        QVERIFY(operators::list_transactions(host, {}, reply).ok());
+        QCOMPARE(reply.missing(), std::string("not every node's log could be asked: the indexes of one are not ready"));
+        host.node_facts.back().state = "down";
+        reply.Clear();
+        QVERIFY(operators::list_transactions(host, {}, reply).ok());
+        QCOMPARE(reply.missing(), std::string("not every node's log could be asked: C is not up"));
+    }
+
+    // The events that tell why payments wait are looked for in all that the service has in memory.
+    void whoever_asks_why_payments_wait_holds_up_no_question_for_one() {
+        tests::FakeService service;
+        service.host.feed(tests::in_doubt(1, "INV-1"));
+        std::promise<void> answered;
+        const auto done = answered.get_future().share();
+        std::atomic<bool> telling{false};
+        std::mutex mutex;
+        std::string teller;  // whoever tells it is held up, with all threads of that kind
+        const std::function<void()> hold_up = [&] {
+            std::array<char, 16> name{};
+            pthread_getname_np(pthread_self(), name.data(), name.size());
+            const std::string thread(name.data());
+            {
+                std::lock_guard lock(mutex);
+                if (teller.empty() && thread.starts_with("operator-")) teller = thread;
+                if (thread != teller) return;
+            }
+            telling = true;
+            done.wait();
+        };
+        service.host.while_listing = &hold_up;
+        auto wrong = std::async(std::launch::async, [&] { return service.client->rules().what_is_wrong(); });
+        while (!telling) std::this_thread::yield();
+        auto payment = std::async(std::launch::async, [&] { return service.client->show({NodeId::of("T"), 1, 1}); });
+        const bool found = payment.wait_for(std::chrono::seconds(10)) == std::future_status::ready;
+        service.host.while_listing = nullptr;
+        answered.set_value();
+        QVERIFY(found && payment.get().ok());
+        QVERIFY(wrong.get().ok());
     }
 
     void a_search_in_the_logs_holds_up_no_other_question() {

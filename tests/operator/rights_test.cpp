@@ -14,6 +14,7 @@
 #include "security/token.h"
 #include "support/test_main.h"
 #include "view/order_filter.h"
+#include "view/presses.h"
 
 using namespace indoubt;
 using Change = view::PeopleOrder::Change;
@@ -93,6 +94,25 @@ class SlowHost : public tests::FakeHost {
         return FakeHost::remark(node, xid, std::move(note), std::move(answer));
     }
 };
+
+v1::OrderRequest one_of_many(std::uint64_t number) {
+    v1::OrderRequest request = order_by("Ana", v1::ORDER_ACTION_ABORT);
+    request.mutable_xid()->set_counter(number);
+    request.set_idempotency_key("1766-many/" + base::Xid{base::NodeId::of("T"), 1, number}.text());
+    return request;
+}
+
+// Of the one press that was written down there; 0: they are not one.
+std::size_t counted_in(const SlowHost& host) {
+    std::vector<view::GivenOrder> orders;
+    for (const auto& event : host.written) {
+        orders.push_back(*view::given_order(event));
+        orders.back().xid = {base::NodeId::of("T"), 1, orders.size()};  // nobody knows these payments here
+        orders.back().press = "refused/1766-many";
+    }
+    const auto presses = view::presses_in(orders);
+    return presses.size() == 1 ? presses[0].all : 0;
+}
 
 }  // namespace
 
@@ -228,6 +248,39 @@ class RightsTest : public QObject {
         QCOMPARE(press(0), press(1));
         for (std::size_t i = 0; i < 2; ++i) QVERIFY(host.written[i].record()->order->idempotency_key != keys[i]);
     }
+    // 300 rows would be too many, and 100 would be a lie.
+    void the_row_of_a_press_counts_what_was_refused_of_it() {
+        SlowHost host;
+        operators::Refusals refusals(host);
+        for (std::uint64_t number = 1; number <= 300; ++number) refusals.write(one_of_many(number), "Ana", true, "it is decided");
+        refusals.stop();
+        QVERIFY(host.written.size() < 110);
+        QCOMPARE(counted_in(host), std::size_t{300});
+    }
+    // A program that takes its time between the payments: its last one is the one that tells how many there were.
+    void a_slow_press_is_counted_to_its_end() {
+        SlowHost host;
+        operators::Refusals refusals(host, std::chrono::milliseconds(10));
+        constexpr std::uint64_t all = 120;
+        for (std::uint64_t number = 1; number <= all; ++number) {
+            refusals.write(one_of_many(number), "Ana", true, "it is decided");
+            if (number > 100) QTest::qWait(30);
+        }
+        QTest::qWait(1000);
+        refusals.stop();
+        QVERIFY2(host.written.size() < 115, std::to_string(host.written.size()).c_str());
+        QCOMPARE(counted_in(host), std::size_t{all});
+    }
+    // Why an order was refused may begin with what somebody has typed.
+    void no_reason_passes_for_a_count() {
+        SlowHost host;
+        operators::Refusals refusals(host);
+        for (const std::uint64_t number : {1, 2})
+            refusals.write(one_of_many(number), "Ana", true,
+                           "number 9000 of one order for many payments, of which not all are written down: no");
+        refusals.stop();
+        QCOMPARE(counted_in(host), std::size_t{2});
+    }
     void the_owner_is_one_person_and_may_practise_in_a_sandbox_data() {
         QTest::addColumn<QString>("environment");
         QTest::addColumn<bool>("practises");
@@ -285,6 +338,8 @@ class RightsTest : public QObject {
         written.xid = record->xid;
         written.payload = events::RecordPtr(std::move(record));
         host.feed({written});
+        host.node_facts.front().incarnation = 1;
+        host.node_facts.front().synced_lsn = 8;  // of T: it is on disk
         const grpc::Status repeated = office.order(asked, reply);
         QVERIFY2(repeated.error_message().starts_with("Ben has approved it, and it was not carried out"),
                  (reply.text() + repeated.error_message()).c_str());

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operator/account_settings.h"
+
+#include <cstdlib>
+
+#include "base/account_number.h"
+#include "base/limits.h"
+#include "base/utf8.h"
+#include "view/account_choice.h"
+#include "view/account_line.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr std::int64_t bound_most = std::int64_t{1} << 60;
+
+}  // namespace
+
+Result<events::AccountSettings> settings_from(const v1::SetAccountRequest& request) {
+    events::AccountSettings settings;
+    if (request.has_alone()) settings.alone = request.alone();
+    if (request.has_bank()) {
+        if (!base::looks_like_bank(request.bank()))
+            return base::invalid_argument("bank: \"" + request.bank().substr(0, 40) +
+                                          "\" does not have the form of a BIC (8 or 11 characters)");
+        settings.bank = base::bank_code(request.bank());
+    }
+    if (request.has_state()) {
+        if (!v1::AccountState_IsValid(request.state()))
+            return base::invalid_argument("state: one of open, no payments out, frozen, closing, closed");
+        settings.state = static_cast<events::AccountState>(request.state());
+    }
+    if (request.has_floor_minor()) settings.floor_minor = request.floor_minor();
+    if (request.has_ceiling_minor()) settings.ceiling_minor = request.ceiling_minor();
+    if (request.has_day_limit_minor()) settings.day_limit_minor = request.day_limit_minor();
+    if (request.has_aliases()) settings.aliases = request.aliases();
+    if (settings == events::AccountSettings{})
+        return base::invalid_argument("alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, aliases: name what to set");
+    if (settings.needs_reason() && request.reason().empty())
+        return base::invalid_argument("reason: say why; whoever asks about this account later is told");
+    return settings;
+}
+
+std::string action_of(const events::AccountSettings& settings) {
+    using events::AccountState;
+    if (!settings.state) return "set account";
+    switch (*settings.state) {
+        case AccountState::open:
+            return "reopen account";
+        case AccountState::no_payments_out:
+            return "stop payments out of account";
+        case AccountState::frozen:
+            return "freeze account";
+        case AccountState::closing:
+            return "begin to close account";
+        case AccountState::closed:
+            return "close account";
+    }
+    return "set account";
+}
+
+Result<> fit_together(const events::AccountLine& line) {
+    if (std::abs(line.floor_minor / 2) > bound_most / 2)
+        return base::invalid_argument("floor_minor: is further from zero than any balance");
+    if (line.ceiling_minor < 0 || line.ceiling_minor > bound_most)
+        return base::invalid_argument("ceiling_minor: the most that may lie there, or 0 for any amount");
+    if (line.day_limit_minor < 0 || line.day_limit_minor > bound_most)
+        return base::invalid_argument("day_limit_minor: the most that may go out on one day, or 0 for any amount");
+    if (line.ceiling_minor != 0 && line.floor_minor > line.ceiling_minor)
+        return base::invalid_argument("floor_minor: " + base::text({line.floor_minor, line.currency}) + " have to be left, and at most " +
+                                      base::text({line.ceiling_minor, line.currency}) + " may lie there");
+    if (line.aliases.size() > base::limits::text_bytes_max)
+        return base::invalid_argument("aliases: have at most " + std::to_string(base::limits::text_bytes_max) + " bytes together");
+    if (!base::valid_utf8(line.aliases)) return base::invalid_argument("aliases: are not valid UTF-8");
+    for (const auto alias : view::aliases_of(line.aliases))
+        if (base::looks_like_iban(alias))
+            return base::invalid_argument("aliases: " + std::string(alias) + " looks like an IBAN, and would be taken for that account");
+    return base::Ok{};
+}
+
+Result<> are_free(const view::View& view, NodeId node, const std::string& name, const std::string& aliases) {
+    for (const auto alias : view::aliases_of(aliases))
+        for (const auto& row : view.accounts_by_alias(alias))
+            if (row.node != node || row.account != name)
+                return base::failed_precondition("aliases: " + std::string(alias) + " is another name of account " + view::full_name(row) +
+                                                 " at " + row.node.name() + " already");
+    return base::Ok{};
+}
+
+}  // namespace indoubt::operators

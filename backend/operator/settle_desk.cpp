@@ -1,0 +1,351 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operator/settle_desk.h"
+
+#include <pthread.h>
+
+#include <algorithm>
+#include <ctime>
+#include <limits>
+
+#include "clearing/accounts.h"
+#include "clearing/payments.h"
+#include "events/likeness.h"
+#include "operator/act_parts.h"
+#include "operator/convert.h"
+#include "operator/coverage.h"
+#include "operator/own_accounts.h"
+
+namespace indoubt::operators {
+namespace {
+
+using base::Currency;
+using grpc::Status;
+using namespace std::chrono_literals;
+
+constexpr int closes_at[] = {10 * 60, 14 * 60, 18 * 60};  // minutes of the day, as clocks say here
+constexpr auto looks_for_due_every = 5s;
+constexpr std::int64_t again_after_ns = 5 * 60'000'000'000;
+constexpr auto payment_most = 60s;
+constexpr int windows_a_day = 99;
+constexpr std::size_t windows_told = 20;
+
+const char* const not_set_up = "nobody has set up settlement; `settle agent` names the bank where the others keep money for it";
+
+int minute_of_day(std::int64_t now_ns) {
+    const auto at = static_cast<std::time_t>(now_ns / 1'000'000'000);
+    std::tm local{};
+    return ::localtime_r(&at, &local) ? local.tm_hour * 60 + local.tm_min : 0;
+}
+
+void tell(const clearing::BankStanding& bank, Currency currency, const view::View& view, v1::BankPosition& out) {
+    out.set_bank(bank.bank.name());
+    if (const auto* node = view.node(bank.bank)) out.set_title(node->title);
+    out.set_owes_minor(bank.owes_minor);
+    out.set_due_minor(bank.due_minor);
+    out.set_may_owe_minor(bank.may_owe_minor);
+    out.set_may_get_minor(bank.may_get_minor);
+    if (bank.money_minor) out.set_money_minor(*bank.money_minor);
+    if (const auto row = view.account(bank.bank, events::clearing_account(bank.bank, currency))) out.set_cap_minor(row->ceiling_minor);
+}
+
+std::string state_of(const clearing::Standing& standing) {
+    if (!standing.due().empty()) return standing.short_of_money().empty() ? "due" : "short";
+    return standing.not_yet_due().empty() ? "settled" : "open";
+}
+
+}  // namespace
+
+SettleDesk::SettleDesk(Host& host, AccountDesk& accounts) : m_host(host), m_accounts(accounts), m_minute(minute_of_day(host.now_ns())) {
+    m_thread = std::thread([this] {
+        pthread_setname_np(pthread_self(), "settlement");
+        run();
+    });
+}
+
+SettleDesk::~SettleDesk() { stop(); }
+
+void SettleDesk::stop() {
+    {
+        std::lock_guard lock(m_mutex);
+        m_stopping = true;
+    }
+    m_changed.notify_all();
+    if (m_thread.joinable()) m_thread.join();
+}
+
+void SettleDesk::run() {
+    for (std::unique_lock lock(m_mutex); !m_changed.wait_for(lock, looks_for_due_every, [this] { return m_stopping; });) {
+        lock.unlock();
+        if (!m_host.hub().with_view(clearing::agent_of).empty()) by_itself();
+        lock.lock();
+    }
+}
+
+// A window that nobody closed while this program was away is closed with the next one.
+void SettleDesk::by_itself() {
+    open_missing();
+    const int minute = minute_of_day(m_host.now_ns()), before = static_cast<int>(std::exchange(m_minute, minute));
+    v1::SettleReply nobody_reads;
+    if (std::any_of(std::begin(closes_at), std::end(closes_at), [&](int at) { return before < at && at <= minute; })) {
+        (void)carry_out(Step::close, {}, nobody_reads);
+        (void)carry_out(Step::settle, {}, nobody_reads);
+        return;
+    }
+    std::int64_t again_at = 0;
+    {
+        std::lock_guard turn(m_turn);
+        again_at = m_again_at_ns;
+    }
+    if (again_at != 0 && m_host.now_ns() >= again_at) (void)carry_out(Step::settle, {}, nobody_reads);
+}
+
+// Of a bank that was down, or in a currency that is new here.
+void SettleDesk::open_missing() {
+    const auto agent = m_host.hub().with_view([](const view::View& view) {
+        const NodeId one = clearing::agent_of(view);
+        return clearing::missing_accounts(view, one).empty() ? NodeId{} : one;
+    });
+    events::OperatorNote by;
+    by.actor = "indoubtd";
+    by.action = "open accounts";
+    by.reason = "what settlement needs";
+    if (!agent.empty()) (void)open_accounts(agent, by);
+}
+
+Result<> SettleDesk::open_accounts(NodeId agent, const events::OperatorNote& by) {
+    std::lock_guard turn(m_turn);
+    m_host.hub().catch_up();
+    const auto missing = m_host.hub().with_view([&](const view::View& view) { return clearing::missing_accounts(view, agent); });
+    m_accounts.cleared().hold(true);
+    Result<> done = base::Ok{};
+    for (const auto& [node, lines] : missing) {
+        auto first = first_answer();
+        done = m_host.open_accounts(node, lines, by, std::move(first.callback));
+        if (done && first.future.wait_for(order_answer_most) != std::future_status::ready)
+            done = base::unavailable("node " + node.name() + " has not answered; the same call again opens only what is missing");
+        else if (done) {
+            const auto answer = first.future.get();
+            if (answer.code != base::ErrorCode::ok) done = base::Error{answer.code, answer.text};
+        }
+        if (!done) break;
+    }
+    m_host.hub().catch_up();
+    m_accounts.cleared().hold(false);
+    return done;
+}
+
+Status SettleDesk::make_agent(NodeId agent, const events::OperatorNote& by) {
+    const NodeId now = m_host.hub().with_view(clearing::agent_of);
+    if (!now.empty() && now != agent)
+        return to_status(
+            base::failed_precondition("the banks keep their settlement accounts at " + now.name() + " already, and money lies there"));
+    if (!m_host.facts().shape.participates(agent))
+        return to_status(base::invalid_argument("bank: " + agent.name() + " keeps no accounts; name one of the participants"));
+    if (auto opened = open_accounts(agent, by); !opened) return to_status(opened.error());
+    return Status::OK;
+}
+
+Progress SettleDesk::pay(events::Payment payment, const std::string& actor) {
+    struct Shared {
+        std::mutex mutex;
+        std::condition_variable changed;
+        Progress last;
+        bool over = false;
+    };
+    auto shared = std::make_shared<Shared>();
+    payment.by = actor;
+    const auto sent =
+        m_accounts.submit(std::make_shared<const events::Payment>(std::move(payment)), {}, [shared](const Progress& progress) {
+            std::lock_guard lock(shared->mutex);
+            if (shared->over) return;
+            shared->last = progress;
+            shared->over = progress.stage == Progress::Stage::applied || progress.stage == Progress::Stage::failed;
+            shared->changed.notify_all();
+        });
+    Progress failed;
+    failed.stage = Progress::Stage::failed;
+    if (!sent) {
+        failed.code = sent.error().code;
+        failed.text = sent.error().message;
+        return failed;
+    }
+    std::unique_lock lock(shared->mutex);
+    shared->changed.wait_for(lock, payment_most, [&] { return shared->over; });
+    return shared->last;
+}
+
+// From disk, for they may have been closed before this program began. Each bank that owed or was owed has a part in its log there.
+std::vector<clearing::Window> SettleDesk::windows(NodeId agent, Currency currency) {
+    view::View alone;
+    std::set<Xid> told;
+    for (const NodeId bank : m_host.hub().with_view(clearing::banks_of)) {
+        const auto past = m_host.past_account(agent, events::due_account(agent, bank, currency), windows_told * 2, 0);
+        std::set<Xid> news;
+        for (const auto& event : past.events)
+            if (!told.contains(event.xid)) news.insert(event.xid), alone.fold(event);
+        told.merge(news);
+    }
+    return clearing::windows_of(alone, currency);
+}
+
+Result<> SettleDesk::close(const clearing::Standing& standing, const std::string& actor, v1::SettleReply& reply) {
+    const auto due = standing.not_yet_due();
+    if (due.empty()) return base::Ok{};
+    const std::string day = events::date_text(m_host.today());
+    int next = 1;
+    for (const clearing::Window& window : windows(standing.agent, standing.currency))
+        if (window.number.starts_with(clearing::window_number(day, 0).substr(0, 8))) next = std::atoi(window.number.c_str() + 8) + 1;
+    if (next > windows_a_day) return base::failed_precondition("99 windows were closed today; the next one can be closed tomorrow");
+    const std::string number = clearing::window_number(day, next);
+    auto payment = clearing::close_window(standing.agent, standing.currency, number, due, standing.cut_hlc);
+    const events::Amount amount = payment.amount;
+    const Progress closed = pay(std::move(payment), actor);
+    if (closed.xid.empty()) return base::Error{closed.code, closed.text};
+    auto& out = *reply.add_payments();
+    to_message(closed.xid, *out.mutable_xid());
+    out.set_window(number);
+    out.mutable_amount()->set_minor(amount.minor);
+    out.mutable_amount()->set_currency(amount.currency.code());
+    out.set_outcome(static_cast<v1::Outcome>(closed.outcome));
+    out.set_text(closed.text);
+    return base::Ok{};
+}
+
+Result<> SettleDesk::settle(const clearing::Standing& standing, const std::string& actor, v1::SettleReply& reply) {
+    const auto due = standing.due();
+    if (due.empty()) return base::Ok{};
+    const auto closed = windows(standing.agent, standing.currency);
+    if (closed.empty())
+        return base::unavailable("the log of node " + standing.agent.name() + " does not tell which window is due; try again");
+    auto payment = clearing::settle(standing.agent, standing.currency, closed.back().number, due);
+    const events::Amount amount = payment.amount;
+    const Progress paid = pay(std::move(payment), actor);
+    if (paid.xid.empty()) return base::Error{paid.code, paid.text};
+    auto& out = *reply.add_payments();
+    to_message(paid.xid, *out.mutable_xid());
+    out.set_window(closed.back().number);
+    out.mutable_amount()->set_minor(amount.minor);
+    out.mutable_amount()->set_currency(amount.currency.code());
+    out.set_outcome(static_cast<v1::Outcome>(paid.outcome));
+    out.set_text(paid.text);
+    if (paid.outcome == events::Outcome::commit) return base::Ok{};
+    m_again_at_ns = m_host.now_ns() + again_after_ns;
+    if (paid.refusal != events::Refusal::insufficient_funds) return base::Ok{};
+    const auto view = m_host.hub().with_view([](const view::View& now) { return now; });
+    for (const NodeId bank : standing.short_of_money()) tell(*standing.bank(bank), standing.currency, view, *out.add_lacking());
+    return base::Ok{};
+}
+
+Status SettleDesk::carry_out(Step step, const std::string& actor, v1::SettleReply& reply) {
+    std::lock_guard turn(m_turn);
+    if (step == Step::settle) m_again_at_ns = 0;
+    if (!m_host.hub().catch_up())
+        return to_status(base::unavailable("the cluster is busy, and what is owed is not known up to now; try again"));
+    const auto view = m_host.hub().with_view([](const view::View& now) { return now; });
+    if (clearing::agent_of(view).empty()) return to_status(base::failed_precondition(not_set_up));
+    for (const Currency currency : clearing::cleared(view)) {
+        const auto standing = clearing::standing_of(view, currency);
+        if (!standing) continue;
+        if (standing->closing)
+            return to_status(base::unavailable("a window or a settlement in " + currency.code() +
+                                               " is under way, and nobody has decided it yet; try again"));
+        if (standing->apart)
+            return to_status(base::failed_precondition("what the banks owe in " + currency.code() +
+                                                       " does not sum to zero: records of a bank were lost"));
+        if (auto done = step == Step::close ? close(*standing, actor, reply) : settle(*standing, actor, reply); !done)
+            return to_status(done.error());
+    }
+    m_host.hub().catch_up();
+    return Status::OK;
+}
+
+Status SettleDesk::fund(NodeId bank, const v1::SettleRequest& request, v1::SettleReply& reply) {
+    const NodeId agent = m_host.hub().with_view(clearing::agent_of);
+    if (agent.empty()) return to_status(base::failed_precondition(not_set_up));
+    const auto currency = Currency::parse(request.amount().currency());
+    if (!currency) return to_status(base::invalid_argument("amount: " + currency.error().message));
+    if (request.amount().minor() <= 0) return to_status(base::invalid_argument("amount: it must be above zero"));
+    const events::Amount amount{request.amount().minor(), *currency};
+    const auto at_agent = own_account(m_host, agent, "outside", *currency), at_bank = own_account(m_host, bank, "outside", *currency);
+    if (!at_agent || !at_bank) return to_status(at_agent ? at_bank.error() : at_agent.error());
+    const Progress paid =
+        pay(clearing::fund(agent, bank, amount, {*at_agent, *at_bank}, "funding/" + request.idempotency_key()), request.actor());
+    if (paid.xid.empty()) return to_status({paid.code, paid.text});
+    auto& out = *reply.add_payments();
+    to_message(paid.xid, *out.mutable_xid());
+    *out.mutable_amount() = request.amount();
+    out.set_outcome(static_cast<v1::Outcome>(paid.outcome));
+    out.set_text(paid.text);
+    return Status::OK;
+}
+
+// The most that its clearing account may hold: the ledger keeps that at each vote.
+Status SettleDesk::cap(NodeId bank, const v1::SettleRequest& request, const events::OperatorNote& by) {
+    const auto currency = Currency::parse(request.amount().currency());
+    if (!currency) return to_status(base::invalid_argument("amount: " + currency.error().message));
+    if (request.amount().minor() < 0) return to_status(base::invalid_argument("amount: it must not be below zero"));
+    const std::string account = events::clearing_account(bank, *currency);
+    if (!m_host.hub().with_view([&](const view::View& view) { return view.account(bank, account).has_value(); }))
+        return to_status(base::failed_precondition(not_set_up));
+    events::AccountSettings settings;
+    settings.ceiling_minor = request.amount().minor();
+    auto first = first_answer();
+    if (auto sent = m_host.set_account(bank, account, settings, by, std::move(first.callback)); !sent) return to_status(sent.error());
+    if (first.future.wait_for(order_answer_most) != std::future_status::ready)
+        return {grpc::StatusCode::DEADLINE_EXCEEDED,
+                "node " + bank.name() + " took the order and has not answered; look again before repeating it"};
+    const auto answer = first.future.get();
+    m_host.hub().catch_up();
+    return answer.code == base::ErrorCode::ok ? Status::OK : to_status({answer.code, answer.text});
+}
+
+Status SettleDesk::order(const v1::SettleRequest& request, v1::SettleReply& reply) {
+    const auto by = note_of(request, "set up settlement");
+    if (!by) return to_status(by.error());
+    Status done = to_status(base::invalid_argument("action: one of agent, fund, cap, close window, settle"));
+    if (request.action() == v1::SETTLEMENT_ACTION_CLOSE_WINDOW) done = carry_out(Step::close, request.actor(), reply);
+    if (request.action() == v1::SETTLEMENT_ACTION_SETTLE) done = carry_out(Step::settle, request.actor(), reply);
+    if (request.action() >= v1::SETTLEMENT_ACTION_AGENT && request.action() <= v1::SETTLEMENT_ACTION_CAP) {
+        const auto bank = node_named(request.bank(), "bank");
+        if (!bank) return to_status(bank.error());
+        if (request.action() == v1::SETTLEMENT_ACTION_AGENT) done = make_agent(*bank, *by);
+        if (request.action() == v1::SETTLEMENT_ACTION_FUND) done = fund(*bank, request, reply);
+        if (request.action() == v1::SETTLEMENT_ACTION_CAP) done = cap(*bank, request, *by);
+    }
+    if (done.ok()) cover(m_host, *reply.mutable_coverage());
+    return done;
+}
+
+Status SettleDesk::positions(v1::GetPositionsReply& reply) {
+    m_host.hub().catch_up();
+    const auto view = m_host.hub().with_view([](const view::View& now) { return now; });
+    const NodeId agent = clearing::agent_of(view);
+    if (!agent.empty()) reply.set_agent(agent.name());
+    for (const Currency currency : clearing::cleared(view)) {
+        const auto standing = clearing::standing_of(view, currency);
+        if (!standing) continue;
+        auto& out = *reply.add_currencies();
+        out.set_currency(currency.code());
+        out.set_state(state_of(*standing));
+        for (const auto& bank : standing->banks) tell(bank, currency, view, *out.add_banks());
+        const auto closed = windows(agent, currency);
+        for (auto window = closed.rbegin(); window != closed.rend(); ++window) {
+            if (static_cast<std::size_t>(out.windows_size()) == windows_told) break;
+            auto& told = *out.add_windows();
+            told.set_number(window->number);
+            told.set_due_minor(window->due_minor);
+            told.set_closed_hlc(window->closed_hlc);
+            told.set_settled_hlc(window->settled_hlc);
+        }
+        for (const auto& flow : clearing::open_flows(view, *standing, closed)) {
+            auto& told = *out.add_flows();
+            told.set_from(flow.from.name());
+            told.set_to(flow.to.name());
+            told.set_minor(flow.minor);
+        }
+    }
+    cover(m_host, *reply.mutable_coverage());
+    return Status::OK;
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Clearing and settlement as people order them, and as they happen by themselves: windows close at 10:00, 14:00 and 18:00, and what is due
+// is paid then; where a bank cannot, every five minutes again. All of it is ordinary payments (clearing/payments.h), so nothing here has to
+// outlast a restart. Calls wait for payments: on a worker.
+#pragma once
+#include <grpcpp/support/status.h>
+
+#include <condition_variable>
+#include <mutex>
+#include <thread>
+
+#include "clearing/windows.h"
+#include "indoubt/v1/settlement.pb.h"
+#include "operator/account_desk.h"
+
+namespace indoubt::operators {
+
+class SettleDesk {
+  public:
+    SettleDesk(Host& host, AccountDesk& accounts);
+    ~SettleDesk();
+    SettleDesk(const SettleDesk&) = delete;
+    SettleDesk& operator=(const SettleDesk&) = delete;
+    void stop();
+
+    grpc::Status positions(v1::GetPositionsReply& reply);
+    grpc::Status order(const v1::SettleRequest& request, v1::SettleReply& reply);
+
+  private:
+    using Currency = base::Currency;
+    enum class Step : std::uint8_t { close, settle };
+
+    void run();
+    void by_itself();
+    void open_missing();
+    grpc::Status make_agent(NodeId agent, const events::OperatorNote& by);
+    Result<> open_accounts(NodeId agent, const events::OperatorNote& by);
+    grpc::Status fund(NodeId bank, const v1::SettleRequest& request, v1::SettleReply& reply);
+    grpc::Status cap(NodeId bank, const v1::SettleRequest& request, const events::OperatorNote& by);
+    // Of every currency that has something to be done.
+    grpc::Status carry_out(Step step, const std::string& actor, v1::SettleReply& reply);
+    Result<> close(const clearing::Standing& standing, const std::string& actor, v1::SettleReply& reply);
+    Result<> settle(const clearing::Standing& standing, const std::string& actor, v1::SettleReply& reply);
+    Progress pay(events::Payment payment, const std::string& actor);
+    std::vector<clearing::Window> windows(NodeId agent, Currency currency);  // the last ones, oldest first
+
+    Host& m_host;
+    AccountDesk& m_accounts;
+    std::mutex m_turn;   // one payment of clearing at a time: each rests on what the one before has left
+    std::mutex m_mutex;  // what follows
+    std::condition_variable m_changed;
+    bool m_stopping = false;
+    std::thread m_thread;
+    std::int64_t m_minute = 0;       // of the day, when m_thread looked last; its own
+    std::int64_t m_again_at_ns = 0;  // what a bank could not pay is tried again; 0: nothing is. m_turn
+};
+
+}  // namespace indoubt::operators

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operator/type_calls.h"
+
+#include "operator/act_parts.h"
+#include "operator/convert.h"
+#include "operator/coverage.h"
+#include "wire/codec.h"
+
+namespace indoubt::operators {
+
+namespace {
+
+template <class Reply>
+grpc::Status tell_types(Host& host, TypeDesk& desk, Reply& reply) {
+    const auto book = desk.book();
+    if (!book) return to_status(book.error());
+    for (const types::Type& type : book->types) {
+        auto& out = *reply.add_types();
+        out.set_name(type.name);
+        out.set_line(types::written(type));
+        for (const std::string& before : type.after) out.add_after(before);
+        out.set_asks_payer(type.asks_payer());
+        out.set_asks_payee(type.asks_payee());
+        out.set_asks_amount(type.asks_amount());
+        out.set_loaded(desk.is_loaded(type.name));
+    }
+    cover(host, *reply.mutable_coverage());
+    return grpc::Status::OK;
+}
+
+}  // namespace
+
+grpc::Status list_types(Host& host, TypeDesk& desk, v1::ListTypesReply& reply) { return tell_types(host, desk, reply); }
+
+grpc::Status load_types(Host& host, TypeDesk& desk, const v1::LoadTypesRequest& request, v1::LoadTypesReply& reply) {
+    auto by = note_of(request, {});
+    if (!by) return to_status(by.error());
+    if (by->reason.empty()) return to_status(base::invalid_argument("reason: say why the types change; the audit keeps it"));
+    if (auto loaded = desk.load(request.text(), std::move(by).value()); !loaded) return to_status(loaded.error());
+    return tell_types(host, desk, reply);
+}
+
+grpc::Status get_follow_ups(Host& host, TypeDesk& desk, const v1::GetFollowUpsRequest& request, v1::GetFollowUpsReply& reply) {
+    const auto xid = own_xid(host, request.xid());
+    if (!xid) return to_status(xid.error());
+    const auto book = desk.book();
+    if (!book) return to_status(book.error());
+    const auto chain = chain_of(host, *xid, desk.started_ns());
+    if (!chain) return to_status(chain.error());
+    for (const ChainLink& link : *chain) {
+        const events::Payment& payment = *link.transaction->payment;
+        if (payment.idempotency_key.empty()) continue;  // another program's, at a database: nothing here continues it
+        const events::Outcome outcome = outcome_of(*link.transaction);
+        auto& out = *reply.add_payments();
+        to_message(link.transaction->xid, *out.mutable_xid());
+        out.mutable_payment()->ParseFromString(wire::encode_payment(payment));
+        out.set_outcome(static_cast<v1::Outcome>(outcome));
+        out.set_left_minor(outcome == events::Outcome::abort ? 0 : link.left.left_minor);
+        out.set_next_key(link.left.next_key());
+        if (outcome != events::Outcome::commit || link.left.left_minor <= 0) continue;
+        for (const types::Type& type : book->types)
+            if (types::continues(type, payment)) out.add_types(type.name);
+    }
+    cover(host, *reply.mutable_coverage());
+    return grpc::Status::OK;
+}
+
+}  // namespace indoubt::operators

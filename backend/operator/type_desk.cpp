@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "operator/type_desk.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "base/account_number.h"
+#include "base/nearest.h"
+#include "events/clearing_leg.h"
+#include "operator/act_parts.h"
+#include "operator/own_accounts.h"
+#include "operator/written_down.h"
+#include "security/files.h"
+#include "storage/directory_files.h"
+#include "view/account_choice.h"
+
+namespace indoubt::operators {
+
+namespace {
+
+constexpr auto taken_most = std::chrono::seconds(5);
+
+void turn_away(const ProgressCallback& progress, const base::Error& error) {
+    Progress failed;
+    failed.stage = Progress::Stage::failed;
+    failed.code = error.code;
+    failed.text = error.message;
+    progress(failed);
+}
+
+void refuse(const ProgressCallback& progress, events::Refusal refusal, std::string why) {
+    Progress refused;
+    refused.stage = Progress::Stage::applied;
+    refused.outcome = events::Outcome::abort;
+    refused.refusal = refusal;
+    refused.text = std::move(why);
+    progress(refused);
+}
+
+Result<types::Account> account_at(const view::View& view, base::NodeId node, const events::Party& party, const char* field) {
+    const auto [number, in_name] = base::parts_of(base::account_number(party.account));
+    const std::string bank = in_name.empty() ? base::bank_code(party.bic) : in_name;
+    const auto rows = view::accounts_of(view, node, number);
+    auto chosen = view::choose_account(rows, bank);
+    if (!chosen.row && in_name.empty()) chosen = view::choose_account(rows, "");
+    if (!chosen.unclear.empty()) return base::invalid_argument(std::string(field) + ": " + chosen.unclear);
+    if (!chosen.row) return base::not_found("no participant has the account " + party.account);
+    const auto name = base::parts_of(chosen.row->account);
+    const view::NodeRow* keeper = view.node(chosen.row->node);
+    events::Party whole{party.name.empty() ? chosen.row->holder : party.name, name.number, party.bic};
+    if (whole.bic.empty()) whole.bic = !name.bank.empty() || !keeper ? name.bank : keeper->bic;
+    return types::Account{chosen.row->node, std::move(whole), name.bank};
+}
+
+// Whoever took part in a payment has its account where that had it.
+Result<types::Account> account_of(const view::View& view, const events::Payment& payment, const events::Party& party) {
+    const auto leg =
+        std::find_if(payment.legs.begin(), payment.legs.end(), [&](const events::Leg& one) { return one.account == party.account; });
+    if (leg != payment.legs.end()) return types::Account{leg->node, party, leg->bank};
+    return account_at(view, {}, party, "follows");
+}
+
+// Asked for again, under the key that it has: its legs are as they were then, whatever has become of the type and of what was left.
+bool is_repeated(const events::Payment& asked, const events::Payment& known) {
+    const bool same_amount = asked.amount.minor == 0 || asked.amount == known.amount;
+    return asked.type == known.type && asked.follows == known.follows && same_amount &&
+           (asked.refs.reference.empty() || asked.refs.reference == known.refs.reference);
+}
+
+base::Error bank_pays(const std::string& account) {
+    return base::invalid_argument(account + " is the bank's own account: only payment types and settlement take from it");
+}
+
+bool is_reason_code(const std::string& code) {
+    constexpr std::size_t letters = 4;
+    return code.empty() || (code.size() == letters &&
+                            std::all_of(code.begin(), code.end(), [](char c) { return (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); }));
+}
+
+}  // namespace
+
+Result<> TypeDesk::may_be_paid(const events::Payment& payment) {
+    for (const events::Leg& leg : payment.legs)
+        if (events::takes(leg.kind) && events::is_own_name(leg.account)) return bank_pays(leg.account);
+    return base::Ok{};
+}
+
+TypeDesk::TypeDesk(Host& host, AccountDesk& accounts)
+    : m_host(host),
+      m_accounts(accounts),
+      m_path(host.facts().data_directory.empty() ? std::string() : host.facts().data_directory + "/" + storage::types_file),
+      m_started_ns(host.now_ns()) {}
+
+void TypeDesk::stop() {
+    m_worker.stop();
+    m_follow_ups.stop();
+}
+
+Result<types::Book> TypeDesk::read() {
+    if (m_loaded) return *m_loaded;
+    std::error_code code;
+    if (m_path.empty() || !std::filesystem::exists(m_path, code)) return *(m_loaded = types::Book());
+    const auto text = security::read_private_file(m_path, types::file_bytes_max, security::Holds::settings);
+    auto loaded = text ? types::read_types(*text, types::built_in()) : Result<types::Book>(text.error());
+    if (!loaded)
+        return base::data_loss("the payment types in " + m_path + " cannot be read: " + loaded.error().message +
+                               "; `indoubtctl type load` with a right file mends it");
+    return *(m_loaded = std::move(loaded).value());
+}
+
+Result<types::Book> TypeDesk::book() {
+    std::lock_guard lock(m_mutex);
+    const auto loaded = read();
+    if (!loaded) return loaded.error();
+    return types::with_built_in(*loaded);
+}
+
+bool TypeDesk::is_loaded(std::string_view type) {
+    std::lock_guard lock(m_mutex);
+    return m_loaded && m_loaded->find(type);
+}
+
+Result<> TypeDesk::load(const std::string& text, events::OperatorNote by) {
+    auto loaded = types::read_types(text, types::built_in());
+    if (!loaded) return loaded.error();
+    std::string names;
+    for (const types::Type& type : loaded->types) names += (names.empty() ? "" : ", ") + type.name;
+    by.action = "load types: " + std::string(base::beginning(names, base::limits::text_bytes_max));
+    if (const auto written = write_down(m_host, {}, nullptr, std::move(by)); !written) return written.error();
+    std::lock_guard lock(m_mutex);
+    if (!m_path.empty())
+        if (auto kept = security::write_private_file(m_path, text); !kept) return kept;
+    m_loaded = std::move(loaded).value();
+    return base::Ok{};
+}
+
+void TypeDesk::submit(events::Payment payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
+    const auto types = book();
+    if (!types) return turn_away(progress, types.error());
+    const types::Type* type = types->find(payment.type);
+    if (!type) {
+        std::vector<std::string> names;
+        for (const auto& one : types->types) names.push_back(one.name);
+        const std::string near = base::nearest(payment.type, names);
+        return turn_away(progress,
+                         base::invalid_argument("there is no payment type \"" + payment.type + "\"" +
+                                                (near.empty() ? "; `indoubtctl type list` has them" : "; did you mean " + near + "?")));
+    }
+    if (!is_reason_code(payment.reason_code))
+        return turn_away(progress, base::invalid_argument("reason_code: four letters or digits, such as AC04"));
+    payment.type = type->name;
+    if (type->begins() != payment.follows.empty())
+        return turn_away(progress, type->begins() ? base::invalid_argument(type->name + " continues no payment")
+                                                  : base::invalid_argument(type->name + " continues a payment: say which"));
+    Worker& worker = type->begins() ? m_worker : m_follow_ups;
+    const bool begins = type->begins();
+    const bool queued = worker.run([this, begins, payment = std::move(payment), protocol = std::move(protocol), progress]() mutable {
+        const auto done =
+            begins ? begin(std::move(payment), std::move(protocol), progress) : go_on(std::move(payment), std::move(protocol), progress);
+        if (!done) turn_away(progress, done.error());
+    });
+    if (!queued) turn_away(progress, base::unavailable("the cluster is stopping"));
+}
+
+Result<> TypeDesk::begin(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+    m_host.hub().catch_up();
+    const auto known =
+        payment_with_key(m_host, payment.idempotency_key);  // where a log is away, the key itself keeps it from being paid twice
+    if (known && *known && (*known)->whole_payment && outcome_of(**known) != events::Outcome::abort &&
+        is_repeated(payment, *(*known)->payment))
+        return m_accounts.submit((*known)->payment, std::move(protocol), progress);
+    const auto types = book();
+    if (!types) return types.error();
+    const types::Type* type = types->find(payment.type);
+    if (!type) return base::failed_precondition("the payment types have just changed; try again");
+    types::Asked asked;
+    const auto person = [&](bool wanted, const events::Party& party, const char* field, std::optional<types::Account>& into) -> Result<> {
+        if (!wanted) return base::Ok{};
+        if (party.account.empty()) return base::invalid_argument(std::string(field) + ": empty; " + type->name + " needs it");
+        auto account = m_host.hub().with_view([&](const view::View& view) { return account_at(view, {}, party, field); });
+        if (!account) return account.error();
+        if (&party == &payment.debtor && events::is_own_name(account->party.account)) return bank_pays(account->party.account);
+        into = std::move(account).value();
+        return base::Ok{};
+    };
+    if (auto payer = person(type->asks_payer(), payment.debtor, "payment.debtor.account", asked.payer); !payer) return payer;
+    if (auto payee = person(type->asks_payee(), payment.creditor, "payment.creditor.account", asked.payee); !payee) return payee;
+    asked.payment = std::move(payment);
+    auto filled = types::fill(*type, std::move(asked));
+    if (!filled) return filled.error();
+    return pay(std::move(filled).value(), std::move(protocol), progress);
+}
+
+Result<> TypeDesk::go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+    m_host.hub().catch_up();
+    const auto before = payment_with_key(m_host, payment.follows);
+    if (!before) return before.error();
+    if (!*before) return base::not_found("follows: no payment has the idempotency key \"" + payment.follows + "\"");
+    const auto follow_ups = follow_ups_of(m_host, payment.follows, m_started_ns);
+    if (!follow_ups) return follow_ups.error();
+    for (const auto& one : *follow_ups) {
+        if (one->payment->idempotency_key != payment.idempotency_key || outcome_of(*one) == events::Outcome::abort) continue;
+        if (is_repeated(payment, *one->payment)) return m_accounts.submit(one->payment, std::move(protocol), progress);
+        return base::failed_precondition(
+            "somebody has continued this payment at the same moment; look at what is left of it, and try again");
+    }
+    const ChainLink link = with_rest(*before, *follow_ups);
+    const auto number = types::follow_up_number(payment.idempotency_key, payment.follows);
+    if (!number || *number > link.left.next)
+        return base::invalid_argument("payment.idempotency_key: the next payment that continues this one has the key \"" +
+                                      link.left.next_key() + "\"");
+    const auto types = book();
+    if (!types) return types.error();
+    const types::Type* type = types->find(payment.type);
+    if (!type) return base::failed_precondition("the payment types have just changed; try again");
+    const events::Payment& continued = *(*before)->payment;
+    if (!types::continues(*type, continued))
+        return base::failed_precondition(type->name + " cannot continue a payment of the type " + std::string(types::type_of(continued)));
+    if (outcome_of(**before) != events::Outcome::commit)
+        return base::failed_precondition(outcome_of(**before) == events::Outcome::abort
+                                             ? "the payment that it continues was not paid"
+                                             : "the payment that it continues is not decided yet");
+    if (payment.amount.currency.empty()) payment.amount.currency = continued.amount.currency;
+    const events::Amount wanted =
+        payment.amount.minor == 0 ? events::Amount{link.left.left_minor, payment.amount.currency} : payment.amount;
+    if (std::string why = types::beyond_rest(link.left, wanted); !why.empty()) {
+        refuse(progress, events::Refusal::beyond_rest, std::move(why));
+        return base::Ok{};
+    }
+    if (payment.refs.reference.empty()) payment.refs.reference = continued.refs.reference;
+    types::Asked asked;
+    for (const auto& [party, into] : {std::pair(&continued.debtor, &asked.payer), std::pair(&continued.creditor, &asked.payee)}) {
+        auto account = m_host.hub().with_view([&, whose = party](const view::View& view) { return account_of(view, continued, *whose); });
+        if (!account) return account.error();
+        *into = std::move(account).value();
+    }
+    asked.payment = std::move(payment);
+    asked.left = link.left;
+    auto filled = types::fill(*type, std::move(asked));
+    if (!filled) return filled.error();
+
+    // The next one is counted once this has begun.
+    auto taken = std::make_shared<std::promise<void>>();
+    auto begun = taken->get_future();
+    auto told = [taken, progress, first = std::make_shared<std::atomic<bool>>(true)](const Progress& one) {
+        progress(one);
+        if (first->exchange(false)) taken->set_value();
+    };
+    if (auto sent = pay(std::move(filled).value(), std::move(protocol), told); !sent) return sent;
+    begun.wait_for(taken_most);
+    return base::Ok{};
+}
+
+Result<> TypeDesk::pay(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+    for (events::Leg& leg : payment.legs) {
+        const std::string bank = types::own_account(leg.node, "");
+        if (!leg.account.starts_with(bank)) continue;
+        auto own = own_account(m_host, leg.node, leg.account.substr(bank.size()), leg.amount.currency);
+        if (!own) return own.error();
+        for (events::Party* party : {&payment.debtor, &payment.creditor})
+            if (party->account == leg.account) party->account = *own;
+        leg.account = std::move(own).value();
+    }
+    return m_accounts.submit(std::make_shared<const events::Payment>(std::move(payment)), std::move(protocol), progress);
+}
+
+}  // namespace indoubt::operators

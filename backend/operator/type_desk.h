@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Keeps the cluster's payment types, in a file of the data directory, which all managers share, and makes the legs of payments that come
+// with a type and without any. From then on such a payment is one like all others.
+//
+// Follow-ups are made one after the other: what is left of a payment is counted with all that came before. Any thread.
+#pragma once
+#include <mutex>
+#include <string>
+
+#include "operator/account_desk.h"
+#include "operator/chain.h"
+#include "operator/worker.h"
+#include "types/file.h"
+#include "types/fill.h"
+
+namespace indoubt::operators {
+
+class TypeDesk {
+  public:
+    TypeDesk(Host& host, AccountDesk& accounts);
+    void stop();
+
+    // Errors: legs that a client names take from a bank's own account.
+    static Result<> may_be_paid(const events::Payment& payment);
+    static bool wants_legs(const events::Payment& payment) { return payment.legs.empty() && !payment.type.empty(); }
+    // As Host::submit, but every answer comes by the callback.
+    void submit(events::Payment payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
+
+    // Built-in ones, and those that were loaded. DATA_LOSS: the file of the data directory cannot be read.
+    Result<types::Book> book();
+    bool is_loaded(std::string_view type);
+    // Written into a node's log, with who and why, then kept.
+    Result<> load(const std::string& text, events::OperatorNote by);
+    std::int64_t started_ns() const { return m_started_ns; }
+
+  private:
+    Result<> begin(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
+    Result<> go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
+    Result<> pay(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
+    Result<types::Book> read();  // m_mutex
+
+    Host& m_host;
+    AccountDesk& m_accounts;
+    const std::string m_path;  // empty: nothing is kept
+    const std::int64_t m_started_ns;
+    std::mutex m_mutex;
+    std::optional<types::Book> m_loaded;  // m_mutex; nothing: not read yet, or it could not be
+    Worker m_worker{"operator-type"};
+    Worker m_follow_ups{"operator-after"};
+};
+
+}  // namespace indoubt::operators

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Database servers that do what real ones do seldom: they lose an answer, say OK and do nothing, or forget how a branch ended.
+#pragma once
+#include <map>
+#include <memory>
+#include <mutex>
+
+#include "cluster/options.h"
+
+namespace indoubt::tests {
+
+// What such a server does next. Tests change it while the cluster looks: under `mutex`.
+struct FakeDatabase {
+    std::mutex mutex;
+    bool answers = true, replica = false;
+    std::map<std::string, databases::Branch> prepared = {};
+    databases::Settled settles = {databases::Settled::End::done, {}, "done"};  // without a way: that of the order
+    databases::Settled ended = {databases::Settled::End::unknown, {}, "no answer"};
+    std::optional<std::string> refuses = {};  // why it would settle nothing now
+    int told = 0;                             // so many branches to settle
+    int looks = 0, asked = 0;                 // so often: what is prepared, and what a branch holds
+    databases::Held holds = {};
+
+    static constexpr std::int64_t now_ms = 1'790'000'000'000;
+    // For so long that nobody waits any more whether its application settles it.
+    void prepare(const std::string& transaction, const std::string& part, databases::Manager manager = databases::Manager::unknown) {
+        databases::Branch branch;
+        branch.listed = databases::gid_of({77, transaction, part});
+        branch.maker = databases::maker_of_gid(branch.listed);
+        branch.maker.manager = manager;
+        branch.prepared_ms = now_ms - 60'000;
+        std::lock_guard lock(mutex);
+        prepared.emplace(branch.listed, std::move(branch));
+    }
+    int count(int FakeDatabase::*what) {
+        std::lock_guard lock(mutex);
+        return this->*what;
+    }
+    template <class Change>
+    void change(Change change) {
+        std::lock_guard lock(mutex);
+        change(*this);
+    }
+};
+
+class FakeServer : public databases::Server {
+  public:
+    explicit FakeServer(FakeDatabase& database) : m_database(database) { m_about.identity = m_about.running = "a test's"; }
+    const databases::About& about() const override { return m_about; }
+    base::Result<databases::Look> look() override {
+        std::lock_guard lock(m_database.mutex);
+        ++m_database.looks;
+        if (!m_database.answers) return base::unavailable("connection refused");
+        databases::Look look{m_database.replica, FakeDatabase::now_ms, {}};
+        for (const auto& [id, branch] : m_database.prepared) look.branches.push_back(branch);
+        return look;
+    }
+    base::Result<databases::Held> held(const databases::Branch& /*branch*/) override {
+        std::lock_guard lock(m_database.mutex);
+        ++m_database.asked;
+        if (!m_database.answers) return base::unavailable("connection refused");
+        return m_database.holds;
+    }
+    std::optional<std::string> refuses(const databases::Branch& /*branch*/) override {
+        std::lock_guard lock(m_database.mutex);
+        return m_database.refuses;
+    }
+    databases::Settled settle(const databases::Branch& branch, databases::Way way) override {
+        std::lock_guard lock(m_database.mutex);
+        ++m_database.told;
+        databases::Settled settled = m_database.settles;
+        if (settled.end == databases::Settled::End::done) settled.way = way;
+        if (settled.end != databases::Settled::End::refused) m_database.prepared.erase(branch.listed);
+        return settled;
+    }
+    databases::Settled ended(const databases::Branch& /*branch*/) override {
+        std::lock_guard lock(m_database.mutex);
+        return m_database.ended;
+    }
+    std::string command(const databases::Branch& branch, databases::Way way) const override {
+        return std::string(databases::word(way)) + " " + branch.listed;
+    }
+
+  private:
+    FakeDatabase& m_database;
+    databases::About m_about;
+};
+
+}  // namespace indoubt::tests
