@@ -10,6 +10,7 @@
 #include "events/hand_over.h"
 #include "events/lapse.h"
 #include "events/second_person.h"
+#include "events/withdrawal.h"
 
 namespace indoubt::batch {
 
@@ -29,7 +30,7 @@ bool is_remark(const events::OperatorNote& order) {
     using events::OrderKind;
     constexpr OrderKind remarks[] = {OrderKind::note,   OrderKind::claim,           OrderKind::release_claim,
                                      OrderKind::unmask, OrderKind::approve_request, OrderKind::decline_request};
-    return events::asked_of(order.action) || events::lapse_of(order) ||
+    return events::asked_of(order.action) || events::lapse_of(order) || order.action == events::withdraws_request ||
            std::any_of(std::begin(remarks), std::end(remarks), [&](OrderKind kind) { return order.action == events::word(kind); });
 }
 

@@ -19,7 +19,7 @@ constexpr std::size_t page_rows = 5000;
 constexpr const char* still_open = "state:active,preparing,in-doubt,blocked,committing,aborting";
 // Over, but a branch was forced and nobody has compared it yet. The service has these in memory, and need not search its logs for them.
 constexpr const char* forced = "is:uncompared,uncorrected";
-constexpr const char* forced_or_claimed = "is:uncompared,uncorrected,to-tell";
+constexpr const char* forced_or_awaited = "is:uncompared,uncorrected,to-tell,look-again";
 constexpr std::uint32_t forced_within_ms = 500;
 
 Judgement leave(Judgement judged, Left why, std::string reason) {
@@ -42,11 +42,12 @@ std::string over_text(const view::Transaction& payment) {
 // The last reason to leave one out: the order would find nobody who could take it.
 Judgement to_those_in_reach(Judgement judged, const view::View& nodes, const view::Transaction& payment) {
     std::string away;
-    bool anybody = advice::reached(nodes, payment.xid.coordinator) && judged.order->order == Action::retry &&
+    bool anybody = judged.start.empty() && advice::reached(nodes, payment.xid.coordinator) && judged.order->order == Action::retry &&
                    payment.decision != events::Outcome::none;
     bool waits = anybody;
     for (const auto& branch : payment.branches) {
-        if (!branch.in_doubt()) continue;
+        const bool may_be = branch.updater && advice::branch_fact(nodes, payment, branch) == commit::Fact::unknown;
+        if (!branch.in_doubt() && !may_be) continue;
         waits = true;
         if (advice::reached(nodes, branch.node))
             anybody = true;
@@ -64,10 +65,13 @@ Judgement to_those_in_reach(Judgement judged, const view::View& nodes, const vie
 Judgement judge(const view::View& nodes, const view::Transaction& payment, const Wanted& wanted) {
     Judgement judged;
     if (wanted.order == Action::note) return order(std::move(judged), {Action::note});
-    // What is over stays with whoever has claimed it until its customer knows.
-    const bool may_release =
-        wanted.order == events::OrderKind::release_claim && !payment.claimed_by.empty() && view::waits_for_a_person(payment);
-    if (!payment.open() && !payment.forced_open() && !may_release) {
+    const bool remarks = wanted.order == Action::claim || wanted.order == events::OrderKind::release_claim;
+    // What is over stays with whoever has claimed it until its customer knows, and waits for whoever it was handed over to.
+    const bool awaited = remarks && view::waits_for_a_person(payment);
+    const commit::Advice advice = remarks ? commit::Advice{} : advice::advise(nodes, payment);
+    // A branch that went down meanwhile may have yet to hear how it ended: the advice on one payment says so too.
+    const bool unheard = !advice.to_tell.empty() || advice.ground == commit::Ground::ended_apart;
+    if (!payment.open() && !payment.forced_open() && !awaited && !unheard) {
         judged.verdict = Verdict::settled;
         return leave(std::move(judged), Left::over, over_text(payment));
     }
@@ -77,9 +81,8 @@ Judgement judge(const view::View& nodes, const view::Transaction& payment, const
         return leave(std::move(judged), Left::over, "you have claimed it already");
     if (!payment.claimed_by.empty() && payment.claimed_by != wanted.actor)
         return leave(std::move(judged), Left::claimed, payment.claimed_by + " has claimed it");
-    if (wanted.order == Action::claim || wanted.order == events::OrderKind::release_claim) return order(std::move(judged), {*wanted.order});
+    if (remarks) return order(std::move(judged), {*wanted.order});
 
-    const commit::Advice advice = advice::advise(nodes, payment);
     judged.verdict = advice.verdict;
     judged.reason = advice::reason_of(advice, false);
     judged.forced_at_risk = !advice::forced_at_risk(payment, advice).empty();
@@ -103,6 +106,7 @@ Judgement judge(const view::View& nodes, const view::Transaction& payment, const
         if (kind == Left::other) judged.instead = remedy;
         return leave(judged, kind, judged.reason);
     }
+    if (remedy->order == Action::refuse && !advice::reached(nodes, remedy->branch)) return leave(judged, Left::out_of_reach, judged.reason);
     judged = order(std::move(judged), *remedy);
     return remedy->order == Action::deliver || remedy->order == Action::retry ? to_those_in_reach(std::move(judged), nodes, payment)
                                                                               : judged;
@@ -171,8 +175,9 @@ base::Result<Summary> summarize(client::OperatorClient& client, const view::View
     } while (!request.from.empty());
     summary.missing = std::move(missing);
     if (all) return summary;
+    const bool of_people = summary.wanted().order == Action::claim || summary.wanted().order == events::OrderKind::release_claim;
     client::PageRequest rest;
-    rest.filter = "(" + named + ") and " + (summary.wanted().order == events::OrderKind::release_claim ? forced_or_claimed : forced);
+    rest.filter = "(" + named + ") and " + (of_people ? forced_or_awaited : forced);
     rest.limit = page_rows;
     rest.within_ms = forced_within_ms;
     for (bool more = true; more;) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "client/operator_client.h"
+#include "view/why.h"
 
 namespace indoubt::batch {
 
@@ -15,7 +16,11 @@ inline constexpr std::uint64_t beside_most = 100'000;  // newest events searched
 // The fold that everybody uses, over these events of a payment (or none), those of the nodes, and how each node is now.
 view::View known_of(client::OperatorClient& client, std::vector<events::Event> events, const client::ClusterInfo& info);
 
-// The same for work that lasts: the nodes are asked again every half second, for one may go down or return meanwhile.
+// What keeps these payments waiting: links that are cut, and who is away or was not reached, since when as far as that matters.
+view::Broken broken_around(client::OperatorClient& client, const client::Coverages& coverage,
+                           const std::vector<view::TransactionPtr>& payments);
+
+// The view of known_of() for work that lasts: the nodes are asked again every half second, for one may go down or return meanwhile.
 class Surroundings {
   public:
     static base::Result<view::View> read(client::OperatorClient& client);

@@ -127,7 +127,7 @@ Plot latencies(Plot plot, const std::vector<view::FlowPoint>& points, const std:
     if (worst_s == 0) return plot;
     plot.caption = {
         "Half of the commits took at most " + took(commits_ms(flow, 0.5)) + ", 99 of 100 at most " + took(commits_ms(flow, 0.99)) + ".",
-        "They took longest at " + clock(worst_s) + ": up to " + took(worst_us / 1000.0) + "."};
+        "Those that ended everywhere at " + clock(worst_s) + " took longest: up to " + took(worst_us / 1000.0) + "."};
     return plot;
 }
 

@@ -4,12 +4,14 @@
 #include <algorithm>
 #include <map>
 
+#include "report/databases.h"
 #include "report/flow_plots.h"
 #include "report/forced.h"
 #include "report/pause.h"
 #include "report/turned_away.h"
 #include "report/waited.h"
 #include "view/damage.h"
+#include "view/foreign.h"
 
 namespace indoubt::report {  // translated: people read each word of a report
 
@@ -105,13 +107,18 @@ std::vector<std::string> forced_sentences(const Waited& waited) {
     for (const auto& payment : waited.payments) {
         const view::Transaction& t = *payment;
         if (!was_forced(t)) continue;
-        const bool made_good = view::compensated(t);
-        const bool agrees =
-            t.decision != events::Outcome::none && t.decision_durable &&
-            std::none_of(t.branches.begin(), t.branches.end(), [&](const auto& branch) { return view::contradicts(t, branch); });
-        (made_good ? compensated : t.damage ? damaged : agrees ? forced : unsure).add(t);
-        if (!made_good && t.damage)
-            for (const auto& [currency, minor] : t.damages()) events::add(at_stake, currency, minor);
+        const bool decided = t.decision != events::Outcome::none && t.decision_durable;
+        // Also before the branch has heard the decision, and its node written the damage down.
+        const auto against = [&](const view::Branch& branch) { return decided && view::contradicts(t, branch); };
+        const bool contradicted = std::any_of(t.branches.begin(), t.branches.end(), against);
+        const bool made_good = !contradicted && view::compensated(t);
+        const bool damage = !made_good && (contradicted || t.damage);
+        (made_good ? compensated : damage ? damaged : decided ? forced : unsure).add(t);
+        if (!damage || !t.payment) continue;
+        events::Stake stake;
+        for (const auto& branch : t.branches)
+            if (branch.damage || against(branch)) stake.add_branch(*t.payment, branch.node);
+        for (const auto& [currency, minor] : stake.sums()) events::add(at_stake, currency, minor);
     }
     const auto money = [](const Figure& figure) { return figure.money.empty() ? "an unknown amount" : amounts_text(figure.money); };
     std::vector<std::string> sentences;
@@ -237,6 +244,8 @@ base::Result<Report> of_span(client::OperatorClient& client, const char* title, 
     auto history = client.history_span();
     if (!history) return history.error();
     const AtOnce known{std::move(*history), orders_given(client, span), nodes_of(client)};
+    const bool databases = known.nodes.shape() && view::has_databases(*known.nodes.shape());
+    if (databases) return of_databases(client, title, known, span, reader);
     if (reading.begun) reading.begun(begun(known, title, span, reader));
     const auto read = waited_in(client, known, span, reader, reading);
     if (!read) return read.error();

@@ -90,6 +90,8 @@ Kept kept_waiting(const view::Transaction& t, std::int64_t now_hlc) {
     return kept;
 }
 
+std::int64_t late_since(const view::Transaction& t, std::int64_t now_hlc) { return kept_waiting(t, now_hlc).since_hlc + late_ns; }
+
 void KeptWaiting::add(const view::TransactionPtr& payment, std::int64_t now_hlc) {
     if (m_known.insert(payment->xid).second) put({kept_waiting(*payment, now_hlc), payment});
 }

@@ -19,6 +19,8 @@ struct Kept {
     bool votes_on_disk = false;                 // all of them, and no record tells why the decision did not come
 };
 Kept kept_waiting(const view::Transaction& payment, std::int64_t now_hlc);
+// When a live view called it stuck for that. What broke later was not the first to hold it up.
+std::int64_t late_since(const view::Transaction& payment, std::int64_t now_hlc);
 
 class KeptWaiting {
   public:

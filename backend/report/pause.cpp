@@ -17,7 +17,7 @@ std::string pause_text(const Paid& paid, Span span, bool lasts, view::Zone zone)
             if (const std::int64_t hlc = committed_hlc(*payment); hlc >= known_from && hlc <= span.until_hlc) commits.push_back(hlc);
         }
     if (paid.begun.empty() && paid.before.empty()) return {};
-    if (commits.empty()) return "Nothing was committed in this time.";
+    if (commits.empty()) return "No decision to commit was made in this time.";
     std::sort(commits.begin(), commits.end());
     commits.push_back(lasts ? span.until_hlc : last);
     std::int64_t longest = 0, from = 0, before = first;
@@ -26,7 +26,7 @@ std::string pause_text(const Paid& paid, Span span, bool lasts, view::Zone zone)
         before = hlc;
     }
     if (longest < noticed_ns) return {};
-    return "Longest without a commit: " + length_text(longest) + ", from " + time_beside(from, span.until_hlc, zone) + " on.";
+    return "Longest without a decision to commit: " + length_text(longest) + ", from " + time_beside(from, span.until_hlc, zone) + " on.";
 }
 
 }  // namespace indoubt::report

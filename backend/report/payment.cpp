@@ -13,9 +13,10 @@
 #include "batch/surroundings.h"
 #include "events/references.h"
 #include "events/second_person.h"
+#include "report/databases.h"
 #include "view/damage.h"
+#include "view/foreign.h"
 #include "view/iso_status.h"
-#include "view/obstacles.h"
 #include "view/order_filter.h"
 #include "view/same_payer.h"
 #include "view/stands_since.h"
@@ -150,7 +151,7 @@ void add_forced(std::vector<Step>& steps, const Transaction& t, const view::Bran
                       by.empty() ? "was forced: " + std::string(events::word(branch.heuristic))
                       : commits  ? "was forced to COMMIT by " + by
                                  : "was forced to ROLLBACK by " + by,
-                      told ? order->lsn : branch.decided_lsn};
+                      compensated && told ? order->lsn : branch.decided_lsn};  // the branch's newest record tells what is now
     if (told || !compensated) steps.push_back(forced);
     if (!compensated || !branch.closed_by) return;
     const std::string corrected = by_whom(branch.closed_by->actor, branch.closed_by->reason);
@@ -200,20 +201,11 @@ Table money_table(const View& view, const Transaction& t, const Reader& reader) 
         if (branch && view::posted(*branch))
             is = "booked";
         else if (branch && branch->in_doubt())
-            is = leg.kind == events::LegKind::debit ? "on hold" : "expected";
+            is = events::takes(leg.kind) ? "on hold" : "expected";
         table.rows.push_back({account_text(leg.account, reader), name_in(view, leg.node), std::string(events::word(leg.kind)),
                               base::text({leg.signed_minor(), leg.amount.currency}, true), leg.moves_money() ? is : "moves nothing"});
     }
     return table;
-}
-
-view::Broken broken_around(OperatorClient& client, const client::ClusterInfo& info) {
-    view::Broken broken;
-    if (const auto faults = client.faults()) broken.cuts = view::cuts_of(*faults);
-    for (const auto& node : info.nodes) broken.lives.emplace_back(node.node, node.incarnation);
-    for (const auto& node : info.nodes)
-        if (node.state != "up") broken.nodes.push_back(view::lost(node.node, node.state));
-    return broken;
 }
 
 }  // namespace
@@ -239,6 +231,7 @@ view::Broken broken_in(const View& view) {
 }
 
 Report of_payment(const KnownPayment& known, const Transaction& t, const Reader& reader) {
+    if (view::is_other_program(known.view, t.xid.coordinator)) return of_transaction(known, t, reader);
     const std::int64_t begun = t.begun_hlc;
     Report report;
     report.title = "Payment";
@@ -259,12 +252,13 @@ base::Result<Report> of_payment(OperatorClient& client, const base::Xid& xid, co
     if (!info) return info.error();
     View alone;
     for (const auto& event : *events) alone.fold(event);
-    if (const auto payment = alone.find(xid)) add_others(client, *payment, *events);
     KnownPayment known;
+    known.told = advice::told_at_servers(*events);
+    if (const auto payment = alone.find(xid)) add_others(client, *payment, *events);
     known.view = batch::known_of(client, std::move(*events), *info);
     const auto payment = known.view.find(xid);
     if (!payment) return base::failed_precondition("nothing is known of this payment any more: no node in reach has a record of it");
-    known.broken = broken_around(client, *info);
+    known.broken = batch::broken_around(client, coverage, {payment});
     known.missing = not_reached(coverage, reader.zone);
     if (auto span = client.history_span())
         known.marks = std::move(span->marks);

@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <limits>
 #include <map>
+#include <optional>
 #include <set>
 #include <tuple>
+#include <utility>
 
 #include "report/alerts.h"
 #include "report/breaks.h"
@@ -88,10 +90,29 @@ class Search {
 
     bool explained(const view::Transaction& payment) const {
         const std::int64_t end = payment.begun_hlc + payment.age_ns(m_reader.now_hlc);
+        const std::int64_t late_hlc = late_since(payment, m_reader.now_hlc);
         return !m_by_time.each(payment.begun_hlc, end, [&](std::size_t place) {
             const PastCause& one = m_breaks[place];
-            return (one.until_hlc != 0 && end - one.until_hlc > made_good_ns) || !waited_for(payment, one, m_reader.now_hlc);
+            return one.since_hlc >= late_hlc || (one.until_hlc != 0 && end - one.until_hlc > made_good_ns) ||
+                   !waited_for(payment, one, m_reader.now_hlc);
         });
+    }
+
+    // Several things may have held it up: the first of the stretch, in `causes`, where the breakdowns stand first. `kept`: what else it
+    // waited for.
+    std::optional<std::size_t> held_first(const view::Transaction& payment, std::optional<std::size_t> kept) const {
+        const std::int64_t end = payment.begun_hlc + payment.age_ns(m_reader.now_hlc);
+        std::optional<std::size_t> first;
+        m_by_time.each(payment.begun_hlc, end, [&](std::size_t place) {
+            const PastCause& one = m_breaks[place];
+            // It ended before the mend or within a minute of it, so nothing else held it up.
+            const bool made_good = one.until_hlc == 0 || end - one.until_hlc <= made_good_ns;
+            if (one.since_hlc > m_span.until_hlc || (made_good ? end : one.until_hlc) < m_span.from_hlc) return true;
+            if (!waited_for(payment, one, m_reader.now_hlc)) return true;
+            first = place;
+            return false;  // breakdowns are sorted by begin: the first match is the earliest
+        });
+        return kept && (!first || late_since(payment, m_reader.now_hlc) <= m_breaks[*first].since_hlc) ? kept : first;
     }
 
     // Those that had to wait for something that left no mark in the history.
@@ -139,20 +160,22 @@ class Search {
                 known.emplace(payment->xid, payment);
                 if (view::had_to_wait(*payment, m_span.from_hlc, m_span.until_hlc, m_reader.now_hlc)) late.emplace(payment->xid, payment);
             }
-        std::vector<PastCause>& causes = m_waited.causes;
-        causes = m_breaks;
-        for (const auto& [xid, payment] : late)
-            m_by_time.each(payment->begun_hlc, payment->begun_hlc + payment->age_ns(m_reader.now_hlc), [&](std::size_t place) {
-                if (waited_for(*payment, m_breaks[place], m_reader.now_hlc)) causes[place].payments.push_back(xid);
-                return true;
-            });
         m_kept.ask_who_was_slow([this](const base::Xid& xid) {
             auto events = m_client.timeline(xid);
             return events ? std::move(*events) : std::vector<events::Event>();
         });
+        std::vector<PastCause>& causes = m_waited.causes;
+        causes = m_breaks;
+        std::map<base::Xid, std::size_t> kept;
         for (PastCause& one : m_kept.causes(m_known.nodes)) {
-            std::erase_if(one.payments, [&](const base::Xid& xid) { return !late.contains(xid); });
+            for (const base::Xid& xid : std::exchange(one.payments, {})) kept.emplace(xid, causes.size());
             causes.push_back(std::move(one));
+        }
+        for (const auto& [xid, payment] : late) {
+            const auto found = kept.find(xid);
+            const bool by_then = found != kept.end() && causes[found->second].since_hlc <= m_span.until_hlc;
+            if (const auto first = held_first(*payment, by_then ? std::optional(found->second) : std::nullopt))
+                causes[*first].payments.push_back(xid);
         }
         std::vector<view::TransactionPtr> all;
         for (const auto& [xid, payment] : known) all.push_back(payment);

@@ -10,6 +10,8 @@
 #include "view/damage.h"
 #include "view/forced_ways.h"
 #include "view/order_filter.h"
+#include "view/order_result.h"
+#include "view/presses.h"
 #include "view/timeline_model.h"
 
 namespace indoubt::report {  // translated: people read each word of a report
@@ -167,25 +169,43 @@ namespace {
 
 constexpr std::size_t orders_shown = 100;
 
-// Who orders something for a payment orders it at each of its branches, and often for many payments at once: that is one thing done. What
-// comes after a pause is another one.
+// Who orders something for a payment orders it at each of its branches, and often for many payments at once: that is one thing done.
 struct Done {
     const view::GivenOrder* order = nullptr;  // the first
     std::size_t payments = 1;
+    std::map<std::string, std::size_t> results = {};  // what became of so many of them
     std::int64_t last_hlc = 0;
 };
 
-// `found` is newest first, this oldest first.
+// "done", or "done: 20, without effect: 10": each is known by itself, for those who read another language.
+std::string result_of(const Done& done) {
+    if (done.results.size() == 1) return done.results.begin()->first;
+    std::string text;
+    for (const auto& [result, payments] : done.results)
+        text += (text.empty() ? "" : ", ") + result + ": " + base::decimal_text(static_cast<std::int64_t>(payments), 0, true);
+    return text;
+}
+
+// No row says how a payment stands now, so that tells no two things apart. An older service does not say what was one press: there a pause
+// does. `found` is newest first, this oldest first.
 std::vector<Done> done_in(const std::vector<view::GivenOrder>& found, bool counted) {
     constexpr std::int64_t pause_ns = 10'000'000'000;
     constexpr std::size_t named_most = 5;
-    using Key = std::tuple<base::Xid, std::string, std::string, std::string, std::string, std::string>;
+    std::vector<Done> done;
+    std::vector<bool> taken(found.size());
+    for (const view::Press& press : counted ? view::presses_in(found) : std::vector<view::Press>()) {
+        if (press.payments <= named_most && press.all <= press.payments) continue;
+        done.push_back({&found[press.orders.back()], press.all, {press.results.begin(), press.results.end()}});
+        for (const std::uint32_t place : press.orders) taken[place] = true;
+    }
+    using Key = std::tuple<base::Xid, std::string, std::string, std::string, std::string>;
     const auto key_of = [](const view::GivenOrder& order, const base::Xid& xid) {
-        return Key{xid, order.actor, order.action, order.reason, order.ticket, order.outcome};
+        return Key{xid, order.actor, order.action, order.reason, order.ticket};
     };
     std::vector<const view::GivenOrder*> orders;
     std::map<Key, std::int64_t> known;
     for (std::size_t i = found.size(); i-- > 0;) {
+        if (taken[i]) continue;
         const view::GivenOrder& order = found[i];
         const auto [before, is_new] = known.try_emplace(key_of(order, order.xid), order.hlc);
         if (is_new || order.xid.empty() || order.hlc - before->second > pause_ns) orders.push_back(&order);
@@ -198,29 +218,30 @@ std::vector<Done> done_in(const std::vector<view::GivenOrder>& found, bool count
         const auto [group, is_new] = newest.try_emplace(key_of(*order, {}), groups.size());
         if (is_new || !counted || order->xid.empty() || order->hlc - groups[group->second].last_hlc > pause_ns) {
             group->second = groups.size();
-            groups.push_back({order, 1, order->hlc});
-        } else {
-            ++groups[group->second].payments;
-            groups[group->second].last_hlc = order->hlc;
+            groups.push_back({order, 0});
         }
+        Done& all = groups[group->second];
+        ++all.payments;
+        ++all.results[view::shown_result(*order)];
+        all.last_hlc = order->hlc;
         group_of.push_back(group->second);
     }
-    std::vector<Done> done;
     for (std::size_t i = 0; i < orders.size(); ++i) {
         const Done& group = groups[group_of[i]];
         if (group.payments <= named_most)
-            done.push_back({orders[i]});
+            done.push_back({orders[i], 1, {{view::shown_result(*orders[i]), 1}}});
         else if (group.order == orders[i])
             done.push_back(group);
     }
+    std::stable_sort(done.begin(), done.end(), [](const Done& a, const Done& b) { return a.order->hlc < b.order->hlc; });
     return done;
 }
 
 }  // namespace
 
-Table orders_table(const client::OrderList& found, std::int64_t known_ns, const Reader& reader, bool with_payment) {
+Table orders_table(const client::OrderList& found, std::int64_t known_ns, const Reader& reader, bool with_payment, bool databases) {
     Table table{"Who did what", {{"Time", Of::as_is}, {"Who", Of::as_is}, {"What"}}, {}};
-    if (with_payment) table.columns.push_back({"Payment", Of::as_is});
+    if (with_payment) table.columns.push_back({databases ? "Transaction" : "Payment", Of::as_is});
     table.columns.push_back({"Why", Of::reason});
     table.columns.push_back({"Ticket", Of::as_is});
     table.columns.push_back({"What became of it"});
@@ -231,13 +252,15 @@ Table orders_table(const client::OrderList& found, std::int64_t known_ns, const 
         const view::GivenOrder& order = *one.order;
         const bool many = one.payments > 1;
         table.rows.push_back({time_beside(order.hlc, known_ns, reader.zone), order.actor,
-                              many ? order.action + ", for " + std::to_string(one.payments) + " payments" : order.action});
+                              !many       ? order.action
+                              : databases ? order.action + ", for " + std::to_string(one.payments) + " transactions"
+                                          : order.action + ", for " + std::to_string(one.payments) + " payments"});
         if (with_payment)
             table.rows.back().push_back(many                     ? ""
                                         : !order.payment.empty() ? order.payment
                                         : order.xid.empty()      ? account_text(order.account, reader)
                                                                  : order.xid.short_text());
-        for (const std::string& text : {order.reason, order.ticket, order.outcome}) table.rows.back().push_back(text);
+        for (const std::string& text : {order.reason, order.ticket, result_of(one)}) table.rows.back().push_back(text);
     }
     if (more) table.remarks.push_back("The last " + std::to_string(done.size()) + " only: the audit has all.");
     if (!found.missing.empty()) table.remarks.push_back(found.missing);

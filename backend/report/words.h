@@ -53,7 +53,7 @@ std::vector<Step> steps_of_nodes(const std::vector<events::Event>& marks, Span s
 // In their order. `known_ns`: time_beside, here and below.
 Table steps_table(std::vector<Step> steps, const view::View& view, std::int64_t known_ns, const Reader& reader);
 
-// Oldest first. `with_payment`: what each was about stands beside it.
-Table orders_table(const client::OrderList& found, std::int64_t known_ns, const Reader& reader, bool with_payment);
+// Oldest first. `with_payment`: what each was about stands beside it; `databases`: that is no payment.
+Table orders_table(const client::OrderList& found, std::int64_t known_ns, const Reader& reader, bool with_payment, bool databases = false);
 
 }  // namespace indoubt::report

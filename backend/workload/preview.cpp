@@ -83,7 +83,7 @@ class Funds {
     };
     static std::int64_t available(const Plan& plan, const events::Payment& payment, const events::Leg& leg) {
         const Mapping::Place* place = plan.mapping.placed(payment.debtor);
-        std::int64_t minor = place && place->account ? place->account->posted_minor - place->account->held_minor : 0;
+        std::int64_t minor = place && place->account ? place->account->available_minor() : 0;
         if (const auto at = plan.to_open.find(leg.node); at != plan.to_open.end())
             if (const auto line = at->second.find(leg.name()); line != at->second.end()) minor += line->second.posted_minor;
         return minor;

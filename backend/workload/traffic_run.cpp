@@ -32,7 +32,7 @@ struct TrafficRun::Shared {
     TrafficCounts counts;
     double per_second = 0;
     std::uint64_t unsettled = 0;  // sent, and not booked everywhere yet: their money is on its way
-    bool stop = false, finished = false;
+    bool stop = false, finished = false, enough = false;
     Clock::time_point room = Clock::now();  // when there was a place for one more payment the last time
 
     struct Sent {
@@ -101,7 +101,7 @@ struct TrafficRun::Shared {
         std::unique_lock lock(mutex);
         const auto rested = Clock::now() + settle_most;
         for (;;) {
-            if (stop || (options.payments_max > 0 && counts.sent >= options.payments_max)) return false;
+            if (stop || enough || (options.payments_max > 0 && counts.sent >= options.payments_max)) return false;
             const auto now = Clock::now();
             if (counts.in_flight >= options.in_flight_max) {
                 changed.wait(lock);
@@ -163,6 +163,12 @@ TrafficRun::~TrafficRun() {
 void TrafficRun::set_rate(double per_second) {
     const std::lock_guard lock(m_shared->mutex);
     m_shared->per_second = per_second;
+    m_shared->changed.notify_all();
+}
+
+void TrafficRun::send_no_more() {
+    const std::lock_guard lock(m_shared->mutex);
+    m_shared->enough = true;
     m_shared->changed.notify_all();
 }
 

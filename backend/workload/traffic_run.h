@@ -32,8 +32,9 @@ class TrafficRun {
     TrafficRun& operator=(const TrafficRun&) = delete;
 
     void set_rate(double per_second);
+    void send_no_more();  // finished() once those that were sent are answered
     TrafficCounts counts() const;
-    bool finished() const;  // payments_max were sent and answered, or the accounts could not be opened
+    bool finished() const;  // all that were to be sent are answered, or the accounts could not be opened
 
   private:
     struct Shared;

@@ -151,6 +151,17 @@ class RunTest : public QObject {
         QCOMPARE(summary.over_before, 0u);
     }
 
+    // Whoever has the next shift takes what ended between the two with one order.
+    void what_was_handed_over_and_has_ended_is_claimed_together() {
+        StuckCluster cluster;
+        for (int i = 1; i <= 3; ++i) cluster.end_handed_over(cluster.add(i, Known::commit));
+        cluster.settle(cluster.add(4, Known::commit), "ana");
+        const auto summary = summary_of(cluster, Action::claim);
+        QCOMPARE(summary.ordered(), 3u);
+        QCOMPARE(run_all(cluster, summary, "k-claim").count(End::done), 3u);
+        QCOMPARE(summary.over_before, 1u);
+    }
+
     // The service knows them without its logs, and those can be long.
     void no_log_is_searched_for_claims_on_what_is_over() {
         class LongHistory : public StuckCluster {

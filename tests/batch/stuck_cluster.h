@@ -16,6 +16,7 @@ namespace indoubt::tests {
 class StuckCluster : public FakeCluster {
   public:
     enum class Known { commit, abort, nothing };
+    static constexpr std::int64_t now_hlc = 1;
 
     // 1.00 EUR each. T's decision is on disk, or nobody in reach knows it.
     base::Xid add(int number, Known known, const std::string& claimed_by = {}) {
@@ -72,6 +73,12 @@ class StuckCluster : public FakeCluster {
     bool settle(const base::Xid& xid, const std::string& by) {
         const std::lock_guard lock(m_mutex);
         return settle_locked(xid, by);
+    }
+    // Released with a remark, it ended before anybody had claimed it.
+    void end_handed_over(const base::Xid& xid) {
+        const std::lock_guard lock(m_mutex);
+        settle_locked(xid, "ana");
+        m_payments.at(xid).look_again_ns = now_hlc;
     }
     // It ends, and nobody has ordered that.
     void end(const base::Xid& xid, const std::string& why) {
@@ -133,10 +140,12 @@ class StuckCluster : public FakeCluster {
         const auto filter = view::Filter::parse(request.filter);
         if (!filter) return filter.error();
         client::TransactionList page;
+        view::FilterContext now;
+        now.now_hlc = now_hlc;
         const std::lock_guard lock(m_mutex);
         std::size_t at = 0, from = request.from.empty() ? 0 : std::stoul(request.from);
         for (auto one = m_payments.rbegin(); one != m_payments.rend(); ++one) {
-            if (!filter->matches(one->second, {})) continue;
+            if (!filter->matches(one->second, now)) continue;
             ++page.matched;
             if (at++ < from) continue;
             if (page.transactions.size() < std::min(request.limit, rows_of_a_page))

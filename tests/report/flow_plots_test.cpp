@@ -46,7 +46,8 @@ class FlowPlotsTest : public QObject {
         QCOMPARE(words(outcomes), QString("Committed: 200, aborted: 1, from 08:15:00 until 08:16:00. Each bar stands for 1 s."));
         QCOMPARE(outcomes.troubles, (std::vector<std::pair<double, double>>{{10, 30}}));
         QCOMPARE(plots[1].series[0].values[10], -1.0);
-        QVERIFY2(words(plots[1]).contains("Half of the commits took at most 2 ms") && words(plots[1]).contains("at 08:15:30: up to 20 s"),
+        QVERIFY2(words(plots[1]).contains("Half of the commits took at most 2 ms") &&
+                     words(plots[1]).contains("at 08:15:30 took longest: up to 20 s"),
                  qPrintable(words(plots[1])));
     }
 
@@ -56,7 +57,8 @@ class FlowPlotsTest : public QObject {
         for (int i = 0; i < 500; ++i) flow.back().latency.us.push_back(2000);
         flow.back().latency.us[3] = 25'300'000;
         const auto plots = report::flow_plots(flow, {(at_s - 3000) * second, (at_s + 60) * second}, 0, {}, nullptr);
-        QVERIFY2(words(plots[1]).contains("They took longest at 08:15:59: up to 25 s."), qPrintable(words(plots[1])));
+        QVERIFY2(words(plots[1]).contains("Those that ended everywhere at 08:15:59 took longest: up to 25 s."),
+                 qPrintable(words(plots[1])));
     }
 
     void what_was_wrong_before_and_after_is_not_drawn() {

@@ -53,6 +53,17 @@ class ForcedPaymentTest : public QObject {
         QCOMPARE(steps(), QStringList{QStringLiteral("200 was forced to ROLLBACK by ana: the shop waits")});
     }
 
+    // It named the order before it, and the evidence the outcome.
+    void its_record_is_the_one_of_the_evidence() {
+        m_payment.branches.front().decided_lsn = 101;
+        m_known.orders.orders.front().lsn = 100;
+        QStringList records;
+        for (const auto& table : report::of_payment(m_known, m_payment, report::Reader{900}).tables)
+            for (const auto& row : table.rows)
+                if (table.title == "What happened" && row[1] == "B") records << QString::fromStdString(row[3]);
+        QCOMPARE(records, QStringList{QStringLiteral("101")});
+    }
+
     // The time of the correction stood in place of it.
     void what_was_made_good_has_both_steps() {
         auto by = std::make_shared<events::OperatorNote>();

@@ -30,7 +30,10 @@ class LastToldTest : public QObject {
             given(100, events::text(events::Asked{OrderKind::force_rollback, base::NodeId::of("A")}), "ben", reason),
             given(200, std::string(events::word(OrderKind::approve_request)), "ana", ""),
             given(201, forced, "ben", events::text(events::Approved{"ana", reason}))};
-        auto told = advice::last_told(orders);
+        auto told = advice::last_told({orders.front()});  // nobody has answered it
+        QVERIFY(told);
+        QCOMPARE(told->sentences, std::vector<std::string>{"we call back"});
+        told = advice::last_told(orders);
         QVERIFY(told);
         QCOMPARE(told->hlc, std::int64_t{100});
         QCOMPARE(told->by, std::string("ben"));

@@ -18,6 +18,7 @@ class SlowVotes : public tests::FakeCluster {
     std::vector<view::TransactionPtr> payments;
     std::string slow = "B";  // its votes are long on their way; T: they come in time
     bool messages = true;
+    std::uint64_t forgotten = 0;  // the first so many payments have none any more
     int asked = 0;
 
     void pay(const char* from, const char* to) {
@@ -54,7 +55,7 @@ class SlowVotes : public tests::FakeCluster {
         std::vector<events::Event> events;
         const view::Transaction& payment = *payments.at(xid.counter - 1);
         for (const auto& branch : payment.branches) {
-            if (!messages) break;
+            if (!messages || xid.counter <= forgotten) break;
             if (payment.open() && branch.node == base::NodeId::of(slow)) continue;
             auto vote = std::make_shared<events::Message>();
             vote->kind = events::MessageKind::vote_yes;
@@ -114,6 +115,13 @@ class LateVoteTest : public QObject {
         cluster.slow = "T";
         for (int i = 0; i < 50; ++i) cluster.pay("A", "B");
         QCOMPARE(wrong_in(cluster), Texts{"Coordinator T answers late: 50"});
+    }
+
+    void the_second_of_two_is_asked_where_the_first_cannot_tell() {
+        SlowVotes cluster;
+        cluster.forgotten = 1;
+        for (int i = 0; i < 2; ++i) cluster.pay("A", "B");
+        QCOMPARE(wrong_in(cluster), Texts{"Banque du Lac answers late: 2"});
     }
 
     // People act on what a report says: it does not guess.

@@ -31,20 +31,20 @@ class PauseTest : public QObject {
   private slots:
     void it_goes_from_one_commit_to_the_next() {
         QCOMPARE(said({committed(100, 0), committed(101, 49), committed(152, 0)}),
-                 QString("Longest without a commit: 50 s, from 13:01:40.000 on."));
+                 QString("Longest without a decision to commit: 50 s, from 13:01:40.000 on."));
         QCOMPARE(said({committed(100, 0), committed(102, 0)}), QString());
     }
 
     void while_nobody_pays_nothing_is_missing() {
         QCOMPARE(said({}), QString());
         QCOMPARE(said({committed(300, 0)}), QString());
-        QCOMPARE(said({committed(300, 0)}, true), QString("Longest without a commit: 5 min, from 13:05:00.000 on."));
+        QCOMPARE(said({committed(300, 0)}, true), QString("Longest without a decision to commit: 5 min, from 13:05:00.000 on."));
     }
 
     void a_time_without_any_commit_is_said_so() {
         auto open = std::make_shared<view::Transaction>();
         open->begun_hlc = one_o_clock + 5 * a_second;
-        QCOMPARE(said({open}), QString("Nothing was committed in this time."));
+        QCOMPARE(said({open}), QString("No decision to commit was made in this time."));
     }
 };
 

@@ -220,6 +220,34 @@ class SpanReportsTest : public QObject {
         QCOMPARE(orders->rows[3][2], std::string("note"));
     }
 
+    // One press, and the payments went on each its way since.
+    void one_press_is_one_line_whatever_became_of_each() {
+        Remembering cluster;
+        const auto press = [&](const std::string& key, std::int64_t second) {
+            for (int payment = 1; payment <= 30; ++payment) {
+                view::GivenOrder one;
+                one.hlc = noon + (second + payment) * at_second;  // the last ones waited for a node
+                one.actor = "Ana Ruiz";
+                one.action = "deliver";
+                one.press = key;
+                one.xid = {base::NodeId::of("T"), 1, static_cast<std::uint64_t>(payment)};
+                one.outcome = payment % 2 == 0 ? "committed" : payment % 3 == 0 ? "aborted" : "committing";
+                one.result = payment <= 10 ? "without effect" : "done";
+                cluster.given.orders.insert(cluster.given.orders.begin(), one);
+            }
+        };
+        press("", 10);
+        press("a", 100);
+        press("b", 101);
+        const report::Report report = incident(cluster, 0, 600);
+        const auto* orders = table(report, "Who did what");
+        QVERIFY2(orders && orders->rows.size() == 3, report.title.c_str());
+        for (const auto& row : orders->rows) {
+            QCOMPARE(row[2], std::string("deliver, for 30 payments"));
+            QCOMPARE(row.back(), std::string("done: 20, without effect: 10"));
+        }
+    }
+
     // Somebody delivers twice, with a look at the result between.
     void deliveries_with_a_pause_between_are_two_rows() {
         Remembering cluster;
@@ -296,7 +324,21 @@ class SpanReportsTest : public QObject {
     }
 
     // Its coordinator is down, and may bring either decision.
+    void nobody_calls_a_forced_payment_harmless_before_it_is_decided_data() {
+        QTest::addColumn<int>("decision");
+        QTest::addColumn<bool>("durable");
+        QTest::addColumn<std::string>("text");
+        const std::string open = "1 payment of 1.00 EUR was forced, and whether that is damage is not known yet.";
+        QTest::newRow("undecided") << int(events::Outcome::none) << false << open;
+        QTest::newRow("not on disk yet") << int(events::Outcome::abort) << false << open;
+        // The branch has not heard it, and so no node has written the damage down.
+        QTest::newRow("against") << int(events::Outcome::abort) << true
+                                 << std::string("1 payment of 1.00 EUR was forced against the decision: damage of 1.00 EUR.");
+    }
     void nobody_calls_a_forced_payment_harmless_before_it_is_decided() {
+        QFETCH(int, decision);
+        QFETCH(bool, durable);
+        QFETCH(std::string, text);
         Remembering cluster;
         cluster.pay(noon, 4 * at_second, events::Outcome::commit);
         auto forced = std::make_shared<view::Transaction>(*cluster.payments[0]);
@@ -305,11 +347,12 @@ class SpanReportsTest : public QObject {
         branch.heuristic = forced->heuristic = events::Heuristic::commit;
         branch.phase = view::BranchPhase::committed;
         forced->branches = {branch};
-        forced->decision = events::Outcome::none;
+        forced->decision = static_cast<events::Outcome>(decision);
+        forced->decision_durable = durable;
         cluster.payments[0] = std::move(forced);
         const report::Report report = incident(cluster, 0, 60);
         QVERIFY(report.summary.size() > 1);
-        QCOMPARE(report.summary[1], std::string("1 payment of 1.00 EUR was forced, and whether that is damage is not known yet."));
+        QCOMPARE(report.summary[1], text);
     }
 
     void who_tries_an_alert_finds_nothing_wrong() {

@@ -137,6 +137,7 @@ class FakeCluster : public client::OperatorClient {
         return unused();
     }
     base::Result<client::OrderList> orders(const client::OrderQuestion&) override { return unused(); }
+    base::Result<client::NodeStatus> restart(base::NodeId, base::Incarnation, const std::string&) override { return unused(); }
     base::Result<client::NodeStatus> accept_loss(base::NodeId, const std::string&, const std::string&, client::Coverages*) override { return unused(); }
     base::Result<client::NodeStatus> node(base::NodeId, client::NodeAction, const std::string&, client::Coverages*) override { return unused(); }
     base::Result<client::Fault> add_fault(const std::string&, const std::string&, client::Coverages*) override { return unused(); }
