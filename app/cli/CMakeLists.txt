@@ -4,7 +4,7 @@ if(NOT sources)
   return()
 endif()
 add_executable(indoubtctl ${sources})
-target_link_libraries(indoubtctl PRIVATE client batch report upkeep workload security simulation checks advice indoubt_settings indoubt_compile_soon indoubt_allocator CLI11::CLI11 nlohmann_json::nlohmann_json fmt::fmt)
+target_link_libraries(indoubtctl PRIVATE types client batch report databases drill upkeep workload security simulation checks advice indoubt_settings indoubt_compile_soon indoubt_allocator CLI11::CLI11 nlohmann_json::nlohmann_json fmt::fmt)
 indoubt_inlines_from(indoubtctl base events commit ledger view checks runtime wire storage simulation)
 if(NOT INDOUBT_UNITY)  # else the whole folder reads them once
   indoubt_precompile(indoubtctl <CLI/CLI.hpp> <fmt/format.h> <nlohmann/json.hpp> <algorithm> <memory> <string> <vector>)

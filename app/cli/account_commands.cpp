@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// account list|show|history, now or as it stood at an earlier time; account set, its settings.
+// account list|show|history, now or as it stood at an earlier time.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -9,7 +9,9 @@
 #include <optional>
 
 #include "account_bookings.h"
+#include "account_changes.h"
 #include "account_locks.h"
+#include "account_past.h"
 #include "csv_lists.h"
 #include "json.h"
 #include "base/account_number.h"
@@ -51,10 +53,6 @@ std::string unclear_bank(const view::AccountRow& row) {
     std::string all;
     for (const auto& bank : banks) all += (all.empty() ? "" : " and ") + bank;
     return "payments have named " + all + " as its bank; say whose it is: indoubtctl account set " + row.account + " --bank " + banks.front();
-}
-
-std::string debits_text(const view::AccountRow& row) {
-    return row.alone ? "one debit at a time" : "debits wait only where money is short";
 }
 
 // All accounts together, per currency. Legs of a payment sum to zero: what is posted is what was opened, unless a payment is applied
@@ -129,12 +127,14 @@ void list(Context& context, const AccountOptions& options) {
         const auto sums = sums_of(*found, options);
         return context.print({{"accounts", rows}, {"matched", found->matched}, {"sums", sums ? sums_json(*sums) : Json()}, {"coverage", to_json(found->coverage)}});
     }
+    const bool special = *at == 0 && std::any_of(found->accounts.begin(), found->accounts.end(), [](const auto& row) { return !settings_text(row).empty(); });
     std::vector<Table::Column> columns{{"NODE"}, {"ACCOUNT"}, {"HOLDER"}};
     if (*at != 0) {
         columns.push_back({"BALANCE AT " + options.at, Align::right});
     } else {
         for (const char* title : {"BALANCE", "ON HOLD", "AVAILABLE"}) columns.push_back({title, Align::right});
     }
+    if (special) columns.push_back({"SETTINGS"});
     Table table(columns);
     for (std::size_t i = 0; i < found->accounts.size(); ++i) {
         const auto& row = found->accounts[i];
@@ -145,8 +145,9 @@ void list(Context& context, const AccountOptions& options) {
         } else {
             cells.push_back(money(row.posted_minor, row.currency));
             cells.push_back(row.held_minor ? money(row.held_minor, row.currency) : "-");
-            cells.push_back(money(row.posted_minor - row.held_minor, row.currency));
+            cells.push_back(available_text(row));
         }
+        if (special) cells.push_back(settings_text(row));
         table.row(std::move(cells));
     }
     if (table.empty())
@@ -163,15 +164,15 @@ void list(Context& context, const AccountOptions& options) {
 using Bookings = std::function<void(const std::function<void(const view::Posting&)>&)>;  // hands over each, oldest first
 
 void print_history(Context& context, const AccountOptions& options, const client::AccountHistory& found, std::int64_t at,
-                   const std::optional<std::int64_t>& at_minor, bool only_head, bool cut, const Bookings& each) {
+                   const std::optional<std::int64_t>& at_minor, bool only_head, bool cut, const Bookings& each, const std::vector<view::GivenOrder>& changes) {
     const auto& row = found.account;
     say("{}  {}  at {}\n", view::full_name(row), row.holder, row.node.name());
     if (const std::string unclear = unclear_bank(row); !unclear.empty()) say("{}\n", unclear);
     if (at == 0)
         say("balance {}, on hold {}, available {}{}\n", money(row.posted_minor, row.currency), money(row.held_minor, row.currency),
-                   money(row.posted_minor - row.held_minor, row.currency),
+                   available_text(row),
                    (row.limit_minor < 0 ? "" : ", at most " + money(row.limit_minor, row.currency) + " a payment") +
-                       (row.alone ? ", " + debits_text(row) : ""));
+                       (settings_text(row).empty() ? "" : "; " + settings_text(row)));
     else
         say("balance at {}: {}\n", options.at, at_minor ? money(*at_minor, row.currency) : why_not_known(row, at_minor));
     if (only_head) return context.message(missing_coverage(found.coverage));
@@ -187,8 +188,17 @@ void print_history(Context& context, const AccountOptions& options, const client
     });
     if (any) {
         table.print_head();
-        each([&](const view::Posting& posting) { table.print_row(cells(posting)); });
+        auto change = changes.begin();
+        const auto tell_until = [&](std::int64_t hlc) {
+            for (; change != changes.end() && change->hlc < hlc; ++change) say("{}  {}\n", local_time(change->hlc), change_text(*change));
+        };
+        each([&](const view::Posting& posting) {
+            tell_until(posting.hlc);
+            table.print_row(cells(posting));
+        });
+        tell_until(std::numeric_limits<std::int64_t>::max());
     } else {
+        for (const auto& change : changes) say("{}  {}\n", local_time(change.hlc), change_text(change));
         say("{}\n", found.complete ? "Nothing was booked yet." : "Nothing that was booked is in memory.");
     }
     if (cut)
@@ -258,12 +268,17 @@ void history(Context& context, const AccountOptions& options, bool only_head) {
         if (!older.each(take)) context.fail(base::data_loss("the temporary file with older bookings cannot be read"));
         std::for_each(found->postings.begin(), found->postings.end(), take);
     };
-    if (!context.json) return print_history(context, options, *found, *at, at_minor, only_head, cut, each);
+    std::vector<view::GivenOrder> changes;
+    if (!only_head) changes = account_changes(context, *client, found->account);
+    if (*at != 0) std::erase_if(changes, [&](const view::GivenOrder& change) { return change.hlc > *at; });
+    if (cut && !found->postings.empty()) std::erase_if(changes, [&](const view::GivenOrder& change) { return change.hlc < found->postings.front().hlc; });
+    if (!context.json) return print_history(context, options, *found, *at, at_minor, only_head, cut, each, changes);
     Json json = to_json(found->account);
     if (*at != 0) json.update(at_json(found->account, *at, at_minor));
     if (!only_head) {
         json["postings"] = Json::array();
         json["complete"] = found->complete;
+        json["changes"] = changes_json(changes);
     }
     json["coverage"] = to_json(found->coverage);
     if (only_head || older.size() + found->postings.size() == 0) return context.print(json);
@@ -277,37 +292,6 @@ void history(Context& context, const AccountOptions& options, bool only_head) {
     });
 }
 
-struct SettingOptions {
-    std::string account, node, alone, bank, reason, ticket;
-};
-
-void set(Context& context, const SettingOptions& options) {
-    client::AccountOrder order;
-    order.account = base::account_number(options.account);
-    if (!options.node.empty()) {
-        auto node = base::NodeId::parse(options.node);
-        if (!context.take(node)) return;
-        order.node = *node;
-    }
-    if (!options.alone.empty()) order.settings.alone = options.alone == "on";
-    if (!options.bank.empty()) order.settings.bank = options.bank;
-    if (order.settings == events::AccountSettings{}) return context.fail(base::invalid_argument("say what to set, for example --alone on, or --bank HAFBDEH0XXX"));
-    order.actor = context.actor;
-    order.reason = options.reason;
-    order.ticket = options.ticket;
-    auto* client = context.client();
-    if (!client) return;
-    client::Coverages coverage;
-    auto row = client->set_account(order, &coverage);
-    if (!context.take(row)) return;
-    if (context.json) {
-        Json json = to_json(*row);
-        json["coverage"] = to_json(coverage);
-        return context.print(json);
-    }
-    say("{}  {}  at {}: {}\n", view::full_name(*row), row->holder, row->node.name(), debits_text(*row));
-}
-
 }  // namespace
 
 void add_account_commands(CLI::App& app, Context& context) {
@@ -316,7 +300,7 @@ void add_account_commands(CLI::App& app, Context& context) {
     auto options = std::make_shared<AccountOptions>();
 
     auto* all = account->add_subcommand("list", "every account with its balance and what is on hold; the sums, where all are listed");
-    all->add_option("--filter", options->filter, "words of the number, the holder, the node or the currency; a number in any spelling")->type_name("TEXT");
+    all->add_option("--filter", options->filter, "words of the number, the holder, the node or the currency; a number in any spelling; state:frozen, kind:wallet")->type_name("TEXT");
     all->add_option("--limit", options->limit, "at most so many rows")->capture_default_str()->check(CLI::Range(1, 100'000));
     auto* csv = all->add_flag("--csv", options->csv, "for spreadsheets; all that match, unless --limit is given");
     all->callback([&context, options, all] {
@@ -336,18 +320,7 @@ void add_account_commands(CLI::App& app, Context& context) {
 
     add_account_locks(*account, context);
     add_open_account(*account, context);
-    auto settings = std::make_shared<SettingOptions>();
-    auto* change = account->add_subcommand("set", "changes settings of an account; who and why stay in its node's log");
-    change->add_option("account", settings->account, "its number")->required();
-    change->add_option("--alone", settings->alone, "on: one debit at a time, each waits until the one before is decided; off: a debit waits only where money is short")
-        ->type_name("on|off")
-        ->check(CLI::IsMember({"on", "off"}));
-    change->add_option("--bank", settings->bank, "whose it is, if it was opened without a bank and its number is no IBAN: file payments that name another bank do not reach it")
-        ->type_name("BIC");
-    change->add_option("--node", settings->node, "where, if several participants have an account of that number")->type_name("NODE");
-    change->add_option("--reason", settings->reason, "why, in words")->type_name("TEXT");
-    change->add_option("--ticket", settings->ticket, "of the incident system")->type_name("TEXT");
-    change->callback([&context, settings] { set(context, *settings); });
+    add_account_changes(*account, context);
 
     for (auto* command : {all, show, past})
         command->add_option("--at", options->at, "as it stood then: 09:15, 09:15:30 or 2026-11-20T09:15:30Z")->type_name("TIME");

@@ -9,11 +9,13 @@
 #include "advice/evidence.h"
 #include "advice/remedy.h"
 #include "advice/told.h"
+#include "advise_foreign.h"
 #include "batch/surroundings.h"
 #include "find_payment.h"
 #include "json.h"
 #include "render.h"
 #include "view/damage.h"
+#include "view/foreign.h"
 #include "view/off_by.h"
 
 namespace indoubt::cli {
@@ -111,18 +113,27 @@ void advise(Context& context, const base::Xid& xid) {
     const auto asked = ask(context, xid);
     if (!asked) return;
     const auto& [known, payment, coverage] = *asked;
-    const std::string customer = join(advice::customer_words(known, *payment), " ");
+    const bool foreign = view::is_other_program(known, payment->xid.coordinator);
+    const std::string customer = foreign ? std::string() : join(advice::customer_words(known, *payment), " ");
     const auto readings = advice::readings_of(known, *payment);
     const auto quorum = advice::quorum_of(known, *payment);
     const auto advice = commit::advise(readings, quorum);
     const auto against = payment->damage && !payment->damage_open() ? advice::ForcedAgainst{} : advice::forced_against(known, *payment);
-    const std::string safe = advice::next_command(known, *payment, advice), next = safe.empty() ? forced_next(advice, *payment) : safe;
+    const ForeignWords there = foreign ? foreign_words(known, *payment, advice) : ForeignWords{};
+    const std::string safe = foreign ? there.next : advice::next_command(known, *payment, advice), next = safe.empty() && !foreign ? forced_next(advice, *payment) : safe;
     if (context.json) {
         Json evidence = Json::array();
         for (const auto& one : readings)
             evidence.push_back({{"node", one.node.name()}, {"coordinator", one.coordinator}, {"reached", one.reached}, {"says", commit::word(one)}, {"record", nullable(static_cast<std::int64_t>(one.lsn))}, {"as_of_ns", nullable(one.as_of_ns)}});
-        return context.print(with_coverage({{"xid", xid.text()}, {"verdict", commit::word(advice.verdict)}, {"reason", advice::reason_of(advice)}, {"next", next.empty() ? Json() : Json(next)},
+        return context.print(with_coverage({{"xid", xid.text()}, {"verdict", commit::word(advice.verdict)}, {"reason", foreign ? there.reason : advice::reason_of(advice)}, {"what_to_do", foreign ? Json(there.title) : Json()}, {"next", next.empty() ? Json() : Json(next)},
                                             {"to_tell", names_of(advice.to_tell)}, {"would_settle", names_of(advice.would_settle)}, {"rests_on", names_of(advice.rests_on)}, {"forced_against_it", names_of(against.branches)}, {"tell_customer", customer}, {"evidence", evidence}}, coverage));
+    }
+    if (foreign) {
+        say_foreign(there);
+        auto asked_here = readings;  // its manager is no node of this cluster
+        std::erase_if(asked_here, [&](const commit::Reading& one) { return one.node == payment->xid.coordinator; });
+        print_evidence(asked_here, quorum);
+        return context.message(missing_coverage(coverage));
     }
     std::string verdict = advice::verdict_text(advice, against);
     verdict.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(verdict.front())));

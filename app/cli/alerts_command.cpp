@@ -6,12 +6,14 @@
 #include <algorithm>
 
 #include "batch/prospects.h"
+#include "client/rule_calls.h"
 #include "commit/declared.h"
 #include "event_queue.h"
 #include "json.h"
 #include "render.h"
 #include "view/cause_text.h"
 #include "view/obstacles.h"
+#include "view/other_program.h"
 #include "view/turned_away.h"
 
 namespace indoubt::cli {
@@ -37,18 +39,22 @@ std::string besides(const view::View& view, const view::Cause& cause) {
 std::string remedy(const view::View& view, const view::Cause& cause, const std::string& actor) {
     using Kind = view::Cause::Kind;
     if (cause.over()) return "none: it goes from this list at " + local_time(cause.leaves_hlc);
+    if (view::settles_itself(cause.node)) return "none: leave it alone";
+    const auto fault = view::fault_behind(view, cause);
+    const std::string heal = fault ? "indoubtctl fault clear (a fault is on: " + fault->rule + ")" : std::string();
+    const bool away = cause.mended_hlc == 0 && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended);
+    if (fault && !away) return heal;
     if (const std::size_t votes = view::still_collected(view, cause); votes > 0) {
         const bool aborts = !view.shape() || !commit::declared_of(view.shape()->protocol.name).acceptors;
         return "wait: " + (votes < cause.payments.size() ? "what is decided is told again, and " : std::string()) + count_text(votes) +
                (votes == 1 ? " is " : " are ") + (aborts ? "aborted" : "decided") + " when the coordinator's time for votes runs out";
     }
     if (cause.mended_hlc != 0) return "wait: it is tried again by itself";
-    if (const auto fault = view::fault_behind(view, cause)) return "indoubtctl fault clear (a fault is on: " + fault->rule + ")";
     switch (cause.kind) {
         case Kind::node_down:
-            return "indoubtctl node restart " + cause.node.name() + besides(view, cause);
+            return "indoubtctl node restart " + cause.node.name() + besides(view, cause) + (fault ? ", then " + heal : "");
         case Kind::node_suspended:
-            return "indoubtctl node resume " + cause.node.name() + besides(view, cause);
+            return "indoubtctl node resume " + cause.node.name() + besides(view, cause) + (fault ? ", then " + heal : "");
         case Kind::cut_link:
             if (batch::prospects_of(view, cause.payments, actor).deliver_first())
                 return "indoubtctl tx deliver --filter cause:" + cause.place() + ", then indoubtctl fault clear" + besides(view, cause);
@@ -95,16 +101,25 @@ Json alert_json(const view::View& view, const view::Cause& cause, const std::str
             {cause.kind == view::Cause::Kind::damage ? "at_stake" : "on_hold", held}};
 }
 
+// The cluster has judged it already. Several services together, and an older one, tell their events only.
+base::Result<client::WhatIsWrong> what_is_wrong(Context& context, client::OperatorClient& client) {
+    if (context.targets().size() <= 1)
+        if (auto told = client.rules().what_is_wrong(); told || told.error().code != base::ErrorCode::unimplemented) return told;
+    const std::int64_t now = now_ns_of(client);
+    client::WhatIsWrong wrong;
+    if (const auto read = read_state(client, 0, [&](events::Event&& event) { wrong.known.fold(event); }); !read) return read.error();
+    wrong.causes = wrong.known.causes(std::max(now, wrong.known.last_hlc()));
+    return wrong;
+}
+
 void show_alerts(Context& context) {
     auto* client = context.client();
     if (!client) return;
     const auto info = client->info();  // an unreachable cluster is an error now, not a silence
     if (!info) return context.fail(info.error());
-    const std::int64_t now = now_ns_of(*client);
-    view::View view;
-    if (const auto read = read_state(*client, 0, [&](events::Event&& event) { view.fold(event); }); !read)
-        return context.fail(read.error());
-    const auto causes = view.causes(std::max(now, view.last_hlc()));
+    const auto wrong = what_is_wrong(context, *client);
+    if (!wrong) return context.fail(wrong.error());
+    const auto& [causes, view] = *wrong;
     if (!std::all_of(causes.begin(), causes.end(), [](const auto& cause) { return cause.over(); })) context.fail_expectation();
     if (context.json) {
         Json list = Json::array();

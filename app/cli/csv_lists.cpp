@@ -25,7 +25,7 @@ void print_payments_csv(Context& context, client::OperatorClient& client, const 
     std::unordered_set<base::Xid, base::IdHash>
         told;  // between two pages a payment may leave the service's memory, and its log tells it again
     std::string missing;
-    std::int64_t indexed_hlc = 0;
+    std::int64_t indexed_hlc = 0, now_hlc = 0;
     do {
         request.limit = most == 0 ? page_most : std::min(page_most, most - told.size());
         auto page = client.page(request);
@@ -36,9 +36,16 @@ void print_payments_csv(Context& context, client::OperatorClient& client, const 
         request.from = page->next;
         if (!page->missing.empty()) missing = page->missing;
         indexed_hlc = page->indexed_hlc;
+        now_hlc = page->now_hlc;
     } while (!request.from.empty() && (most == 0 || told.size() < most));
     context.message(missing);
-    if (indexed_hlc != 0) context.message("What began after " + local_time(indexed_hlc) + " is still being indexed, and may be missing.");
+    context.message(still_indexed(indexed_hlc, now_hlc));
+}
+
+std::string still_indexed(std::int64_t indexed_hlc, std::int64_t now_hlc) {
+    constexpr std::int64_t in_memory_ns = 1'000'000'000;  // under load the index is always a little behind, and the service has those
+    if (indexed_hlc == 0 || indexed_hlc + in_memory_ns > now_hlc) return "";
+    return "What began after " + local_time(indexed_hlc) + " is still being indexed, and may be missing.";
 }
 
 void print_accounts_csv(const std::vector<view::AccountRow>& accounts) {

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Lists for spreadsheets, with the same cells as what the console saves.
 #pragma once
+#include <string>
 #include <vector>
 
 #include "context.h"
 
 namespace indoubt::cli {
+
+// After a crash the newest payments are indexed anew; empty: whatever a list could miss is there.
+std::string still_indexed(std::int64_t indexed_hlc, std::int64_t now_hlc);
 
 // Page by page, the newest first, also what only the nodes' logs still know; 0: all that match.
 void print_payments_csv(Context& context, client::OperatorClient& client, const std::string& filter, std::size_t most);

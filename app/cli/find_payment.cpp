@@ -24,13 +24,13 @@ bool is_short_xid(const std::string& reference) {
     return dots != std::string::npos && digits(std::string_view(reference).substr(0, dots)) && digits(std::string_view(reference).substr(dots + 2));
 }
 
+}  // namespace
+
 std::string quoted(const std::string& text) {
     std::string line = "\"";
     for (char c : text) line += c == '"' || c == '\\' ? std::string("\\") + c : std::string(1, c);
     return line + '"';
 }
-
-}  // namespace
 
 std::vector<base::NodeId> ordered_before(client::OperatorClient& client, const base::Xid& xid, const std::string& key) {
     std::vector<base::NodeId> nodes;

@@ -18,6 +18,7 @@ enum class For {
     acting,   // every other order
 };
 base::Result<base::Xid> find_payment(const Context& context, client::OperatorClient& client, const std::string& reference, For purpose, const std::string& key = {});
+std::string quoted(const std::string& text);  // as one value of a filter
 // Nodes that have carried out an order with this key for the payment: their logs say so. What is ordered at several nodes at once has a key
 // for each, KEY-NODE.
 std::vector<base::NodeId> ordered_before(client::OperatorClient& client, const base::Xid& xid, const std::string& key);

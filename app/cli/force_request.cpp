@@ -2,6 +2,7 @@
 #include "force_request.h"
 
 #include "render.h"
+#include "view/past_requests.h"
 
 namespace indoubt::cli {
 
@@ -12,6 +13,8 @@ void print_request(const view::ForceRequest& request) {
     say("  on this evidence: {}\n", request.evidence);
     if (request.end == End::approved)
         say("  approved by {}\n", request.ended_by);
+    else if (view::is_withdrawn(request))
+        say("  withdrawn by {}{}\n", request.ended_by, request.ended_reason.empty() ? "" : ": " + request.ended_reason);
     else if (request.end == End::declined)
         say("  declined by {}: {}\n", request.ended_by, request.ended_reason);
     else if (!request.changed.empty())

@@ -62,6 +62,7 @@ int main(int argc, char** argv) {
     context.words.assign(argv, argv + argc);
 
     add_payment_commands(app, context);
+    add_type_commands(app, context);
     add_parked_commands(app, context);
     add_transaction_commands(app, context);
     add_node_commands(app, context);
@@ -74,9 +75,12 @@ int main(int argc, char** argv) {
     add_log_commands(app, context);
     add_backup_commands(app, context);
     add_account_commands(app, context);
+    add_settle_commands(app, context);
     add_simulate_command(app, context);
     add_cost_command(app, context);
     add_ready_command(app, context);
+    add_database_commands(app, context);
+    add_branch_commands(app, context);
     add_explore_command(app, context);
     add_bench_commands(app, context);
     add_manual_commands(app, context);

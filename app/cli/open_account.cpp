@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "account_changes.h"
 #include "base/account_number.h"
 #include "base/written_amount.h"
 #include "json.h"
@@ -15,8 +16,30 @@ namespace indoubt::cli {
 namespace {
 
 struct OpenOptions {
-    std::string account, node, currency, balance = "0", holder, bank;
+    std::string account, node, currency, balance = "0", holder, bank, kind = "current", floor, ceiling, day_limit;
+    std::vector<std::string> aliases;
 };
+
+std::vector<std::string> account_kind_words() {
+    std::vector<std::string> words;
+    for (int kind = 0; kind <= events::account_kinds; ++kind) words.emplace_back(events::word(static_cast<events::AccountKind>(kind)));
+    return words;
+}
+
+bool take_life(Context& context, const OpenOptions& options, events::AccountLine& line) {
+    const auto words = account_kind_words();
+    line.kind = static_cast<events::AccountKind>(std::find(words.begin(), words.end(), options.kind) - words.begin());
+    for (const auto& [text, minor] : {std::pair{&options.floor, &line.floor_minor},
+                                      {&options.ceiling, &line.ceiling_minor},
+                                      {&options.day_limit, &line.day_limit_minor}}) {
+        if (text->empty()) continue;
+        auto typed = typed_bound(*text, line.currency);
+        if (!context.take(typed)) return false;
+        *minor = *typed;
+    }
+    for (const auto& alias : options.aliases) line.aliases += (line.aliases.empty() ? "" : " ") + alias;
+    return true;
+}
 
 // What the cluster knows of the account whose opening was lost; nothing: none was.
 std::optional<view::AccountRow> known_row(client::OperatorClient& client, const OpenOptions& options) {
@@ -46,6 +69,7 @@ void open_account(Context& context, OpenOptions options) {
     const base::AccountName name = base::parts_of(base::account_number(lost ? lost->account : options.account));
     events::AccountLine line{name.number, options.holder, *currency, balance->minor, -1};
     line.bank = options.bank.empty() ? name.bank : base::bank_code(options.bank);
+    if (!take_life(context, options, line)) return;
     const std::string fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : "";
     const auto others = client->accounts_of({line.account});
     if (!fault.empty() && !lost && others && others->accounts.empty())
@@ -86,10 +110,17 @@ void add_open_account(CLI::App& account, Context& context) {
     command->add_option("--balance", options->balance, "what it is opened with, such as 2480.00")
         ->type_name("DECIMAL")
         ->capture_default_str();
-    command->add_option("--node", options->node, "the participant that keeps it")->type_name("NODE");
+    command->add_option("--node,--at", options->node, "the participant that keeps it")->type_name("NODE");
     command->add_option("--currency", options->currency, "ISO 4217 code (default: EUR)");
     command->add_option("--holder", options->holder, "whose it is");
     command->add_option("--bank", options->bank, "BIC, where the number does not identify the account alone");
+    command->add_option("--kind", options->kind, "whose it is, and what for")
+        ->capture_default_str()
+        ->check(CLI::IsMember(account_kind_words()));
+    command->add_option("--floor", options->floor, "the least that may be left; -500.00 is a credit line")->type_name("DECIMAL");
+    command->add_option("--ceiling", options->ceiling, "the most that may lie there")->type_name("DECIMAL");
+    command->add_option("--day-limit", options->day_limit, "the most that may go out on one day")->type_name("DECIMAL");
+    command->add_option("--alias", options->aliases, "another name, such as phone:+4940123 or card:4471")->type_name("TEXT");
     command->callback([&context, options] { open_account(context, *options); });
 }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <chrono>
 #include <csignal>
+#include <optional>
 #include <thread>
 
 #include "json.h"
@@ -12,6 +13,7 @@
 #include "base/account_number.h"
 #include "base/written_amount.h"
 #include "render.h"
+#include "typed_payment.h"
 #include "workload/csv_dates.h"
 #include "workload/text.h"
 #include "workload/traffic_run.h"
@@ -22,7 +24,7 @@ namespace {
 
 struct SubmitOptions {
     events::Payment payment;
-    std::string amount, currency = "EUR", fee, protocol, wait = "decided", on;
+    std::string amount, currency = "EUR", fee, protocol, wait = "decided", on, of;
     std::string from_node, to_node, fee_account, fee_node;
     bool cooperative = false, first = false;
 };
@@ -117,6 +119,7 @@ base::Result<> set_day(client::OperatorClient& client, const std::string& on, ev
 base::Result<> complete(client::OperatorClient& client, SubmitOptions& options) {
     if (!options.on.empty())
         if (auto dated = set_day(client, options.on, options.payment); !dated) return dated;
+    if (!options.payment.type.empty()) return complete_typed(client, {options.of, options.amount, options.currency}, options.payment);
     if (options.first) {
         if (auto filled = fill_first_payment(client, options); !filled) return filled;
     }
@@ -198,7 +201,9 @@ void submit(Context& context, SubmitOptions options) {
                               {"idempotency_key", options.payment.idempotency_key},
                               {"decided_us", reply->decided_us},
                               {"applied_us", reply->applied_us},
-                              {"parked_until", reply->parked_until}});
+                              {"parked_until", reply->parked_until},
+                              {"type", options.payment.type},
+                              {"follows", options.payment.follows}});
     if (parked) {
         say("{}  {}  until {}\n{}\n", money(options.payment.amount.minor, options.payment.amount.currency), state_colour(outcome), reply->parked_until, reply->text);
         say("Until then: indoubtctl parked withdraw {} --reason TEXT\n", options.payment.idempotency_key);
@@ -242,9 +247,14 @@ void add_submit(CLI::App& app, Context& context) {
     command->add_option("--protocol", options->protocol, "how it commits (default: the cluster's)")->type_name("NAME");
     command->add_flag("--cooperative", options->cooperative, "branches in doubt may ask each other");
     command->add_option("--wait", options->wait, "until when: none, decided, applied")->capture_default_str();
+    auto* type = command->add_option("--type", payment.type, "what kind of payment it is, such as card-authorise: `type list` has them (default: a transfer with the legs given here)");
+    auto* of = command->add_option("--of", options->of, "the payment that it continues, such as the authorisation of a capture")->type_name("XID")->needs(type);
+    command->add_option("--code", payment.reason_code, "why money goes back, as ISO 20022 has it, such as AC04")->needs(type);
+    for (const char* given : {"--fee", "--fee-account", "--from-node", "--to-node", "--fee-node"}) type->excludes(command->get_option(given));
+    of->excludes(command->get_option("--from"))->excludes(command->get_option("--to"))->excludes(command->get_option("--on"));
     auto* first = command->add_flag("--first", options->first,
                                     "the first payment of the tour: Mara Lindholm pays Velo Atelier 120.00 EUR, 0.60 of it a fee");
-    for (const char* given : {"--from", "--to", "--amount", "--fee", "--fee-account", "--from-node", "--to-node", "--fee-node", "--from-name", "--to-name"})
+    for (const char* given : {"--from", "--to", "--amount", "--fee", "--fee-account", "--from-node", "--to-node", "--fee-node", "--from-name", "--to-name", "--type"})
         first->excludes(command->get_option(given));
     command->callback([&context, options] { submit(context, *options); });
 }
@@ -291,7 +301,8 @@ std::string held_up_text(const workload::TrafficCounts& counts) {
 void traffic(Context& context, workload::TrafficRun::Options options, double seconds) {
     auto* client = context.client();
     if (!client) return;
-    options.run = std::to_string(std::chrono::system_clock::now().time_since_epoch() / std::chrono::seconds(1));
+    // Two that begin in the same second would pay under the same keys.
+    options.run = std::to_string(std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1));
     const std::string run_reference = "MORNING-" + options.run;  // as each of its payments bears it
     std::signal(SIGINT, [](int) { g_stopped = 1; });
     std::signal(SIGTERM, [](int) { g_stopped = 1; });
@@ -300,6 +311,8 @@ void traffic(Context& context, workload::TrafficRun::Options options, double sec
         workload::TrafficRun run(*client, options);
         auto start = std::chrono::steady_clock::now();
         auto shown = start;
+        constexpr auto answers_most = std::chrono::seconds(3);  // for those that are under way when the time is over
+        std::optional<std::chrono::steady_clock::time_point> ended;
         for (;;) {
             std::this_thread::sleep_for(std::chrono::milliseconds(100));
             counts = run.counts();
@@ -311,8 +324,13 @@ void traffic(Context& context, workload::TrafficRun::Options options, double sec
                 context.message(fmt::format("{} sent, {} committed, {} aborted, {} under way{}{}", counts.sent, counts.committed,
                                             counts.aborted, counts.in_flight, counts.failed > 0 ? fmt::format(", {} without an answer", counts.failed) : "", counts.problem.empty() ? "" : "; " + counts.problem) + held_up_text(counts));
             }
-            if (over || g_stopped || run.finished()) break;
+            if (run.finished() || (ended && (g_stopped || now - *ended > answers_most))) break;
+            if (ended || (!over && !g_stopped)) continue;
+            ended = now;
+            g_stopped = 0;  // once more: do not wait for the answers
+            run.send_no_more();
         }
+        counts = run.counts();
     }
     if (counts.sent == 0 && !counts.problem.empty()) return context.fail({base::ErrorCode::unavailable, counts.problem});
     if (counts.failed > 0) context.fail_expectation();

@@ -93,7 +93,9 @@ void Table::print() const {
     for (const auto& row : m_rows) measured.print_row(row);
 }
 
-std::string money(std::int64_t minor, base::Currency currency) { return base::text({minor, currency}, true); }
+std::string money(std::int64_t minor, base::Currency currency) {
+    return currency.empty() && minor == 0 ? "-" : base::text({minor, currency}, true);  // of a database's transaction nobody knows
+}
 
 std::string amounts(const events::Sums& sums) {
     std::vector<std::string> parts;

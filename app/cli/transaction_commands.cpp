@@ -25,11 +25,11 @@
 #include "payments_at.h"
 #include "render.h"
 #include "time_given.h"
+#include "typed_payment.h"
 #include "view/damage.h"
 #include "view/forced_ways.h"
 #include "view/filter.h"
 #include "view/iso_status.h"
-#include "view/obstacles.h"
 #include "view/timeline_model.h"
 #include "view/written_due.h"
 
@@ -43,23 +43,6 @@ struct PaymentOptions {
     std::size_t limit = 100;
     std::int64_t asked_at = 0;
 };
-
-// What keeps these payments waiting: links that are cut, and who was not reached. How it is with each the coverage does not say, the cluster does.
-view::Broken broken_around(client::OperatorClient& client, const client::Coverages& coverage, const std::vector<view::TransactionPtr>& payments) {
-    view::Broken broken;
-    if (std::none_of(payments.begin(), payments.end(), [](const auto& tx) { return tx->open(); })) return broken;
-    if (const auto faults = client.faults()) broken.cuts = view::cuts_of(*faults);
-    auto& lost = broken.nodes;
-    for (const auto& one : coverage)
-        if (!one.reached) lost.push_back(view::lost(one.node, "unreachable"));
-    const auto info = client.info();
-    if (info)
-        for (const auto& node : info->nodes) broken.lives.emplace_back(node.node, node.incarnation);
-    for (auto& one : lost)
-        for (const auto& node : info ? info->nodes : std::vector<client::NodeStatus>{})
-            if (node.node == one.node && node.state != "up") one = view::lost(one.node, node.state);
-    return broken;
-}
 
 std::string parties(const events::Payment& payment) {
     const auto name = [](const events::Party& party) { return party.name.empty() ? events::mask_account(party.account) : party.name; };
@@ -77,7 +60,8 @@ void list(Context& context, const PaymentOptions& options) {
     auto found = *at == 0 ? client->list(filter, options.limit) : payments_at(*client, filter, options.limit, *at, broken);
     if (!context.take(found)) return;
     if (*at != 0) context.message(found->missing);
-    if (*at == 0) broken = broken_around(*client, found->coverage, found->transactions);
+    if (*at == 0) context.message(still_indexed(found->indexed_hlc, found->now_hlc));
+    if (*at == 0) broken = batch::broken_around(*client, found->coverage, found->transactions);
     if (context.json) {
         const Json rows = list_of(found->transactions, [&](const auto& tx) { return to_json(*tx, found->now_hlc, broken); });
         return context.print({{"transactions", rows}, {"matched", found->matched}, {"complete", found->complete}, {"coverage", to_json(found->coverage)}});
@@ -108,9 +92,12 @@ void list(Context& context, const PaymentOptions& options) {
     if (found->matched > found->transactions.size())
         say("{} of {}; --limit shows more\n", count_text(found->transactions.size()), count_text(found->matched));
     const bool all_reached = std::all_of(found->coverage.begin(), found->coverage.end(), [](const auto& one) { return one.reached; });
+    const bool given_up = found->looked_back_hlc != 0 && found->transactions.size() < options.limit;  // the search, after a few seconds
     if (!found->complete && all_reached && *at != 0 && found->missing.empty())
         context.message("Payments that were over long before then are not among them.");
-    else if (!found->complete && all_reached && *at == 0)
+    else if (!found->complete && all_reached && *at == 0 && !found->missing.empty())
+        context.message(found->missing);
+    else if (!found->complete && all_reached && *at == 0 && (found->indexed_hlc == 0 || given_up))
         context.message("Not every payment that only the nodes' logs still hold was looked at: that would have taken more than a few seconds. Narrow it with ref:, e2e:, "
                         "account: or party:, which are found at once.");
     context.message(missing_coverage(found->coverage));
@@ -130,7 +117,7 @@ void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::B
         say("{}: what is still in doubt can be told so, which forces nothing: indoubtctl tx deliver {}\n", proof.text, tx.xid.text());
     if (!payment.remark.empty()) say("{}\n", payment.remark);
     if (tx.look_again_ns != 0) say("look at it again: {}\n", local_time(tx.look_again_ns));
-    if (tx.to_tell()) say("ended: tell the customer; then indoubtctl tx note {} --told, or tx release\n", tx.xid.short_text());
+    if (tx.to_tell()) say("ended: tell the customer; then indoubtctl tx note {} --told{}\n", tx.xid.short_text(), tx.told_hlc == 0 ? ", or tx release" : "");
     const auto line = [](std::string_view name, const std::string& value) {
         if (!value.empty()) say("  {:<22} {}\n", name, value);
     };
@@ -178,10 +165,15 @@ void show(Context& context, const PaymentOptions& options) {
     if (!shown) return;
     const auto& [client, found, coverage] = *shown;
     const view::Transaction& tx = *found;
-    const auto broken = broken_around(*client, coverage, {found});
+    const auto broken = batch::broken_around(*client, coverage, {found});
     const std::int64_t now = now_ns_of(*client);
-    if (context.json) return context.print(with_coverage(detail_json(tx, now, broken), coverage));
+    if (context.json) {
+        Json document = detail_json(tx, now, broken);
+        add_chain(*client, tx.xid, document);
+        return context.print(with_coverage(std::move(document), coverage));
+    }
     print_head(tx, now, broken);
+    if (const std::string chain = chain_text(*client, tx.xid); !chain.empty()) say("{}\n", chain);
     if (tx.payment) {
         Table legs({{"LEG"}, {"NODE"}, {"ACCOUNT"}, {"AMOUNT", Align::right}});
         for (const auto& leg : tx.payment->legs)

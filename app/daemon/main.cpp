@@ -14,6 +14,7 @@
 
 #include "base/shown_text.h"
 #include "cluster/cluster.h"
+#include "cluster/for_databases.h"
 #include "daemon/ready_line.h"
 
 namespace {
@@ -56,7 +57,7 @@ int main(int argc, char** argv) {
     bool cooperative = false, json = false, no_story = false, hidden = false;
     CLI::App app{"The Indoubt cluster without a window: a coordinator and its participants, reached by indoubtctl and the console.", "indoubtd"};
     app.set_version_flag("--version", INDOUBT_VERSION);
-    app.add_option("--data", data, "Directory of the cluster's databases")->capture_default_str();
+    auto* place = app.add_option("--data", data, "Directory of the cluster's databases")->capture_default_str();
     auto* given = app.add_option("--participants", participants, "Participants, 1 to 16 (default: as in the directory, else 3)");
     auto* spare = app.add_option("--faults", faults, "F, 0 to 2: 2F+1 managers, any F of which may fail, for a protocol that uses them (default: as in the directory, else 0)");
     app.add_flag("--colocated", options.colocated, "The further managers live on participants' nodes (default: as in the directory)");
@@ -65,8 +66,10 @@ int main(int argc, char** argv) {
     app.add_option("--listen", options.listen, "Where operators connect: unix, unix:PATH, or a loopback HOST:PORT (port 0: any free one)")->capture_default_str();
     app.add_option("--metrics", options.metrics, "Where Prometheus may ask, with the token: a loopback HOST:PORT (port 0: any free one; default: nowhere)")->type_name("HOST:PORT");
     app.add_option("--trace", trace, "off, sampled or all")->capture_default_str();
-    app.add_option("--environment", options.environment, "sandbox, drill, test or production")->capture_default_str();
-    app.add_option("--name", options.name, "Shown in the console's title")->capture_default_str();
+    auto* environment = app.add_option("--environment", options.environment, "sandbox, drill, test or production")->capture_default_str();
+    bool databases = false;
+    app.add_flag("--databases", databases, "Stand for the PostgreSQL and MariaDB servers of `indoubtctl database list` that belong to --environment, in place of participants");
+    auto* called = app.add_option("--name", options.name, "Shown in the console's title")->capture_default_str();
     app.add_option("--prepare-timeout-ms", options.prepare_timeout_ms, "How long the coordinator collects votes")->capture_default_str();
     app.add_option("--memory", options.memory_mb, "About how much the process takes at most; older payments and events are then read from disk")
         ->type_name("MB")
@@ -108,6 +111,13 @@ int main(int argc, char** argv) {
         auto node = base::NodeId::parse(name);
         if (!node) return refuse("accept-loss: " + node.error().message);
         options.accept_loss.push_back(*node);
+    }
+    if (databases) {
+        if (environment->count() == 0) options.environment = "production";
+        if (called->count() == 0) options.name = "Databases";
+        if (place->count() == 0) data = default_directory() + "-databases-" + options.environment;
+        if (const auto chosen_ones = cluster::choose_databases(options); !chosen_ones) return refuse(chosen_ones.error().message);
+        for (const auto& without : cluster::ask_for_passwords(options.databases)) logger->warn("{}", base::shown(without));
     }
     options.data_directory = data;
     if (chosen->count() > 0) options.protocol = {protocol, cooperative};

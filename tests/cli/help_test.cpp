@@ -45,7 +45,9 @@ class HelpTest : public QObject {
             const QStringList words = words_of(found.captured(1));
             QVERIFY2(words.mid(0, path.size()) == path, qPrintable(found.captured(1)));
             // With nobody there it gets as far as looking for a cluster, if its words are right. Those that need none are not run.
-            if (!QStringList{"bench", "simulate", "import", "cost", "ready", "explore", "restore", "manual", "completion"}.contains(path[0])) {
+            static const QStringList alone{"bench", "branches", "completion", "cost",    "database", "explore",
+                                           "import", "manual",  "ready",      "restore", "simulate"};
+            if (!alone.contains(path[0])) {
                 const Answer tried = nobody.ctl(words);
                 QVERIFY2(tried.code == 2 && tried.err.contains("indoubtd"), tried.text());
             }

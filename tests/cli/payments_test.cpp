@@ -201,6 +201,18 @@ class PaymentsTest : public QObject {
         QVERIFY2(told == said.out.section(' ', 0, 0).toLongLong() || said.out.contains("not known to the nodes") || said.out.contains("still being indexed"), said.text());
     }
 
+    void traffic_waits_for_the_answers_to_its_last_payments() {
+        // So that some are under way when the time is over.
+        for (const char* node : {"A", "B", "C"})
+            QCOMPARE(m_daemon->ctl({"fault", "add", QString("delay 300ms YES from %1 to T always").arg(node)}).code, 0);
+        const auto mend = qScopeGuard([this] { m_daemon->ctl({"fault", "clear"}); });
+        const Answer traffic = m_daemon->json({"traffic", "--rate", "100", "--seconds", "1"});
+        QVERIFY2(traffic.code == 0, traffic.text());
+        const QJsonObject said = traffic.json();
+        QCOMPARE(said.value("in_flight").toInteger(), 0);
+        QCOMPARE(said.value("committed").toInteger() + said.value("aborted").toInteger(), said.value("sent").toInteger());
+    }
+
     void traffic_pays_between_named_parties_and_sums_agree() {
         const Answer traffic = m_daemon->json({"traffic", "--rate", "400", "--count", "200"});
         QVERIFY2(traffic.code == 0, traffic.text());

@@ -56,6 +56,7 @@ class ReportCommandsTest : public QObject {
         QCOMPARE(column(orders, 2), (QStringList{"note", "claim"}));  // that she paid stands in the log of T
         QCOMPARE(orders.at(0).toArray().at(3).toString(), note);
         QCOMPARE(orders.at(0).toArray().at(4).toString(), QString("CASE-7"));
+        QCOMPARE(column(orders, 5), (QStringList{"done", "done"}));  // as the audit says, and not what became of the payment
         const QStringList happened = column(rows(report, "What happened"), 2);
         QCOMPARE(happened.first(), QString("began it"));
         QCOMPARE(happened.filter("said YES").size(), 3);
@@ -131,7 +132,7 @@ class ReportCommandsTest : public QObject {
         QCOMPARE(plots.size(), 2);
         QVERIFY2(plots.at(0).toObject().value("caption").toString().startsWith("Committed: 1, aborted: 0, from "), report.text());
         const QString page = daemon.ctl({"report", "incident", "--since", begin, "--html"}).out;
-        QVERIFY2(page.count("<svg") == 2 && page.contains("Longest without a commit"), qPrintable(page));
+        QVERIFY2(page.count("<svg") == 2 && page.contains("Longest without a decision to commit"), qPrintable(page));
         const QStringList who = column(rows(report, "Who did what"), 1);
         QVERIFY2(who.contains("ben") && who.contains("ana"), report.text());
         QVERIFY2(!report.out.contains("BEFORE"), report.text());

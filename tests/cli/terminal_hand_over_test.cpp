@@ -63,6 +63,39 @@ class TerminalHandOverTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(claim({"--json", "tx", "claim", "INV-3", "--as", "mia"}), 10'000);
         QCOMPARE(claimed.json().value("taken_over_from").toString(), QString("ben"));
     }
+
+    // Her customer may wait for a call, and nobody's list had it.
+    void a_colleague_finds_what_ended_before_they_came() {
+        const Daemon daemon;
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        QCOMPARE(daemon.ctl({"fault", "add", "drop", "COMMIT", "from", "T", "to", "B", "always"}).code, 0);
+        for (const char* reference : {"INV-1", "INV-2", "INV-3"}) {
+            (void)daemon.ctl({"submit", "--first", "--wait", "none", "--reference", reference});
+            const auto known = [&] { return daemon.ctl({"tx", "claim", reference, "--as", "mia"}).code == 0; };
+            QTRY_VERIFY_WITH_TIMEOUT(known(), 10'000);
+        }
+        for (const char* reference : {"INV-1", "INV-2"})
+            QCOMPARE(daemon.ctl({"tx", "release", reference, "--as", "mia", "--reason", "Ben calls her"}).code, 0);
+        QCOMPARE(listed(daemon, "is:look-again", "ben"), QStringList());
+        QCOMPARE(daemon.ctl({"fault", "clear"}).code, 0);
+        QTRY_COMPARE_WITH_TIMEOUT(listed(daemon, "is:open", "ben"), QStringList(), 20'000);
+        QCOMPARE(listed(daemon, "claimed:none is:look-again", "ben"), (QStringList{"INV-1", "INV-2"}));
+
+        const Answer told = daemon.ctl({"tx", "note", "INV-1", "--told", "--as", "ben"});
+        QVERIFY2(told.code == 0, told.text());
+        QCOMPARE(listed(daemon, "is:look-again", "ben"), QStringList{"INV-2"});
+        const Answer taken = daemon.ctl({"tx", "claim", "--filter", "claimed:none is:look-again", "--yes", "--as", "ben"});
+        QVERIFY2(taken.code == 0, taken.text());
+        QCOMPARE(listed(daemon, "claimed:me is:look-again", "ben"), QStringList{"INV-2"});
+        QCOMPARE(daemon.ctl({"tx", "release", "INV-2", "--as", "ben", "--reason", "she knows"}).code, 0);
+        QCOMPARE(listed(daemon, "is:look-again", "ben"), QStringList());
+
+        // Who has yet to call may also hand that over: at a time.
+        QCOMPARE(listed(daemon, "is:to-tell", "mia"), QStringList{"INV-3"});
+        const Answer later = daemon.ctl({"tx", "release", "INV-3", "--as", "mia", "--reason", "Ben calls her", "--due", "tomorrow 9:00"});
+        QVERIFY2(later.code == 0, later.text());
+        QVERIFY(!daemon.json({"tx", "show", "INV-3"}).json().value("look_again_at").isNull());
+    }
 };
 
 INDOUBT_TEST(TerminalHandOverTest);

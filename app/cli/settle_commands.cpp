@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// settle agent|fund|cap|positions|close|run: what banks owe each other, and paying it.
+#include <algorithm>
+
+#include "client/settlement_calls.h"
+#include "json.h"
+#include "render.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+using client::SettleAction;
+
+struct SettleOptions {
+    std::string bank, amount, currency = "EUR", reason;
+};
+
+Json bank_json(const client::BankPosition& bank) {
+    return {{"bank", bank.bank.name()},
+            {"title", bank.title},
+            {"owes_minor", bank.owes_minor},
+            {"due_minor", bank.due_minor},
+            {"may_owe_minor", bank.may_owe_minor},
+            {"may_get_minor", bank.may_get_minor},
+            {"money_minor", bank.money_minor ? Json(*bank.money_minor) : Json()},
+            {"cap_minor", nullable(bank.cap_minor)}};
+}
+
+Json window_json(const client::ClearingWindow& window) {
+    return {{"number", window.number},
+            {"due_minor", window.due_minor},
+            {"closed", window.closed_hlc},
+            {"settled", nullable(window.settled_hlc)}};
+}
+
+Json currency_json(const client::CurrencyPositions& one) {
+    return {{"currency", one.currency.code()},
+            {"state", one.state},
+            {"banks", list_of(one.banks, bank_json)},
+            {"flows", list_of(one.flows,
+                              [](const client::BankFlow& flow) {
+                                  return Json{{"from", flow.from.name()}, {"to", flow.to.name()}, {"amount_minor", flow.minor}};
+                              })},
+            {"windows", list_of(one.windows, window_json)}};
+}
+
+std::string who(const client::BankPosition& bank) { return bank.title.empty() ? bank.bank.name() : bank.bank.name() + " " + bank.title; }
+
+std::string amount_if(std::int64_t minor, base::Currency currency) { return minor == 0 ? "" : money(minor, currency); }
+
+void print_currency(const client::CurrencyPositions& one, const std::string& agent) {
+    Table table({{"BANK", Align::left, 30},
+                 {"OWES", Align::right},
+                 {"IS OWED", Align::right},
+                 {"DUE", Align::right},
+                 {"MAY STILL OWE", Align::right},
+                 {"CAP", Align::right},
+                 {"MONEY AT " + agent, Align::right}});
+    for (const auto& bank : one.banks)
+        table.row({who(bank), amount_if(std::max<std::int64_t>(bank.owes_minor, 0), one.currency),
+                   amount_if(std::max<std::int64_t>(-bank.owes_minor, 0), one.currency), amount_if(bank.due_minor, one.currency),
+                   amount_if(bank.may_owe_minor, one.currency), amount_if(bank.cap_minor, one.currency),
+                   bank.money_minor ? money(*bank.money_minor, one.currency) : "?"});
+    table.print();
+    std::int64_t gross = 0, net = 0;
+    for (const auto& flow : one.flows) gross += flow.minor;
+    for (const auto& bank : one.banks) net += std::max<std::int64_t>(bank.owes_minor, 0);
+    if (gross != 0) say("{} between banks become {} after netting.\n", money(gross, one.currency), money(net, one.currency));
+    for (const auto& window : one.windows)
+        if (window.settled_hlc == 0) say("Window {} is due: {}.\n", window.number, money(window.due_minor, one.currency));
+}
+
+void show_positions(Context& context) {
+    auto* client = context.client();
+    if (!client) return;
+    auto list = client::settlement(*client).positions();
+    if (!context.take(list)) return;
+    if (context.json)
+        return context.print(with_coverage(
+            {{"agent", list->agent.empty() ? Json() : Json(list->agent.name())}, {"currencies", list_of(list->currencies, currency_json)}},
+            list->coverage));
+    if (list->agent.empty())
+        return say(
+            "Nobody has set up settlement. `indoubtctl settle agent C` has C keep an account for each bank; from then on it is counted "
+            "what the banks owe each other.\n");
+    for (const auto& one : list->currencies) {
+        const bool quiet = std::all_of(one.banks.begin(), one.banks.end(), [](const auto& bank) {
+            return bank.owes_minor == 0 && bank.may_owe_minor == 0 && bank.money_minor.value_or(0) == 0;
+        });
+        if (!quiet || list->currencies.size() == 1) print_currency(one, list->agent.name());
+    }
+}
+
+void tell_lacking(const client::SettlementPayment& payment) {
+    for (const auto& bank : payment.lacking) {
+        const std::int64_t lacks = bank.due_minor - bank.money_minor.value_or(0);
+        say("{} has to pay {} and lacks {}. When it has that, it is tried again every 5 minutes, or now:\n  indoubtctl settle fund {} "
+            "{}{}\n"
+            "  indoubtctl settle run\n",
+            who(bank), money(bank.due_minor, payment.amount.currency), money(lacks, payment.amount.currency), bank.bank.name(),
+            base::decimal_text(lacks, payment.amount.currency.minor_digits()),
+            payment.amount.currency == base::Currency::of("EUR") ? "" : " --currency " + payment.amount.currency.code());
+    }
+}
+
+void tell_payment(SettleAction action, const client::SettlementPayment& payment) {
+    const std::string sum = money(payment.amount.minor, payment.amount.currency), name = payment.xid.short_text();
+    if (payment.outcome == events::Outcome::none) return say("{} is not decided yet: `indoubtctl tx show {}`.\n", sum, name);
+    if (payment.outcome == events::Outcome::abort) {
+        say("Nothing moved: {}.\n", payment.text);
+        return tell_lacking(payment);
+    }
+    if (action == SettleAction::close_window) say("Window {} is closed, and {} are due.\n", payment.window, sum);
+    if (action == SettleAction::settle)
+        say("{} are paid, and every window up to {} is settled: `indoubtctl tx show {}`.\n", sum, payment.window, name);
+    if (action == SettleAction::fund) say("{} are there.\n", sum);
+}
+
+Json payment_json(const client::SettlementPayment& payment) {
+    return {{"xid", payment.xid.text()},
+            {"window", payment.window.empty() ? Json() : Json(payment.window)},
+            {"amount_minor", payment.amount.minor},
+            {"currency", payment.amount.currency.code()},
+            {"outcome", payment.outcome == events::Outcome::none ? Json() : Json(events::word(payment.outcome))},
+            {"text", payment.text},
+            {"lacking", list_of(payment.lacking, bank_json)}};
+}
+
+void order_settlement(Context& context, const SettleOptions& options, SettleAction action) {
+    client::SettleOrder order;
+    order.action = action;
+    order.actor = context.actor;
+    order.reason = options.reason;
+    if (!options.bank.empty()) {
+        auto bank = base::NodeId::parse(options.bank);
+        if (!context.take(bank)) return;
+        order.bank = *bank;
+    }
+    if (!options.amount.empty()) {
+        const auto currency = base::Currency::parse(options.currency);
+        if (!currency) return context.fail(currency.error());
+        auto amount = base::parse_amount(options.amount, *currency);
+        if (!context.take(amount)) return;
+        order.amount = *amount;
+    }
+    auto* client = context.client();
+    if (!client) return;
+    auto done = client::settlement(*client).settle(order);
+    if (!context.take(done)) return;
+    for (const auto& payment : done->payments)
+        if (payment.outcome != events::Outcome::commit) context.fail_expectation();
+    if (context.json) return context.print(with_coverage({{"payments", list_of(done->payments, payment_json)}}, done->coverage));
+    if (action == SettleAction::agent)
+        return say("{} keeps the settlement accounts. What banks owe each other is counted from now on: `indoubtctl settle positions`.\n",
+                   order.bank.name());
+    if (action == SettleAction::cap)
+        return order.amount.minor == 0
+                   ? say("{} may owe the others any amount.\n", order.bank.name())
+                   : say("{} may owe the others {} at most.\n", order.bank.name(), money(order.amount.minor, order.amount.currency));
+    if (done->payments.empty() && action == SettleAction::settle)
+        return say("Nothing is due. `indoubtctl settle close` closes the window that is open.\n");
+    if (done->payments.empty()) return say("No bank owes another anything that is not due already.\n");
+    for (const auto& payment : done->payments) tell_payment(action, payment);
+}
+
+}  // namespace
+
+void add_settle_commands(CLI::App& app, Context& context) {
+    auto* settle = app.add_subcommand("settle", "what banks owe each other, and paying it");
+    settle->require_subcommand(1);
+    auto options = std::make_shared<SettleOptions>();
+    const auto add = [&](const char* name, const char* help, SettleAction action) {
+        auto* command = settle->add_subcommand(name, help);
+        command->add_option("--reason", options->reason, "why, for the audit")->type_name("TEXT");
+        command->callback([&context, options, action] { order_settlement(context, *options, action); });
+        return command;
+    };
+    settle->add_subcommand("positions", "what each bank owes the others or is owed, before and after netting")->callback([&context] {
+        show_positions(context);
+    });
+    auto* agent = add("agent", "name the bank where the others keep money to settle with; from then on it is counted what they owe",
+                      SettleAction::agent);
+    agent->add_option("node", options->bank, "the bank's node")->required()->type_name("NODE");
+    auto* fund = add("fund", "bring money from outside to a bank's settlement account", SettleAction::fund);
+    fund->add_option("node", options->bank, "the bank's node")->required()->type_name("NODE");
+    fund->add_option("amount", options->amount, "how much")->required()->type_name("AMOUNT");
+    fund->add_option("--currency", options->currency, "of the amount (default: EUR)")->type_name("CODE");
+    auto* cap = add("cap", "the most that a bank may owe the others: a payment beyond it is refused", SettleAction::cap);
+    cap->add_option("node", options->bank, "the bank's node")->required()->type_name("NODE");
+    cap->add_option("amount", options->amount, "how much; 0 takes the cap away")->required()->type_name("AMOUNT");
+    cap->add_option("--currency", options->currency, "of the amount (default: EUR)")->type_name("CODE");
+    add("close", "close the open window: what is owed now falls due", SettleAction::close_window);
+    add("run", "pay all that is due, at all banks or at none", SettleAction::settle);
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=120
+// What an attached server has to do for a program that looks at it: one cheap question a second, however much is prepared there.
+#include "cli/stuck_databases.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+class DatabaseLoadTest : public QObject {
+    Q_OBJECT
+    tests::StuckDatabases m_stuck;
+
+    int questions() {  // with this one
+        std::string password;
+        auto there = databases::MariadbConnection::open({.uri = m_stuck.servers().mariadb->uri()}, password);
+        const auto rows = there ? there->ask("SHOW GLOBAL STATUS LIKE 'Questions'") : base::Result<databases::Rows>(there.error());
+        return rows ? std::stoi(databases::text(rows->front(), 1)) : -1;
+    }
+    int transactions() {
+        std::string password;
+        auto there = databases::PostgresConnection::open({.uri = m_stuck.servers().postgres->uri()}, {}, password);
+        const auto rows = there ? there->read("SELECT xact_commit + xact_rollback FROM pg_stat_database WHERE datname = 'postgres'")
+                                : base::Result<databases::Rows>(there.error());
+        return rows ? std::stoi(databases::text(rows->front(), 0)) : -1;
+    }
+
+  private slots:
+    void a_server_is_asked_once_a_second() {
+        const QString problem = m_stuck.start();
+        QVERIFY2(problem.isEmpty(), qPrintable(problem));
+        m_stuck.stuck(20);
+        QTest::qWait(3000);        // whoever was asked for the list may have been looked at
+        constexpr int others = 4;  // this test asks, and PostgreSQL counts late
+        QElapsedTimer time;        // a busy computer wakes this test late, and asks no less for that
+        time.start();
+        const int here = questions(), there = transactions();
+        QTest::qWait(15'000);
+        const int asked = questions() - here, begun = transactions() - there;
+        const int seconds = static_cast<int>(time.elapsed() / 1000) + 1;
+        const QByteArray told =
+            QByteArray::number(asked) + " and " + QByteArray::number(begun) + " in " + QByteArray::number(seconds) + " s";
+        QVERIFY2(asked >= seconds / 3 && asked <= seconds + others, told);
+        QVERIFY2(begun >= seconds / 3 && begun <= seconds + others, told);
+    }
+};
+
+INDOUBT_TEST(DatabaseLoadTest);
+#include "database_load_test.moc"

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=300
+// A program that stands for real database servers: what is stuck there is found, explained and settled, and what is said afterwards is what
+// the servers hold, wherever the program or a server was killed meanwhile.
+#include "cli/stuck_databases.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+class DatabaseNodesTest : public QObject {
+    Q_OBJECT
+    tests::StuckDatabases m_stuck;
+
+  private slots:
+    void initTestCase() {
+        const QString problem = m_stuck.start();
+        QVERIFY2(problem.isEmpty(), qPrintable(problem));
+    }
+
+    void one_order_settles_a_transaction_at_every_server() {
+        const int first = m_stuck.stuck(2);
+        const auto commit =
+            m_stuck.daemon().ctl({"branches", "resolve", QString("t-%1").arg(first), "--commit", "--reason", "the shop has the order"});
+        QVERIFY2(commit.code == 0, commit.text());
+        const auto rollback = m_stuck.daemon().ctl(
+            {"branches", "resolve", QString("t-%1").arg(first + 1), "--rollback", "--reason", "the shop has no order"});
+        QVERIFY2(rollback.code == 0, rollback.text());
+        QCOMPARE(m_stuck.servers().held(first), QString("1 1"));
+        QCOMPARE(m_stuck.servers().held(first + 1), QString("0 0"));
+        QTRY_COMPARE(m_stuck.state(first), QString("committed"));
+        QTRY_COMPARE(m_stuck.state(first + 1), QString("aborted"));
+        const QString audit = m_stuck.daemon().ctl({"audit"}).out;
+        QVERIFY2(audit.contains("ana") && audit.contains("the shop has the order"), qPrintable(audit));
+    }
+
+    void nothing_is_settled_against_what_was_decided() {
+        const int first = m_stuck.stuck(1);
+        const QString name = QString("t-%1").arg(first);
+        QCOMPARE(m_stuck.daemon().ctl({"branches", "resolve", name, "--commit", "--server", "pg", "--reason", "paid"}).code, 0);
+        QCOMPARE(m_stuck.servers().held(first), QString("1 0"));
+        const auto other = m_stuck.daemon().ctl({"branches", "resolve", name, "--rollback", "--reason", "or not"});
+        QVERIFY2(other.code == 1, other.text());
+        QCOMPARE(m_stuck.servers().held(first), QString("1 0"));
+        const auto deliver = m_stuck.daemon().ctl({"tx", "deliver", m_stuck.shown(first).value("xid").toString()});
+        QVERIFY2(deliver.code == 0, deliver.text());
+        QCOMPARE(m_stuck.servers().held(first), QString("1 1"));
+    }
+
+    // An administrator at the server's own client.
+    void what_was_settled_elsewhere_is_told() {
+        const int first = m_stuck.stuck(1);
+        std::string password;
+        auto connection = databases::PostgresConnection::open({.uri = m_stuck.servers().postgres->uri()}, {}, password);
+        QVERIFY(connection && connection->command("COMMIT PREPARED '" + databases::gid_of({77, "t-" + std::to_string(first), "p"}) + "'"));
+        QTRY_COMPARE_WITH_TIMEOUT(m_stuck.state(first), QString("committing"), 10'000);  // so the other branch has to commit, too
+        QCOMPARE(m_stuck.daemon().ctl({"tx", "deliver", m_stuck.shown(first).value("xid").toString()}).code, 0);
+        QCOMPARE(m_stuck.servers().held(first), QString("1 1"));
+    }
+
+    void the_xid_that_the_console_shows_names_it() {
+        const int first = m_stuck.stuck(1);
+        const QString name = QString("t-%1").arg(first), xid = m_stuck.shown(first).value("xid").toString();
+        for (const QString& typed : {xid, xid.first(4) + ".." + xid.last(4)}) {
+            const auto shown = m_stuck.daemon().ctl({"branches", "show", typed});
+            QVERIFY2(shown.code == 0 && shown.out.contains(name), shown.text());
+        }
+        const auto commit = m_stuck.daemon().ctl({"branches", "resolve", xid, "--commit", "--reason", "paid"});
+        QVERIFY2(commit.code == 0 && !commit.out.contains("forced"), commit.text());
+        QCOMPARE(m_stuck.servers().held(first), QString("1 1"));
+    }
+
+    // Each server tells only what it has prepared: nobody would hear of it.
+    void what_has_ended_both_ways_is_told_until_it_is_put_right() {
+        const int first = m_stuck.stuck(1);
+        const auto& daemon = m_stuck.daemon();
+        const QString name = QString("t-%1").arg(first), xid = m_stuck.shown(first).value("xid").toString();
+        QCOMPARE(daemon.ctl({"branches", "resolve", name, "--commit", "--server", "my", "--reason", "paid"}).code, 0);
+        std::string password;
+        auto connection = databases::PostgresConnection::open({.uri = m_stuck.servers().postgres->uri()}, {}, password);
+        QVERIFY(connection && connection->command("ROLLBACK PREPARED '" + databases::gid_of({77, name.toStdString(), "p"}) + "'"));
+        const auto list = [&] { return daemon.ctl({"branches", "list"}).out; };
+        QTRY_VERIFY_WITH_TIMEOUT(list().contains("Ended both ways: "), 20'000);
+        QVERIFY2(list().contains(name) && list().contains("pg has rolled back"), qPrintable(list()));
+        QCOMPARE(daemon.json({"branches", "list"}).json().value("ended_both_ways").toArray().size(), 1);
+        const auto advice = daemon.ctl({"tx", "advise", xid});
+        QVERIFY2(advice.out.contains("tx forget " + xid + " --branch pg") && !advice.out.contains("compensate"), advice.text());
+        const auto forget = daemon.ctl({"tx", "forget", xid, "--branch", "pg", "--reason", "the row was written by hand"});
+        QVERIFY2(forget.code == 0, forget.text());
+        QTRY_VERIFY(!list().contains("Ended both ways"));
+        QVERIFY(daemon.ctl({"tx", "advise", xid}).out.contains("put right"));
+    }
+
+    // It ends what it has prepared by itself, and stops for good if somebody else does.
+    void a_subscription_is_to_be_left_alone() {
+        std::string password;
+        auto connection = databases::PostgresConnection::open({.uri = m_stuck.servers().postgres->uri()}, {}, password);
+        QVERIFY(connection && connection->command("BEGIN; UPDATE done SET n = n WHERE id = 199; PREPARE TRANSACTION 'pg_gid_24597_1114'"));
+        const auto& daemon = m_stuck.daemon();
+        const auto alerts = [&] { return daemon.ctl({"alerts"}).out; };
+        QTRY_VERIFY_WITH_TIMEOUT(alerts().contains("PostgreSQL subscription"), 30'000);
+        QVERIFY2(alerts().contains("leave them alone") && !alerts().contains("pg-subs") && !alerts().contains("tx advise"),
+                 qPrintable(alerts()));
+        const auto advice = daemon.ctl({"tx", "advise", "pg_gid_24597_1114"});
+        QVERIFY2(advice.out.startsWith("Leave it alone."), advice.text());
+        for (const char* wrong : {"tx retry", "customer", "resolve", "Undetermined"}) QVERIFY2(!advice.out.contains(wrong), advice.text());
+        QVERIFY(connection->command("ROLLBACK PREPARED 'pg_gid_24597_1114'"));
+    }
+
+    void a_kill_at_any_moment_leaves_no_untrue_word() { m_stuck.kill_and_settle(3); }
+};
+
+INDOUBT_TEST(DatabaseNodesTest);
+#include "database_nodes_test.moc"
