@@ -219,13 +219,16 @@ class Quoted:
                     texts.append(text)
                     self.by_first.setdefault(text[0], set()).add(text)
         self.all = "\n" + "\n".join(texts) + "\n"
+        self.known = {}  # what goes_on has found: a sentence of many short parts can be taken apart in very many ways
 
     def make(self, text):
         return text in self.all or any(text[:at] + "\n" in self.all and self.goes_on(text[at:]) for at in range(1, len(text)))
 
     def goes_on(self, rest):
-        return "\n" + rest in self.all or any(
-            len(one) < len(rest) and rest.startswith(one) and self.goes_on(rest[len(one):]) for one in self.by_first.get(rest[0], ()))
+        if rest not in self.known:
+            self.known[rest] = "\n" + rest in self.all or any(
+                len(one) < len(rest) and rest.startswith(one) and self.goes_on(rest[len(one):]) for one in self.by_first.get(rest[0], ()))
+        return self.known[rest]
 
 
 class Entry:

@@ -8,6 +8,7 @@
 #include "desk/force_dialog.h"
 #include "desk/log_reading.h"
 #include "desk/request_box.h"
+#include "desk/settle_dialog.h"
 #include "desk/together.h"
 #include "feed/may_order.h"
 #include "feed/reasons.h"
@@ -31,6 +32,15 @@ void AdvicePane::act(const AdviceAction& action) {
             break;
         case Act::AbortAtCoordinator:
             abortAtCoordinator();
+            break;
+        case Act::SettleCommit:
+            settle(events::Outcome::commit);
+            break;
+        case Act::SettleRollback:
+            settle(events::Outcome::abort);
+            break;
+        case Act::ReadDecisions:
+            m_context.navigator->run(QStringLiteral("databases.decisions"));
             break;
         case Act::Restart:
             m_context.navigator->run(
@@ -103,6 +113,16 @@ void AdvicePane::abortAtCoordinator() {
     dialog->open();
 }
 
+void AdvicePane::settle(events::Outcome outcome) {
+    auto* dialog = new SettleDialog(m_context, m_xid, outcome, this);
+    const bool commits = outcome == events::Outcome::commit;
+    connect(dialog, &SettleDialog::confirmed, this, [this, xid = m_xid, commits](const QString& reason, const QString& ticket) {
+        send(xid, commits ? client::Action::force_commit : client::Action::force_rollback, std::nullopt, reason,
+             commits ? tr("Commit it") : tr("Roll it back"), ticket);
+    });
+    dialog->open();
+}
+
 void AdvicePane::forget(const AdviceAction& action) {
     auto* dialog = new ForgetDialog(m_context, m_xid, action.node, this);
     connect(dialog, &ForgetDialog::confirmed, this,
@@ -130,10 +150,11 @@ void AdvicePane::answerRequest(const base::Xid& xid, std::int64_t askedHlc, clie
     if (xid == m_xid) showResult(theme::Glyph::Clock, tr("%1 ...").arg(what));
     m_context.executor->run(
         this, what, [request](client::OperatorClient& c) { return c.order(request); },
-        [this, xid](const base::Result<client::OrderReply>& reply) {
+        [this, xid, action](const base::Result<client::OrderReply>& reply) {
             const QString text = reply.ok() ? feed::said(reply->text) : feed::errorText(reply.error());
             if (xid != m_xid) return sayOf(xid, text, !reply.ok());
             showResult(reply.ok() ? theme::Glyph::Check : theme::Glyph::Crash, text);
+            m_resultForces = action == events::OrderKind::approve_request;
             refresh();
         });
 }
@@ -198,8 +219,9 @@ void AdvicePane::openForce(const base::Xid& xid, const Force& force) {
     if (xid == m_xid) emit forceChosen(force);
     auto* dialog = new ForceDialog(m_context, xid, force, this);
     connect(dialog, &ForceDialog::carriedOut, this, [this, xid, force] {
-        if (xid == m_xid)
-            follow(force.outcome == events::Outcome::commit ? client::Action::force_commit : client::Action::force_rollback, force.branch);
+        if (xid != m_xid) return;
+        m_fromTop = true;  // the link to force one stands at the foot
+        follow(force.outcome == events::Outcome::commit ? client::Action::force_commit : client::Action::force_rollback, force.branch);
     });
     dialog->open();
 }

@@ -9,6 +9,7 @@
 #include <QPushButton>
 #include <QResizeEvent>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QVBoxLayout>
 #include <algorithm>
 #include <utility>
@@ -25,6 +26,7 @@
 #include "theme/metrics.h"
 #include "theme/style.h"
 #include "theme/theme.h"
+#include "view/foreign.h"
 #include "widgets/aimed.h"
 #include "widgets/labels.h"
 #include "widgets/typed_text.h"
@@ -53,15 +55,19 @@ void clear(QLayout* layout) {
     }
 }
 
-// While somebody aims at a button, each keeps its place, also one that is no longer for anything, and a new one comes behind.
+// While somebody aims at a button, each keeps its place, also one that is no longer for anything, and a new one comes behind. What is for
+// nothing any more goes as soon as no other stands below it.
 QList<AdviceAction> inPlace(const QList<AdviceAction>& before, QList<AdviceAction> now) {
     QList<AdviceAction> all;
     for (const auto& old : before) {
-        const auto same = std::find_if(now.begin(), now.end(), [&](const auto& one) { return one.act == old.act && one.node == old.node; });
+        // There is one to deliver what is decided, whichever node proves it by now.
+        const auto same = std::find_if(now.begin(), now.end(), [&](const auto& one) { return one.act == old.act && (one.node == old.node || one.act == Act::Deliver); });
         all << (same == now.end() ? AdviceAction{Act::None, old.label, old.node} : *same);
         if (same != now.end()) now.erase(same);
     }
-    return all + now;
+    all += now;
+    while (!all.isEmpty() && all.last().act == Act::None) all.removeLast();
+    return all;
 }
 
 // Towards the end of the payment, by the rules of its protocol.
@@ -108,7 +114,7 @@ AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(
     auto* outer = theme::tight<QVBoxLayout>(this);
     m_head = new widgets::PaneHead(tr("Advice"), this);
     outer->addWidget(m_head);
-    auto* scroll = new QScrollArea(this);
+    auto* scroll = m_scroll = new QScrollArea(this);
     scroll->setFrameShape(QFrame::NoFrame);
     scroll->setWidgetResizable(true);
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -179,6 +185,7 @@ AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(
         m_explained = false;
         m_watching = false;
         refresh();
+        m_scroll->verticalScrollBar()->setValue(0);
     });
     addCommands();
     refresh();
@@ -312,7 +319,7 @@ void AdvicePane::refresh() {
     m_customerHead->setText(past ? tr("TO TELL THEN") : tr("TELL THE CUSTOMER"));
     m_copyCustomer->setEnabled(!past);
     m_copyCustomer->setToolTip(past ? off : QString());
-    m_head->setRight(past ? tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)) : tr("read %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Minutes)));
+    m_head->setRight(past ? tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)) : m_context.session->databases() ? QString() : tr("read %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Minutes)));
     const auto advice = feed::advise(view, *transaction);
     const auto words = wordsOf(view, *transaction, advice, m_context.session->faultsAllowed());
     const auto put = [](TextLabel* label, const QString& text) {
@@ -333,6 +340,7 @@ void AdvicePane::refresh() {
     m_customer->setProperty("plain", words.customer);
     mark(m_customer, Markup::of(QStringLiteral("<span style='font-size:15px'>\"%1\"</span>"), words.customer));
     m_told->show(*transaction);
+    m_told->parentWidget()->setVisible(!words.customer.isEmpty());  // databases have none
     mark(m_beside, alsoOpen(view, *transaction, theme::tokensOf(this).text));
     put(m_off, off);
     fillActions(words, !off.isEmpty());
@@ -342,10 +350,12 @@ void AdvicePane::refresh() {
     checkOrder(*transaction);
     const QString whyNot = transaction->open() ? whyNotForce(*transaction, advice.verdict) : QString();
     const bool can = off.isEmpty() && transaction->open() && whyNot.isEmpty();
-    m_force->setVisible(transaction->open());
+    m_force->setVisible(transaction->open() && !words.customer.isEmpty());  // else the buttons above end it at all servers
+    // Else it would hand the focus on to what comes next, and the pane scroll there.
+    if (!can && window()->focusWidget() == m_force) restingPlace()->setFocus(Qt::OtherFocusReason);
     m_force->setEnabled(can);
     m_force->setToolTip(can ? tr("Decide for one branch without the coordinator") : !off.isEmpty() ? off : whyNot);
-    put(m_forceWhy, off.isEmpty() ? whyNot : QString());  // to be read without a mouse
+    put(m_forceWhy, off.isEmpty() && !view::is_other_program(view, m_xid.coordinator) ? whyNot : QString());  // to be read without a mouse
 }
 
 void AdvicePane::fillFacts(const view::Transaction& transaction, const AdviceWords& words) {
@@ -357,10 +367,11 @@ void AdvicePane::fillFacts(const view::Transaction& transaction, const AdviceWor
     QList<QPair<QString, QString>> facts;
     for (int i = 0; i < rows.size(); ++i) {
         const auto& reading = readings[static_cast<std::size_t>(i)];
+        if (reading.coordinator && view::is_foreign(view, reading.node)) continue;  // nobody can ask it
         const auto* node = view.node(reading.node);
         const QString says = rows[i].cells[0].plate + u' ' + rows[i].cells[2].text;
         facts.append({reading.lsn ? tr("%1, record %2").arg(says, feed::countText(reading.lsn)) : says,
-                      reading.reached || !node ? rows[i].cells[5].text : wholeAgeText(now - node->since_hlc)});
+                      reading.reached || !node || node->since_hlc == 0 ? rows[i].cells[5].text : wholeAgeText(now - node->since_hlc)});
     }
     m_rests->setFacts(facts);
     Markup why = tr("Not used: ages, retries, trace.");
@@ -376,7 +387,9 @@ void AdvicePane::fillFacts(const view::Transaction& transaction, const AdviceWor
 void AdvicePane::checkOrder(const view::Transaction& transaction) {
     if (!m_order) {
         // What was said of it no longer holds once the payment has moved on.
-        if (!m_resultStays && (transaction.state != m_resultState || transaction.decision != m_resultDecision)) m_resultBox->hide();
+        Standing now = standingOf(transaction);
+        if (m_resultForces) now.forced = m_resultAt.forced;
+        if (!m_resultStays && now != m_resultAt) hideResult();
         return;
     }
     if (!m_order->answered) return;
@@ -385,18 +398,30 @@ void AdvicePane::checkOrder(const view::Transaction& transaction) {
     if (checked.final) m_order.reset();
 }
 
+AdvicePane::Standing AdvicePane::standingOf(const view::Transaction& transaction) {
+    const auto isForced = [](const view::Branch& branch) { return branch.heuristic != events::Heuristic::none; };
+    return {transaction.state, transaction.decision, transaction.request ? transaction.request->asked_hlc : 0,
+            std::count_if(transaction.branches.begin(), transaction.branches.end(), isForced)};
+}
+
+void AdvicePane::hideResult() {
+    if (m_result->hasFocus()) m_reason->setFocus(Qt::OtherFocusReason);
+    m_resultBox->hide();
+}
+
 // `logFilter`: where the Log shows what the words speak of.
 void AdvicePane::showResult(theme::Glyph glyph, const QString& text, const QString& logFilter) {
-    m_resultStays = false;
+    m_resultStays = m_resultForces = false;
     m_resultGlyph->setGlyph(glyph);
     Markup words = text;
     if (!logFilter.isEmpty()) words.add(Markup::link(logFilter, tr("Show its events"), theme::tokensOf(this).text));
     m_result->setMarkup(words);
-    if (const auto t = m_context.feed->view().find(m_xid)) {  // it holds until the payment moves on
-        m_resultState = t->state;
-        m_resultDecision = t->decision;
-    }
+    if (const auto t = m_context.feed->view().find(m_xid)) m_resultAt = standingOf(*t);  // it holds until the payment moves on
     m_resultBox->show();
+    if (!std::exchange(m_fromTop, false)) return;
+    m_body->layout()->activate();
+    m_scroll->verticalScrollBar()->setValue(0);
+    m_scroll->ensureWidgetVisible(m_resultBox, 0, 8);  // in a low window that matters more than what is above it
 }
 
 // At a button of the payment that is shown still.
@@ -410,8 +435,8 @@ void AdvicePane::fillActions(const AdviceWords& words, bool off) {
     const QList<AdviceAction> actions = keeps ? inPlace(m_placed, words.actions) : words.actions;
     QStringList labels{qs(m_xid.text())};  // a button acts for the payment it was made for
     for (const auto& action : actions) labels << QString::number(int(action.act)) + action.label + action.whyNot;
-    const bool asked = m_request->nextStep() != nullptr;  // then that is the first step, and the one main button
-    labels << (asked ? QStringLiteral("asked") : QString());
+    const bool asked = m_request->nextStep() != nullptr;  // then the focus begins there: who opened the request came for it
+    labels << (!asked ? QString() : m_request->hasSaferStep() ? QStringLiteral("asked") : QStringLiteral("only asked"));
     labels << (off ? QStringLiteral("off") : QString()) << (m_watching ? QStringLiteral("watching") : QString());
     if (labels == m_shownActions) return;  // a button under the hand is not replaced
     const bool same = !m_shownActions.isEmpty() && m_shownActions.first() == labels.first();
@@ -425,7 +450,7 @@ void AdvicePane::fillActions(const AdviceWords& words, bool off) {
     const auto* ring = window()->findChild<QFocusFrame*>();
     const bool ringed = ring && ring->isVisible() && ring->widget() == QApplication::focusWidget();
     clear(m_actions);
-    bool first = !asked;
+    bool first = !asked || m_request->hasSaferStep();
     QPushButton *begin = nullptr, *again = nullptr, *next = nullptr;
     for (const auto& action : actions) {
         // To forget a damage is the last step of it, never the thing to press first.

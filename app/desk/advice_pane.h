@@ -13,6 +13,7 @@
 
 class QBoxLayout;
 class QPushButton;
+class QScrollArea;
 class QVBoxLayout;
 
 namespace indoubt::console::desk {
@@ -60,6 +61,7 @@ class AdvicePane : public widgets::Surface {
     void answerRequest(const base::Xid& xid, std::int64_t askedHlc, client::Action action, const QString& reason);
     void showRecord(const AdviceAction& action);
     void abortAtCoordinator();
+    void settle(events::Outcome outcome);
     void forget(const AdviceAction& action);
     void compensate(const AdviceAction& action);
     bool isAimed() const;
@@ -76,6 +78,7 @@ class AdvicePane : public widgets::Surface {
     QList<AdviceAction> m_placed;  // as the buttons stand
     QStringList m_shownActions;
     widgets::PaneHead* m_head;
+    QScrollArea* m_scroll;
     QWidget* m_body;
     widgets::GlyphLabel *m_glyph, *m_resultGlyph;
     widgets::TextLabel *m_title, *m_reason, *m_settles, *m_customer, *m_customerHead, *m_nothing, *m_result, *m_off, *m_why, *m_beside, *m_forceWhy;
@@ -85,11 +88,21 @@ class AdvicePane : public widgets::Surface {
     QBoxLayout* m_halves;
     FactsList *m_rests, *m_next;
     QWidget *m_case, *m_rule, *m_resultBox;
-    view::PaymentState m_resultState = view::PaymentState::active;   // of the payment when the result was shown
-    events::Outcome m_resultDecision = events::Outcome::none;
+    struct Standing {  // what a result speaks of: it is old once that has changed
+        view::PaymentState state = view::PaymentState::active;
+        events::Outcome decision = events::Outcome::none;
+        std::int64_t askedHlc = 0;  // of the last request to force an outcome
+        std::ptrdiff_t forced = 0;  // branches
+        friend bool operator==(const Standing&, const Standing&) = default;
+    };
+    static Standing standingOf(const view::Transaction& transaction);
+    void hideResult();
+    Standing m_resultAt;           // of the payment when the result was shown
+    bool m_resultForces = false;   // it tells of what is forced a moment later
     bool m_resultStays = false;  // somebody else was first: that says why the payment has moved on
     QPushButton *m_force, *m_copyCustomer;
     bool m_watching = false, m_explained = false;
+    bool m_fromTop = false;  // what comes of the order is read from the top on
     bool m_awaits = false;  // the next step: the focus waits for it at what came of the one before
     QPointer<QWidget> m_step;
 };

@@ -6,6 +6,7 @@
 
 #include "advice/remedy.h"
 #include "desk/case_facts.h"
+#include "desk/foreign_words.h"
 #include "desk/words.h"
 #include "events/order.h"
 #include "events/stake.h"
@@ -13,7 +14,10 @@
 #include "feed/evidence.h"
 #include "feed/off_by.h"
 #include "feed/said.h"
+#include "feed/vote_time.h"
 #include "view/damage.h"
+#include "view/foreign.h"
+#include "view/other_program.h"
 #include "view/same_payer.h"
 #include "view/why.h"
 
@@ -43,10 +47,10 @@ AdviceAction deliver(const commit::Advice& advice, bool commits) {
     return {Act::Deliver, count == 1 ? tr("Deliver %1 to 1 branch").arg(commits ? tr("COMMIT") : tr("ROLLBACK")) : tr("Deliver %1 to %2 branches").arg(commits ? tr("COMMIT") : tr("ROLLBACK")).arg(count), advice.node};
 }
 
-// Who is down answers nobody and hears nothing. `node` is empty: nobody has to be started first.
-void offerStart(AdviceWords& words, const view::View& view, base::NodeId node, bool faultsAllowed) {
-    if (!node.empty() && faultsAllowed)
-        words.actions << AdviceAction{Act::Restart, (isSuspended(view, node) ? tr("Resume %1") : tr("Restart %1")).arg(qs(node.name())), node};
+// Who is down answers nobody and hears nothing. Each of them may be the one that knows, or that has to be told.
+void offerStart(AdviceWords& words, const view::View& view, const std::vector<base::NodeId>& nodes, bool faultsAllowed) {
+    if (!faultsAllowed) return;
+    for (const auto node : nodes) words.actions << AdviceAction{Act::Restart, startLabel(view, node), node};
 }
 
 // A coordinator that is not there answers nobody, and nobody can read its log. Branches that cooperate ask each other, too.
@@ -75,7 +79,7 @@ void fillOutOfReach(AdviceWords& words, const view::View& view, const view::Tran
     words.reason = proofOf(advice);
     words.reason.add(Markup::of(tr("Both endings are possible. <b>How long it has waited is not evidence.</b>")));
     words.settles = feed::ended(feed::said(advice::settled_by(advice)));
-    offerStart(words, view, advice::start_first(view, advice), faultsAllowed);
+    offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
     words.actions << AdviceAction{Act::AskCoordinator, tr("Ask again now"), t.xid.coordinator};
     words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator};
     words.rule = tr("With this protocol %1 does not decide alone: a majority does. Those out of reach may be one, and may have ended it either way.").arg(T);
@@ -89,7 +93,7 @@ void fillLost(AdviceWords& words, const view::View& view, const view::Transactio
     words.reason = tr("%1 has lost its records of that time, and no branch that answers knows the decision. Both endings are possible.").arg(T);
     if (advice.would_settle.empty()) words.settles = feed::ended(tr("a person's decision, the same at every branch"));
     else words.settles = feed::ended(feed::said(advice::settled_by(advice)));
-    offerStart(words, view, advice::start_first(view, advice), faultsAllowed);
+    offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
     words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator};
     words.rule = tr("A coordinator without a record proves an abort only if its log is whole. What its customer was told may say how it was decided.");
 }
@@ -143,7 +147,7 @@ void fillAgainst(AdviceWords& words, const view::View& view, const view::Transac
         words.actions << AdviceAction{Act::AskCoordinator, tr("Ask again now"), T};
     } else if (!feed::reached(view, T)) {
         words.reason.add(tr("If %1 comes back without a decision, it rolls back as well.").arg(qs(T.name())));
-        offerStart(words, view, T, faultsAllowed);
+        offerStart(words, view, {T}, faultsAllowed);
     }
     words.rule = tr("What was forced is an operator's choice, no knowledge of the decision. ") + tr("No step is safe that can end the payment the other way.");
 }
@@ -171,8 +175,9 @@ void fillOpen(AdviceWords& words, const view::View& view, const view::Transactio
     words.title = tr("Undetermined");
     words.reason = Markup::of(tr("Nobody we can reach knows, and both endings are possible. Every branch that answers said YES; only %1 may have decided. <b>How long it has waited is not evidence.</b>"), T);
     words.settles = feed::ended(feed::said(advice::settled_by(advice)));
-    const auto start = advice::start_first(view, advice);
-    offerStart(words, view, start.empty() && !feed::reached(view, t.xid.coordinator) ? t.xid.coordinator : start, faultsAllowed);
+    auto start = advice::all_to_start(view, advice);
+    if (start.empty() && !feed::reached(view, t.xid.coordinator)) start.push_back(t.xid.coordinator);
+    offerStart(words, view, start, faultsAllowed);
     offerAsking(words, view, t);
     if (feed::reached(view, t.xid.coordinator)) words.actions << AdviceAction{Act::ReadLog, tr("Read %1's log").arg(T), t.xid.coordinator};
     words.actions << AdviceAction{Act::TellMe, tr("Tell me when %1 answers").arg(T), t.xid.coordinator};
@@ -251,13 +256,13 @@ void fillSafe(AdviceWords& words, const view::View& view, const view::Transactio
     AdviceAction tell = advice.ground == Ground::quorum_chose ? AdviceAction{Act::AskCoordinator, tr("Ask again now"), t.xid.coordinator} : deliver(advice, commits);
     const auto start = advice::start_first(view, advice);
     if (!start.empty()) tell.whyNot = (isSuspended(view, start) ? tr("Resume %1 first: no branch that waits for this can hear it.") : tr("Start %1 first: no branch that waits for this is up.")).arg(qs(start.name()));
-    offerStart(words, view, start, faultsAllowed);
+    offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
     words.actions << tell;
     if (advice.lsn) words.actions << AdviceAction{Act::ShowRecord, tr("Show the record"), advice.node, {}, advice.lsn};
     if (!feed::reached(view, t.xid.coordinator)) words.actions << AdviceAction{Act::TellMe, tr("Tell me when %1 answers").arg(qs(t.xid.coordinator.name())), t.xid.coordinator};
 }
 
-void fillFence(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice) {
+void fillFence(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
     words.glyph = theme::Glyph::Clock;
     words.title = tr("Safe after one step");
     if (advice.ground == Ground::quorum_in_reach || advice.ground == Ground::one_way_left) {
@@ -271,6 +276,15 @@ void fillFence(AdviceWords& words, const view::View& view, const view::Transacti
         words.reason = tr("%1 still collects votes. An abort there is the coordinator's own decision: every branch will follow it, and nothing is forced.").arg(qs(advice.node.name()));
         words.actions << AdviceAction{Act::AbortAtCoordinator, tr("Abort at %1").arg(qs(advice.node.name())), advice.node};
         words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), advice.node};
+    } else if (const auto start = advice::start_first(view, advice); !start.empty()) {
+        const auto* away = view.node(advice.node);
+        const QString reason = away && away->state == view::NodeState::suspended
+                                   ? tr("%1 was suspended before this payment began. So it has not voted, and without its YES nobody commits. "
+                                        "It can be ended as soon as %2 is back.")
+                                   : tr("%1 was down before this payment began. So it has not voted, and without its YES nobody commits. It can be ended as soon as %2 is back.");
+        words.reason = reason.arg(nodeTitle(view, advice.node), qs(start.name()));
+        offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
+        words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator};
     } else {
         words.reason = tr("%1 has not voted. Once its refusal is on disk, no commit is possible. If it has voted meanwhile, nothing changes and we look again.").arg(nodeTitle(view, advice.node));
         words.actions << AdviceAction{Act::AskToRefuse, tr("Ask %1 to refuse").arg(qs(advice.node.name())), advice.node};
@@ -311,6 +325,19 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
     }
 }
 
+// Some servers committed and others did not, and a person has put the data right since. Who still has to hear of the decision does.
+void fillPutRight(AdviceWords& words, const view::Transaction& t) {
+    words.glyph = theme::Glyph::Check;
+    words.title = tr("Ended both ways, put right");
+    words.reason = (t.decision == events::Outcome::commit ? tr("The decision is COMMIT, and %1 had rolled back.") : tr("The decision is ROLLBACK, and %1 had committed.")).arg([&] {
+        std::vector<base::NodeId> against;
+        for (const auto& branch : t.branches)
+            if (branch.damage) against.push_back(branch.node);
+        return namesOf(against, tr(" and "));
+    }());
+    words.reason.add(tr("Its data is right again.") + orderedText(t, events::OrderKind::forget));
+}
+
 }  // namespace
 
 bool isSuspended(const view::View& view, base::NodeId node) {
@@ -318,9 +345,13 @@ bool isSuspended(const view::View& view, base::NodeId node) {
     return row && row->state == view::NodeState::suspended;
 }
 
+QString startLabel(const view::View& view, base::NodeId node) {
+    return (isSuspended(view, node) ? tr("Resume %1") : tr("Restart %1")).arg(qs(node.name()));
+}
+
 QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Transaction& t, std::int64_t nowHlc, const feed::Session& session) {
     QList<QPair<QString, QString>> steps;
-    if (!t.open()) return steps;
+    if (!t.open() || view::is_foreign(view, t.xid.coordinator)) return steps;
     const QString T = qs(t.xid.coordinator.name());
     std::uint32_t asks = 0;
     std::int64_t last = 0;
@@ -337,6 +368,9 @@ QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Tra
         if (asks && last) steps.append({tr("asked %1 so far, last").arg(feed::counted(asks, tr("once"), tr("%1 times"))), nowHlc - last < 1'000'000'000 ? tr("now") : tr("%1 ago").arg(wholeAgeText(nowHlc - last))});
     }
     if (t.decision != events::Outcome::none && !feed::reached(view, t.xid.coordinator)) steps.append({tr("%1 tells all as soon as it is back").arg(T), {}});
+    if (const std::int64_t ms = feed::voteTimeMs(session); ms > 0 && feed::coordinatorFact(view, t) == commit::Fact::preparing)
+        steps.append({tr("%1 gives up by itself, and aborts").arg(T),
+                      tr("in %1").arg(wholeAgeText(std::max<std::int64_t>(t.begun_hlc + ms * 1'000'000 - nowHlc, 0)))});
     if (t.payment && t.payment->due_at_ns) steps.append({tr("due"), feed::dueText(t.payment->due_at_ns, nowHlc, session.zone())});
     return steps;
 }
@@ -355,6 +389,11 @@ Markup alsoOpen(const view::View& view, const view::Transaction& t, const QColor
 
 AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
     AdviceWords words;
+    if (view::is_foreign(view, t.xid.coordinator)) {
+        fillForeign(words, view, t, advice);
+        if (view::put_right(t)) fillPutRight(words, t);
+        return words;
+    }
     words.customer = feed::customerWords(view, t);
     switch (advice.verdict) {
         case Verdict::undetermined:
@@ -363,7 +402,7 @@ AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const co
             break;
         case Verdict::safe_to_commit:
         case Verdict::safe_to_roll_back: fillSafe(words, view, t, advice, faultsAllowed); break;
-        case Verdict::safe_once_fenced: fillFence(words, view, t, advice); break;
+        case Verdict::safe_once_fenced: fillFence(words, view, t, advice, faultsAllowed); break;
         case Verdict::settled: fillSettled(words, view, t, advice); break;
     }
     return words;

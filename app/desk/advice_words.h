@@ -10,7 +10,7 @@
 
 namespace indoubt::console::desk {
 
-enum class Act { None, AskCoordinator, Restart, TellMe, Deliver, AbortAtCoordinator, AskToRefuse, ShowRecord, Forget, ReadLog, Compensate };
+enum class Act { None, AskCoordinator, Restart, TellMe, Deliver, AbortAtCoordinator, AskToRefuse, ShowRecord, Forget, ReadLog, Compensate, SettleCommit, SettleRollback, ReadDecisions };
 
 struct AdviceAction {
     Act act = Act::None;
@@ -32,6 +32,7 @@ struct AdviceWords {
 };
 
 bool isSuspended(const view::View& view, base::NodeId node);  // it is resumed, and not restarted
+QString startLabel(const view::View& view, base::NodeId node);  // "Resume C"
 // What happens by itself, and when: who asks again, what is sent, the cut-off. Words and a time or an age.
 QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Transaction& transaction, std::int64_t nowHlc, const feed::Session& session);
 // What else of the same payer is not settled, each a link with its xid, of many the rest as one with a filter; empty: nothing.

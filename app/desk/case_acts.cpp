@@ -94,11 +94,12 @@ void CasePane::handOver() {
     const bool mine = from == m_context.session->actor();
     const QString done = mine ? tr("Released: others see that it is free.") : tr("Claimed: others see that you work on it.");
     if (from.empty()) leaveClaim();
-    if (from.empty()) return remark(m_xid, client::Action::claim, {}, {}, done);
+    if (from.empty()) return send(remarkOn(m_xid, client::Action::claim, {}, {}, 0), done);
     auto* dialog = new HandOverDialog(m_context, m_xid, from, this);
     connect(dialog, &HandOverDialog::decided, this, [this, owner, from, mine, done, xid = m_xid](const QString& words, qint64 lookAgainNs) {
         const std::string now = owner(xid);
-        if (now == from) return remark(xid, mine ? events::OrderKind::release_claim : client::Action::claim, words, {}, done, lookAgainNs);
+        const auto action = mine ? events::OrderKind::release_claim : client::Action::claim;
+        if (now == from) return send(remarkOn(xid, action, words, {}, lookAgainNs), done);
         m_context.navigator->say(named(xid, now.empty() ? tr("Not recorded. It has been released since.")
                                                         : tr("Not recorded. %1 has claimed it since.").arg(qs(now))),
                                  true);
@@ -108,36 +109,44 @@ void CasePane::handOver() {
 
 void CasePane::writeNote() {
     auto* dialog = new NoteDialog(m_context, m_xid, this);
-    // What could not be recorded stands there again, as it was typed. It may have been recorded all the same, after the answer was due: the
-    // same words have the same key, and are written once.
-    auto keys = std::make_shared<std::map<std::pair<QString, QString>, std::string>>();
+    // What could not be recorded stands there again, as it was typed. Without an answer it may be recorded all the same: the same words are
+    // sent again as they were, with their key and their time, and are written once. What was refused is refused for good by its key.
+    auto unanswered = std::make_shared<std::map<QStringList, client::OrderRequest>>();
     connect(dialog, &NoteDialog::written, this,
-            [this, dialog, keys, xid = m_xid](const QString& words, const QString& ticket, qint64 lookAgainNs) {
-                std::string& key = (*keys)[{words, ticket}];
-                if (key.empty()) key = feed::newKey();
-                const auto then = [dialog = QPointer<NoteDialog>(dialog)](bool recorded) {
-                    if (dialog && recorded) dialog->deleteLater();
-                    if (dialog && !recorded) dialog->open();
+            [this, dialog, unanswered, xid = m_xid](const QString& words, const QString& ticket, const QString& due, qint64 lookAgainNs) {
+                const QStringList typed{words, ticket, due};
+                const auto [sent, first] = unanswered->try_emplace(typed);
+                if (first) sent->second = remarkOn(xid, client::Action::note, words, ticket, lookAgainNs);
+                const auto then = [dialog = QPointer<NoteDialog>(dialog), unanswered,
+                                   typed](const base::Result<client::OrderReply>& reply) {
+                    const auto is = [&](base::ErrorCode code) { return !reply.ok() && reply.error().code == code; };
+                    if (!is(base::ErrorCode::deadline_exceeded) && !is(base::ErrorCode::unavailable)) unanswered->erase(typed);
+                    if (dialog && reply.ok()) dialog->deleteLater();
+                    if (dialog && !reply.ok()) dialog->open();
                 };
-                remark(xid, client::Action::note, words, ticket, tr("The note is in the log, under History."), lookAgainNs, then, key);
+                send(sent->second, tr("The note is in the log, under History."), then);
             });
     dialog->open();
 }
 
-void CasePane::remark(const base::Xid& xid, client::Action action, const QString& words, const QString& ticket, const QString& done,
-                      qint64 lookAgainNs, const std::function<void(bool recorded)>& then, const std::string& key) {
+client::OrderRequest CasePane::remarkOn(const base::Xid& xid, client::Action action, const QString& words, const QString& ticket,
+                                        qint64 lookAgainNs) const {
     client::OrderRequest request;
     request.xid = xid;
     request.action = action;
     request.look_again_ns = lookAgainNs;
     m_context.session->sign(request, words.toStdString(), ticket.toStdString());
-    if (!key.empty()) request.idempotency_key = key;
+    return request;
+}
+
+void CasePane::send(const client::OrderRequest& remark, const QString& done,
+                    const std::function<void(const base::Result<client::OrderReply>&)>& then) {
     m_context.executor->run(
-        this, done, [request](client::OperatorClient& c) { return c.order(request); },
-        [this, xid, done, then](const base::Result<client::OrderReply>& reply) {
+        this, done, [remark](client::OperatorClient& c) { return c.order(remark); },
+        [this, xid = remark.xid, done, then](const base::Result<client::OrderReply>& reply) {
             m_context.navigator->say(named(xid, reply.ok() ? done : tr("Not recorded. %1").arg(feed::errorText(reply.error()))),
                                      !reply.ok());
-            if (then) then(reply.ok());
+            if (then) then(reply);
         });
 }
 

@@ -6,6 +6,7 @@
 #include <set>
 #include <tuple>
 
+#include "advice/foreign.h"
 #include "desk/case_cells.h"
 #include "desk/request_box.h"
 #include "desk/words.h"
@@ -15,6 +16,7 @@
 #include "feed/reasons.h"
 #include "feed/said.h"
 #include "view/damage.h"
+#include "view/foreign.h"
 #include "view/iso_status.h"
 #include "view/why.h"
 
@@ -41,8 +43,18 @@ QString readText(const view::View& view, base::NodeId node, const feed::Session&
     return feed::reached(view, node) ? tr("now") : feed::timeText(row->last_hlc, session.zone(), feed::Precision::Seconds);
 }
 
+// Its log may tell, and that is read elsewhere.
+CellRow foreignRow(const view::Transaction& t) {
+    const auto node = t.xid.coordinator;
+    const QString kept = feed::said(advice::kept_where(t));
+    CellRow row;
+    row.cells = {plate(node), text(qs(node.name())), Cell{tr("cannot be asked"), Tone::Text, Glyph::Undetermined}, text(kept.isEmpty() ? tr("not known") : kept, Tone::Muted), text(tr("its log decides"), Tone::Muted), text(QStringLiteral("–"), Tone::Muted)};
+    return row;
+}
+
 CellRow managerRow(const view::View& view, const view::Transaction& t, const commit::Reading& reading, const feed::Session& session) {
     const auto node = reading.node;
+    if (view::is_foreign(view, node)) return foreignRow(t);
     CellRow row;
     Cell says;
     QString record, means;
@@ -80,12 +92,12 @@ CellRow managerRow(const view::View& view, const view::Transaction& t, const com
     return row;
 }
 
-CellRow branchRow(const view::View& view, const view::Branch& branch, bool against, bool over, const feed::Session& session) {
+CellRow branchRow(const view::View& view, const view::Transaction& t, const view::Branch& branch, bool against, const feed::Session& session) {
     CellRow row;
     Cell says;
     QString record, means;
     const bool within = feed::reached(view, branch.node);
-    switch (feed::branchFact(view, branch)) {
+    switch (feed::branchFact(view, t, branch)) {
         case commit::Fact::forced_commit:
         case commit::Fact::forced_rollback: {
             const bool commits = branch.heuristic == Heuristic::commit;
@@ -127,7 +139,7 @@ CellRow branchRow(const view::View& view, const view::Branch& branch, bool again
         case commit::Fact::nothing:
             says = {branch.waiting ? tr("waits for a lock") : tr("has not voted"), Tone::Text, branch.waiting ? Glyph::Lock : Glyph::VotePending};
             record = tr("none");
-            if (!over) means = feed::said(view::meaning::not_voted);
+            if (t.open()) means = feed::said(view::meaning::not_voted);
             break;
         default:
             says = {tr("no answer"), Tone::Text, Glyph::Crash};
@@ -156,7 +168,7 @@ QList<CellRow> evidenceRows(const view::View& view, const view::Transaction& t, 
         if (reading.coordinator) rows << managerRow(view, t, reading, session);
     const auto against = feed::forcedAgainst(view, t).branches;
     for (const auto& branch : t.branches) {
-        rows << branchRow(view, branch, std::find(against.begin(), against.end(), branch.node) != against.end(), !t.open(), session);
+        rows << branchRow(view, t, branch, std::find(against.begin(), against.end(), branch.node) != against.end(), session);
         // Forgotten damage was not put right: somebody answers for it with their name.
         const bool signed_off = branch.damage && branch.phase == BranchPhase::forgotten && branch.closed_by;
         if (signed_off) rows.last().cells[4].text = tr("signed off by %1: %2").arg(qs(branch.closed_by->actor), qs(branch.closed_by->reason));
@@ -198,6 +210,13 @@ QList<CellRow> referenceRows(const view::Transaction& t, const feed::Session& se
     auto add = [&](const QString& what, const QString& value, Tone tone = Tone::Text) {
         if (!value.isEmpty()) rows << CellRow{{text(what, Tone::Muted), text(value, tone)}};
     };
+    if (t.payment && session.databases()) {
+        add(tr("its manager's name for it"), qs(t.payment->refs.reference), Tone::Reference);
+        add(tr("made by"), feed::said(advice::made_by(t)));
+        add(tr("its decision is kept"), feed::said(advice::kept_where(t)));
+        add(tr("xid"), qs(t.xid.text()), Tone::Mono);
+        return rows;
+    }
     add(tr("xid"), qs(t.xid.text()), Tone::Mono);
     if (!t.payment) return rows;
     const auto& p = *t.payment;
@@ -237,7 +256,7 @@ QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed:
     const auto addLapse = [&] {
         CellRow row;
         row.cells = {text(feed::timeText(request->changed_hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(qs(request->asked_by), Tone::Reference), text({}),
-                     text(tr("the request has lapsed")), text(factsText(request->changed), Tone::Muted)};
+                     text(tr("the request has lapsed")), text(feed::factsText(request->changed), Tone::Muted)};
         rows << row;
         lapsed = false;
     };
@@ -248,13 +267,13 @@ QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed:
         const auto order = events::as_given(told ? note->order : written ? record->order : nullptr);
         if (!order || (written && given.contains(nameOf(event, *order)))) continue;
         const auto lapse = events::lapse_of(*order);
-        const bool stands = request && request->end == view::ForceRequest::End::none;
-        if (stands && lapse && lapse->asked_hlc == request->asked_hlc) continue;  // addLapse() says it
+        const bool unanswered = request && request->end == view::ForceRequest::End::none;
+        if (unanswered && lapse && lapse->asked_hlc == request->asked_hlc) continue;  // addLapse() says it
         const bool refused = event.kind == events::EventKind::refuse;
         if (lapsed && event.hlc > request->changed_hlc) addLapse();
         CellRow row;
-        row.cells = {text(feed::timeText(event.hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(qs(order->actor), Tone::Reference), plate(event.node),
-                     text(refused ? tr("refused: %1").arg(feed::said(note->text)) : feed::orderText(order->action)), text(feed::reasonText(order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
+        row.cells = {text(feed::timeText(event.hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(feed::actorText(order->actor, order->action), Tone::Reference), plate(event.node),
+                     text(refused ? tr("refused: %1").arg(feed::said(note->text)) : feed::orderText(order->action)), text(feed::reasonText(order->actor, order->action, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
                           (order->look_again_ns > 0 ? u' ' + tr("Look again %1.").arg(feed::momentText(order->look_again_ns, event.hlc, session.zone(), feed::Precision::Minutes)) : QString()), Tone::Muted)};
         rows << row;
     }
@@ -303,6 +322,11 @@ QString accountsLine(const view::View& view, const view::Transaction& t, bool ba
             else between << where;
         }
         parts.prepend(between.join(QStringLiteral(" → ")));
+    }
+    if (view::is_foreign(view, t.xid.coordinator)) {
+        QStringList servers;
+        for (const auto& branch : t.branches) servers << qs(branch.node.name());
+        parts = {tr("prepared at %1").arg(feed::listed(servers))};
     }
     parts << tr("xid %1").arg(qs(t.xid.short_text()));
     if (t.payment && !t.payment->refs.end_to_end_id.empty()) parts << tr("e2e %1").arg(qs(t.payment->refs.end_to_end_id));

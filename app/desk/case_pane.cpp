@@ -16,6 +16,7 @@
 #include "desk/case_remark.h"
 #include "desk/force_dialog.h"
 #include "desk/forced_words.h"
+#include "desk/servers_pane.h"
 #include "events/order.h"
 #include "feed/reasons.h"
 #include "feed/reports.h"
@@ -42,8 +43,6 @@ using theme::TextRole;
 using widgets::Ink;
 
 namespace {
-
-enum Tab { Evidence, Money, Events, References, History };
 
 int tableHeight(int rows) { return theme::grid::tableHead + rows * theme::grid::row; }
 
@@ -98,6 +97,7 @@ CasePane::CasePane(const feed::Context& context, QWidget* parent) : Surface(pare
     });
     addCommands();
     setTableColumns();
+    if (m_servers) m_tab->setCurrentIndex(Money);
     refresh();
 }
 
@@ -169,59 +169,6 @@ QWidget* CasePane::makeHead() {
     return head;
 }
 
-widgets::DataTable* CasePane::addTable(const char* object, const QString& name, const QList<widgets::Column>& columns, const QList<int>& amounts, int plate) {
-    auto* model = new widgets::CellsModel(columns, this);
-    auto* table = new widgets::DataTable(object, name, model, this);
-    for (const int column : amounts) table->setItemDelegateForColumn(column, new widgets::AmountDelegate(table));
-    if (plate >= 0) table->setItemDelegateForColumn(plate, new widgets::PlateDelegate(table));
-    m_tables << table;
-    m_models << model;
-    return table;
-}
-
-QWidget* CasePane::makeEvidence() {
-    m_stack = new QStackedWidget(m_case);
-    constexpr auto right = Qt::AlignRight;
-    m_stack->addWidget(addTable("evidenceTable", tr("Evidence per node"),
-                                {{"node", {}, 36}, {"title", tr("node"), 112}, {"says", tr("says"), 152}, {"record", tr("record on disk"), 172}, {"means", tr("means"), -1}, {"read", tr("read"), 72, right}}, {}, 0));
-    m_stack->addWidget(addTable("caseMoneyTable", tr("Money of this payment"),
-                                {{"account", tr("account"), -1}, {"leg", tr("leg"), 72}, {"amount", tr("this payment"), 128, right}, {"booked", tr("booked"), 144, right}, {"held", tr("on hold"), 128, right}}, {2, 3, 4}));
-    m_stack->addWidget(addTable("caseEventsTable", tr("Events of this payment"),
-                                {{"number", QStringLiteral("#"), 48, right}, {"node", {}, 36}, {"time", tr("time"), 108}, {"event", tr("event"), -1}, {"on_disk", tr("on disk"), 104}}, {}, 1));
-    m_stack->addWidget(addTable("caseReferencesTable", tr("References of this payment"), {{"reference", tr("reference"), 168}, {"value", tr("value"), -1}}));
-    m_stack->addWidget(addTable("historyTable", tr("Orders for this payment"),
-                                {{"time", tr("time"), 80}, {"who", tr("who"), 96}, {"node", {}, 36}, {"order", tr("order", "an operator's"), 92, Qt::AlignLeft, widgets::Tone::Text, false, true}, {"reason", tr("reason"), -1}}, {}, 2));
-    for (const Tab sorted : {Money, References, History}) m_tables[sorted]->sortByHead();  // nodes and events have an order of their own
-    auto* body = new QWidget(m_case);
-    auto* lines = theme::tight<QVBoxLayout>(body);
-    lines->addWidget(m_stack, 1);
-    auto* whole = new widgets::RowText(m_tables[History], {3, 4}, body);  // what was ordered, and why
-    whole->setObjectName(QStringLiteral("historyWhole"));
-    connect(m_tables[History], &widgets::DataTable::rowActivated, whole, &widgets::RowText::read);
-    lines->addWidget(whole);
-    auto* pane = new widgets::Pane(tr("Evidence"), body, m_case);
-    pane->head()->setRemark(tr("durable facts only"));
-    m_tab = new widgets::SegmentedControl({tr("Evidence"), tr("Money"), tr("Events"), tr("References"), tr("History")}, pane);
-    m_tab->setObjectName(QStringLiteral("caseTab"));
-    m_tab->setAccessibleName(tr("What to show of this payment"));
-    pane->head()->addRight(m_tab);
-    connect(m_tab, &widgets::SegmentedControl::currentChanged, this, [this, pane](int tab) {
-        m_stack->setCurrentIndex(tab);
-        pane->head()->setTitle(m_tab->label(tab).section(u' ', 0, 0));
-        pane->head()->setRemark(tab == Evidence && !m_narrow ? tr("durable facts only") : QString());
-        refresh();
-    });
-    auto* again = widgets::secondaryButton(tr("Read again"), pane, true);
-    again->setObjectName(QStringLiteral("readAgain"));
-    m_again = again;
-    pane->head()->addRight(again);
-    connect(again, &QPushButton::clicked, this, &CasePane::readAgain);
-    m_evidenceHead = pane->head();
-    // The branch that is chosen here is the one the preview below speaks of.
-    connect(m_tables[Evidence], &widgets::DataTable::rowChosen, this, [this] { refresh(); });
-    return pane;
-}
-
 QWidget* CasePane::makeWhatIf() {
     auto* body = new QWidget(m_case);
     auto* lines = theme::tight<QVBoxLayout>(body);
@@ -262,7 +209,8 @@ void CasePane::refresh() {
     const auto evidence = evidenceRows(view, *transaction, now, *m_context.session, !m_context.feed->actable());
     m_models[Evidence]->setRows(evidence);
     followRequest(*transaction, other);
-    if (tab == Money) m_models[Money]->setRows(moneyRows(view, *transaction, *m_context.session));
+    if (tab == Money && m_servers) m_servers->showFor(*transaction, m_timeline->payment()->model()->events);
+    else if (tab == Money) m_models[Money]->setRows(moneyRows(view, *transaction, *m_context.session));
     if (tab == References) m_models[References]->setRows(referenceRows(*transaction, *m_context.session));
     // The same events as in the diagram, those of its nodes that befell it included: both say one number.
     if (const auto& shown = m_timeline->payment()->model(); other || shown != m_eventsShown || transaction->request != m_requestShown) {
@@ -333,7 +281,9 @@ void CasePane::readAgain() {
         if (!answer.ok()) return m_context.navigator->say(named(xid, feed::errorText(answer.error())), true);
         const auto shown = m_context.feed->newest().find(xid);
         const bool same = shown && *answer && shown->state == (*answer)->state && shown->decision == (*answer)->decision;
-        m_context.navigator->say(named(xid, same ? tr("Read again: unchanged.") : tr("Read again: it has changed to %1.").arg(*answer ? feed::stateWord(**answer) : tr("not known"))));
+        // What waits for it there, and what it costs, changes while its state stays.
+        const QString still = m_context.session->databases() && *answer ? tr("Read again: still %1.").arg(feed::stateWord(**answer)) : tr("Read again: unchanged.");
+        m_context.navigator->say(named(xid, same ? still : tr("Read again: it has changed to %1.").arg(*answer ? feed::stateWord(**answer) : tr("not known"))));
     });
 }
 
@@ -355,15 +305,17 @@ void CasePane::fitReference() {
 void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     m_reference->setText(feed::referenceText(t));
     const auto currency = t.payment ? t.payment->amount.currency : base::Currency{};
-    if (t.payment) m_amount->setAmount(feed::amountOf(t.payment->amount));
+    if (t.payment) m_amount->setAmount(feed::amountOf(t.payment->amount)), m_amount->setVisible(!m_context.session->databases());
     m_parties->setText(feed::partiesText(t));
     m_state->setState(feed::stateOf(t), timeline::stateSpan(t, now));
+    const bool decided = t.state == view::PaymentState::committing || t.state == view::PaymentState::aborting;
+    if (m_context.session->databases() && decided && !t.damage) m_state->setText(tr("decided, not carried out"));
     const bool forced = t.heuristic != events::Heuristic::none;
     m_heuristic->setVisible(forced && !t.damage);
     m_heuristic->setText(tr("forced: %1").arg(forcedWays(t)));
     const std::int64_t due = t.look_again_ns ? t.look_again_ns : t.next_due_ns();  // the payment's own due time stands in the advice, too
     m_due->setVisible(due != 0 && (t.open() || t.look_again_ns != 0));
-    m_due->setText((t.look_again_ns ? tr("look again %1") : tr("due %1")).arg(feed::dueText(due, now, m_context.session->zone())));
+    m_due->setText((t.look_again_ns ? tr("look again %1") : tr("due %1")).arg(t.look_again_ns ? feed::hourText(due, now, m_context.session->zone()) : feed::dueText(due, now, m_context.session->zone())));
     m_held->setVisible(t.held_minor() > 0);
     m_held->setText(tr("%1 on hold").arg(feed::amountText(t.held_minor(), currency)));
     const auto waiting = m_context.feed->view().waiting_behind(t.xid).size();
@@ -426,7 +378,7 @@ void CasePane::fillWhatIfChoices(const view::Transaction& transaction) {
 }
 
 void CasePane::showWhatIf(const view::Transaction& t) {
-    const bool useful = t.open() && t.payment && !forceable(m_context.feed->view(), t).empty();
+    const bool useful = t.open() && t.payment && !t.payment->legs.empty() && !forceable(m_context.feed->view(), t).empty();
     m_whatIfPane->setVisible(useful);
     if (!useful) return;
     // With the decision known there is nothing left to weigh: only what delivering it will do.

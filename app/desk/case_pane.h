@@ -37,6 +37,7 @@ class CasePane : public widgets::Surface {
     void resizeEvent(QResizeEvent*) override;
 
   private:
+    enum Tab { Evidence, Money, Events, References, History };  // Money: where databases are shown, what their servers tell
     QWidget* makeHead();
     QWidget* makeEvidence();
     QWidget* makeWhatIf();
@@ -54,8 +55,10 @@ class CasePane : public widgets::Surface {
     void writeNote();
     void followEvent();
     QString named(const base::Xid& xid, const QString& text) const;
-    void remark(const base::Xid& xid, client::Action action, const QString& words, const QString& ticket, const QString& done,
-                qint64 lookAgainNs = 0, const std::function<void(bool recorded)>& then = {}, const std::string& key = {});
+    client::OrderRequest remarkOn(const base::Xid& xid, client::Action action, const QString& words, const QString& ticket,
+                                  qint64 lookAgainNs) const;
+    void send(const client::OrderRequest& remark, const QString& done,
+              const std::function<void(const base::Result<client::OrderReply>&)>& then = {});
     void showWhatIf(const view::Transaction& transaction);
     void layOut();
     void setTableColumns();
@@ -84,6 +87,7 @@ class CasePane : public widgets::Surface {
     bool m_narrow = false;
     QWidget* m_whatIfPane;
     class WaitingPane* m_waiting;
+    class ServersPane* m_servers = nullptr;  // null: the window shows payments
     widgets::PaneHead *m_evidenceHead, *m_whatIfHead;
     widgets::SegmentedControl* m_choice = nullptr;
     std::vector<std::optional<Force>> m_choices;

@@ -3,6 +3,7 @@
 
 #include <QBoxLayout>
 #include <QEvent>
+#include <algorithm>
 #include <cmath>
 #include <limits>
 
@@ -37,15 +38,21 @@ Remark remarkOf(const std::string& actor, const std::string& action, const std::
 // payment itself knows its last order only: a claim without words does not take away what was said before.
 QString latestRemarks(const view::Transaction& payment, const std::vector<events::Event>& events) {
     Remark last, note;
+    // What the log of another program says of it, or a server: the advice has that.
+    const auto isOfProgram = [&](const std::string& actor) {
+        return payment.payment && payment.payment->legs.empty() &&
+               (actor == payment.xid.coordinator.name() || std::any_of(payment.branches.begin(), payment.branches.end(),
+                                                                       [&](const auto& branch) { return branch.node.name() == actor; }));
+    };
     const auto take = [&](const Remark& remark) {
         if (remark.words.isEmpty()) return;
         if (remark.hlc >= last.hlc) last = remark;
         if (remark.note && remark.hlc >= note.hlc) note = remark;
     };
     for (const auto& event : events)
-        if (const auto order = event.xid == payment.xid ? view::given_order(event) : std::nullopt)
+        if (const auto order = event.xid == payment.xid ? view::given_order(event) : std::nullopt; order && !isOfProgram(order->actor))
             take(remarkOf(order->actor, order->action, order->reason, event.hlc));
-    if (const auto& order = payment.order)
+    if (const auto& order = payment.order; order && !isOfProgram(order->actor))
         take(remarkOf(order->actor, order->action, order->reason, std::numeric_limits<std::int64_t>::max()));
     return note.words.isEmpty() || note.words == last.words ? last.words : last.words + u'\n' + note.words;
 }

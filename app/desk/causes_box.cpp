@@ -16,6 +16,8 @@
 
 namespace indoubt::console::desk {
 
+static constexpr qint64 second_click_ms = 1000, pressed_for_ms = 10'000;  // later a hand aims anew
+
 CausesBox::CausesBox(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
     setObjectName(QStringLiteral("deskCauses"));
     auto* lines = theme::tight<QVBoxLayout>(this);
@@ -58,10 +60,26 @@ void CausesBox::refresh() {
         return std::find_if(m_causes.begin(), m_causes.end(), [&](const auto& cause) { return feed::keyOf(cause) == key; });
     };
     auto whole = withKey(m_whole);
-    const bool aimed = widgets::isHandOn(this);
+    // Who has pressed aims no more: once a second click can no longer come, the card tells what waits by then.
+    const bool over = whole == m_causes.end() || whole->over();
+    const bool done = over && m_pressed.isValid() && m_pressed.hasExpired(second_click_ms) && !m_pressed.hasExpired(pressed_for_ms);
+    const bool aimed = widgets::isHandOn(this) && !done;
     if (aimed && m_card && whole == m_causes.end()) {
         m_nothing->hide();
-        m_card->setText({theme::Glyph::Check, tr("Over"), {}, tr("nothing waits"), {}, {}, tr("Nothing is to be done."), {}, false, {}});
+        if (feed::heldUp(m_causes) > 0)
+            m_card->setText({theme::Glyph::Check,
+                             tr("Over"),
+                             {},
+                             tr("others wait by now"),
+                             {},
+                             {},
+                             tr("The line below says for what."),
+                             {},
+                             false,
+                             {}});
+        else
+            m_card->setText(
+                {theme::Glyph::Check, tr("Over"), {}, tr("nothing waits"), {}, {}, tr("Nothing is to be done."), {}, false, {}});
         for (auto* button : m_card->findChildren<QPushButton*>()) {
             widgets::restFocus(button);
             button->setEnabled(false);
@@ -74,8 +92,10 @@ void CausesBox::refresh() {
     if (whole == m_causes.end() || !aimed)
         whole = std::find_if(m_causes.begin(), m_causes.end(), [](const auto& cause) { return !cause.payments.empty(); });
     if (whole == m_causes.end()) whole = m_causes.begin();
-    if (const auto chosen = withKey(m_chosen); chosen != m_causes.end()) whole = chosen;
+    const bool othersWait = feed::heldUp(m_causes) > 0;  // then what is over takes nobody's place
+    if (const auto chosen = withKey(m_chosen); chosen != m_causes.end() && !(chosen->over() && othersWait)) whole = chosen;
     const QString key = m_causes.empty() ? QString() : feed::keyOf(*whole);
+    if (key != m_whole) m_pressed.invalidate();
     if (m_card && key != m_whole) {
         widgets::restFocus(m_card);
         m_card->hide();  // at once: it would stand beside what takes its place
@@ -108,7 +128,11 @@ void CausesBox::showNothing(std::int64_t now) {
 }
 
 void CausesBox::showWhole(const view::Cause& cause, std::int64_t now) {
-    const auto words = feed::wordsOf(m_context.feed->view(), cause, now, *m_context.session);
+    auto words = feed::wordsOf(m_context.feed->view(), cause, now, *m_context.session);
+    if (cause.over() && feed::heldUp(m_causes) > 0) {  // it keeps its place under the hand
+        words.allSize = tr("others wait by now");
+        words.best = tr("The line below says for what.");
+    }
     if (!m_card) {
         m_card = new widgets::CauseCard(this);
         m_card->setObjectName(QStringLiteral("deskCause.") + words.key);
@@ -122,16 +146,19 @@ void CausesBox::showWhole(const view::Cause& cause, std::int64_t now) {
                      past ? QString() : words.remark, words.spare, words.longestAge});
     m_card->setSelected(words.key == m_chosen);
     feed::showSteps(m_context, m_card, words, {QStringLiteral("deskStep."), {}});  // the single payments are right below
+    for (auto* button : m_card->actions()) connect(button, &QPushButton::clicked, this, &CausesBox::notePress, Qt::UniqueConnection);
 }
 
 void CausesBox::showOthers(const view::Cause* whole, std::int64_t now) {
     const auto& view = m_context.feed->view();
     QStringList titles;
+    qsizetype lasting = 0;
     m_other.clear();
     for (const auto& cause : m_causes) {
         if (&cause == whole) continue;
         const auto words = feed::headOf(view, cause, now, *m_context.session);
         titles << words.title;
+        if (!cause.over()) ++lasting;  // the head counts these
         if (m_causes.size() > (whole ? 2U : 1U)) continue;
         m_other = words.key;
         m_others->setGlyph(words.glyph);
@@ -143,7 +170,9 @@ void CausesBox::showOthers(const view::Cause* whole, std::int64_t now) {
     m_others->setToolTip(titles.join(u'\n'));
     if (!m_other.isEmpty()) return;
     m_others->setGlyph(theme::Glyph::Watch);
-    m_others->setText(tr("%1 more causes...").arg(titles.size()));
+    m_others->setText(lasting == 0   ? tr("%1 causes that are over...").arg(titles.size())
+                      : lasting == 1 ? tr("1 more cause...")
+                                     : tr("%1 more causes...").arg(lasting));
     m_others->setValue({});
 }
 

@@ -3,6 +3,7 @@
 // for another one, or for all others, which opens a list of them. It is as high as it is told to be, whatever it shows: what stands below
 // holds still.
 #pragma once
+#include <QElapsedTimer>
 #include <vector>
 
 #include "feed/place.h"
@@ -33,6 +34,7 @@ class CausesBox : public widgets::Surface {
     void showWhole(const view::Cause& cause, std::int64_t now);
     void showOthers(const view::Cause* whole, std::int64_t now);  // null: none of them stands in the card
     void fit();
+    void notePress() { m_pressed.start(); }
     feed::Context m_context;
     std::vector<view::Cause> m_causes;
     widgets::EmptyState* m_nothing;
@@ -40,6 +42,7 @@ class CausesBox : public widgets::Surface {
     QString m_chosen;
     QString m_whole, m_other;  // keys of the causes that stand in the card and in the line; empty: in neither, or several
     widgets::CountRow* m_others;
+    QElapsedTimer m_pressed;  // since a button of the card was pressed; not valid: none was
 };
 
 }  // namespace indoubt::console::desk

@@ -139,9 +139,10 @@ DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(cont
     connect(context.feed, &feed::Feed::secondPassed, this, [this] {
         if (isVisible()) refresh();
     });
-    connect(context.feed, &feed::Feed::timeChanged, this, [this] {
-        if (isVisible()) refresh();
-    });
+    for (const auto signal : {&feed::Feed::timeChanged, &feed::Feed::counted})
+        connect(context.feed, signal, this, [this] {
+            if (isVisible()) refresh();
+        });
     connect(context.session, &feed::Session::preferencesChanged, this, &DeskPlace::refresh);
     connect(m_advice, &AdvicePane::tellMe, this, [this](const base::Xid& xid) { this->context().session->watch(xid); });
     connect(m_advice, &AdvicePane::forceChosen, m_case, &CasePane::previewForce);

@@ -29,6 +29,8 @@ std::optional<std::int64_t> DueField::read() const {
     return std::nullopt;
 }
 
+QString DueField::typed() const { return m_field->text().trimmed(); }
+
 void DueField::review() {
     const std::string text = m_field->text().trimmed().toStdString();
     const std::int64_t now = m_context.feed->nowHlc();

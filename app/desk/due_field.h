@@ -19,6 +19,7 @@ class DueField : public QObject {
     DueField(const feed::Context& context, widgets::DialogFrame* dialog);
     // UTC ns; 0: it stays as it is, -1: nobody needs to. Nothing: what was typed is no time, and the field has the focus.
     std::optional<std::int64_t> read() const;
+    QString typed() const;
 
   private:
     void review();

@@ -14,7 +14,9 @@
 #include "desk/request_box.h"
 #include "desk/verdict_delegate.h"
 #include "events/second_person.h"
+#include "feed/reasons.h"
 #include "feed/said.h"
+#include "feed/vote_time.h"
 #include "feed/wording.h"
 #include "theme/metrics.h"
 #include "view/second_above.h"
@@ -32,7 +34,8 @@ AbortDialog::AbortDialog(const feed::Context& context, const base::Xid& xid, QWi
     setAttribute(Qt::WA_DeleteOnClose);
     const auto transaction = context.feed->view().find(xid);
     addWords(tr("The coordinator still collects votes for %1. It decides ABORT itself; every branch follows, nothing is forced and no money moves.")
-                 .arg(transaction ? feed::referenceText(*transaction) : qs(xid.short_text())));
+                 .arg(transaction ? feed::referenceText(*transaction) : qs(xid.short_text())) +
+             u' ' + feed::givesUpText(*context.session));
     auto* reason = addField(tr("Reason"));
     reason->setObjectName(QStringLiteral("abortReason"));
     setSafeButton(tr("Keep waiting"));
@@ -57,6 +60,7 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
     auto* told = new QCheckBox(tr("The customer was told this"), this);
     told->setObjectName(QStringLiteral("noteTold"));
     body()->addWidget(told);
+    told->setHidden(context.session->databases());
     auto* ticket = addField(tr("Ticket"), false);
     auto* due = new DueField(context, this);
     setSafeButton(tr("Cancel"));
@@ -66,27 +70,28 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
         const auto lookAgain = due->read();
         if (!lookAgain) return;
         const QString text = words->text().trimmed();
-        emit written(told->isChecked() ? feed::exact(advice::told_note({text.toStdString()})) : text, ticket->text().trimmed(), *lookAgain);
+        emit written(told->isChecked() ? feed::exact(advice::told_note({text.toStdString()})) : text, ticket->text().trimmed(), due->typed(), *lookAgain);
         hide();  // it goes when the note is recorded
     });
 }
 
 ForgetDialog::ForgetDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent)
-    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Forget the forced branch at %1").arg(feed::nodeTitle(context.feed->view(), branch)), parent) {
+    : DialogFrame(context.session->environment(), context.session->cluster(), (context.session->databases() ? tr("The data at %1 is right again") : tr("Forget the forced branch at %1")).arg(feed::nodeTitle(context.feed->view(), branch)), parent) {
     setObjectName(QStringLiteral("forgetDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
     const auto transaction = context.feed->view().find(xid);
     const auto* forced = transaction ? transaction->branch(branch) : nullptr;
-    const bool damage = forced && forced->damage;
-    addWords(Markup::of(tr("<b>%1</b> leaves the lists of forced outcomes here; the orders stay in the log, with this reason."), transaction ? feed::referenceText(*transaction) : qs(xid.short_text())));
+    const bool databases = context.session->databases(), damage = forced && forced->damage && !databases;
+    if (databases) addWords(Markup::of(tr("<b>%1</b> leaves the list of what has ended both ways. Who said so, and how it was put right, stays in the log."), transaction ? feed::referenceText(*transaction) : qs(xid.short_text())));
+    else addWords(Markup::of(tr("<b>%1</b> leaves the lists of forced outcomes here; the orders stay in the log, with this reason."), transaction ? feed::referenceText(*transaction) : qs(xid.short_text())));
     if (damage) {
         addConsequence(theme::Glyph::Damage, tr("It contradicts the decision"), tr("%1 at stake: say how it was made good").arg(feed::amountsText(transaction->damages())));
         addConsequence(theme::Glyph::Damage, tr("Once it is forgotten"), tr("it cannot be compensated here any more; this books nothing"));
     }
-    auto* reason = addField(tr("Reason"));
+    auto* reason = addField(databases ? tr("How it was put right") : tr("Reason"));
     reason->setObjectName(QStringLiteral("forgetReason"));
     setSafeButton(tr("Keep it listed"));
-    setActButton(tr("Forget"), damage);
+    setActButton(databases ? tr("It is right again") : tr("Forget"), damage);
     actButton()->setObjectName(QStringLiteral("forgetConfirm"));
     connect(this, &DialogFrame::acted, this, [this, reason] {
         emit confirmed(reason->text().trimmed());
@@ -221,9 +226,9 @@ void ForceDialog::sayAsked() {
     const auto& view = m_context.feed->newest();
     const auto transaction = view.find(m_xid);
     const view::People& people = m_context.session->people();
-    const QString facts = transaction ? factsText(view::evidence_of(*transaction, view.nodes())) : QString();
-    m_context.navigator->say(tr("The request is made; nothing is forced yet. Who may approve it: %1. It holds until one of these facts changes: %2.")
-                                 .arg(approversText(people, m_context.session->actor(), people.owner), facts));
+    const QString facts = transaction ? feed::factsText(view::evidence_of(*transaction, view.nodes())) : QString();
+    m_context.navigator->say(tr("The request for %1 is made; nothing is forced yet. Who may approve it: %2. It holds until one of these facts changes: %3.")
+                                 .arg(transaction ? feed::referenceText(*transaction) : qs(m_xid.short_text()), approversText(people, m_context.session->actor(), people.owner), facts));
 }
 
 void ForceDialog::carryOut() {

@@ -25,7 +25,8 @@ class NoteDialog : public widgets::DialogFrame {
     NoteDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent);
 
   signals:
-    void written(const QString& words, const QString& ticket, qint64 lookAgainNs);  // as DueField reads it; whoever takes it ends the dialog
+    // `due`: as it was typed, and lookAgainNs as DueField reads that now. Whoever takes it ends the dialog.
+    void written(const QString& words, const QString& ticket, const QString& due, qint64 lookAgainNs);
 };
 
 // Takes a forced branch off the lists; who did so says what was compared, or how the damage was made good.

@@ -27,8 +27,18 @@ HandOverDialog::HandOverDialog(const feed::Context& context, const base::Xid& xi
     else
         addWords(Markup::of(tr("%1 has claimed <b>%2</b>. Once you have taken it over it is yours, and %1 reads your remark there."),
                             qs(from), name));
-    if (mine && payment && payment->to_tell())
-        addWords(Markup::of(tr("It is over, and its customer does not know yet. Nobody's list says so once it is released.")));
+    if (mine && payment && payment->to_tell() && payment->told_hlc != 0)
+        addWords(
+            Markup::of(tr("It is over, and its customer still waits for word. Once it is released everybody's Desk lists it, until "
+                          "somebody has told them.")));
+    else if (mine && payment && payment->to_tell())
+        addWords(
+            Markup::of(tr("It is over, and its customer does not know yet. Once it is released nobody's list says so, unless you say "
+                          "when to look at it again.")));
+    else if (mine && payment && payment->open())
+        addWords(
+            Markup::of(tr("With a remark it is handed over: if it ends before somebody has claimed it, the Desk lists it under \"to "
+                          "look at again\".")));
     m_remark = addField(tr("Remark"), false);
     m_remark->setObjectName(QStringLiteral("handOverRemark"));
     m_remark->setMaxLength(120);  // 500 bytes in any script

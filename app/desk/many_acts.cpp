@@ -4,10 +4,16 @@
 #include <QPushButton>
 #include <algorithm>
 
+#include "desk/advice_words.h"
+#include "desk/due_field.h"
 #include "desk/many_pane.h"
 #include "events/order.h"
+#include "feed/may_order.h"
 #include "feed/reasons.h"
+#include "feed/vote_time.h"
+#include "widgets/aimed.h"
 #include "widgets/dialog_frame.h"
+#include "widgets/rest_focus.h"
 
 namespace indoubt::console::desk {
 
@@ -20,6 +26,46 @@ void ManyPane::act(const QString& words) {
               offered->groups.front().order->order == client::Action::refuse  ? feed::reason::asked_to_refuse
               : offered->groups.front().order->order == client::Action::retry ? feed::reason::asked_at_desk
                                                                               : feed::reason::passed_on);
+}
+
+// While somebody aims at one of them, one that is no longer needed keeps its place.
+void ManyPane::offerBack(const QStringList& nodes) {
+    const QStringList offered = m_context.session->faultsAllowed() ? nodes : QStringList();
+    const bool aimed = m_back->isVisible() && widgets::isAimedAt(m_back);
+    for (auto* button : m_back->findChildren<QPushButton*>()) {
+        if (offered.contains(button->property("node").toString())) continue;
+        widgets::restFocus(button);
+        button->setEnabled(false);
+        if (aimed) continue;
+        button->setObjectName({});
+        button->hide();
+        button->deleteLater();
+    }
+    const auto& view = m_context.feed->view();
+    for (const QString& name : offered) {
+        auto* button = m_back->findChild<QPushButton*>(QStringLiteral("bringBack.") + name);
+        if (!button) {
+            button = name == offered.first() ? widgets::primaryButton({}, m_back) : widgets::secondaryButton({}, m_back);
+            button->setObjectName(QStringLiteral("bringBack.") + name);
+            button->setProperty("node", name);
+            connect(button, &QPushButton::clicked, this,
+                    [this, button] { m_context.navigator->run(button->property("command").toString()); });
+            m_back->layout()->addWidget(button);
+            button->show();
+        }
+        const auto node = base::NodeId::of(name.toStdString());
+        const QString command = (isSuspended(view, node) ? QStringLiteral("node.resume.") : QStringLiteral("node.restart.")) + name;
+        button->setProperty("command", command);
+        button->setText(startLabel(view, node));
+        feed::allow(button, feed::whyNotRun(m_context, command));
+    }
+    m_back->setVisible(aimed || !offered.isEmpty());
+}
+
+QWidget* ManyPane::firstBack() const {
+    const auto buttons = m_back->findChildren<QPushButton*>();
+    const auto first = std::find_if(buttons.begin(), buttons.end(), [](const auto* button) { return button->isEnabled(); });
+    return first == buttons.end() ? nullptr : *first;
 }
 
 void ManyPane::judgeAnew(const Payments& payments, const QString& words, const std::function<void(const ManyAction&)>& then) {
@@ -47,12 +93,13 @@ void ManyPane::orderAnew(const Payments& payments, const QString& words, const s
 void ManyPane::askForAbort(const Payments& payments, const QString& words) {
     judgeAnew(payments, words, [this, payments, words](const ManyAction& asked) {
         // Some end while the reason is written. They are in the results, too, and so these are the payments of now.
-        const auto order = [this, payments, asked](const std::string& reason) {
+        const auto order = [this, payments, asked](const std::string& reason, std::int64_t) {
             start(payments, asked.label(), {std::nullopt, m_context.session->actor()}, asked.groups, reason);
         };
-        m_asking = askWhy(tr("Abort at the coordinator"),
+        m_asking = askWhy(Why::Order, tr("Abort at the coordinator"),
                           tr("Where the coordinator still collects votes, it decides ABORT itself; every branch follows, nothing is forced "
-                             "and no money moves. What has ended by then stays as it is."),
+                             "and no money moves. What has ended by then stays as it is.") +
+                              u' ' + feed::givesUpText(*m_context.session),
                           tr("Abort"), order);
         m_askingWords = words;
     });
@@ -61,26 +108,36 @@ void ManyPane::askForAbort(const Payments& payments, const QString& words) {
 void ManyPane::remark(client::Action action) {
     emit ordering();
     // The list goes on while somebody writes a reason: meant are those of when it was asked for.
-    const auto send = [this, action, payments = m_payments](const std::string& reason) {
+    const auto send = [this, action, payments = m_payments](const std::string& reason, std::int64_t lookAgainNs) {
         const batch::Wanted wanted{action, m_context.session->actor()};
         const auto summary = feed::summaryOf(m_context.feed->view(), *payments, wanted);
         start(payments,
               action == client::Action::claim              ? tr("Claim")
               : action == events::OrderKind::release_claim ? tr("Release")
                                                            : tr("Note"),
-              wanted, summary.groups(), reason);
+              wanted, summary.groups(), reason, lookAgainNs);
     };
-    if (action == client::Action::claim) return send({});
+    if (action == client::Action::claim) return send({}, 0);
     if (action == events::OrderKind::release_claim) {
-        askWhy(tr("Release"), tr("Nobody works on them then. Whoever opens one of them next reads this."), tr("Release"), send, false);
+        const auto& view = m_context.feed->view();
+        bool toTell = false, promised = false;  // word of how it ends: then a release alone does not end that
+        for (const auto& xid : *m_payments)
+            if (const auto payment = view.find(xid); payment && payment->to_tell()) (payment->told_hlc != 0 ? promised : toTell) = true;
+        QString words =
+            tr("Nobody works on them then. Whoever opens one of them next reads this. With a remark they are handed over: what "
+               "ends before somebody has claimed it stands under \"to look at again\".");
+        if (toTell) words += u' ' + tr("What is over already is in nobody's list then, unless you say when to look at it again.");
+        if (promised)
+            words += u' ' + tr("Customers who were told that it is not settled stay listed, for everybody, until they know more.");
+        askWhy(Why::Release, tr("Release"), words, tr("Release"), send);
         return;
     }
-    askWhy(tr("Note"), tr("On each of these payments, under your name. It stays in the log and cannot be taken back."), tr("Write it down"),
-           send);
+    askWhy(Why::Note, tr("Note"), tr("On each of these payments, under your name. It stays in the log and cannot be taken back."),
+           tr("Write it down"), send);
 }
 
 void ManyPane::start(const Payments& payments, const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups,
-                     const std::string& reason) {
+                     const std::string& reason, std::int64_t lookAgainNs) {
     if (busy()) return;
     m_orderedFor = payments;
     m_ordered = what;
@@ -88,24 +145,27 @@ void ManyPane::start(const Payments& payments, const QString& what, const batch:
     m_secondInPlace = false;
     m_firstOfTwo = !groups.empty() && groups.front().order && groups.front().order->order == client::Action::refuse;
     m_stop->setEnabled(true);
-    m_orders.start(what, wanted, std::move(groups), {wanted.actor, reason, {}, feed::newKey()});
+    m_orders.start(what, wanted, std::move(groups), {wanted.actor, reason, {}, feed::newKey(), lookAgainNs});
     showRun();
 }
 
-widgets::DialogFrame* ManyPane::askWhy(const QString& title, const QString& words, const QString& act,
-                                       const std::function<void(const std::string&)>& then, bool required) {
+widgets::DialogFrame* ManyPane::askWhy(Why why, const QString& title, const QString& words, const QString& act,
+                                       const std::function<void(const std::string&, std::int64_t)>& then) {
     auto* dialog = new widgets::DialogFrame(m_context.session->environment(), m_context.session->cluster(), title, this);
     dialog->setObjectName(QStringLiteral("manyWhy"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->addWords(words);
-    auto* reason = required ? dialog->addField(tr("Reason")) : dialog->addField(tr("Remark"), false);
+    auto* reason = why != Why::Release ? dialog->addField(tr("Reason")) : dialog->addField(tr("Remark"), false);
     reason->setObjectName(QStringLiteral("manyReason"));
     reason->setMaxLength(120);  // 500 bytes in any script
+    const auto* due = why == Why::Order ? nullptr : new DueField(m_context, dialog);
     dialog->setSafeButton(tr("Cancel"));
     dialog->setActButton(act, false);
     dialog->actButton()->setObjectName(QStringLiteral("manyConfirm"));
-    connect(dialog, &widgets::DialogFrame::acted, this, [dialog, reason, then] {
-        then(reason->text().trimmed().toStdString());
+    connect(dialog, &widgets::DialogFrame::acted, this, [dialog, reason, due, then] {
+        const auto lookAgain = due ? due->read() : std::optional<std::int64_t>(0);
+        if (!lookAgain) return;
+        then(reason->text().trimmed().toStdString(), *lookAgain);
         dialog->accept();
     });
     dialog->open();

@@ -14,6 +14,7 @@
 #include "feed/said.h"
 #include "feed/wording.h"
 #include "theme/metrics.h"
+#include "view/awaited.h"
 #include "widgets/aimed.h"
 #include "widgets/data_table.h"
 #include "widgets/delegates.h"
@@ -33,22 +34,13 @@ constexpr int advice_beside = 259, beside_from = 740;  // as wide as the advice 
 constexpr int look_again_ms = 100;
 constexpr std::int64_t told_late_ns = 2'000'000'000;  // what an order has set off is over by then, or waits for something else
 
-// Where no order helps: who has to come back.
-QStringList toStartFirst(const batch::Summary& summary) {
-    QStringList nodes;
-    for (const auto& group : summary.groups())
-        for (const auto node : group.start_first)
-            if (const QString name = feed::qs(node.name()); !nodes.contains(name)) nodes << name;
-    return nodes;
-}
+int heightFor(qsizetype rows) { return theme::grid::tableHead + static_cast<int>(rows) * theme::grid::row + 1; }
 
 QString someText(std::size_t ordered, std::size_t left) {
     return ManyPane::tr("%1 can safely be ended, and nothing is forced.").arg(feed::countText(ordered)) + u' ' +
            feed::counted(left, ManyPane::tr("1 is left out, with the reason beside it."),
                          ManyPane::tr("%1 are left out, with the reason beside it."));
 }
-
-int heightFor(qsizetype rows) { return theme::grid::tableHead + static_cast<int>(rows) * theme::grid::row + 1; }
 
 }  // namespace
 
@@ -149,6 +141,10 @@ QWidget* ManyPane::makeAdvice() {
         return made;
     };
     m_words = label("manyAdvice", Ink::Text);
+    m_back = new QWidget(surface);
+    theme::tight<QVBoxLayout>(m_back)->setSpacing(8);
+    m_back->hide();
+    lines->addWidget(m_back);
     m_actions = new QVBoxLayout;
     m_actions->setSpacing(8);
     lines->addLayout(m_actions);
@@ -233,6 +229,10 @@ void ManyPane::refresh() {
                 return payment && payment->claimed_by == wanted.actor &&
                        batch::judge(view, *payment, {events::OrderKind::release_claim, wanted.actor}).order;
             });
+            looked.awaited = std::any_of(payments->begin(), payments->end(), [&](const base::Xid& xid) {
+                const auto payment = view.find(xid);
+                return payment && payment->claimed_by.empty() && view::waits_for_a_person(*payment);
+            });
             looked.order = order;
             looked.rows = paymentRows(looked.summary, *payments, came.get(), looked.order);
             for (const auto& group : looked.summary.groups())
@@ -286,7 +286,8 @@ void ManyPane::showSummary(const Looked& looked) {
     m_money->setText(older == 0 || money.isEmpty() ? money
                                                    : tr("%1 without %2 older", "amounts, payments").arg(money, feed::countText(older)));
     m_release->setVisible(looked.claimed);
-    const auto rows = verdictRows(summary, older);
+    constexpr int margins = 20;
+    const auto rows = readWhole(verdictRows(summary, older), m_verdictTable->columnWidth(3) - margins);
     m_verdicts->setRows(rows);
     m_verdictTable->setFixedHeight(heightFor(rows.size()));
     m_order = looked.order;
@@ -298,14 +299,22 @@ void ManyPane::showSummary(const Looked& looked) {
     const std::size_t left = m_payments->size() - summary.ordered();
     const QStringList away = toStartFirst(summary);
     const bool over = actions.isEmpty() && summary.rest_is_over();
-    m_words->setText(over && looked.claimed                ? tr("Each of them is over. Release those whose customers know.")
-                     : over && m_moreWait > 0              ? tr("Each of them is over, and others wait by now.")
+    const Ordered these(m_payments->begin(), m_payments->end());
+    const auto causes = over ? m_context.feed->causes() : std::vector<view::Cause>();
+    const bool others = std::any_of(causes.begin(), causes.end(), [&](const view::Cause& cause) {
+        return std::any_of(cause.payments.begin(), cause.payments.end(), [&](const auto& xid) { return !these.contains(xid); });
+    });
+    m_words->setText(over && looked.claimed ? tr("Each of them is over. Release those whose customers know.")
+                     : over && looked.awaited
+                         ? tr("Each of them is over, and somebody is to look at them again. Claim them, or write a note once that is done.")
+                     : over && (others || m_moreWait > 0)  ? tr("Each of them is over, and others wait by now.")
                      : over                                ? tr("Each of them is over. Nothing is left to do.")
                      : actions.isEmpty() && away.isEmpty() ? nothingLeftText(summary, m_came.get(), older)
                      : actions.isEmpty() ? tr("No order helps them now. Best next step: bring %1 back.").arg(feed::listed(away))
-                     : left == 0         ? nextStepText(actions) + tr("Each of them can safely be ended. Nothing is forced.")
-                                         : nextStepText(actions) + someText(summary.ordered(), left));
-    showActions(actions);
+                     : left == 0         ? nextStepText(actions) + tr("Each of them can safely be ended. Nothing is forced.") +
+                                       byItselfText(actions, *m_context.session)
+                                 : nextStepText(actions) + someText(summary.ordered(), left) + byItselfText(actions, *m_context.session));
+    showActions(actions, away);
     giveWordsRoom();
     showRun();
     if (!m_asking) return;
@@ -315,11 +324,12 @@ void ManyPane::showSummary(const Looked& looked) {
                                                                                : tr("None of them can be ended in this way any more."));
 }
 
-// With one more of them ended by itself the words say more, and whoever aims at a button below would miss it.
+// Reserve room for the longest text, so that the buttons below do not move.
 void ManyPane::giveWordsRoom() {
-    const QString most = someText(m_payments->size(), m_payments->size());
+    const QString most = someText(m_payments->size(), m_payments->size()) + byItselfText(m_offered, *m_context.session);
     const QRect line(0, 0, std::max(1, m_words->width()), QWIDGETSIZE_MAX);
-    m_words->setMinimumHeight(m_offered.isEmpty() ? 0 : m_words->fontMetrics().boundingRect(line, Qt::TextWordWrap, most).height());
+    m_words->setMinimumHeight(
+        m_offered.isEmpty() && m_back->isHidden() ? 0 : m_words->fontMetrics().boundingRect(line, Qt::TextWordWrap, most).height());
 }
 
 // From a line of the evidence to the payments that it counts: where it is one, `open` shows it at once.
@@ -338,8 +348,9 @@ void ManyPane::goToGroup(int row, bool open) {
 }
 
 // A button for which nothing is left goes. While somebody aims at one of them the others keep their places: no other comes under the hand.
-void ManyPane::showActions(const QList<ManyAction>& actions) {
+void ManyPane::showActions(const QList<ManyAction>& actions, const QStringList& away) {
     m_offered = actions;
+    offerBack(actions.isEmpty() || widgets::isAimedAt(m_back) ? away : QStringList());
     if (actions.isEmpty()) {
         for (auto* button : std::as_const(m_buttons)) {
             widgets::restFocus(button);
@@ -373,14 +384,28 @@ void ManyPane::showActions(const QList<ManyAction>& actions) {
     }
 }
 
+// What is left to do for payments that the first of two steps was for. Null: nothing, and what is offered is for others.
+const ManyAction* ManyPane::secondStep(const QList<ManyAction>& actions) const {
+    if (!m_firstOfTwo || !m_came) return nullptr;
+    Ordered ordered;
+    for (const auto& [payment, outcome] : *m_came) ordered.insert(payment.xid);
+    const auto isFor = [&](const batch::Group& group) {
+        return std::any_of(group.payments.begin(), group.payments.end(), [&](const auto& one) { return ordered.contains(one.xid); });
+    };
+    const auto step = std::find_if(actions.begin(), actions.end(),
+                                   [&](const ManyAction& one) { return std::any_of(one.groups.begin(), one.groups.end(), isFor); });
+    return step == actions.end() ? nullptr : &*step;
+}
+
 // Whoever pressed the main button for the first of two steps finds the second one there, and not below it.
 void ManyPane::goOnInPlace(const QList<ManyAction>& actions) {
-    if (!m_firstOfTwo || m_secondInPlace || !m_came || m_buttons.isEmpty()) return;
+    const ManyAction* second = secondStep(actions);
+    if (!second || m_secondInPlace || m_buttons.isEmpty()) return;
     const auto words = [](const QPushButton* button) { return button->property("words").toString(); };
     auto* main = m_buttons.first();
     const auto offersIt = [&](const ManyAction& one) { return one.words == words(main); };
     if (std::any_of(actions.begin(), actions.end(), offersIt)) return;
-    const QString next = actions.first().words;
+    const QString next = second->words;
     for (auto* other : m_buttons.mid(1)) {
         if (words(other) != next) continue;
         widgets::restFocus(other);
@@ -395,14 +420,15 @@ void ManyPane::goOnInPlace(const QList<ManyAction>& actions) {
 
 // All were asked, and "118 of 118 done" sounds as if they were over.
 QString ManyPane::nextStepText(const QList<ManyAction>& actions) const {
-    if (!m_firstOfTwo || !m_came || actions.first().groups.front().order->order == client::Action::refuse) return {};
+    const ManyAction* second = secondStep(actions);
+    if (!second || second->groups.front().order->order == client::Action::refuse) return {};
     return tr("That was the first of two steps: they still wait for the second.") + u' ';
 }
 
 // No focus proxy: Tab would follow it, past all that stands before the first step.
 QWidget* ManyPane::nextStep() const {
     const auto step = std::find_if(m_buttons.begin(), m_buttons.end(), [](const auto* button) { return button->isEnabled(); });
-    return step == m_buttons.end() ? nullptr : *step;
+    return step == m_buttons.end() ? firstBack() : *step;
 }
 
 QList<QWidget*> ManyPane::regions() const {

@@ -57,6 +57,7 @@ class ManyPane : public QWidget {
     struct Looked {
         batch::Summary summary;
         bool claimed = false;  // one of them, by who looks
+        bool awaited = false;  // one of them is over, nobody has it, and somebody is to look at it again
         QList<widgets::CellRow> rows = {};
         std::vector<base::Xid> order = {};
         bool untold = false;  // some that were just ordered look as they did before
@@ -70,7 +71,10 @@ class ManyPane : public QWidget {
     QString whyOff() const;
     void showSummary(const Looked& looked);
     void goToGroup(int row, bool open);
-    void showActions(const QList<ManyAction>& actions);
+    void showActions(const QList<ManyAction>& actions, const QStringList& away = {});
+    void offerBack(const QStringList& nodes);  // a button for each that has to come back
+    QWidget* firstBack() const;
+    const ManyAction* secondStep(const QList<ManyAction>& actions) const;
     void goOnInPlace(const QList<ManyAction>& actions);
     QString nextStepText(const QList<ManyAction>& actions) const;
     void giveWordsRoom();
@@ -87,10 +91,11 @@ class ManyPane : public QWidget {
     void remark(client::Action action);
     // `payments`: those that were shown when the button was pressed.
     void start(const Payments& payments, const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups,
-               const std::string& reason);
-    // Asks why first: it goes into the log.
-    widgets::DialogFrame* askWhy(const QString& title, const QString& words, const QString& act,
-                                 const std::function<void(const std::string&)>& then, bool required = true);
+               const std::string& reason, std::int64_t lookAgainNs = 0);
+    // Asks why first: it goes into the log. A remark may say when to look at them again, as DueField reads it; else that is 0.
+    enum class Why { Order, Note, Release };
+    widgets::DialogFrame* askWhy(Why why, const QString& title, const QString& words, const QString& act,
+                                 const std::function<void(const std::string&, std::int64_t)>& then);
 
     feed::Context m_context;
     feed::ManyOrders m_orders;
@@ -98,7 +103,7 @@ class ManyPane : public QWidget {
     QString m_ordered;              // what is done for m_orderedFor: "Commit 12"
     bool m_remarked = false;        // and it was a note, a claim or a release
     bool m_firstOfTwo = false;      // or what has to come before they can be ended
-    bool m_secondInPlace = false;   // of that: no third one comes under the hand
+    bool m_secondInPlace = false;   // the main button has become the second step already, and changes no more
     QList<ManyAction> m_offered;    // empty: nothing, or not known yet
     QList<QPushButton*> m_buttons;  // one for each that was offered since these payments were chosen
     bool m_looking = false;
@@ -118,6 +123,7 @@ class ManyPane : public QWidget {
     QPushButton *m_claim, *m_release, *m_note, *m_stop, *m_more;
     std::size_t m_moreWait = 0;
     QVBoxLayout* m_actions;
+    QWidget* m_back;  // the buttons of offerBack()
     QProgressBar* m_progress;
 };
 

@@ -2,6 +2,7 @@
 #include "desk/many_words.h"
 
 #include <QRegularExpression>
+#include <QTextLayout>
 #include <algorithm>
 #include <numeric>
 #include <unordered_map>
@@ -9,7 +10,9 @@
 
 #include "desk/words.h"
 #include "feed/said.h"
+#include "feed/vote_time.h"
 #include "feed/wording.h"
+#include "theme/fonts.h"
 
 namespace indoubt::console::desk {
 
@@ -76,6 +79,12 @@ QString textOf(const batch::Outcome& outcome) {
     return colon < 0 ? QString() : text.mid(colon + 1).trimmed();
 }
 
+// The whole reason stands above, beside the verdict: a row has room for what tells one from another.
+QString beginOf(const QString& reason) {
+    static const QRegularExpression next(QStringLiteral(", and |[:;] |[，：；]"));
+    return reason.left(reason.indexOf(next));  // -1: all of it
+}
+
 }  // namespace
 
 bool ManyAction::asks() const { return groups.front().order->order == client::Action::abort; }
@@ -89,6 +98,14 @@ QString ManyAction::label() const { return words.arg(countText(payments())); }
 
 QString ManyAction::button() const { return asks() ? andAsks(label()) : label(); }
 
+QStringList toStartFirst(const batch::Summary& summary) {
+    QStringList nodes;
+    for (const auto& group : summary.groups())
+        for (const auto node : group.start_first)
+            if (const QString name = feed::qs(node.name()); !nodes.contains(name)) nodes << name;
+    return nodes;
+}
+
 QList<ManyAction> actionsOf(const batch::Summary& summary) {
     QList<ManyAction> actions;
     for (const auto& group : summary.groups()) {
@@ -98,6 +115,11 @@ QList<ManyAction> actionsOf(const batch::Summary& summary) {
         same->groups.push_back(group);
     }
     return actions;
+}
+
+QString byItselfText(const QList<ManyAction>& actions, const feed::Session& session) {
+    const bool aborts = std::any_of(actions.begin(), actions.end(), [](const ManyAction& one) { return one.asks(); });
+    return aborts ? u' ' + feed::givesUpText(session) : QString();
 }
 
 QList<widgets::CellRow> verdictRows(const batch::Summary& summary, std::size_t older) {
@@ -120,6 +142,34 @@ QList<widgets::CellRow> verdictRows(const batch::Summary& summary, std::size_t o
                       {QStringLiteral("?")},
                       {tr("Only the cluster's logs still know them."), widgets::Tone::Muted}}});
     return rows;
+}
+
+QList<widgets::CellRow> readWhole(const QList<widgets::CellRow>& rows, int width) {
+    constexpr int least = 120;
+    QList<widgets::CellRow> all;
+    QStringList rest;  // of the reason above
+    const auto goOn = [&] {
+        for (; !rest.isEmpty(); rest.removeFirst()) all.append({{{}, {}, {}, {rest.first(), widgets::Tone::Muted}}});
+    };
+    for (widgets::CellRow row : rows) {
+        if (!row.cells.first().text.isEmpty()) goOn();
+        QString& why = row.cells.last().text;
+        if (why.isEmpty() && !rest.isEmpty()) {
+            row.cells.last() = {rest.takeFirst(), widgets::Tone::Muted};
+        } else if (width >= least) {
+            QTextLayout lines(why, theme::font(theme::TextRole::Body));
+            lines.beginLayout();
+            for (QTextLine line = lines.createLine(); line.isValid(); line = lines.createLine()) {
+                line.setLineWidth(width);
+                rest << why.mid(line.textStart(), line.textLength()).trimmed();
+            }
+            lines.endLayout();
+            if (!rest.isEmpty()) why = rest.takeFirst();
+        }
+        all.append(row);
+    }
+    goOn();
+    return all;
 }
 
 QString resultText(const feed::ManyOrders::Results& results, const feed::ManyOrders::LeftOut& leftOut) {
@@ -216,7 +266,7 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
             const batch::Group& group = *place->second.group;
             stands.text = titleOf(group);
             const std::string& reason = group.reasons[place->second.member->reason].first;
-            why.text = once(reason, [&] { return feed::said(reason); });
+            why.text = once(reason, [&] { return beginOf(feed::said(reason)); });
         }
         rows.append({{{reference, widgets::Tone::Reference},
                       {amount ? widgets::amountText(*amount) : QString(), widgets::Tone::Text, theme::Glyph::None, {}, {}, amount},

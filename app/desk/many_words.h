@@ -19,10 +19,17 @@ struct ManyAction {
     QString button() const;  // the same, with dots where it asks
 };
 QList<ManyAction> actionsOf(const batch::Summary& summary);
+// Behind other words, where one of them aborts: the coordinator gives up by itself, so nobody need hurry.
+QString byItselfText(const QList<ManyAction>& actions, const feed::Session& session);
+
+// Where no order helps: who has to come back.
+QStringList toStartFirst(const batch::Summary& summary);
 
 // How many, how much money, the verdict and why: first those with an order, then who is left out. `older`: so many more that only the
 // cluster's logs know. Each row's key is the first payment it counts, as far as one is known.
 QList<widgets::CellRow> verdictRows(const batch::Summary& summary, std::size_t older);
+// A reason is read to its end: what has no room in the last column goes on in a row below, where one for a further currency may stand.
+QList<widgets::CellRow> readWhole(const QList<widgets::CellRow>& rows, int width);
 
 // "24 of 24 done."
 QString resultText(const feed::ManyOrders::Results& results, const feed::ManyOrders::LeftOut& leftOut);

@@ -20,6 +20,9 @@ using view::BranchPhase;
 
 namespace {
 
+// Another program has left it at databases: nothing is on hold there, and no sums are to agree.
+bool pays(const view::Transaction& t) { return !t.payment || !t.payment->legs.empty(); }
+
 constexpr qint64 patience_ns = 4'000'000'000;  // longer than a delivery with its forced write takes on a slow disk
 
 // What all branches together say of the money: each did what the outcome says, nothing is left on hold, legs sum to zero.
@@ -49,6 +52,10 @@ Checked checkWhole(const view::View& view, const view::Transaction& t, std::int6
         if (!commits && alike < all && t.damage) checked.text = tr("Done and checked: what a branch had booked is booked back");
         else if (!commits && alike < all) checked.text = tr("Done and checked: no branch has booked anything");
         else checked.text = all == 1 ? tr("Done and checked: the only branch says %1").arg(word) : tr("Done and checked: %1 of %2 branches say %3").arg(there).arg(all).arg(word);
+        if (!pays(t)) {
+            checked.text += u'.';
+            return checked;
+        }
         checked.text += t.held_minor() == 0 ? tr(", hold released") : tr(", but %1 still on hold").arg(feed::amountText(t.held_minor(), t.payment->amount.currency));
         checked.text += sum == 0 ? tr(", sums agree.") : tr(", but the legs differ by %1.").arg(feed::amountText(sum, t.payment->amount.currency));
         return checked;
@@ -69,7 +76,7 @@ Checked checkForced(const view::View& view, const view::Transaction& t, const vi
     const auto against = feed::forcedAgainst(view, t).branches;
     const bool contradicts = view::damage_open(t, branch) || std::find(against.begin(), against.end(), branch.node) != against.end();
     Checked checked{true, !contradicts, tr("Done and checked: %1 holds %2 on disk (record %3)").arg(bank, commits ? tr("HEURISTIC COMMIT") : tr("HEURISTIC ROLLBACK"), feed::countText(branch.decided_lsn))};
-    checked.text += branch.held_minor == 0 ? tr(", hold released.") : tr(", hold not released.");
+    checked.text += !pays(t) ? QStringLiteral(".") : branch.held_minor == 0 ? tr(", hold released.") : tr(", hold not released.");
     if (contradicts) checked.text += u' ' + tr("It contradicts the decision: damage.");
     else if (t.decision == Outcome::none) checked.text += u' ' + tr("The decision of %1 is still unknown; the case stays open until they are compared.").arg(qs(t.xid.coordinator.name()));
     return checked;
@@ -96,6 +103,8 @@ Checked checkOutcome(const view::View& view, const view::Transaction& t, Action 
             if (branch) return checkForced(view, t, *branch, action == Action::force_commit);
             break;
         case Action::forget:
+            if (branch && branch->phase == BranchPhase::forgotten && !pays(t))
+                return {true, true, tr("Written down: the data at %1 is right again.").arg(feed::nodeTitle(view, branch->node))};
             if (branch && branch->phase == BranchPhase::forgotten) return {true, true, tr("Done and checked: %1 has forgotten it. The orders stay in the log.").arg(feed::nodeTitle(view, branch->node))};
             return {waitedNs > patience_ns, false, tr("Carried out; waiting for the record.")};
         case Action::refuse:

@@ -223,10 +223,14 @@ std::size_t QueueModel::matching() const {
 }
 
 std::vector<base::Xid> QueueModel::everything() const {
-    if (!m_predicate) return m_rows;
     const auto& view = m_context.feed->view();
     const std::int64_t now = m_context.feed->nowHlc();
     std::vector<base::Xid> all;
+    if (!m_predicate) {  // a row that is kept, or under the hand, may belong here no longer
+        for (const auto& xid : m_rows)
+            if (const auto t = find(xid); t && stands(*t, now)) all.push_back(xid);
+        return all;
+    }
     std::unordered_set<base::Xid, base::IdHash> seen;
     // Somebody may have settled it since it was listed. What has left the view is over, and matches as it did.
     const auto add = [&](const base::Xid& xid) {
@@ -286,6 +290,11 @@ bool QueueModel::belongs(Queue queue, const view::Transaction& t, std::int64_t n
 }
 
 bool QueueModel::isMeant(const view::Transaction& t, std::int64_t now) const { return ofCause() ? m_waitForIt.contains(t.xid) : belongs(m_queue, t, now); }
+
+bool QueueModel::stands(const view::Transaction& t, std::int64_t now) const {
+    if (m_extra > 0 && t.xid == m_kept) return false;
+    return m_whose == Whose::Mine ? t.claimed_by == m_context.session->actor() && standsInMine(t) : isMeant(t, now);
+}
 
 std::vector<base::Xid> QueueModel::collect() {
     const auto& view = m_context.feed->view();
@@ -425,7 +434,7 @@ QueueModel::Columns QueueModel::describe() const {
     return {{{"due", tr("due"), 45, Qt::AlignLeft, Tone::Muted}, due},
             {{"state", tr("state"), 80}, [](const view::Transaction& t) { return feed::stateWord(t); }},
             {{"reference", tr("reference"), -1, Qt::AlignLeft, Tone::Reference}, [](const view::Transaction& t) { return feed::referenceText(t); }},
-            {{"held", tr("held"), 84, Qt::AlignRight}, [this](const view::Transaction& t) { return widgets::amountText(amountOf(t)); }}};
+            {{"held", tr("held"), 84, Qt::AlignRight}, [this](const view::Transaction& t) { return t.payment && t.payment->amount.currency.empty() ? QString() : widgets::amountText(amountOf(t)); }}};
 }
 
 QVariant QueueModel::data(const QModelIndex& index, int role) const {
@@ -433,8 +442,7 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
     if (!t) return {};
     const std::int64_t now = m_context.feed->nowHlc(), due = t->next_due_ns();
     const int column = index.column();
-    const bool stands = m_whose == Whose::Mine ? t->claimed_by == m_context.session->actor() && standsInMine(*t) : isMeant(*t, now);
-    if (!m_predicate && ((m_extra > 0 && t->xid == m_kept) || !stands)) {  // kept, or under the hand
+    if (!m_predicate && !stands(*t, now)) {
         if (role == widgets::ToneRole) return int(Tone::Muted);
         if (role == Qt::ToolTipRole) return tr("It no longer belongs here, and leaves when you choose another payment");
         if (column == OnHold && t->held_minor() == 0) {
@@ -447,11 +455,12 @@ QVariant QueueModel::data(const QModelIndex& index, int role) const {
         case Qt::TextAlignmentRole: return widgets::alignment(m_columns[column]);
         case widgets::ToneRole: return int(column == Due && due && due - now < 3'600'000'000'000 ? Tone::Reference : m_columns[column].tone);
         case widgets::StateRole: return column == State ? QVariant(int(feed::stateOf(*t))) : QVariant();
-        case widgets::AmountRole: return column == OnHold ? QVariant::fromValue(amountOf(*t)) : QVariant();
+        case widgets::AmountRole: return column == OnHold && !(t->payment && t->payment->amount.currency.empty()) ? QVariant::fromValue(amountOf(*t)) : QVariant();
         case Qt::ToolTipRole:
             if (column == Reference) return feed::partiesText(*t);
             if (column != Due || !due) return {};
-            return t->look_again_ns ? tr("look at it again: %1").arg(feed::dueText(due, now, m_context.session->zone())) : feed::dueText(due, now, m_context.session->zone());
+            return due == t->look_again_ns ? tr("look at it again: %1").arg(feed::hourText(due, now, m_context.session->zone()))
+                                           : feed::dueText(due, now, m_context.session->zone());
         default: return {};
     }
 }

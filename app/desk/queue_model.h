@@ -76,6 +76,7 @@ class QueueModel : public widgets::ColumnsModel<widgets::TextColumn<view::Transa
   private:
     bool belongs(Queue queue, const view::Transaction& transaction, std::int64_t now) const;
     bool isMeant(const view::Transaction& transaction, std::int64_t now) const;  // by the queue, or the cause, that is shown
+    bool stands(const view::Transaction& t, std::int64_t now) const;  // in the list, and not only kept there or under the hand
     std::vector<base::Xid> collect();
     void begin();                          // another list, from its beginning
     void scan();

@@ -17,7 +17,7 @@ namespace indoubt::console::desk {
 void QueuesPane::openCause(const QString& key) {
     const auto causes = m_context.feed->causes();
     const auto cause = std::find_if(causes.begin(), causes.end(), [&](const view::Cause& one) { return feed::keyOf(one) == key; });
-    if (cause == causes.end()) return m_context.navigator->say(tr("This cause is over."));
+    if (cause == causes.end()) return m_context.navigator->say(tr("Nothing waits for this cause any more."));
     forgetMany();
     if (cause->kind == view::Cause::Kind::rule) {  // it counts payments by a filter, and holds none of them up
         setFilter(feed::filterOf(m_context, key));

@@ -14,7 +14,9 @@ void QueuesPane::showEmpty() {
     m_empty->setVisible(empty);
     if (!empty) return;
     const QString filter = m_filter->text().trimmed();
-    if (m_context.feed->partly() && filter.isEmpty())
+    if (const QString notKnown = m_context.feed->notKnownThen(); !notKnown.isEmpty() && m_context.session->databases() && filter.isEmpty())
+        m_empty->setText(notKnown);
+    else if (m_context.feed->partly() && filter.isEmpty())
         m_empty->setText(m_context.feed->notKnown());
     else if (!m_context.feed->actable() && filter.isEmpty())
         m_empty->setText(tr("Nothing stood in this queue."));
@@ -24,7 +26,7 @@ void QueuesPane::showEmpty() {
         m_empty->setText(tr("0 match. %1").arg(QStringList{m_hint->of(filter), m_model->older().words()}.join(u' ').trimmed()));
     else if (m_model->ofCause() && m_model->count(Whose::All) == 0)
         m_empty->setText(tr("Nothing waits for this cause any more."));
-    else if (m_toTell->isVisibleTo(this))
+    else if (m_model->whose() == Whose::Mine && m_toTell->isVisibleTo(this))
         m_empty->setText(tr("None of yours is open. Those that have ended stand below."));
     else if (m_model->whose() == Whose::Mine)
         m_empty->setText(tr("You have claimed no payment that is still open."));

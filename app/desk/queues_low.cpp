@@ -10,6 +10,8 @@
 #include "feed/wording.h"
 #include "theme/glyphs.h"
 #include "widgets/cards.h"
+#include "widgets/data_table.h"
+#include "widgets/delegates.h"
 #include "widgets/typed_text.h"
 
 namespace indoubt::console::desk {
@@ -17,6 +19,18 @@ namespace indoubt::console::desk {
 // What needs a person most comes first.
 static constexpr Queue usual[] = {Queue::Damage,  Queue::Heuristic, Queue::Stuck,  Queue::Undelivered,
                                   Queue::Waiting, Queue::PastDue,   Queue::Watched};
+
+// Where nobody pays, nothing waits behind a lock of this program, and nothing is due. What was ended both ways is seldom there, and then
+// stands with the others.
+bool QueuesPane::shows(Queue queue) const {
+    if (m_model->count(queue) > 0 || m_model->queue() == queue) return true;
+    const bool always = queue == Queue::Stuck || queue == Queue::Undelivered || queue == Queue::Watched;
+    return queue != Queue::ToApprove && queue != Queue::LookAgain && (always || !m_context.session->databases());
+}
+
+int QueuesPane::usualQueues() const {
+    return static_cast<int>(std::count_if(std::begin(usual), std::end(usual), [this](Queue queue) { return shows(queue); }));
+}
 
 void QueuesPane::addOtherQueues() {
     m_otherQueues = new widgets::CountRow(theme::Glyph::None, {}, m_lists);
@@ -28,14 +42,24 @@ void QueuesPane::addOtherQueues() {
     connect(m_otherQueues, &QAbstractButton::clicked, this, &QueuesPane::listQueues);
 }
 
+// Nothing is due there and nothing on hold, and names that a manager gives often differ only at their end.
+void QueuesPane::fitForDatabases() {
+    if (!m_context.session->databases() || m_table->isColumnHidden(QueueModel::Due)) return;
+    for (const int column : {QueueModel::Due, QueueModel::OnHold}) m_table->setColumnHidden(column, true);
+    auto* names = new widgets::RowDelegate(m_table);
+    names->setElideMode(Qt::ElideMiddle);
+    m_table->setItemDelegateForColumn(QueueModel::Reference, names);
+}
+
 void QueuesPane::showQueues(bool low) {
+    fitForDatabases();
     const auto isUsual = [](Queue one) { return std::find(std::begin(usual), std::end(usual), one) != std::end(usual); };
     const Queue listed = isUsual(m_model->queue()) ? m_model->queue() : Queue::Stuck;
     const bool all = !m_context.feed->partly();
     theme::Glyph glyph = all ? theme::Glyph::Check : theme::Glyph::None;
     std::uint64_t filled = 0;
     for (const Queue queue : usual) {
-        m_rows[int(queue)]->setVisible(!low || queue == listed);
+        m_rows[int(queue)]->setVisible(low ? queue == listed : shows(queue));
         if (queue == listed || m_model->count(queue) == 0) continue;
         if (filled++ == 0) glyph = m_glyphs[int(queue)];
     }
@@ -53,6 +77,7 @@ void QueuesPane::listQueues() {
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setAccessibleName(tr("Queues: choose one to list its payments"));
     for (const Queue queue : usual) {
+        if (!shows(queue)) continue;
         auto* row = m_rows[int(queue)];
         const theme::Glyph glyph = m_glyphs[int(queue)];
         const auto known = static_cast<std::uint64_t>(m_model->count(queue));

@@ -8,9 +8,9 @@
 #include <QScrollBar>
 #include <QSettings>
 #include <QShowEvent>
+#include <QSignalBlocker>
 #include <QVBoxLayout>
 #include <algorithm>
-#include <set>
 #include <unordered_set>
 #include <utility>
 
@@ -162,11 +162,15 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
         if (const auto xid = m_model->xidAt(index.row()); !xid.empty()) m_context.navigator->openPayment(QStringLiteral("timeline"), xid);
     });
     connect(m_model, &QAbstractItemModel::modelReset, this, &QueuesPane::followSelection);
-    connect(context.selection, &feed::Selection::paymentChanged, this, &QueuesPane::followSelection);
+    connect(context.selection, &feed::Selection::paymentChanged, this, [this] {
+        m_opensOnly = false;  // somebody has chosen meanwhile
+        followSelection();
+    });
     connect(m_model, &QueueModel::refreshed, this, [this] {
         const bool all = !m_context.feed->partly();
         for (auto it = m_rows.begin(); it != m_rows.end(); ++it) it.value()->setCount(m_model->count(Queue(it.key())), all);
-        for (const Queue queue : seldom) m_rows[int(queue)]->setVisible(m_model->count(queue) > 0 || m_model->queue() == queue);
+        m_rows[int(Queue::Stuck)]->setText(feed::stuckText(m_context.feed->view(), m_context.feed->causes(), m_context.feed->nowHlc()));
+        for (const Queue queue : seldom) m_rows[int(queue)]->setVisible(shows(queue));
         arrange();
         showWhose();
         showFound();
@@ -174,6 +178,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
         m_all->setEnabled(m_model->rowCount() > 1);
         showEmpty();
         chooseFound();
+        openOnly();
     });
     followSelection();  // the queue was read before there was a table
 }
@@ -195,7 +200,7 @@ void QueuesPane::addWhose() {
     m_lists->layout()->addWidget(line);
     connect(m_whose, &widgets::SegmentedControl::currentChanged, this, [this](int index) {
         QSettings().setValue(whoseKey(), index);
-        if (Whose(index) == Whose::Mine) m_byHand = true;  // then it may be empty
+        m_whoseByHand = true;
         if (Whose(index) == Whose::Mine && m_model->ofCause()) open(m_model->queue());
         m_model->setWhose(Whose(index));
         markQueue();
@@ -213,12 +218,12 @@ void QueuesPane::markQueue() {
     m_group->setExclusive(true);
 }
 
-// A payment of mine is mine until its customer knows how it ended, whatever queue it was in.
+// A payment of mine is mine until its customer knows how it ended, whatever queue it was in. Of those that nobody has, anybody can call.
 void QueuesPane::showWhose() {
-    const int toTell = m_toTell->refresh(!looksFor() && m_model->whose() == Whose::Mine);
+    const auto toTell = m_toTell->refresh(m_model->whose() == Whose::Mine, !looksFor());
     const QStringList words = whoseWords();
     for (int i = 0; i < words.size(); ++i) {
-        const int count = m_model->count(Whose(i)) + (Whose(i) == Whose::Mine ? toTell : 0);
+        const int count = m_model->count(Whose(i)) + (Whose(i) == Whose::Mine ? toTell.mine : toTell.free);
         m_whose->setLabel(i, count ? QStringLiteral("%1 %2").arg(words[i], feed::countText(static_cast<std::uint64_t>(count))) : words[i]);
     }
 }
@@ -243,7 +248,7 @@ void QueuesPane::addQueue(Queue queue, theme::Glyph glyph, const QString& words)
 void QueuesPane::arrange() {
     constexpr int listed_least = 6, listed_low = 4;
     namespace grid = theme::grid;
-    const int queue = grid::row + 1, queues = (queue_count - int(std::size(seldom))) * queue;
+    const int queue = grid::row + 1, queues = usualQueues() * queue;
     const int around = grid::filterRow + 1 + grid::paneHead + 1 + grid::filterRow;
     const bool low = height() < around + queues + CausesBox::least + grid::tableHead + listed_low * grid::row;
     const int others = around + (low ? 2 * queue : queues);
@@ -301,8 +306,14 @@ void QueuesPane::chooseFirst() {
 
 void QueuesPane::openUrgent() {
     // Yesterday's choice of Mine would show an empty list, and no payment, to whoever has claimed none yet.
-    const bool noneMine = !m_byHand && m_model->whose() == Whose::Mine && m_model->rowCount() == 0 && m_toTell->isHidden();
-    if (noneMine && !looksFor() && m_model->count(Whose::All) > 0) m_whose->setCurrentIndex(int(Whose::All));
+    const bool noneMine = !m_whoseByHand && m_model->whose() == Whose::Mine && m_model->rowCount() == 0 && m_toTell->isHidden();
+    const bool noneChosen = !m_context.feed->view().find(m_context.selection->xid());
+    if (noneMine && noneChosen && !looksFor() && m_model->count(Whose::All) > 0) {
+        const QSignalBlocker notByHand(m_whose);  // it is not remembered as a choice, and selects nothing
+        m_whose->setCurrentIndex(int(Whose::All));
+        m_model->setWhose(Whose::All);
+        markQueue();
+    }
     if (m_byHand || m_model->count(Whose::All) > 0 || !m_filter->text().isEmpty()) return;
     for (const Queue queue : {Queue::Stuck, Queue::Damage, Queue::Undelivered, Queue::Heuristic, Queue::Waiting, Queue::LookAgain})
         if (m_model->count(queue) > 0) return open(queue);
@@ -320,12 +331,10 @@ void QueuesPane::showCauses() {
     m_head->setTitle(looksFor ? tr("Found") : tr("Stuck"));
     m_head->setRemark(m_context.feed->actable() ? remark : tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)));
     const auto& causes = m_causes->causes();
-    std::set<base::Xid> stuck;  // one payment may stand under two causes
-    for (const auto& cause : causes) stuck.insert(cause.payments.begin(), cause.payments.end());
+    const std::size_t stuck = looksFor ? feed::heldUp(causes) : 0;
     m_head->setRight(causes.empty() ? QString()
-                    : looksFor && !stuck.empty() ? feed::counted(stuck.size(), tr("1 payment is stuck"), tr("%1 payments are stuck"))
-                    : stuck.empty() || causes.size() == 1 ? feed::countedText(causes)  // its card says how many
-                                   : tr("%1, %2").arg(feed::counted(stuck.size(), tr("1 payment in all"), tr("%1 payments in all")), feed::countedText(causes)));
+                     : stuck > 0    ? feed::counted(stuck, tr("1 payment is stuck"), tr("%1 payments are stuck"))
+                                    : feed::countedText(causes));
 }
 
 void QueuesPane::chooseFound() {
@@ -333,6 +342,14 @@ void QueuesPane::chooseFound() {
     m_together.clear();
     if (m_model->rowCount() > 1) chooseAll();
     else chooseFirst();
+}
+
+// Else the payment of another customer would stand open beside it, with what to tell them.
+void QueuesPane::openOnly() {
+    if (!m_opensOnly || !isVisible() || !m_model->settled()) return;
+    m_opensOnly = false;
+    const auto found = m_model->everything();
+    if (found.size() == 1 && m_many.empty()) m_context.selection->selectPayment(found.front());
 }
 
 // Rows that somebody chose with Shift or Ctrl are meant together. Whatever else is shown speaks of one of the rows that are marked: a click
@@ -459,12 +476,14 @@ void QueuesPane::giveWay() {
         m_lists->setHidden(looksFor);
         showCauses();
     }
-    m_table->setGivingWay(looksFor ? QList<int>{QueueModel::Due, QueueModel::State} : QList<int>{QueueModel::State, QueueModel::Due});
+    m_table->setGivingWay(m_context.session->databases() ? QList<int>() : looksFor ? QList<int>{QueueModel::Due, QueueModel::State} : QList<int>{QueueModel::State, QueueModel::Due});
 }
 
 // Of another search than the last one. What was chosen together in that is listed no more, and must get no orders.
 void QueuesPane::lookFor(const QString& text) {
-    if (std::exchange(m_lookedFor, text) != text) showOne();
+    if (std::exchange(m_lookedFor, text) == text) return;
+    showOne();
+    m_opensOnly = !text.isEmpty();
 }
 
 void QueuesPane::applyFilter(const QString& text) {

@@ -61,11 +61,15 @@ class QueuesPane : public QWidget {
     void list(const QString& cause);
     void chooseFirst();
     void chooseFound();
+    void openOnly();
     void addQueue(Queue queue, theme::Glyph glyph, const QString& words);
     void addOtherQueues();
     void showQueues(bool low);           // all of them, or in a low window the one that is listed
     void listQueues();                   // to choose one
     void showCauses();
+    bool shows(Queue queue) const;
+    int usualQueues() const;
+    void fitForDatabases();
     void arrange();
     void markQueue();
     void addWhose();
@@ -101,8 +105,11 @@ class QueuesPane : public QWidget {
     QPushButton* m_all;
     std::vector<base::Xid> m_many;
     QString m_togetherOf;
-    bool m_following = false, m_byHand = false;
+    bool m_following = false;
+    bool m_byHand = false;               // this queue, since the Desk was opened: it may be empty
+    bool m_whoseByHand = false;          // since the start: Mine may be empty
     QString m_together;                  // what this filter finds is meant together, once all of it is found
+    bool m_opensOnly = false;            // this search is new: where it finds a single payment, that is meant
     bool m_findingAll = false;           // all are chosen, and the logs are still searched for further ones
     QString m_lookedFor;                 // what the list holds; empty: a queue or a cause
 };

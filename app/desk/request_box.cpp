@@ -6,7 +6,6 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 #include <algorithm>
-#include <iterator>
 
 #include "desk/advice_words.h"
 #include "desk/case_facts.h"
@@ -17,6 +16,8 @@
 #include "feed/wording.h"
 #include "theme/metrics.h"
 #include "theme/theme.h"
+#include "view/past_requests.h"
+#include "view/second_above.h"
 #include "widgets/labels.h"
 
 namespace indoubt::console::desk {
@@ -43,7 +44,7 @@ QString riskText(const view::Transaction& payment, const view::ForceRequest& req
 
 // A step that forces nothing may settle it. Whoever reads a log, or waits to be told, has settled nothing by that; nor has who asks where
 // nobody in reach knows.
-bool hasSaferStep(const view::View& view, const view::Transaction& payment, bool faultsAllowed) {
+bool canSettleSafely(const view::View& view, const view::Transaction& payment, bool faultsAllowed) {
     const commit::Advice advice = feed::advise(view, payment);
     const bool asking = advice.verdict != commit::Verdict::undetermined || feed::reached(view, payment.xid.coordinator);
     const auto steps = wordsOf(view, payment, advice, faultsAllowed).actions;
@@ -75,22 +76,6 @@ bool askedMyself(const feed::Session& session, const view::ForceRequest& request
     return qs(request.asked_by).compare(session.person(), Qt::CaseInsensitive) == 0;
 }
 
-QString factsText(const std::string& facts) {
-    QStringList parts;
-    for (QString fact : qs(facts).split(QStringLiteral(", "), Qt::SkipEmptyParts)) {
-        if (const auto at = fact.indexOf(QLatin1String(" after start ")); at >= 0) fact.truncate(at);  // which start says nothing to people
-        const int blank = static_cast<int>(fact.indexOf(u' '));
-        // Whether a node can be reached is a sentence of its own, in which its name has a place.
-        constexpr const char* sentences[] = {" is ", " came back", " went down", " was suspended"};
-        const bool whole = std::any_of(std::begin(sentences), std::end(sentences),
-                                       [&](const char* words) { return fact.indexOf(QLatin1String(words)) == blank; });
-        const bool of_node = blank > 0 && base::NodeId::parse(fact.left(blank).toStdString()).ok() && !whole &&
-                             !fact.startsWith(QLatin1String("COMMIT")) && !fact.startsWith(QLatin1String("ABORT"));
-        parts << (of_node ? fact.left(blank + 1) + feed::said(fact.mid(blank + 1)) : feed::said(fact));
-    }
-    return feed::listed(parts);
-}
-
 QString approversText(const view::People& people, const std::string& asker, bool by_owner) {
     QStringList names;
     for (const auto& person : people.people)
@@ -117,7 +102,7 @@ RequestBox::RequestBox(const feed::Context& context, QWidget* parent) : QWidget(
     m_title = label(TextRole::Body, Ink::Text, "requestTitle");
     m_words = label(TextRole::Small, Ink::Text, "requestWords");
     m_words->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_approve = widgets::secondaryButton(tr("Approve..."), this);  // it forces an outcome: never the thing to press first
+    m_approve = widgets::secondaryButton(tr("Approve..."), this);  // it forces an outcome: a dialog asks first, and it is no main button
     m_approve->setObjectName(QStringLiteral("approve"));
     m_decline = widgets::secondaryButton(tr("Decline..."), this);
     m_decline->setObjectName(QStringLiteral("decline"));
@@ -140,9 +125,11 @@ void RequestBox::paintEvent(QPaintEvent*) {
 
 QString RequestBox::words(const view::Transaction& payment) const {
     const view::ForceRequest& request = *payment.request;
-    QStringList lines{
-        tr("Why: %1").arg(qs(request.reason)), request.ticket.empty() ? QString() : tr("Ticket: %1").arg(qs(request.ticket)),
-        (request.stands() ? tr("It holds until one of these facts changes: %1") : tr("It rested on: %1")).arg(factsText(request.evidence))};
+    const auto above = request.stands() ? view::second_above(m_context.session->people().second_above, payment) : std::nullopt;
+    QStringList lines{tr("Why: %1").arg(qs(request.reason)), request.ticket.empty() ? QString() : tr("Ticket: %1").arg(qs(request.ticket)),
+                      above ? tr("Above %1 it takes two people.").arg(feed::amountText(above->minor, above->currency)) : QString(),
+                      (request.stands() ? tr("It holds until one of these facts changes: %1") : tr("It rested on: %1"))
+                          .arg(feed::factsText(request.evidence))};
     if (request.stands()) lines << riskText(payment, request);
     lines.removeAll(QString());
     return lines.join(u'\n');
@@ -157,14 +144,15 @@ void RequestBox::show(const view::Transaction& payment, const QString& off) {
     const QString wanted = wantedText(m_context.feed->view(), *request), who = qs(request->asked_by);
     const auto time = [this](std::int64_t hlc) { return feed::timeText(hlc, m_context.session->zone(), feed::Precision::Seconds); };
     const bool open = request->stands();
-    m_saferStep = hasSaferStep(m_context.feed->view(), payment, m_context.session->faultsAllowed());
+    m_saferStep = canSettleSafely(m_context.feed->view(), payment, m_context.session->faultsAllowed());
     m_askedHlc = request->asked_hlc;
     m_own = askedMyself(*m_context.session, *request);
     m_title->setText(open ? (m_own ? tr("You have asked to %1. The request is made.").arg(wanted) : tr("%1 asks to %2.").arg(who, wanted))
+                     : view::is_withdrawn(*request) ? tr("%1 has withdrawn the request to %2.").arg(qs(request->ended_by), wanted)
                      : request->end == RequestEnd::declined
                          ? tr("%1 has declined to %2: %3").arg(qs(request->ended_by), wanted, qs(request->ended_reason))
                          : tr("Not carried out. %1 asked to %2, and that has lapsed. Since %3: %4")
-                               .arg(who, wanted, time(request->changed_hlc), factsText(request->changed)));
+                               .arg(who, wanted, time(request->changed_hlc), feed::factsText(request->changed)));
     m_words->setText(words(payment));
     const QString may = m_context.session->whyNot(&view::Person::approve);
     m_approve->setVisible(open && !m_own);
@@ -183,9 +171,7 @@ void RequestBox::show(const view::Transaction& payment, const QString& off) {
     updateGeometry();
 }
 
-QPushButton* RequestBox::nextStep() const {
-    return !m_saferStep && !isHidden() && !m_approve->isHidden() && m_approve->isEnabled() ? m_approve : nullptr;
-}
+QPushButton* RequestBox::nextStep() const { return !isHidden() && !m_approve->isHidden() && m_approve->isEnabled() ? m_approve : nullptr; }
 
 QString RequestBox::whyNotAnswer(bool approves) const {
     const auto payment = m_context.feed->view().find(m_context.selection->xid());
@@ -250,10 +236,12 @@ void AnswerDialog::review() {
         why = tr("Not possible any more: another request has taken its place. Close this and read that one.");
     else if (now.end == RequestEnd::approved)
         why = tr("%1 has approved it already.").arg(by);
+    else if (view::is_withdrawn(now))
+        why = tr("%1 has withdrawn it.").arg(by);
     else if (now.end == RequestEnd::declined)
         why = tr("%1 has declined it already.").arg(by);
     else if (m_approves && !now.changed.empty())
-        why = tr("It has lapsed. Since then: %1.").arg(factsText(now.changed));
+        why = tr("It has lapsed. Since then: %1.").arg(feed::factsText(now.changed));
     setBlockedWhy(why);
 }
 

@@ -18,7 +18,8 @@ class RequestBox : public QWidget {
     RequestBox(const feed::Context& context, QWidget* parent);
     // `off`: why nothing can be acted on; empty: it can.
     void show(const view::Transaction& payment, const QString& off);
-    QPushButton* nextStep() const;  // null: nobody waits for whoever sits here, or the advice has a safer step that may settle it
+    QPushButton* nextStep() const;                     // null: nobody waits for whoever sits here
+    bool hasSaferStep() const { return m_saferStep; }  // the advice has one that may settle it without forcing: that is the main button
     // For the commands: what stands in the way, for the selected payment; and what the button does.
     QString whyNotAnswer(bool approves) const;
     void answer(bool approves);
@@ -72,8 +73,5 @@ bool askedMyself(const feed::Session& session, const view::ForceRequest& request
 
 // Who may approve what `asker` asks for: "Ben Roth or the owner of the cluster". `by_owner`: with the cluster's own token.
 QString approversText(const view::People& people, const std::string& asker, bool by_owner);
-
-// "A prepared, T down": what a request rests on, or what has changed, in the words of the console.
-QString factsText(const std::string& facts);
 
 }  // namespace indoubt::console::desk

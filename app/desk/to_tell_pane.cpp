@@ -22,7 +22,7 @@ constexpr int rows_at_once = 4;  // the queue above is longer, and needs its roo
 
 ToTellPane::ToTellPane(const feed::Context& context, QWidget* parent)
     : Pane(tr("Ended: tell the customer"),
-           new widgets::DataTable("toTellTable", tr("Payments of yours that are over, and whose customers do not know yet"),
+           new widgets::DataTable("toTellTable", tr("Payments that are over, and whose customers do not know yet"),
                                   new widgets::CellsModel({{"state", tr("state"), 92},
                                                            {"reference", tr("reference"), -1, Qt::AlignLeft, widgets::Tone::Reference},
                                                            {"amount", tr("amount"), 104, Qt::AlignRight}},
@@ -49,23 +49,29 @@ ToTellPane::ToTellPane(const feed::Context& context, QWidget* parent)
     m_all = widgets::quietButton(tr("All", "payments that have ended"), this);
     m_all->setObjectName(QStringLiteral("toTellAll"));
     m_all->setAccessibleName(tr("Show all that have ended together"));
-    m_all->setToolTip(tr("Show all that have ended together, to release them at once"));
+    m_all->setToolTip(tr("Show all that have ended together, to claim or release them at once"));
     connect(m_all, &QPushButton::clicked, this, [this] { emit allChosen(m_xids); });
     head()->addRight(m_all);
     hide();
 }
 
-int ToTellPane::refresh(bool shown) {
+ToTellPane::Counts ToTellPane::refresh(bool mine, bool shown) {
     const auto& view = m_context.feed->view();
-    std::vector<view::TransactionPtr> mine;
-    for (const auto& xid : view.to_tell())
-        if (auto payment = view.find(xid); payment && payment->claimed_by == m_context.session->actor() && !standsInMine(*payment))
-            mine.push_back(std::move(payment));
+    Counts counts;
+    std::vector<view::TransactionPtr> listed;
+    for (const auto& xid : view.to_tell()) {
+        auto payment = view.find(xid);
+        if (!payment || standsInMine(*payment)) continue;  // a queue has it
+        const bool isMine = payment->claimed_by == m_context.session->actor(), isFree = payment->claimed_by.empty();
+        counts.mine += isMine ? 1 : 0;
+        counts.free += isFree ? 1 : 0;
+        if (mine ? isMine : isFree) listed.push_back(std::move(payment));
+    }
     // Who has waited longest comes first, and those below keep their places.
-    std::sort(mine.begin(), mine.end(), [](const auto& a, const auto& b) { return a->ended_hlc < b->ended_hlc; });
+    std::sort(listed.begin(), listed.end(), [](const auto& a, const auto& b) { return a->ended_hlc < b->ended_hlc; });
     m_xids.clear();
     QList<widgets::CellRow> rows;
-    for (const auto& payment : mine) {
+    for (const auto& payment : listed) {
         m_xids.push_back(payment->xid);
         const auto& amount = payment->payment->amount;
         rows << widgets::CellRow{
@@ -79,7 +85,7 @@ int ToTellPane::refresh(bool shown) {
     setVisible(shown && !rows.isEmpty());
     if (!rows.isEmpty()) m_table->setFixedHeight(std::min(static_cast<int>(rows.size()), rows_at_once) * theme::grid::row + 1);
     followSelection();
-    return static_cast<int>(rows.size());
+    return counts;
 }
 
 void ToTellPane::followSelection() {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Below the queue where only one's own payments are listed: those that are over, and whose customers still wait for word. They leave with a
-// note that says what the customer was told, or with the claim. It hides where there are none. GUI thread.
+// Below the queue: payments that are over, and whose customers still wait for word. Where only one's own are listed, one's own; elsewhere
+// those that nobody has claimed, for whoever can call. They leave with a note that says what the customer was told, or with the claim of
+// whoever has told them nothing before. It hides where there are none. GUI thread.
 #pragma once
 #include <vector>
 
@@ -16,10 +17,13 @@ class ToTellPane : public widgets::Pane {
     Q_OBJECT
   public:
     ToTellPane(const feed::Context& context, QWidget* parent);
-    int refresh(bool shown);  // how many there are, also while they are not shown
+    struct Counts {
+        int mine = 0, free = 0;
+    };
+    Counts refresh(bool mine, bool shown);  // how many there are, also while they are not shown
 
   signals:
-    void allChosen(const std::vector<indoubt::base::Xid>& payments);  // to be released together
+    void allChosen(const std::vector<indoubt::base::Xid>& payments);  // to be looked at together
 
   private:
     void followSelection();

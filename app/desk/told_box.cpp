@@ -27,7 +27,8 @@ ToldBox::ToldBox(const feed::Context& context, QWidget* parent)
     m_button->setObjectName(QStringLiteral("toldCustomer"));
     m_told->setObjectName(QStringLiteral("customerTold"));
     m_told->setWordWrap(true);
-    widgets::letFocusRest(this);  // beside what became of it, and not in a list elsewhere
+    widgets::letFocusRest(this);               // when the button goes off: not in a list elsewhere
+    m_told->setProperty("indoubtRing", true);  // the focus goes there from the button, and Tab goes on behind it
     auto* lines = theme::tight<QVBoxLayout>(this, 6);
     lines->addWidget(m_button, 0, Qt::AlignLeft);
     lines->addWidget(m_told);
@@ -51,6 +52,7 @@ ToldBox::ToldBox(const feed::Context& context, QWidget* parent)
 }
 
 void ToldBox::say(const QString& words) {
+    if (words.isEmpty() && m_told->hasFocus()) m_button->setFocus(Qt::OtherFocusReason);  // it was not written down
     m_told->setVisible(!words.isEmpty());
     if (m_told->text() != words) m_told->setText(words);
 }
@@ -64,6 +66,7 @@ void ToldBox::show(const view::Transaction& payment) {
     for (const auto& event : m_context.feed->eventsOf(m_xid))
         if (auto order = view::given_order(event)) orders.push_back(std::move(*order));
     const auto told = advice::last_told(orders);
+    if (!told && m_written == m_xid) return;  // the record is on its way: until then the words stay
     if (!told) return say({});
     const QString when = feed::momentText(told->hlc, m_context.feed->nowHlc(), m_context.session->zone());
     say(told->sentences == m_words ? tr("%1 told them this at %2.").arg(qs(told->by), when)
@@ -71,7 +74,6 @@ void ToldBox::show(const view::Transaction& payment) {
 }
 
 void ToldBox::writeDown() {
-    widgets::restFocus(m_button);  // whoever types on must not write it down again
     if (m_writing == m_xid || m_xid.empty()) return;
     client::OrderRequest request;
     request.xid = m_xid;
@@ -79,10 +81,12 @@ void ToldBox::writeDown() {
     m_context.session->sign(request, advice::told_note(m_words));
     m_writing = m_xid;
     say(tr("Writing it down..."));
+    if (m_button->hasFocus()) m_told->setFocus(Qt::ShortcutFocusReason);  // whoever types on must not write it down again
     m_context.executor->run(
         this, tr("write down what the customer was told"), [request](client::OperatorClient& c) { return c.order(request); },
         [this, xid = m_xid](const base::Result<client::OrderReply>& reply) {
             if (m_writing == xid) m_writing = {};  // another one may be on its way since
+            if (reply.ok()) m_written = xid;
             if (const auto payment = m_context.feed->view().find(m_xid)) show(*payment);
             m_context.navigator->say(reply.ok() ? tr("Written down: others see what the customer was told.")
                                                 : tr("Not written down. %1").arg(feed::errorText(reply.error())),

@@ -24,6 +24,7 @@ class ToldBox : public QWidget {
     base::Xid m_xid;
     std::vector<std::string> m_words;  // as they stand above the button
     base::Xid m_writing;               // of that payment; empty: of none
+    base::Xid m_written;               // and written down last
     QPushButton* m_button;
     widgets::TextLabel* m_told;
 };

@@ -180,7 +180,7 @@ QString consequenceText(const view::View& view, const view::Transaction& t, cons
             does = branch->heuristic == Heuristic::commit ? Outcome::commit : Outcome::abort;
         else if (line.leg.node == force.branch)
             does = force.outcome;
-        const bool debit = line.leg.kind == events::LegKind::debit;
+        const bool debit = events::takes(line.leg.kind);
         who[(debit ? Debited : Credited) + (does == Outcome::commit ? 0 : 1)] << line.holder;
     }
     const auto clause = [&](int which, const QString& one, const QString& several) {

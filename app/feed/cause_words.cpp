@@ -3,6 +3,7 @@
 
 #include <QCoreApplication>
 #include <algorithm>
+#include <unordered_set>
 
 #include "batch/prospects.h"
 #include "batch/summary.h"
@@ -11,7 +12,9 @@
 #include "feed/fault_words.h"
 #include "feed/said.h"
 #include "view/cause_text.h"
+#include "view/foreign.h"
 #include "view/obstacles.h"
+#include "view/other_program.h"
 #include "view/turned_away.h"
 
 namespace indoubt::console::feed {
@@ -66,6 +69,10 @@ void fillDown(CauseWords& words, const view::View& view, const view::Cause& caus
     static constexpr std::string_view refused = "it did not start: ";  // then bringing it back needs more than a click
     if (row && row->why_down.starts_with(refused)) words.remark = Causes::tr("It did not start: %1.").arg(said(row->why_down.substr(refused.size())));
     words.steps = {{Causes::tr("Restart %1").arg(id), QStringLiteral("node.restart.") + id}};
+    if (!view.shape() || !view::has_databases(*view.shape())) return;
+    words.best = Causes::tr("Best next step: bring that server back.");  // it is asked again every second
+    if (row) words.remark = said(row->why_down);
+    words.steps.clear();
 }
 
 // One vote was lost on its way. Nobody is silent, and nothing decided is there to be passed on.
@@ -77,12 +84,19 @@ void fillLost(CauseWords& words, const view::Cause& cause, const QString& id, co
     words.steps = {{Causes::tr("Settle"), QString::fromLatin1(settle_at_desk)}};
 }
 
-// What is sent again gets lost again, and new payments get stuck, for as long as the fault is on.
-void fillFault(CauseWords& words, const view::FaultRow& fault) {
+// What is sent again gets lost again, and new payments get stuck, for as long as the fault is on. Who is away has to come back, too.
+void fillFault(CauseWords& words, const view::FaultRow& fault, bool away) {
     const QString rule = qs(fault.rule), sentence = faultText(rule);
+    const QString on = Causes::tr("A fault is on: %1.").arg(sentence.isEmpty() ? rule : sentence);
+    const SafeStep heal{Causes::tr("Heal all"), QStringLiteral("fault.clear")};  // what is stuck is delivered again then, without an order
+    if (away) {
+        words.remark = words.remark == Causes::tr("Nothing needs forcing.") ? on : words.remark + u' ' + on;
+        words.steps << heal;
+        return;
+    }
     words.best = Causes::tr("Best next step: heal all.");
-    words.remark = Causes::tr("A fault is on: %1.").arg(sentence.isEmpty() ? rule : sentence);
-    words.steps = {{Causes::tr("Heal all"), QStringLiteral("fault.clear")}};  // what is stuck is delivered again then, without an order
+    words.remark = on;
+    words.steps = {heal};
 }
 
 // A link that is whole again brings no vote back that was lost: only what is decided is told again.
@@ -96,6 +110,15 @@ void fillWhole(CauseWords& words, const view::View& view, const view::Cause& cau
     words.best = end.arg(id);
     if (told > 0) words.remark = counted(told, Causes::tr("1 is decided, and told again within seconds."), Causes::tr("%1 are decided, and told again within seconds."));
     else words.steps = {{Causes::tr("Settle"), QString::fromLatin1(settle_at_desk)}};  // to ask again brings no vote
+}
+
+// Whoever settles these stops the subscription for good: nothing here leads there.
+void fillSubscription(CauseWords& words, const QString& since) {
+    words.title = Causes::tr("A PostgreSQL subscription has prepared these since %1").arg(since);
+    words.best = Causes::tr("Leave them alone: it ends them by itself.");
+    words.remark = Causes::tr("If they stay for long, look whether the publisher answers.");
+    words.detail.clear();
+    words.steps.clear();
 }
 
 // What nothing waits for any more is still listed for a while. It says since when it is over and when it goes, and asks for nothing.
@@ -149,17 +172,45 @@ QString adviceWord(const view::View& view, const view::Transaction& transaction,
     return Causes::tr("damage: force against decision");
 }
 
-QString keyOf(const view::Cause& cause) { return qs(cause.id()); }
+// Forced outcomes at a node are one cause for as long as any is listed. Its id tells since when the first of them is, and changes when somebody
+// forgets that one: whoever has opened the cause would find it no more.
+QString keyOf(const view::Cause& cause) {
+    const bool forced = cause.kind == view::Cause::Kind::heuristic || cause.kind == view::Cause::Kind::damage;
+    return qs(forced ? cause.place() : cause.id());
+}
+
+static std::unordered_set<base::Xid, base::IdHash> paymentsIn(const std::vector<view::Cause>& causes) {
+    std::unordered_set<base::Xid, base::IdHash> payments;
+    for (const auto& cause : causes) payments.insert(cause.payments.begin(), cause.payments.end());
+    return payments;
+}
+
+std::size_t heldUp(const std::vector<view::Cause>& causes) { return paymentsIn(causes).size(); }
+
+QString stuckText(const view::View& view, const std::vector<view::Cause>& causes, std::int64_t nowHlc) {
+    if (view.shape() && view::has_databases(*view.shape())) return Causes::tr("prepared, not ended");  // they do not get on by themselves
+    const auto held = paymentsIn(causes);
+    std::size_t getOn = 0;
+    for (const auto& xid : view.open_transactions())
+        if (!held.contains(xid) && view.find(xid)->stuck(nowHlc)) ++getOn;
+    if (getOn == 0) return Causes::tr("in doubt > 2 s");
+    return getOn == 1 ? Causes::tr("in doubt > 2 s, 1 gets on") : Causes::tr("in doubt > 2 s, %1 get on").arg(countText(getOn));
+}
 
 QString countedText(const std::vector<view::Cause>& causes) {
     const auto lasting = std::count_if(causes.begin(), causes.end(), [](const view::Cause& cause) { return !cause.over(); });
-    return lasting == 0 ? Causes::tr("over", "all causes that are listed") : counted(static_cast<std::uint64_t>(lasting), Causes::tr("1 cause"), Causes::tr("%1 causes"));
+    if (lasting == 0) return Causes::tr("over", "all causes that are listed");
+    const QString number = counted(static_cast<std::uint64_t>(lasting), Causes::tr("1 cause"), Causes::tr("%1 causes"));
+    const std::size_t all = causes.size() > 1 ? heldUp(causes) : 0;
+    if (all == 0) return number;
+    return Causes::tr("%1, %2", "payments in all, causes").arg(counted(all, Causes::tr("1 payment in all"), Causes::tr("%1 payments in all")), number);
 }
 
 static CauseWords wordsWith(const view::View& view, const view::Cause& cause, const batch::Prospects& prospects, std::int64_t nowHlc, const Session& session) {
     using Kind = view::Cause::Kind;
     CauseWords words;
-    const QString id = qs(cause.node.name()), peer = qs(cause.peer.name());
+    const bool foreign = view::is_foreign(view, cause.node);
+    const QString id = foreign ? said(view::program_name(view, cause)) : qs(cause.node.name()), peer = qs(cause.peer.name());
     const std::int64_t from = cause.mended_hlc ? cause.mended_hlc : cause.since_hlc;
     const QString since = timeText(from, session.zone(), Precision::Seconds);
     const std::int64_t age = std::max<std::int64_t>(nowHlc - from, 0);
@@ -208,6 +259,10 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
             words.title = cause.late ? Causes::tr("%1 slow since %2").arg(id, since) : Causes::tr("No answer from %1 since %2").arg(id, since);
             words.best = cause.late ? Causes::tr("Best next step: see what keeps %1 busy.").arg(id) : Causes::tr("Best next step: ask %1 again.").arg(id);
             words.steps = {retry(Causes::tr("Ask %1 again").arg(id))};
+            if (cause.said.empty() || !cause.payments.empty()) break;
+            words.size = words.allSize = said(cause.said);  // nobody is stuck, and each payment takes long
+            words.remark.clear();
+            words.steps.clear();
             break;
         case Kind::held_message:
             words.glyph = theme::Glyph::HeldBack;
@@ -270,8 +325,9 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
             break;
         case Kind::not_known:
             words.glyph = theme::Glyph::Undetermined;
-            words.title = Causes::tr("Cause not known since %1").arg(since);
-            words.best = Causes::tr("Best next step: see how each payment stands now.");
+            words.title = (cause.said.empty() ? Causes::tr("Cause not known since %1") : Causes::tr("Payments slow since %1")).arg(since);
+            words.best = cause.said.empty() ? Causes::tr("Best next step: see how each payment stands now.")
+                                            : Causes::tr("Best next step: see in the timeline of a payment where its time goes.");
             words.remark.clear();
             break;
         case Kind::rule:
@@ -283,8 +339,25 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
             words.steps = {SafeStep{Causes::tr("Single payments"), {}}, SafeStep{Causes::tr("The rule"), QStringLiteral("watch.rules")}};
             break;
     }
+    if (foreign) {
+        words.title = Causes::tr("%1 has not ended these since %2").arg(id, since);
+        words.best = Causes::tr("Best next step: find out how each was to end.");
+        words.remark.clear();
+        words.steps = settle(Causes::tr("Settle"));
+    }
+    if (foreign && view::settles_itself(cause.node)) fillSubscription(words, since);
+    if (cause.kind == Kind::damage && view.shape() && view::has_databases(*view.shape())) {
+        words.title = Causes::tr("Ended both ways since %1").arg(since);
+        words.best = Causes::tr("Best next step: put the data right there by hand.");
+        words.steps = settle(Causes::tr("Settle"));
+    }
+    if (cause.node == view::own_node) {
+        words.title = Causes::tr("Decided, not carried out since %1").arg(since);
+        words.best = Causes::tr("Best next step: deliver it to the servers.");
+        words.remark = Causes::tr("Passing it on is not forcing.");
+        words.steps = {deliver};
+    }
     const auto fault = view::fault_behind(view, cause);
-    if (fault) fillFault(words, *fault);
     if (cause.over()) {
         fillOver(words, cause, id, since, timeText(cause.leaves_hlc, session.zone(), Precision::Seconds));
     } else if (cause.mended_hlc) {
@@ -295,6 +368,14 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
         words.steps = {retry(Causes::tr("Try again now"))};
         fillWhole(words, view, cause);
     }
+    if (fault) fillFault(words, *fault, !cause.mended_hlc && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended));
+    if (words.remark == Causes::tr("Nothing needs forcing."))
+        if (const auto asked = std::count_if(cause.payments.begin(), cause.payments.end(), [&](const base::Xid& xid) {
+                const auto payment = view.find(xid);
+                return payment && payment->to_approve();
+            }))
+            words.remark = counted(static_cast<std::uint64_t>(asked), Causes::tr("1 request to force an outcome waits for approval."),
+                                   Causes::tr("%1 requests to force an outcome wait for approval."));
     const auto others = view::waits_besides(view, cause);
     if (others.payments > 0) {
         QStringList names;

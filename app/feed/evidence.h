@@ -9,7 +9,7 @@ using advice::ForcedAgainst;
 using advice::advise;
 using advice::reached;
 inline commit::Fact coordinatorFact(const view::View& view, const view::Transaction& t) { return advice::coordinator_fact(view, t); }
-inline commit::Fact branchFact(const view::View& view, const view::Branch& branch) { return advice::branch_fact(view, branch); }
+inline commit::Fact branchFact(const view::View& view, const view::Transaction& t, const view::Branch& branch) { return advice::branch_fact(view, t, branch); }
 inline std::vector<commit::Reading> readingsOf(const view::View& view, const view::Transaction& t) { return advice::readings_of(view, t); }
 inline ForcedAgainst forcedAgainst(const view::View& view, const view::Transaction& t) { return advice::forced_against(view, t); }
 

@@ -6,6 +6,7 @@
 #include <chrono>
 
 #include "feed/feed_inside.h"
+#include "feed/nodes_shown.h"
 #include "feed/steady.h"
 #include "feed/wording.h"
 
@@ -65,6 +66,7 @@ void Feed::inject(std::vector<events::Event> batch) { m_inside->engine.events(st
 void Feed::drain() {
     Publication p;
     if (!m_inside->engine.take(p)) return;
+    m_turnHlc = 0;
     // What was shown goes with the publication, and that is freed where it was made: thousands of shares of the state are.
     const auto rest = qScopeGuard([&] { m_inside->engine.letGo(std::move(p)); });
     if (p.restarted) {
@@ -141,9 +143,22 @@ void Feed::drain() {
         if (const auto place = placeOf({m_cut.node, m_cut.incarnation, m_cut.seq}); place && (p.told || *place + 1 != m_shown)) seek(*place + 1);
 }
 
-QString Feed::notKnown() const { return outOfTouch() ? tr("Not known: no contact.") : reading() ? tr("Not known yet: still reading.") : QString(); }
+QString Feed::notKnown() const {
+    if (outOfTouch()) return tr("Not known: no contact.");
+    if (reading()) return tr("Not known yet: still reading.");
+    return lookAtServers(newest(), liveHlc()) ? tr("The servers are being asked.") : QString();
+}
 
-std::int64_t Feed::liveHlc() const { return m_lostHlc ? m_lostHlc : runningHlc(); }
+std::int64_t Feed::liveHlc() const {
+    if (m_lostHlc) return m_lostHlc;
+    if (!m_standsInTurn) return runningHlc();
+    if (m_turnHlc == 0) {
+        m_turnHlc = runningHlc();
+        QMetaObject::invokeMethod(
+            const_cast<Feed*>(this), [this] { m_turnHlc = 0; }, Qt::QueuedConnection);
+    }
+    return m_turnHlc;
+}
 std::int64_t Feed::nowHlc() const { return m_mode == TimeMode::Live ? liveHlc() : m_cutHlc; }
 
 events::Position Feed::lastPosition() const {

@@ -74,7 +74,10 @@ class Feed : public QObject {
     void detach();
     // Without a cluster: tests, simulation, a recording. May be called from any thread.
     void inject(std::vector<events::Event> batch);
-    void setWallClock(std::function<std::int64_t()> utcNs) { m_wallNs = std::move(utcNs); }  // tests: this computer's, which may jump
+    void setWallClock(std::function<std::int64_t()> utcNs) {  // tests: this computer's, which may jump, also within one turn
+        m_wallNs = std::move(utcNs);
+        m_standsInTurn = false;
+    }
 
     // The fold at the shown position. The reference is good until control returns to the event loop; a copy is cheap.
     const view::View& view() const { return m_view; }
@@ -82,7 +85,9 @@ class Feed : public QObject {
     const view::View& newest() const { return m_newest; }
     // What is wrong in view() at nowHlc(), and in newest() at liveHlc(). Every pane asks for it once a second: it is derived once for all.
     std::vector<view::Cause> causes() const { return m_causes.of(m_view, m_shown, nowHlc()); }
-    std::vector<view::Cause> newestCauses() const { return m_newestCauses.of(m_newest, m_total, liveHlc()); }
+    std::vector<view::Cause> newestCauses() const {
+        return isLive() && m_shown == m_total ? causes() : m_newestCauses.of(m_newest, m_total, liveHlc());
+    }
 
     TimeMode mode() const { return m_mode; }
     bool isLive() const { return m_mode == TimeMode::Live; }
@@ -133,6 +138,9 @@ class Feed : public QObject {
     std::int64_t nowHlc() const;
     std::int64_t pastHlc() const { return isPast() ? nowHlc() : 0; }  // which moment is shown, 0: now. Of another one a list keeps no row under the hand
     std::int64_t liveHlc() const;                               // without contact it stands where contact was lost
+    // Both are the same moment for one turn of the event loop. Parts that show how many draw one after the other, and meanwhile more
+    // payments get stuck: they would contradict each other until the next second.
+    void countAnew() { emit counted(); }                        // somebody draws such a part between two seconds: all of them do
     std::int64_t lagNs() const;                                 // how far that is behind the cluster
     bool behind() const;                                        // further than anybody overlooks: the window says so
 
@@ -176,6 +184,7 @@ class Feed : public QObject {
     void spanChanged();                                             // span()
     void connectionChanged(const QString& text);
     void secondPassed();                                            // once a second: ages tick
+    void counted();                                                 // countAnew()
 
   private:
     struct Inside;
@@ -207,6 +216,8 @@ class Feed : public QObject {
     std::vector<ActivitySecond> m_activity;
     TimeMode m_mode = TimeMode::Live;
     mutable LastCauses m_causes, m_newestCauses;
+    mutable std::int64_t m_turnHlc = 0;                         // 0: nobody has asked in this turn
+    bool m_standsInTurn = true;
     quint64 m_shown = 0, m_total = 0, m_target = 0, m_seekNumber = 0;
     quint64 m_firstCut = 0, m_foldedAway = 0, m_generation = 0;
     std::int64_t m_firstHlc = 0;                                // of the earliest state in the live window

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // "10 invariants hold, 9 not exercised", or the first one that is broken, by name. Pressed it opens the event that broke it, else the list of
-// all twenty with what was judged.
+// all of them with what was judged.
 #pragma once
 #include "feed/invariants.h"
 #include "widgets/chip.h"

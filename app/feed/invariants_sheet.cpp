@@ -45,6 +45,11 @@ constexpr Words words[] = {
     {"Liveness", QT_TRANSLATE_NOOP("Invariants", "Liveness"), QT_TRANSLATE_NOOP("Invariants", "Healed, everything decides within a bound; judged in simulation")},
     {"Determinism", QT_TRANSLATE_NOOP("Invariants", "Determinism"), QT_TRANSLATE_NOOP("Invariants", "One seed, one trace; judged in simulation")},
     {"Parked payments", QT_TRANSLATE_NOOP("Invariants", "Parked payments"), QT_TRANSLATE_NOOP("Invariants", "A payment that waits does not begin before its day, and is not forgotten")},
+    {"Account bounds", QT_TRANSLATE_NOOP("Invariants", "Account bounds"), QT_TRANSLATE_NOOP("Invariants", "No YES leads out of an account's bounds; a closed account never moves")},
+    {"Positions", QT_TRANSLATE_NOOP("Invariants", "Positions"), QT_TRANSLATE_NOOP("Invariants", "Every payment between banks counts in what they owe each other")},
+    {"Windows", QT_TRANSLATE_NOOP("Invariants", "Windows"), QT_TRANSLATE_NOOP("Invariants", "Each payment falls due in one window, and a settlement leaves nothing due")},
+    {"Money at the agent", QT_TRANSLATE_NOOP("Invariants", "Money at the agent"), QT_TRANSLATE_NOOP("Invariants", "What a bank believes to have at the agent is what lies there")},
+    {"Follow-ups", QT_TRANSLATE_NOOP("Invariants", "Follow-ups"), QT_TRANSLATE_NOOP("Invariants", "Captures, refunds and returns never take more than there was")},
 };
 
 const Words* wordsOf(const std::string& name) {
@@ -88,7 +93,7 @@ InvariantsSheet::InvariantsSheet(Invariants* invariants, QWidget* parent) : QDia
     m_foot = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
     m_foot->setWordWrap(true);
     m_model = new widgets::CellsModel({{"number", tr("#"), 36}, {"invariant", tr("invariant"), 160}, {"demands", tr("demands"), -1}, {"found", tr("found"), 264}}, this);
-    m_table = new widgets::DataTable("invariantsTable", tr("The twenty invariants and what was found"), m_model, this);
+    m_table = new widgets::DataTable("invariantsTable", tr("The invariants and what was found"), m_model, this);
     auto* close = widgets::primaryButton(tr("Close"), this);
     connect(close, &QPushButton::clicked, this, &QDialog::accept);
     auto* foot = new QHBoxLayout;

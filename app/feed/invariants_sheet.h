@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The twenty invariants: what each demands, and what was found. Follows what it shows as long as it is open.
+// The invariants: what each demands, and what was found. Follows what it shows as long as it is open.
 #pragma once
 #include <QDialog>
 

@@ -6,6 +6,7 @@
 #include <iterator>
 #include <limits>
 
+#include "feed/ask_again.h"
 #include "feed/said.h"
 #include "feed/wording.h"
 #include "view/filter.h"
@@ -57,6 +58,8 @@ client::PageRequest olderThanShown(const Context& context, const QString& filter
 OlderPayments::OlderPayments(const Context& context, QObject* parent) : QObject(parent), m_context(context) {
     m_again.setSingleShot(true);
     connect(&m_again, &QTimer::timeout, this, &OlderPayments::next);
+    new AskAgain(
+        context.feed, [this] { return !m_missing.isEmpty() && !m_busy; }, [this] { askAll(); }, this);
     connect(context.feed, &Feed::connectionChanged, this, [this](const QString& trouble) {
         if (!trouble.isEmpty() || m_trouble.isEmpty()) return;
         m_again.stop();
@@ -105,6 +108,15 @@ void OlderPayments::askAgain(const QString& filter, std::int64_t missingHlc) {
     m_trouble.clear();
     m_request = olderThanShown(m_context, filter);
     m_askedHlc = m_context.feed->view().last_hlc();
+    next();
+}
+
+// Of those that a log could not tell of any may be missing: from the top again, and what is known is passed over.
+void OlderPayments::askAll() {
+    m_again.stop();
+    m_request.from.clear();
+    m_whole = false;
+    openGap(0);
     next();
 }
 

@@ -69,6 +69,7 @@ class OlderPayments : public QObject {
     bool gapInSight() const { return m_gap && m_passed < m_wanted; }
     void openGap(std::int64_t fromHlc);
     void next();
+    void askAll();
     void take(const base::Result<client::TransactionList>& page);
     void place(const std::vector<view::TransactionPtr>& fresh);
     Context m_context;

@@ -49,6 +49,10 @@ std::optional<quint64> PaymentsBegun::count() const {
 
 void PaymentsBegun::look() {
     const Feed& feed = *m_context.feed;
+    if (!canBeRead()) {  // it is asked soon after that
+        m_wait = on_disk_s;
+        m_patience = again_s;
+    }
     if (m_busy || toldAll() || !canBeRead() || !feed.connected() || feed.reading() || feed.span().first_hlc == 0 ||
         !m_context.executor->hasClient())
         return;

@@ -19,7 +19,15 @@ inline constexpr const char* unmasked = QT_TRANSLATE_NOOP("Reasons", "names and 
 // As it is, if a person wrote it. Any thread.
 QString reasonText(std::string_view reason);
 
+// The same of an order: what a rule read when it rang is no person's word, either.
+QString reasonText(std::string_view actor, std::string_view action, std::string_view reason);
+// Who ordered it: "Ana Ruiz", "rule Too slow".
+QString actorText(std::string_view actor, std::string_view action);
+
 // What was ordered, as a screen says it. Logs call it "pause" when a node is suspended; here a pause is one of the view.
 QString orderText(std::string_view action);
+
+// What has changed since somebody asked for a forced outcome, or what it rests on: "T came back, A prepared".
+QString factsText(std::string_view facts);
 
 }  // namespace indoubt::console::feed

@@ -36,7 +36,9 @@ std::optional<report::Report> reportNow(const Context& context, const base::Xid&
         if (feed.isLive() || rows.position_of(id) < feed.shownEvents()) known.marks.push_back(rows.event(id));
     std::sort(known.marks.begin(), known.marks.end(),
               [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
-    known.orders = report::orders_in(feed.eventsOf(xid));
+    const auto events = feed.eventsOf(xid);
+    known.orders = report::orders_in(events);
+    known.told = advice::told_at_servers(events);
     report::Report made = report::of_payment(known, *payment, readerOf(context));
     sayReport(made);
     if (const QString notKnown = feed.notKnownThen(); !notKnown.isEmpty())

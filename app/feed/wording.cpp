@@ -133,6 +133,10 @@ QString dueText(std::int64_t dueNs, std::int64_t nowNs, Zone zone) {
     return QLocale::c().toString(due.date(), Wording::tr("d MMM", "a date as Qt writes it: 21 Nov"));
 }
 
+QString hourText(std::int64_t dueNs, std::int64_t nowNs, Zone zone) {
+    return dueNs - nowNs < 3600 * s_ns ? dueText(dueNs, nowNs, zone) : momentText(dueNs, nowNs, zone, Precision::Minutes);
+}
+
 QString momentText(std::int64_t utcNs, std::int64_t nowNs, Zone zone, Precision precision) {
     const QDateTime then = at(utcNs, zone);
     return then.date() == at(nowNs, zone).date() ? clockText(then, precision) : datedText(utcNs, nowNs, zone, precision);
@@ -163,7 +167,9 @@ QString endText(const view::Transaction& t, std::int64_t nowHlc) {
         for (const view::Branch& branch : t.branches) ends << QStringLiteral("%1 %2").arg(qs(branch.node.name()), said(view::word(branch.phase)));
         return listed(ends);
     }
-    return Wording::tr("after %1").arg(ageText(t.age_ns(nowHlc)));
+    const QString age = ageText(t.age_ns(nowHlc));
+    // It became heuristic when somebody forced it, long before all branches had ended.
+    return stateOf(t) == theme::PaymentState::Heuristic ? Wording::tr("ended after %1").arg(age) : Wording::tr("after %1").arg(age);
 }
 
 QString countText(std::uint64_t count) { return QLocale(QLocale::English).toString(static_cast<qulonglong>(count)); }
@@ -171,6 +177,7 @@ QString countText(std::uint64_t count) { return QLocale(QLocale::English).toStri
 QString counted(std::uint64_t count, const QString& one, const QString& many) { return count == 1 ? one : many.arg(countText(count)); }
 
 QString amountText(std::int64_t minor, base::Currency currency, bool sign) {
+    if (currency.empty() && minor == 0) return {};  // a transaction of a database, which says nothing of money
     QString number = qs(base::decimal_text(minor, currency.minor_digits(), true));
     if (number.startsWith(u'-')) number[0] = QChar(u'−');
     else if (sign && minor > 0) number.prepend(u'+');
@@ -211,6 +218,12 @@ theme::PaymentState stateOf(const view::Transaction& t) {
     return P::Active;
 }
 
+// Nobody carries out what is decided for databases until somebody says so.
+static bool waitsForSomebody(const view::Transaction& t) {
+    const bool decided = t.state == view::PaymentState::committing || t.state == view::PaymentState::aborting;
+    return decided && t.payment && t.payment->legs.empty() && t.payment->amount.currency.empty();
+}
+
 QString stateWord(const view::Transaction& t) {
     if (t.contradictory()) return Wording::tr("contradictory");
     if (view::compensated(t)) return Wording::tr("%1, compensated").arg(theme::stateWord(stateOf(t)));
@@ -219,6 +232,7 @@ QString stateWord(const view::Transaction& t) {
         return ways.size() > 1                                  ? Wording::tr("forced both ways")
                : ways.front().outcome == events::Outcome::commit ? Wording::tr("forced COMMIT")
                                                                  : Wording::tr("forced ROLLBACK");
+    if (waitsForSomebody(t)) return Wording::tr("decided");
     return theme::stateWord(stateOf(t));
 }
 
@@ -238,7 +252,11 @@ QString accountText(std::string_view account, const Session& session) {
     return session.unmasked() ? qs(account) : qs(events::mask_account(account));
 }
 
-QString partiesText(const view::Transaction& t) { return t.payment ? partiesText(t.payment->debtor, t.payment->creditor) : Wording::tr("not seen yet"); }
+QString partiesText(const view::Transaction& t) {
+    if (!t.payment) return Wording::tr("not seen yet");
+    if (t.payment->legs.empty() && t.payment->creditor == events::Party{}) return said(t.payment->debtor.name);  // it pays nobody: who has made it
+    return partiesText(t.payment->debtor, t.payment->creditor);
+}
 
 QString partiesText(const events::Party& debtor, const events::Party& creditor) {
     const auto name = [](const events::Party& party) { return qs(party.name.empty() ? events::mask_account(party.account) : party.name); };

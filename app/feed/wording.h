@@ -31,6 +31,7 @@ int offsetMinutes(std::int64_t utcNs, Zone zone);
 inline view::Zone clockOf(Zone zone) { return zone == Zone::Utc ? nullptr : view::local_zone; }  // for filters
 QString dueShort(std::int64_t dueNs, std::int64_t nowNs, Zone zone); // for a narrow column: "00:41" within half a day or today, else "21 Nov"
 QString dueText(std::int64_t dueNs, std::int64_t nowNs, Zone zone);  // "12:15, in 10 min", "16:00", "21 Nov", "past 12:15"
+QString hourText(std::int64_t dueNs, std::int64_t nowNs, Zone zone); // the same with the hour of another day: what somebody was promised
 
 // A length of time: "3 ms", "5.8 ms", "41 s", "2 min 5 s", "1 h 12 min". Never negative.
 QString ageText(std::int64_t ns);

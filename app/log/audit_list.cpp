@@ -56,7 +56,11 @@ view::GivenOrder headOf(const view::Press& press, const view::GivenOrder& first)
     head.xid = {};
     std::map<base::Currency, std::int64_t> money;
     for (const base::Amount& amount : press.money) money[amount.currency] = amount.minor;
-    head.payment = Audit::tr("%1 payments, %2").arg(feed::countText(press.payments), feed::amountsText(money)).toStdString();
+    const QString listed = feed::countText(press.payments), sum = feed::amountsText(money);
+    head.payment =
+        (press.all > press.payments ? Audit::tr("%1 payments, %2 of them listed: %3").arg(feed::countText(press.all), listed, sum)
+                                    : Audit::tr("%1 payments, %2").arg(listed, sum))
+            .toStdString();
     if (press.results.size() == 1) return head;
     QStringList results;
     for (const auto& [result, count] : press.results) results << Audit::tr("%1: %2").arg(feed::said(result), feed::countText(count));
@@ -169,9 +173,9 @@ AuditListPtr auditSorted(const AuditList& before, AuditSort sort) {
     return list;
 }
 
-AuditListPtr auditToggled(const AuditList& before, const std::string& headKey, AuditSort sort) {
+AuditListPtr auditOpened(const AuditList& before, const std::set<std::string>& heads, AuditSort sort) {
     auto list = std::make_shared<AuditList>(before);
-    if (list->opened.erase(headKey) == 0) list->opened.insert(headKey);
+    list->opened = heads;
     putAuditInOrder(*list, sort);
     return list;
 }
@@ -187,13 +191,14 @@ AuditColumns auditColumns() {
     };
     return {{{"time", Audit::tr("time"), 146, left, Tone::Muted},
              [](const Order& order, const AuditLook& look) { return feed::datedText(order.hlc, look.now_ns, look.zone); }},
-            {{"person", Audit::tr("person"), 136}, [](const Order& order, const AuditLook&) { return qs(order.actor); }},
+            {{"person", Audit::tr("person"), 136},
+             [](const Order& order, const AuditLook&) { return feed::actorText(order.actor, order.action); }},
             {{"action", Audit::tr("action"), 210, left, Tone::Text, false, true},
              [](const Order& order, const AuditLook&) { return feed::orderText(order.action); }},
             {{"payment", Audit::tr("payment"), 150, left, Tone::Text, false, true}, payment},
             {{"reason", Audit::tr("reason"), -1},
              [](const Order& order, const AuditLook& look) {
-                 const QString reason = feed::reasonText(order.reason);
+                 const QString reason = feed::reasonText(order.actor, order.action, order.reason);
                  if (order.look_again_ns <= 0) return reason;
                  const QString again = Audit::tr("look again %1").arg(feed::datedText(order.look_again_ns, look.now_ns, look.zone));
                  return reason.isEmpty() ? again : Audit::tr("%1; %2").arg(reason, again);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "events/order_record.h"
+#include "feed/ask_again.h"
 #include "feed/wording.h"
 #include "view/filter.h"
 #include "widgets/roles.h"
@@ -49,6 +50,8 @@ AuditModel::AuditModel(const feed::Context& context, QObject* parent) : ColumnsM
         if (trouble.isEmpty()) ask(Part::Anew);
     });
     connect(context.session, &feed::Session::preferencesChanged, this, &AuditModel::repaint);
+    new feed::AskAgain(
+        context.feed, [this] { return m_active && !m_held && !m_asking && !m_list->missing.isEmpty(); }, [this] { ask(Part::Anew); }, this);
 }
 
 AuditLook AuditModel::look() const { return {m_context.session->zone(), m_context.session->unmasked(), m_context.feed->liveHlc()}; }
@@ -109,7 +112,7 @@ void AuditModel::ask(Part part) {
 }
 
 void AuditModel::goOn() {
-    const AuditListPtr known = m_next ? m_next : m_list;
+    AuditListPtr known = m_next ? m_next : m_list;
     const bool anew = std::exchange(m_anew, false), newest = std::exchange(m_newest, false);
     const bool older = !anew && !newest;
     if (older && (!known->more || known->orders.size() >= auditMost || !m_problem.isEmpty())) return;
@@ -119,11 +122,15 @@ void AuditModel::goOn() {
     question.limit = older ? auditFurther : auditFirst;
     if (m_context.feed->isPast()) question.until_hlc = m_context.feed->nowHlc() + 1;
     if (older) question.until_hlc = known->orders.back().hlc + 1;
+    if (anew) {
+        const auto empty = std::make_shared<AuditList>();
+        empty->opened = m_opened;
+        known = empty;
+    }
     m_asking = true;
     m_context.executor->run(
         this, {},
-        [question, known = anew ? std::make_shared<const AuditList>() : known, older,
-         sort = m_sort](client::OperatorClient& client) -> base::Result<AuditListPtr> {
+        [question, known, older, sort = m_sort](client::OperatorClient& client) -> base::Result<AuditListPtr> {
             auto answer = client.orders(question);
             if (!answer) return answer.error();
             return auditJoined(*known, *answer, older, sort);
@@ -162,6 +169,7 @@ void AuditModel::take(AuditListPtr list) {
     endResetModel();
     emit waiting(0);
     emit listed();
+    if (m_list->opened != m_opened) showOpened();  // somebody opened or closed a row while this list was made
 }
 
 // The same orders as before, shown otherwise: those that wait are not among them, and are asked for again.
@@ -183,10 +191,19 @@ bool AuditModel::isOpen(int row) const { return isHead(row) && m_list->opened.co
 
 void AuditModel::toggle(int row) {
     if (!isHead(row)) return;
+    const std::string key = auditHeadKey(*orderAt(row));
+    if (m_opened.erase(key) == 0) m_opened.insert(key);
+    showOpened();
+}
+
+void AuditModel::showOpened() {
     m_context.executor->background(
-        this, {}, [list = m_list, key = auditHeadKey(*orderAt(row)), sort = m_sort] { return auditToggled(*list, key, sort); },
+        this, {}, [list = m_list, opened = m_opened, sort = m_sort] { return auditOpened(*list, opened, sort); },
         [this, list = m_list](const AuditListPtr& now) {
-            if (m_list == list) takeChanged(now);  // else others have come meanwhile, and the row may be another one
+            if (m_list == list)
+                takeChanged(now);
+            else if (m_list->opened != m_opened)
+                showOpened();
         });
 }
 

@@ -44,12 +44,14 @@ class AuditModel : public widgets::ColumnsModel<widgets::TextColumn<view::GivenO
     void hold(const AuditListPtr& list);
     void take(AuditListPtr list);
     void takeChanged(const AuditListPtr& list);
+    void showOpened();
     void watchFor(const feed::FeedDelta& delta);
     feed::Context m_context;
     QString m_filter, m_problem;
     AuditSort m_sort;
     AuditListPtr m_list = std::make_shared<const AuditList>(), m_next;  // next: waits for the hand to leave
     QTimer m_written;                                                   // since a payment by hand was heard of
+    std::set<std::string> m_opened;                                     // heads that somebody has opened: auditHeadKey()
     quint64 m_generation = 0;                                           // of the question: filter and moment
     bool m_active = false, m_held = false, m_asking = false, m_asked = false, m_anew = true, m_newest = false;
 };

@@ -27,6 +27,9 @@ struct Words {
 feed::Zone zoneOf(const feed::Session* session) { return session ? session->zone() : feed::Zone::Utc; }
 QString id(base::NodeId node) { return qs(node.name()); }
 
+// Further lines are for programs (events/at_server.h).
+QString forPeople(const events::Note& note) { return qs(note.text.substr(0, note.text.find('\n'))); }
+
 QString account(const std::string& text, const feed::Session* session) {
     return session ? feed::accountText(text, *session) : qs(events::mask_account(text));
 }
@@ -136,7 +139,7 @@ class Lines {
             row(Words::tr("parties"), Words::tr("%1 → %2").arg(qs(p->debtor.name), qs(p->creditor.name)), path + QStringLiteral(".debtor"));
         for (std::size_t i = 0; i < p->legs.size(); ++i) {
             const events::Leg& leg = p->legs[i];
-            const bool takes = leg.kind == events::LegKind::debit;
+            const bool takes = events::takes(leg.kind);
             row(Words::tr("leg"),
                 Words::tr("%1 %2 %3 %4 at %5")
                     .arg(said(events::word(leg.kind)), feed::amountText(leg.amount.minor, leg.amount.currency),
@@ -148,9 +151,9 @@ class Lines {
 
     void order(const events::OperatorNote& written, const QString& path) {
         const events::OperatorNote o = events::as_given(written);
-        row(Words::tr("ordered by"), qs(o.actor), path, feed::filterTerm("by", o.actor));
+        row(Words::tr("ordered by"), feed::actorText(o.actor, o.action), path, feed::filterTerm("by", o.actor));
         rowIf(Words::tr("order", "an operator's"), said(o.action), path + QStringLiteral(".action"));
-        rowIf(Words::tr("reason"), feed::reasonText(o.reason), path + QStringLiteral(".reason"));
+        rowIf(Words::tr("reason"), feed::reasonText(o.actor, o.action, o.reason), path + QStringLiteral(".reason"));
         rowIf(Words::tr("ticket"), qs(o.ticket), path + QStringLiteral(".ticket"));
     }
 
@@ -229,7 +232,7 @@ class Lines {
         const QString at = QStringLiteral("note");
         const qsizetype before = out.size();
         heading(Words::tr("Note"), {});
-        rowIf(Words::tr("in words"), said(n.text), at + QStringLiteral(".text"));
+        rowIf(Words::tr("in words"), said(forPeople(n)), at + QStringLiteral(".text"));
         if (!n.account.empty())
             row(Words::tr("account"), account(n.account, c.session), at + QStringLiteral(".account"),
                 feed::filterTerm("account", n.account));
@@ -299,7 +302,7 @@ QString kindText(const events::Event& event) {
     if (!note) return said(title);
     if (note->order)
         if (const auto by = title.indexOf(QStringLiteral(" by ")); by > 0) title.truncate(by);
-    const QString text = note->text.empty() ? note->refusal == events::Refusal::none ? QString() : qs(events::word(note->refusal)) : qs(note->text);
+    const QString text = note->text.empty() ? note->refusal == events::Refusal::none ? QString() : qs(events::word(note->refusal)) : forPeople(*note);
     if (text.isEmpty() || !title.endsWith(text) || title.size() <= text.size() + 1) return said(title);
     title.chop(text.size());
     while (title.endsWith(u' ') || title.endsWith(u':')) title.chop(1);
@@ -329,7 +332,7 @@ QString onDiskText(const events::Event& e) {
 
 static QString byText(const events::OperatorNote& written) {
     const events::OperatorNote order = events::as_given(written);
-    return order.reason.empty() ? Words::tr("by %1").arg(qs(order.actor)) : Words::tr("by %1: %2").arg(qs(order.actor), feed::reasonText(order.reason));
+    return order.reason.empty() ? Words::tr("by %1").arg(feed::actorText(order.actor, order.action)) : Words::tr("by %1: %2").arg(feed::actorText(order.actor, order.action), feed::reasonText(order.actor, order.action, order.reason));
 }
 
 QString detailText(const events::Event& e, const feed::Session* session) {
@@ -366,7 +369,7 @@ QString detailText(const events::Event& e, const feed::Session* session) {
         if (e.kind == EventKind::apply) parts << Words::tr("balance %1").arg(feed::amountText(n.balance_minor, n.amount.currency));
         if (!n.other.empty()) parts << Words::tr("behind %1").arg(said(events::text(events::in_the_way(n))));
         if (!n.text.empty())
-            parts << said(n.text);
+            parts << said(forPeople(n));
         else if (n.refusal != events::Refusal::none)
             parts << Words::tr("reason \"%1\"").arg(said(events::word(n.refusal)));
         if (e.kind == EventKind::restart && n.text.find(std::to_string(n.count)) == std::string::npos) parts << feed::counted(n.count, Words::tr("1 record replayed"), Words::tr("%1 records replayed"));

@@ -3,7 +3,9 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
+#include "feed/ask_again.h"
 #include "feed/feed.h"
 #include "feed/said.h"
 #include "feed/wording.h"
@@ -22,6 +24,8 @@ constexpr qint64 rest_most_ms = 500;
 OlderEvents::OlderEvents(const feed::Context& context, QObject* parent) : QObject(parent), m_context(context) {
     m_again.setSingleShot(true);
     connect(&m_again, &QTimer::timeout, this, &OlderEvents::next);
+    new feed::AskAgain(
+        context.feed, [this] { return !m_missing.isEmpty() && !m_busy && m_gap == 0; }, [this] { askAll(); }, this);
 }
 
 std::int64_t OlderEvents::memoryHlc() const {
@@ -34,6 +38,7 @@ void OlderEvents::forget() {
     m_asked = m_busy = m_whole = false;
     m_wanted = 0;
     m_gap = m_then = 0;
+    m_fromTop = false;
     m_trouble.clear();
     m_missing.clear();
     m_payments = std::make_shared<PaymentsByXid>();
@@ -59,6 +64,17 @@ void OlderEvents::follow() {
     }
     m_whole = false;
     m_top = m_before = top;
+    next();
+}
+
+// What one log lacked lies between those that were found: from the top to where the search stands. What is known is passed over.
+void OlderEvents::askAll() {
+    m_again.stop();
+    m_gap = std::max<std::int64_t>(m_before, 1);
+    m_then = m_whole ? 0 : m_before;
+    m_before = m_top;
+    m_whole = false;
+    m_fromTop = true;
     next();
 }
 
@@ -138,9 +154,10 @@ void OlderEvents::take(const base::Result<Stretch>& stretch) {
         if (here.find(event.ref()) == view::no_row) m_found.append(event);  // of payments that are open memory keeps all
     if (m_payments.use_count() > 1) m_payments = std::make_shared<PaymentsByXid>(*m_payments);
     for (const auto& [xid, payment] : stretch->payments) m_payments->emplace(xid, payment);
+    if (std::exchange(m_fromTop, false)) m_missing.clear();
     if (!stretch->missing.empty()) m_missing = feed::said(stretch->missing);
     m_before = stretch->from_hlc;
-    if (m_gap != 0 && m_before <= m_gap) {
+    if (m_gap != 0 && (m_before <= m_gap || stretch->first)) {
         m_whole = m_then == 0;
         m_before = m_then;
         m_gap = m_then = 0;

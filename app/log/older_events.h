@@ -53,6 +53,7 @@ class OlderEvents : public QObject {
     };
     static base::Result<Stretch> look(client::OperatorClient& client, const client::EventQuestion& question);
     std::int64_t memoryHlc() const;
+    void askAll();
     void next();
     void take(const base::Result<Stretch>& stretch);
 
@@ -67,6 +68,7 @@ class OlderEvents : public QObject {
     std::int64_t m_gap = 0, m_then = 0;  // down to there, if it is not 0: then what was before `then`
     quint64 m_question = 0;
     bool m_asked = false, m_busy = false, m_whole = false;
+    bool m_fromTop = false;  // asked again for what a log lacked
     QString m_trouble, m_missing;
     QTimer m_again;
     QElapsedTimer m_since;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "feed/wording.h"
+#include "money/account_bar.h"
 #include "view/account_choice.h"
 #include "view/account_words.h"
 #include "view/damage.h"
@@ -57,13 +58,22 @@ feed::SortKey accountKey(const view::AccountRow& row, int column) {
         case M::Holder: return {view::lower(row.holder), 0, row.holder.empty()};
         case M::Posted: return amount(row.posted_minor);
         case M::Held: return amount(row.held_minor);
-        case M::Available: return amount(row.posted_minor - row.held_minor);
+        case M::Available: return amount(row.available_minor());
+        case M::Settings: return {settingsText(row).toStdString(), 0, settingsText(row).isEmpty()};
         case M::Changed: return {{}, row.changed_hlc, row.changed_hlc == 0};
         default: return {row.currency.code(), 0, false};
     }
 }
 
 }  // namespace
+
+static bool isSpecial(const view::AccountRow& row) {
+    return row.kind != events::AccountKind::current || row.state != events::AccountState::open || row.floor_minor != 0 || row.ceiling_minor != 0 || row.day_limit_minor != 0;
+}
+
+static QString availableText(const view::AccountRow& row) {
+    return events::has_floor(row.kind) ? feed::amountText(row.available_minor(), row.currency) : AccountsModel::tr("any amount");
+}
 
 QString holderText(const view::AccountRow& row) {
     if (!row.unopened) return qs(row.holder);
@@ -83,6 +93,7 @@ AccountScan scanAccounts(const view::View& view, const QString& words, bool mask
         scan.sums.held[row.currency] += row.held_minor;
         scan.sums.off[row.currency] += row.posted_minor - row.opening_minor;
         ++scan.sums.accounts;
+        scan.sums.special = scan.sums.special || isSpecial(row);
         if (row.unopened) ++scan.sums.unopened[row.currency];
         const std::string shown = masked ? events::mask_account(view::full_name(row)) : view::full_name(row);
         const bool all = (!heldOnly || row.held_minor != 0) && (parts.isEmpty() || wanted.fit(row, shown));
@@ -226,7 +237,8 @@ AccountsModel::Columns AccountsModel::describe() const {
             {{"currency", tr("currency"), 0, left, Tone::Muted}, [](const Row& row) { return qs(row.currency.code()); }},
             {{"posted", tr("posted"), 143, right}, [](const Row& row) { return feed::amountText(row.posted_minor, row.currency); }},
             {{"held", tr("on hold"), 104, right}, [](const Row& row) { return feed::amountText(row.held_minor, row.currency); }},
-            {{"available", tr("available"), 143, right}, [](const Row& row) { return feed::amountText(row.posted_minor - row.held_minor, row.currency); }},
+            {{"available", tr("available"), 143, right}, availableText},
+            {{"settings", tr("state and bounds"), 150, left, Tone::Muted}, settingsText},
             {{"changed", tr("changed"), 102, right, Tone::MonoMuted}, changed}};
 }
 
@@ -252,7 +264,7 @@ QVariant AccountsModel::data(const QModelIndex& index, int role) const {
             const auto amount = [&](std::int64_t minor) { return QVariant::fromValue(feed::amountOf({minor, row->currency})); };
             if (column == Posted) return amount(row->posted_minor);
             if (column == Held) return amount(row->held_minor);
-            if (column == Available) return amount(row->posted_minor - row->held_minor);
+            if (column == Available) return events::has_floor(row->kind) ? amount(row->available_minor()) : QVariant();
             return {};
         }
         default: return {};

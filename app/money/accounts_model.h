@@ -24,6 +24,7 @@ struct Sums {
     std::map<base::Currency, std::int64_t> damaged;  // of `off`: what forced branches did against their decisions, and nobody has made good
     std::map<base::Currency, std::int64_t> underWay; // applied at some branches of a payment and not yet at others
     std::size_t accounts = 0;
+    bool special = false;  // some have a state or bounds to be told
     std::map<base::Currency, std::size_t> unopened;  // accounts of which nobody knows what they were opened with: their sums say nothing
 };
 struct AccountScan {
@@ -39,7 +40,7 @@ AccountScan scanAccounts(const view::View& view, const QString& words, bool mask
 class AccountsModel : public widgets::ColumnsModel<widgets::TextColumn<view::AccountRow>> {
     Q_OBJECT
   public:
-    enum Column { Node, Account, Holder, Currency, Posted, Held, Available, Changed };
+    enum Column { Node, Account, Holder, Currency, Posted, Held, Available, Settings, Changed };
     AccountsModel(const feed::Context& context, QObject* parent);
     ~AccountsModel() override { m_scan.request_stop(); }
     void setFilter(const QString& words);
@@ -51,6 +52,7 @@ class AccountsModel : public widgets::ColumnsModel<widgets::TextColumn<view::Acc
     void repaintAll();                                // values moved, rows did not
     feed::CsvTable asTable() const;                   // all that match
     const Sums& sums() const { return m_sums; }
+    bool anySettings() const { return m_sums.special; }  // else a column for them says nothing
     const AccountKey* keyAt(int row) const;
     int rowOf(base::NodeId node, const std::string& account) const;
 

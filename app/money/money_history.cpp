@@ -5,6 +5,8 @@
 
 #include "feed/said.h"
 #include "feed/wording.h"
+#include "money/account_bar.h"
+#include "money/account_changes.h"
 #include "money/bookings.h"
 #include "money/list_model.h"
 #include "money/money_place.h"
@@ -21,11 +23,34 @@ namespace {
 
 constexpr std::size_t shown_first = 1000, shown_ahead = 50, shown_step = 1000;  // an account that pays wages books thousands a second
 
+Line changeLine(const view::GivenOrder& change, const feed::Context& context) {
+    Line line;
+    line.key = QString::number(change.hlc) + u' ' + QString::number(change.lsn);
+    QStringList words{feed::said(change.action)};
+    if (!change.reason.empty()) words << qs(change.reason);
+    line.cells = {{feed::timeText(change.hlc, context.session->zone(), feed::Precision::Seconds),
+                   Tone::MonoMuted,
+                   theme::Glyph::None,
+                   {},
+                   {},
+                   {},
+                   change.hlc},
+                  {feed::listed(words), Tone::Muted},
+                  {qs(change.actor), Tone::Muted},
+                  {},
+                  {}};
+    return line;
+}
+
 }  // namespace
 
 void MoneyPlace::goOnBelow() {
     m_bookings = new Bookings(context(), this);
     connect(m_bookings, &Bookings::changed, this, [this] {
+        if (isVisible()) showHistory();
+    });
+    m_changes = new AccountChanges(context(), this);
+    connect(m_changes, &AccountChanges::changed, this, [this] {
         if (isVisible()) showHistory();
     });
     connect(context().selection, &feed::Selection::accountChanged, this, [this] { m_bookingsShown = 0; });
@@ -50,7 +75,7 @@ void MoneyPlace::showHistory() {
     const auto node = selection().node();
     const std::string account = selection().account().toStdString();
     const auto row = account.empty() ? std::nullopt : view.account(node, account);
-    showSettings(row);
+    m_settings->show(row);
     nameZone();
     std::vector<Line> lines;
     m_noHistory->setVisible(true);
@@ -61,9 +86,16 @@ void MoneyPlace::showHistory() {
         return;
     }
     m_bookings->show(*row);
+    m_changes->show(*row);
     const auto& postings = m_bookings->all();
     const std::size_t shown = std::min(postings.size(), std::max(shown_first, m_bookingsShown));
+    auto change = m_changes->all().begin();  // newest first, as the list
+    const auto tellChanges = [&](std::int64_t after) {
+        for (; change != m_changes->all().end() && change->hlc > after; ++change)
+            if (change->hlc <= feed().nowHlc()) lines.push_back(changeLine(*change, context()));
+    };
     for (auto it = postings.rbegin(); it != postings.rbegin() + static_cast<std::ptrdiff_t>(shown); ++it) {
+        tellChanges(it->hlc);
         const auto t = m_bookings->payment(it->xid);
         Line line;
         line.xid = it->xid;
@@ -91,13 +123,14 @@ void MoneyPlace::showHistory() {
         lines.push_back(std::move(line));
     }
     const std::size_t first = postings.size() - shown;
+    if (first == 0) tellChanges(0);
     const std::int64_t before = postings.empty() ? row->posted_minor : postings[first].balance_minor - postings[first].amount_minor;
     Line opening;
     opening.tint = widgets::RowTint::Sum;
     opening.cells = {{tr("before"), Tone::Muted},
                      {},
                      {first > 0             ? tr("these bookings")
-                      : m_bookings->whole() ? tr("as it was opened")
+                      : m_bookings->whole() ? tr("at opening")
                       : postings.empty()    ? tr("none seen yet")
                                             : tr("as first seen"),
                       Tone::Muted},

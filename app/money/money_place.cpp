@@ -12,9 +12,12 @@
 #include "feed/may_order.h"
 #include "feed/off_by.h"
 #include "feed/wording.h"
+#include "money/account_bar.h"
 #include "money/accounts_model.h"
 #include "money/list_model.h"
 #include "money/parked_page.h"
+#include "money/open_account_dialog.h"
+#include "money/positions_page.h"
 #include "money/waits_pane.h"
 #include "theme/metrics.h"
 #include "widgets/cards.h"
@@ -83,7 +86,7 @@ MoneyPlace::MoneyPlace(const feed::Context& context, QWidget* parent) : Place(co
 
 void MoneyPlace::makePages(QWidget* accounts) {
     auto* head = new widgets::PaneHead(tr("Money"), this);
-    m_pages = new widgets::SegmentedControl({tr("Accounts"), tr("Parked")}, head);
+    m_pages = new widgets::SegmentedControl({tr("Accounts"), tr("Parked"), tr("Positions")}, head);
     m_pages->setObjectName(QStringLiteral("moneyPages"));
     m_pages->setAccessibleName(tr("Page of Money"));
     head->addLeft(m_pages);
@@ -91,6 +94,8 @@ void MoneyPlace::makePages(QWidget* accounts) {
     m_stack = new QStackedWidget(this);
     m_stack->addWidget(accounts);
     m_stack->addWidget(m_parked);
+    m_positions = new PositionsPage(context(), this);
+    m_stack->addWidget(m_positions);
     auto* outer = theme::tight<QVBoxLayout>(this);
     outer->addWidget(head);
     outer->addWidget(m_stack, 1);
@@ -101,6 +106,10 @@ void MoneyPlace::makePages(QWidget* accounts) {
     connect(m_parked, &ParkedPage::counted, this, [this](std::size_t waiting) { m_pages->setLabel(Parked, waiting == 0 ? tr("Parked") : tr("Parked %1").arg(feed::countText(waiting))); });
     context().commands->add(this, {QStringLiteral("money.parked"), tr("Payments that wait for their day"), tr("Money, Parked"), {}, theme::Glyph::Clock, [this] {
                                        openPage(Parked);
+                                       context().navigator->open(id());
+                                   }, {}});
+    context().commands->add(this, {QStringLiteral("money.positions"), tr("What banks owe each other, and settling it"), tr("Money, Positions"), {}, theme::Glyph::Clock, [this] {
+                                       openPage(Positions);
                                        context().navigator->open(id());
                                    }, {}});
     context().commands->add(this, {QStringLiteral("money.waits"), tr("Who waits behind whose lock"), tr("Money, Accounts"), {}, theme::Glyph::Lock, [this] {
@@ -136,6 +145,12 @@ QWidget* MoneyPlace::makeAccounts() {
     save->setObjectName(QStringLiteral("accounts.export"));
     save->setToolTip(tr("All accounts that match, as a table for spreadsheets"));
     line->addWidget(save);
+    auto* open = widgets::secondaryButton(tr("New account..."), row, true);
+    open->setObjectName(QStringLiteral("accounts.open"));
+    line->addWidget(open);
+    const auto openAccount = [this] { (new OpenAccountDialog(context(), window()))->open(); };
+    connect(open, &QPushButton::clicked, this, openAccount);
+    context().commands->add(this, {QStringLiteral("money.open"), tr("Open an account"), tr("for a customer, or a wallet"), {}, theme::Glyph::None, openAccount, [this] { return feed::whyNoOrder(context()); }});
     connect(save, &QPushButton::clicked, this, [this] {
         feed::askToSaveCsv(context(), this, tr("Export accounts"), tr("accounts", "a file's name"), [this] { return m_accounts->asTable(); });
     });
@@ -256,54 +271,8 @@ QWidget* MoneyPlace::makeHistory() {
     connect(m_historyTable, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
         if (const auto* line = m_historyModel->line(index.row()); line && !line->xid.empty()) context().navigator->openPayment(QStringLiteral("timeline"), line->xid);
     });
-    return column({m_historyHead, makeSettings(), m_historyTable}, this);
-}
-
-QWidget* MoneyPlace::makeSettings() {
-    m_alone = new QCheckBox(tr("One debit at a time"), this);
-    m_alone->setObjectName(QStringLiteral("alone"));
-    connect(m_alone, &QCheckBox::clicked, this, [this](bool on) {
-        events::AccountSettings settings;
-        settings.alone = on;
-        setAccount(settings);
-    });
-    m_settings = new QWidget(this);
-    auto* row = new QHBoxLayout(m_settings);
-    row->setContentsMargins(theme::grid::pad, 4, theme::grid::pad, 4);
-    row->addWidget(m_alone);
-    row->addStretch(1);
-    m_settings->hide();
-    return m_settings;
-}
-
-void MoneyPlace::showSettings(const std::optional<view::AccountRow>& row) {
-    m_settings->setVisible(row.has_value());
-    if (!row || m_setting) return;
-    m_alone->setChecked(row->alone);
-    feed::allow(m_alone, feed::whyNoOrder(context()), tr("Each debit waits until the one before is decided. Else it waits only where the money on hold makes the difference."));
-}
-
-// The switches show what is known of the account: they move once the order is on record.
-void MoneyPlace::setAccount(const events::AccountSettings& settings) {
-    client::AccountOrder order;
-    order.node = selection().node();
-    order.account = selection().account().toStdString();
-    order.settings = settings;
-    context().session->sign(order);
-    const auto done = [this] {
-        m_setting = false;
-        showSettings(feed().view().account(selection().node(), selection().account().toStdString()));
-    };
-    done();
-    m_setting = true;
-    m_settings->setEnabled(false);
-    executor().run(this, tr("change the account"), [order](client::OperatorClient& c) { return c.set_account(order); }, [this, done](const base::Result<view::AccountRow>& answer) {
-        m_settings->setEnabled(true);
-        done();
-        if (!answer.ok()) return context().navigator->say(tr("The account was not changed. %1").arg(feed::errorText(answer.error())), true);
-        if (selection().node() == answer->node && selection().account() == feed::exact(answer->account)) m_alone->setChecked(answer->alone);  // its event may still be on the way
-        context().navigator->say(answer->alone ? tr("%1: one debit at a time.").arg(qs(answer->holder)) : tr("%1: debits wait only where money is short.").arg(qs(answer->holder)));
-    });
+    m_settings = new AccountBar(context(), this);
+    return column({m_historyHead, m_settings, m_historyTable}, this);
 }
 
 // Below the design's width the lists leave out or shorten what can be read elsewhere, and do not scroll sideways. An amount keeps the room
@@ -315,6 +284,7 @@ void MoneyPlace::resizeEvent(QResizeEvent* event) {
     m_accountsTable->setColumnHidden(AccountsModel::Changed, !wide);  // a name is read before a time is
     const bool small = width < 1060;
     m_accountsTable->setColumnHidden(AccountsModel::Available, width < 1190);  // posted less what is on hold
+    showSettingsColumn();
     m_accountsTable->setWidths({{"held", narrow ? 96 : 104}});
     m_sumsTable->setWidths(small ? Widths{{"held", 112}, {"under_way", 112}, {"difference", -1}, {"remark", 0}} : Widths());
     m_sumsTable->setColumnHidden(m_sumsTable->columnOf("remark"), small);  // the head says it
@@ -323,6 +293,8 @@ void MoneyPlace::resizeEvent(QResizeEvent* event) {
     m_historyTable->setWidths(narrow ? Widths{{"booked", 74}, {"with", 78}, {"amount", 100}, {"balance", 134}} : wide ? Widths{{"with", 160}} : Widths());
     nameZone();
 }
+
+void MoneyPlace::showSettingsColumn() { m_accountsTable->setColumnHidden(AccountsModel::Settings, width() < 1300 || !m_accounts->anySettings()); }
 
 // Of the times of bookings; where there is no room for more, the zone alone.
 void MoneyPlace::nameZone() {
@@ -339,6 +311,7 @@ void MoneyPlace::activate() {
 void MoneyPlace::refresh() {
     m_parked->refresh();
     if (m_pages->currentIndex() == Parked) return;
+    if (m_pages->currentIndex() == Positions) return m_positions->refresh();
     m_accounts->refresh();
     if (!m_dirty && feed().isPast()) return;
     m_dirty = false;
@@ -389,6 +362,7 @@ void MoneyPlace::showHolds() {
 }
 
 void MoneyPlace::showSums() {
+    showSettingsColumn();
     const Sums& sums = m_accounts->sums();
     QStringList absent;  // nobody has seen their accounts: what is left agrees with nothing
     for (const auto& node : feed().view().nodes())
@@ -421,6 +395,7 @@ void MoneyPlace::showSums() {
 }
 
 bool MoneyPlace::focusFilter() {
+    if (m_pages->currentIndex() == Positions) return false;
     if (m_pages->currentIndex() == Parked) {
         m_parked->focusFilter();
         return true;
@@ -438,6 +413,7 @@ void MoneyPlace::setFilter(const QString& filter) {
 
 QList<QWidget*> MoneyPlace::regions() const {
     if (m_pages->currentIndex() == Parked) return QList<QWidget*>{m_pages} + m_parked->regions();
+    if (m_pages->currentIndex() == Positions) return QList<QWidget*>{m_pages} + m_positions->regions();
     return {m_pages, m_accountsTable, m_sumsTable, m_locks, m_locks->currentIndex() == Waits ? m_waits->table() : m_holdsTable, m_historyTable};
 }
 

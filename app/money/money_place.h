@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Money, two pages: accounts, with what is on hold and who waits for whom, the history of one account, and whether the sums agree; and
-// payments that wait for their day.
+// Money, three pages: accounts, with what is on hold and who waits for whom, the history of one account, and whether the sums agree;
+// payments that wait for their day; and what banks owe each other.
 #pragma once
 #include <QCheckBox>
 #include <optional>
@@ -12,10 +12,13 @@ class QStackedWidget;
 
 namespace indoubt::console::money {
 
+class AccountBar;
+class AccountChanges;
 class AccountsModel;
 class Bookings;
 class ListModel;
 class ParkedPage;
+class PositionsPage;
 class WaitsPane;
 
 class MoneyPlace : public feed::Place {
@@ -29,7 +32,7 @@ class MoneyPlace : public feed::Place {
     void setFilter(const QString& filter) override;
     QList<QWidget*> regions() const override;
 
-    enum Page { Accounts, Parked };
+    enum Page { Accounts, Parked, Positions };
     enum Locks { Holds, Waits };  // beside the accounts
     void openPage(Page page);
 
@@ -42,7 +45,6 @@ class MoneyPlace : public feed::Place {
     QWidget* makeSums();
     QWidget* makeHolds();
     QWidget* makeHistory();
-    QWidget* makeSettings();
     void refresh();
     void showHolds();
     void showHeld();  // in numbers
@@ -50,13 +52,13 @@ class MoneyPlace : public feed::Place {
     void goOnBelow();  // the history's last line
     void lookOn();
     void nameZone();
+    void showSettingsColumn();
     void showSums();
-    void showSettings(const std::optional<view::AccountRow>& row);
-    void setAccount(const events::AccountSettings& settings);
     void setUnmasked(bool on);
     widgets::SegmentedControl *m_pages = nullptr, *m_locks = nullptr;
     QStackedWidget* m_stack = nullptr;
     ParkedPage* m_parked = nullptr;
+    PositionsPage* m_positions = nullptr;
     WaitsPane* m_waits = nullptr;
     std::size_t m_held = 0;
     std::size_t m_waiting = 0;  // as m_waits has counted them: one number for the head and the switch
@@ -67,11 +69,10 @@ class MoneyPlace : public feed::Place {
     widgets::PaneHead *m_accountsHead = nullptr, *m_holdsHead = nullptr, *m_historyHead = nullptr, *m_sumsHead = nullptr;
     widgets::EmptyState *m_noHolds = nullptr, *m_noHistory = nullptr;
     QCheckBox* m_unmask = nullptr;
-    QWidget* m_settings = nullptr;  // of the chosen account; a row of switches
-    QCheckBox* m_alone = nullptr;
+    AccountBar* m_settings = nullptr;  // of the chosen account
+    AccountChanges* m_changes = nullptr;
     Bookings* m_bookings = nullptr;
     std::size_t m_bookingsShown = 0;  // so far somebody has scrolled
-    bool m_setting = false;         // an order is on its way
     bool m_dirty = true;
 };
 

@@ -68,7 +68,7 @@ void AccountBox::addAccounts(const feed::Context& context, const std::vector<vie
     for (const auto& row : accounts)
         addItem(QStringLiteral("%1  %2  %3  %4")
                     .arg(qs(row.node.name()), qs(row.holder), feed::accountText(view::full_name(row), *context.session),
-                         feed::amountText(row.posted_minor - row.held_minor, row.currency)),
+                         feed::amountText(row.available_minor(), row.currency)),
                 i++);
 }
 

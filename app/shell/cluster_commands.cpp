@@ -84,7 +84,12 @@ void ClusterCommands::addNode(const view::NodeRow& row) {
 }
 
 void ClusterCommands::actOnNode(base::NodeId node, NodeAction action, const QString& done) {
-    m_context.executor->run(this, done, [node, action, actor = m_context.session->actor()](client::OperatorClient& c) { return c.node(node, action, actor); },
+    const auto* row = m_context.feed->newest().node(node);
+    const base::Incarnation seen = row ? row->incarnation : 0;  // somebody else may press at the same time: it is restarted once
+    m_context.executor->run(this, done,
+                            [node, action, seen, actor = m_context.session->actor()](client::OperatorClient& c) {
+                                return action == NodeAction::restart ? c.restart(node, seen, actor) : c.node(node, action, actor);
+                            },
                             [this, done](const base::Result<client::NodeStatus>& answer) {
                                 if (answer.ok()) m_context.navigator->say(done);
                                 else m_context.navigator->say(feed::errorText(answer.error()), true);

@@ -2,6 +2,7 @@
 #include "shell/cluster_host.h"
 
 #include "cluster/cluster.h"
+#include "cluster/for_databases.h"
 
 #include <sys/resource.h>
 #include <unistd.h>
@@ -41,6 +42,10 @@ base::Result<std::shared_ptr<ClusterHost::Up>> ClusterHost::bring(const Options&
         wanted.environment = options.environment.toStdString();
         if (!options.clusterName.isEmpty()) wanted.name = options.clusterName.toStdString();
         else if (options.environment != QLatin1String("sandbox")) wanted.name = "Local " + wanted.environment;
+        if (options.databases) {
+            wanted.name = "Databases";
+            if (const auto chosen = cluster::choose_databases(wanted); !chosen) return chosen.error();
+        }
         yieldToTheWindow();
         auto cluster = cluster::Cluster::start(std::move(wanted));
         if (!cluster.ok()) return cluster.error();

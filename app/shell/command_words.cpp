@@ -27,6 +27,8 @@ constexpr CalledSo calledSo[] = {
     {"view.full", "full screen fullscreen maximise maximize 全屏"},
     {"zone.", "time zone timezone clock settings 时区 设置"},
     {"person.", "user switch log in login sign in name 用户 登录 切换"},
+    {"people.",
+     "second person two people four eyes dual control approval limit amount force permissions users 双人 复核 四眼 审批 限额 第二人 权限"},
     {"open.watch", "overview dashboard alerts 概览 告警"},
     {"open.desk", "stuck cases to do 待办 滞留"},
     {"open.money", "accounts balances 账户 余额"},
@@ -61,10 +63,10 @@ constexpr CalledSo calledSo[] = {
 // Show, write or ask something, and change at most how the window looks. Whatever is not listed counts as acting: who forgets a new command
 // here makes it harder to run, never easier.
 constexpr const char* harmless[] = {
-    "open.",           "view.",         "theme.",          "language.",       "zone.",       "time.",        "help.",        "story.",
-    "window.",         "person.",       "timeline.",       "desk.",           "log.",        "money.",       "news.",        "report.",
-    "watch.",          "rule.",         "copy.",           "payments.export", "payment.new", "payment.file", "payment.note", "payment.told",
-    "payment.history", "payment.claim", "payment.release", "payment.take",    "file.report"};
+    "open.",        "view.",           "theme.",        "language.",       "zone.",           "time.",       "help.",        "story.",
+    "window.",      "person.",         "people.",       "timeline.",       "desk.",           "log.",        "money.",       "news.",
+    "report.",      "watch.",          "rule.",         "copy.",           "payments.export", "payment.new", "payment.file", "payment.note",
+    "payment.told", "payment.history", "payment.claim", "payment.release", "payment.take",    "file.report"};
 
 }  // namespace
 

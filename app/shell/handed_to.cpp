@@ -17,7 +17,7 @@ using feed::qs;
 
 namespace {
 
-constexpr int releasesEverySeconds = 3, releasesAgainSeconds = 60;  // the second where a log could not be asked: all is read once more
+constexpr int releasesEverySeconds = 3, releasesAgainSeconds = 60;                  // the second for all since a log could not be asked
 constexpr std::int64_t releasesBack = std::int64_t{7} * 24 * 3600 * 1'000'000'000;  // at the first start
 constexpr std::size_t releasesMost = 5000;
 constexpr std::int64_t releasesLate = std::int64_t{60} * 1'000'000'000;  // so much later a node may answer again that had one in its log
@@ -43,6 +43,7 @@ bool namesPerson(const QString& remark, const QString& person) {
 HandedTo::HandedTo(const feed::Context& context, QObject* parent)
     : QObject(parent), m_context(context), m_secondsSince(releasesEverySeconds) {
     connect(context.feed, &feed::Feed::secondPassed, this, [this] {
+        m_secondsToAll = std::max(0, m_secondsToAll - 1);
         if (++m_secondsSince >= releasesEverySeconds) ask();
     });
 }
@@ -51,27 +52,32 @@ void HandedTo::ask() {
     const auto& feed = *m_context.feed;
     if (m_underWay || !feed.connected() || feed.reading() || !feed.newest().shape() || !m_context.executor->hasClient()) return;
     const std::string me = m_context.session->actor();
-    if (const QString key = personKey(QStringLiteral("handed"), *feed.newest().shape(), me); key != m_key) {
+    if (const QString key = personKey(QStringLiteral("handed"), feed.newest().shape()->tag(), me); key != m_key) {
         m_key = key;
         m_told = std::max<std::int64_t>(QSettings().value(key).toLongLong(), feed.liveHlc() - releasesBack);
-        m_from = m_told + 1;
+        m_from = m_newFrom = m_told + 1;
+        m_secondsToAll = 0;
         m_seen.clear();
     }
     client::OrderQuestion question;
     question.filter = events::word(events::OrderKind::release_claim);
-    question.from_hlc = m_from;
+    const bool all = m_secondsToAll == 0;
+    question.from_hlc = all ? m_from : m_newFrom;
     question.limit = releasesMost;
     m_underWay = true;
     m_secondsSince = 0;
     m_context.executor->run(
         this, {}, [question](client::OperatorClient& client) { return client.orders(question); },
-        [this, key = m_key, asked = feed.liveHlc()](const base::Result<client::OrderList>& answer) {
+        [this, all, key = m_key, asked = feed.liveHlc()](const base::Result<client::OrderList>& answer) {
             m_underWay = false;
             if (!answer.ok() || key != m_key) return;
-            if (answer->missing.empty())
-                m_from = std::max(m_from, asked - releasesLate);
-            else
-                m_secondsSince = releasesEverySeconds - releasesAgainSeconds;
+            m_newFrom = std::max(m_newFrom, asked - releasesLate);
+            if (answer->missing.empty()) {
+                if (all) m_from = m_newFrom;
+                m_secondsToAll = 0;
+            } else if (all) {
+                m_secondsToAll = releasesAgainSeconds;
+            }
             take(*answer);
         });
 }
@@ -96,9 +102,10 @@ void HandedTo::take(const client::OrderList& answer) {
     }
     if (newest == 0) return;
     QSettings().setValue(m_key, qlonglong(std::max<std::int64_t>(newest, QSettings().value(m_key).toLongLong())));
-    news.tell(*m_context.navigator, [](const QString& who, const QString& what, const QString& why) {
+    const auto sentence = [](const QString& who, const QString& what, const QString& why) {
         return tr("%1 has released %2 and names you: %3").arg(who, what, why);
-    });
+    };
+    for (const News::Line& line : news.lines(sentence)) emit told(line);
 }
 
 }  // namespace indoubt::console::shell

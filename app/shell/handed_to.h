@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include "feed/place.h"
+#include "shell/news.h"
 
 namespace indoubt::console::shell {
 
@@ -19,6 +19,9 @@ class HandedTo : public QObject {
   public:
     HandedTo(const feed::Context& context, QObject* parent);
 
+  signals:
+    void told(const indoubt::console::shell::News::Line& line);
+
   private:
     void ask();
     void take(const client::OrderList& answer);
@@ -26,9 +29,11 @@ class HandedTo : public QObject {
     feed::Context m_context;
     QString m_key;                                            // where it is remembered up to when this person has been told on this cluster
     std::int64_t m_told = 0;                                  // that moment, as of the start
-    std::int64_t m_from = 0;                                  // what is older need not be asked for again
+    std::int64_t m_from = 0;                                  // what is older need not be asked for again: every log has told it
+    std::int64_t m_newFrom = 0;                               // the same of the logs that can be asked
     std::set<std::pair<base::NodeId, std::uint64_t>> m_seen;  // by log and record: told since
     int m_secondsSince = 0;
+    int m_secondsToAll = 0;  // until all since m_from is asked for again: a log that could not be asked may be back
     bool m_underWay = false;
 };
 

@@ -2,8 +2,12 @@
 #include "shell/incident_span.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/limits.h"
+#include "events/alert.h"
+#include "events/test_alert.h"
+#include "view/waited.h"
 
 namespace indoubt::console::shell {
 
@@ -106,6 +110,42 @@ report::Span incidentOfRule(std::vector<Trouble> troubles, report::Span rings) {
          one = incidentAt(troubles, one->from_hlc - 1))
         all = {std::min(one->from_hlc, all.from_hlc), std::max(one->until_hlc, all.until_hlc)};
     return all;
+}
+
+std::vector<Trouble> ringsOver(const view::EventRows& rows, std::int64_t sinceHlc) {
+    std::vector<Trouble> rings;
+    rows.scan(rows.lower_bound(sinceHlc), rows.size(), [&](std::size_t, view::RowId id, const view::EventRow& row) {
+        if (!row.is(view::EventRow::is_record) || row.what != static_cast<std::uint8_t>(events::RecordKind::order)) return true;
+        const Event event = rows.event(id);
+        const auto alert = event.record() && event.record()->order ? events::alert_of(*event.record()->order) : std::nullopt;
+        if (alert && !alert->rings && alert->rule != events::test_alert_rule) rings.push_back({alert->since_ns, event.hlc, false});
+        return true;
+    });
+    return rings;
+}
+
+report::Span untilSettled(report::Span incident, const view::View& newest, const std::vector<Trouble>& rings, std::int64_t nowHlc) {
+    std::vector<Trouble> waits;
+    std::vector<std::pair<std::int64_t, std::int64_t>> ordered;  // of payments: when they began, and the last order
+    for (std::size_t i = 0; i < newest.size(); ++i) {
+        const view::Transaction& payment = newest.at(i);
+        if (payment.open() || !view::had_to_wait(payment, incident.from_hlc, nowHlc, nowHlc)) continue;
+        waits.push_back({payment.begun_hlc, payment.begun_hlc + payment.age_ns(nowHlc)});
+        if (payment.order) ordered.emplace_back(payment.begun_hlc, payment.order_hlc);
+    }
+    putInOrder(waits);
+    for (const Trouble& wait : waits) {
+        if (wait.from_hlc - incident.until_hlc > quiet_ns) break;
+        incident.until_hlc = std::max(incident.until_hlc, wait.until_hlc);
+    }
+    // A rule may ring on, and somebody may write a remark, days later.
+    const std::int64_t over = incident.until_hlc;
+    const auto goesOn = [&](std::int64_t from, std::int64_t until) {
+        if (from <= over && until - over <= an_hour) incident.until_hlc = std::max(incident.until_hlc, until);
+    };
+    for (const Trouble& ring : rings) goesOn(ring.from_hlc, ring.until_hlc);
+    for (const auto& [begun, last] : ordered) goesOn(begun, last);
+    return incident;
 }
 
 }  // namespace indoubt::console::shell

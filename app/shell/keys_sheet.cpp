@@ -38,7 +38,7 @@ QWidget* block(const QString& title, const QList<KeyLine>& lines, QWidget* paren
 
 }  // namespace
 
-KeysSheet::KeysSheet(bool singleKeys, QWidget* parent) : QDialog(parent) {
+KeysSheet::KeysSheet(bool singleKeys, bool databases, QWidget* parent) : QDialog(parent) {
     setObjectName(QStringLiteral("keysSheet"));
     setWindowTitle(tr("Keys"));
     auto* outer = new QVBoxLayout(this);
@@ -47,14 +47,17 @@ KeysSheet::KeysSheet(bool singleKeys, QWidget* parent) : QDialog(parent) {
     columns->setSpacing(32);
     auto* left = new QVBoxLayout;
     auto* right = new QVBoxLayout;
-    left->addWidget(block(tr("Everywhere"), {{tr("Ctrl+K"), tr("Find a payment, run an action")}, {tr("Ctrl+1 .. 6"), tr("Watch, Desk, Timeline, Log, Money, Lab")}, {tr("Ctrl+F"), tr("Filter here")},
-                                             {tr("Ctrl+N"), tr("New payment")}, {tr("Ctrl+O"), tr("Pay a file")}, {tr("F6"), tr("Next pane")}, {tr("Alt+Left, Right"), tr("Selection before, after")}, {tr("Ctrl+C"), tr("Copy the row")},
-                                             {tr("Ctrl+Shift+C"), tr("Copy ticket text")}, {tr("Ctrl+Shift+N"), tr("Open what the news is about; Esc closes it")}, {tr("Ctrl++, Ctrl+-"), tr("Everything larger, smaller; Ctrl+0 as usual")}, {tr("F11"), tr("Fill the screen")}, {tr("F1"), tr("This sheet")}}, this));
+    QList<KeyLine> everywhere{{tr("Ctrl+K"), tr("Find a payment, run an action")}, {tr("Ctrl+1 .. 6"), tr("Watch, Desk, Timeline, Log, Money, Lab")}, {tr("Ctrl+F"), tr("Filter here")}};
+    if (databases) everywhere[1] = {tr("Ctrl+1 .. 4"), tr("Watch, Desk, Timeline, Log")};
+    else everywhere << KeyLine{tr("Ctrl+N"), tr("New payment")} << KeyLine{tr("Ctrl+O"), tr("Pay a file")};
+    everywhere << QList<KeyLine>{{tr("F6"), tr("Next pane")}, {tr("Alt+Left, Right"), tr("Selection before, after")}, {tr("Ctrl+C"), tr("Copy the row")},
+                                 {tr("Ctrl+Shift+C"), tr("Copy ticket text")}, {tr("Ctrl+Shift+N"), tr("Open what the news is about; Esc closes it")}, {tr("Ctrl++, Ctrl+-"), tr("Everything larger, smaller; Ctrl+0 as usual")}, {tr("F11"), tr("Fill the screen")}, {tr("F1"), tr("This sheet")}};
+    left->addWidget(block(tr("Everywhere"), everywhere, this));
     right->addWidget(block(tr("Time"), {{tr("F8"), tr("Pause the view; the cluster runs on")}, {tr("End"), tr("Back to live; in a list or a text its end")}, {tr("Ctrl+G"), tr("Go to a time")}}, this));
     right->addWidget(block(tr("Timeline and lists, while they have focus"), {{tr("j k"), tr("Rows")}, {tr(", ."), tr("Events")}, {tr("w s"), tr("Zoom")}, {tr("a d"), tr("Pan")}, {tr("f"), tr("Fit")},
                                                                             {tr("x"), tr("Axis: folded, order, clock")}, {tr("m"), tr("Mark")}, {tr("Enter"), tr("Open the timeline")}}, this));
     right->addWidget(block(tr("Desk"), {{tr("F6, Enter"), tr("From the list: the next step of this payment")}, {tr("Ctrl+Shift+K"), tr("Claim this payment, release it or take it over; claim all that are chosen")}}, this));
-    right->addWidget(block(tr("Lab"), {{tr("Ctrl+Shift+H"), tr("Heal all")}}, this));
+    if (!databases) right->addWidget(block(tr("Lab"), {{tr("Ctrl+Shift+H"), tr("Heal all")}}, this));
     left->addStretch();
     right->addStretch();
     columns->addLayout(left);

@@ -15,8 +15,10 @@
 #include <algorithm>
 #include <set>
 
+#include "desk/queues_pane.h"
 #include "feed/reports.h"
 #include "feed/said.h"
+#include "feed/vote_time.h"
 #include "feed/wording.h"
 #include "shell/cluster_commands.h"
 #include "shell/drill.h"
@@ -66,13 +68,13 @@ MainWindow::MainWindow(const Options& options, QWidget* parent) : QMainWindow(pa
     m_theme = theme::Theme::installed() ? theme::Theme::installed() : theme::Theme::install(*qobject_cast<QApplication*>(QCoreApplication::instance()), choice);
     if (m_theme->choice() != choice) m_theme->setChoice(choice);
     if (!options.languageGiven) m_options.language = rememberedLanguage();
-    shell::speak(m_options.language);
+    shell::speak(m_options.language, options.databases);
     m_stats = new GuiStats(this);
     m_host = new ClusterHost(this);
     m_lasting = children();
-    if (options.role == QLatin1String("operator")) m_parts->session.setRole(feed::Role::Operator);
-    if (options.role == QLatin1String("support")) m_parts->session.setRole(feed::Role::Support);
-    if (options.role == QLatin1String("trainer")) m_parts->session.setRole(feed::Role::Trainer);
+    connectDatabases();
+    for (const auto& [name, role] : {std::pair{"operator", feed::Role::Operator}, {"support", feed::Role::Support}, {"trainer", feed::Role::Trainer}})
+        if (options.role == QLatin1String(name)) m_parts->session.setRole(role);
     const auto environment = environmentOf(options.environment.toStdString());
     m_parts->session.setCluster(environment, options.clusterName.isEmpty() ? tr("Local sandbox") : options.clusterName,
                                 environment == theme::Environment::Sandbox || environment == theme::Environment::Drill);
@@ -85,6 +87,7 @@ MainWindow::MainWindow(const Options& options, QWidget* parent) : QMainWindow(pa
 }
 
 void MainWindow::begin() {
+    m_parts->commands.setProperty("databases", m_parts->session.databases());
     build();
     connectParts();
     connectFiles();
@@ -161,8 +164,12 @@ void MainWindow::build() {
     auto* news = new News(context(), m_front);
     news->standIn(newsRoom);
     m_notice->standOver(news->notice());
-    new TakenOver(context(), m_front);
-    new HandedTo(context(), m_front);
+    connect(news, &News::togetherRequested, this, [this, queues = m_places->findChild<desk::QueuesPane*>()](const std::vector<base::Xid>& payments) {
+        openPlace(QStringLiteral("desk"));
+        queues->showTogether(payments);
+    });
+    connect(new TakenOver(context(), m_front), &TakenOver::told, news, &News::tell);
+    connect(new HandedTo(context(), m_front), &HandedTo::told, news, &News::tell);
     new RequestNews(context(), news);
     m_traffic = new Traffic(context(), this);
     new ClusterCommands(context(), this);
@@ -203,6 +210,7 @@ void MainWindow::connectParts() {
     });
     connect(m_firstRun, &FirstRun::wayGiven, this, [this] { openPlace(QStringLiteral("timeline")); });
     connect(&parts->feed, &feed::Feed::secondPassed, this, &MainWindow::showHealth);
+    connect(&parts->feed, &feed::Feed::counted, this, &MainWindow::showHealth);
     connect(&parts->feed, &feed::Feed::timeChanged, this, &MainWindow::showHealth);
     connect(&parts->feed, &feed::Feed::connectionChanged, this, &MainWindow::showHealth);
     connect(&parts->session, &feed::Session::personChanged, this, &MainWindow::showEnvironment);
@@ -233,6 +241,7 @@ void MainWindow::showStarting() {
 }
 
 void MainWindow::startCluster() {
+    if (m_options.databases && m_options.connectTarget.isEmpty() && !m_databases.ready(m_options, this)) return close(), void();
     m_failure.reset();
     m_running.clear();
     showStarting();
@@ -250,6 +259,7 @@ void MainWindow::showStartPage() {
 void MainWindow::onStarted() {
     auto& parts = *m_parts;
     nameCluster();
+    speakOfDatabases();
     parts.executor.setClient(m_host->client());
     parts.feed.attach(m_host->client());
     m_traffic->setClient(m_host->client());
@@ -270,6 +280,7 @@ void MainWindow::onStarted() {
 void MainWindow::nameCluster() {
     const auto& info = m_host->info();
     m_parts->session.setEndsWithWindow(m_options.connectTarget.isEmpty());
+    feed::setVoteTime(m_parts->session, info.prepare_timeout_ms);
     m_parts->session.setCluster(environmentOf(info.shape.environment), feed::said(info.shape.name), info.faults_allowed);
 }
 
@@ -277,6 +288,7 @@ void MainWindow::showCluster() {
     const auto& parts = *m_parts;
     m_timeLink->setTrace(qs(m_host->info().trace));
     m_rail->setItemVisible(QStringLiteral("lab"), parts.session.faultsAllowed());
+    m_rail->setItemVisible(QStringLiteral("money"), !parts.session.databases());
     m_front->setCurrentWidget(m_body);
     m_timeBar->show();
     m_band->setSearchVisible(true);
@@ -324,7 +336,8 @@ void MainWindow::showEnvironment() {
         const auto& protocol = m_host->info().shape.protocol;
         const QString words = protocol.name == "2pc-pa" ? tr("presumed abort") : qs(protocol.name);
         detail = feed::counted(nodes, tr("1 node"), tr("%1 nodes")) + QStringLiteral(" · ") + words;
-        if (!session.faultsAllowed()) detail += QStringLiteral(" · ") + tr("no fault injection");
+        if (session.databases()) detail = feed::counted(nodes - 1, tr("1 server"), tr("%1 servers"));
+        else if (!session.faultsAllowed()) detail += QStringLiteral(" · ") + tr("no fault injection");
     }
     m_band->setCluster(session.cluster(), detail);
     m_band->setPerson(session.person(), session.roleWord());
@@ -345,6 +358,7 @@ void MainWindow::openPlace(const QString& id) {
     }
     m_places->setCurrent(id);
     m_rail->setCurrent(id);
+    showHealth();  // the badge stands beside what the place has just counted
 }
 
 void MainWindow::newPayment() {
@@ -420,7 +434,7 @@ void MainWindow::closeNow() {
 
 // The cluster goes with its window; what is in doubt then stays so, and nobody can settle it.
 bool MainWindow::leavesInDoubt() const {
-    if (!m_live || !m_options.connectTarget.isEmpty() || m_parts->feed.outOfTouch()) return false;
+    if (!m_live || !m_options.connectTarget.isEmpty() || m_options.databases || m_parts->feed.outOfTouch()) return false;
     const auto counters = m_parts->feed.newest().counters(m_parts->feed.liveHlc());
     return counters.stuck + counters.blocked + counters.not_delivered > 0;
 }

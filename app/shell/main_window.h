@@ -8,6 +8,7 @@
 #include "client/running.h"
 #include "shell/cluster_host.h"
 #include "shell/new_payment_dialog.h"
+#include "shell/databases_window.h"
 #include "shell/options.h"
 #include "shell/parts.h"
 #include "theme/glyphs.h"
@@ -46,6 +47,7 @@ class MainWindow : public QMainWindow {
     bool live() const { return m_live; }
     // In another language, at once: texts are made where parts are built, so the parts are built anew. Cluster, events, selection and
     // position in time stay, and so do filters, running traffic and the story.
+    void speakOfDatabases();
     void speak(Language language);
     void closeNow();  // without asking: the session or a signal ends it
 
@@ -60,6 +62,9 @@ class MainWindow : public QMainWindow {
     void build();
     void connectParts();
     void addCommands();
+    void addDatabaseCommands();
+    void connectDatabases();
+    void showOtherDatabases();
     void addShortcuts();
     void addPersonMenu();
     void askForPerson();
@@ -97,6 +102,7 @@ class MainWindow : public QMainWindow {
     void openElsewhere();
 
     Options m_options;
+    DatabasesWindow m_databases;
     std::unique_ptr<Parts> m_parts;
     theme::Theme* m_theme;
     QObjectList m_lasting;                  // children that another language leaves as they are

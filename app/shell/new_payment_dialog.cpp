@@ -16,6 +16,7 @@
 #include "feed/wording.h"
 #include "pay/account_box.h"
 #include "shell/day_field.h"
+#include "types/words.h"
 #include "view/account_choice.h"
 #include "widgets/environment_band.h"
 #include "widgets/labels.h"
@@ -23,6 +24,12 @@
 namespace indoubt::console::shell {
 
 using feed::qs;
+
+static events::Party partyOf(const view::AccountRow& account, const view::View& view) {
+    const auto [number, bank] = base::parts_of(account.account);
+    const auto* node = view.node(account.node);
+    return {account.holder, number, !bank.empty() || !node ? bank : node->bic};
+}
 
 base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const view::View& view, const std::string& key) {
     if (draft.from.account.empty() || draft.to.account.empty()) return base::invalid_argument("choose both accounts");
@@ -37,18 +44,13 @@ base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const view::V
     payment.idempotency_key = key;
     payment.refs.reference = draft.reference;
     payment.refs.end_to_end_id = draft.reference;
-    const auto party = [&view](const view::AccountRow& account) {
-        const auto [number, bank] = base::parts_of(account.account);
-        const auto* node = view.node(account.node);
-        return events::Party{account.holder, number, !bank.empty() || !node ? bank : node->bic};
-    };
     const auto leg = [](const view::AccountRow& account, events::LegKind kind, events::Amount amount) {
         const auto [number, bank] = base::parts_of(account.account);
         return events::Leg{account.node, kind, number, amount, bank};
     };
     payment.execution_date = draft.day;
-    payment.debtor = party(draft.from);
-    payment.creditor = party(draft.to);
+    payment.debtor = partyOf(draft.from, view);
+    payment.creditor = partyOf(draft.to, view);
     payment.amount = {draft.amountMinor, draft.from.currency};
     payment.legs.push_back(leg(draft.from, events::LegKind::debit, payment.amount));
     payment.legs.push_back(leg(draft.to, events::LegKind::credit, {draft.amountMinor - draft.feeMinor, draft.from.currency}));
@@ -57,10 +59,31 @@ base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const view::V
     return payment;
 }
 
+base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const client::PaymentType& type, const view::View& view, const std::string& key) {
+    if ((type.asks_payer && draft.from.account.empty()) || (type.asks_payee && draft.to.account.empty())) return base::invalid_argument("choose both accounts");
+    if (draft.amountMinor <= 0) return base::invalid_argument("the amount must be more than nothing");
+    const bool both = type.asks_payer && type.asks_payee;
+    if (both && draft.from.node == draft.to.node && draft.from.account == draft.to.account) return base::invalid_argument("the accounts must differ");
+    if (both && draft.from.currency != draft.to.currency) return base::invalid_argument("both accounts must have the same currency");
+    events::Payment payment;
+    payment.type = type.name;
+    payment.idempotency_key = key;
+    payment.refs.reference = payment.refs.end_to_end_id = draft.reference;
+    payment.execution_date = draft.day;
+    if (type.asks_payer) payment.debtor = partyOf(draft.from, view);
+    if (type.asks_payee) payment.creditor = partyOf(draft.to, view);
+    payment.amount = {draft.amountMinor, type.asks_payer ? draft.from.currency : draft.to.currency};
+    return payment;
+}
+
 NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::ProtocolChoice& usual, QWidget* parent, const Accounts& last) : QDialog(parent), m_context(context), m_usual(usual) {
     setObjectName(QStringLiteral("newPayment"));
     const auto* session = context.session;
     setWindowTitle(widgets::titleText(tr("New payment: %1 %2").arg(widgets::EnvironmentBand::environmentWord(session->environment()), session->cluster())));
+    m_type = new QComboBox(this);
+    m_type->setObjectName(QStringLiteral("newPayment.type"));
+    m_type->setAccessibleName(tr("Type of payment"));
+    m_type->addItem(feed::said(types::title("transfer")));
     m_from = new pay::AccountBox(tr("From account"), this);
     m_from->setObjectName(QStringLiteral("newPayment.from"));
     m_to = new pay::AccountBox(tr("To account"), this);
@@ -97,9 +120,10 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     outer->setContentsMargins(20, 16, 20, 16);
     outer->setSpacing(12);
     outer->addWidget(new widgets::TextLabel(tr("New payment"), theme::TextRole::Title, widgets::Ink::Text, this));
-    auto* form = new QFormLayout;
+    auto* form = m_form = new QFormLayout;
     form->setHorizontalSpacing(16);
     form->setVerticalSpacing(8);
+    form->addRow(tr("T&ype"), m_type);
     form->addRow(tr("&From"), m_from);
     form->addRow(tr("&To"), m_to);
     form->addRow(tr("&Amount"), m_amount);
@@ -126,11 +150,13 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     buttons->addWidget(m_pay);
     outer->addLayout(buttons);
     // As they stand there, whatever was made first.
-    const std::initializer_list<QWidget*> order{m_from, m_to, m_amount, m_fee, m_feeTo, m_reference, m_day, m_protocol, file, cancel, m_pay};
+    const std::initializer_list<QWidget*> order{m_type, m_from, m_to, m_amount, m_fee, m_feeTo, m_reference, m_day, m_protocol, file, cancel, m_pay};
     for (auto next = order.begin() + 1; next != order.end(); ++next) setTabOrder(*(next - 1), *next);
 
     fillAccounts(last);
     fillProtocols();
+    askTypes();
+    connect(m_type, &QComboBox::currentIndexChanged, this, &NewPaymentDialog::showType);
     for (auto* box : {m_from, m_to, m_feeTo}) {
         connect(box, &QComboBox::currentIndexChanged, this, &NewPaymentDialog::review);
         connect(box, &QComboBox::editTextChanged, this, &NewPaymentDialog::review);
@@ -172,7 +198,10 @@ static std::vector<view::AccountRow> accountsForFault(const view::View& view, co
 void NewPaymentDialog::fillAccounts(const Accounts& last) {
     constexpr std::size_t most = 500;  // more than a person scrolls; the field finds by typing among these
     const auto& view = m_context.feed->newest();
-    m_accounts = view.accounts(most);
+    view.visit_accounts({}, {}, [this](const view::AccountRow& row) {  // those of people: a bank's own are for payment types
+        if (row.kind <= events::AccountKind::loan && row.state != events::AccountState::closed) m_accounts.push_back(row);
+        return m_accounts.size() < most;
+    });
     const auto placeOf = [this](const auto& wanted) {
         const auto at = std::find_if(m_accounts.begin(), m_accounts.end(), [&](const auto& row) { return row.node == wanted.first && row.account == wanted.second; });
         return static_cast<int>(at - m_accounts.begin());
@@ -224,10 +253,38 @@ void NewPaymentDialog::fillProtocols() {
     }
 }
 
+// Follow-ups begin at the payment that they continue.
+void NewPaymentDialog::askTypes() {
+    m_context.executor->run(this, {}, [](client::OperatorClient& c) { return c.rules().types().list(); }, [this](const base::Result<std::vector<client::PaymentType>>& known) {
+        if (!known.ok()) return;  // an older cluster knows none
+        for (const auto& type : *known) {
+            if (!type.after.empty() || (type.name == "transfer" && !type.loaded)) continue;
+            m_types.push_back(type);
+            m_type->addItem(feed::said(types::title(type.name)), qs(type.name));
+            m_type->setItemData(m_type->count() - 1, qs(type.line), Qt::ToolTipRole);
+        }
+    });
+}
+
+const client::PaymentType* NewPaymentDialog::type() const {
+    const int i = m_type->currentIndex() - 1;
+    return i >= 0 && static_cast<std::size_t>(i) < m_types.size() ? &m_types[static_cast<std::size_t>(i)] : nullptr;
+}
+
+void NewPaymentDialog::showType() {
+    const auto* chosen = type();
+    m_form->setRowVisible(m_from, !chosen || chosen->asks_payer);
+    m_form->setRowVisible(m_to, !chosen || chosen->asks_payee);
+    m_form->setRowVisible(m_fee, !chosen);  // the type says what it costs
+    m_form->setRowVisible(m_feeTo, !chosen);
+    review();
+}
+
 void NewPaymentDialog::review() {
     QString problem;
     for (auto* box : {m_from, m_to, m_feeTo})
-        if (problem.isEmpty() && box->unfinished()) problem = tr("%1: \"%2\" is not one of the accounts. Choose one from the list.").arg(box->accessibleName(), box->currentText());
+        if (problem.isEmpty() && !box->isHidden() && box->unfinished()) problem = tr("%1: \"%2\" is not one of the accounts. Choose one from the list.").arg(box->accessibleName(), box->currentText());
+    const auto* other = type();
     PaymentDraft draft{chosen(m_from), chosen(m_to), chosen(m_feeTo), 0, 0, m_reference->text().trimmed().toStdString(), m_day->later()};
     const auto read = [&](QLineEdit* edit, std::int64_t& minor, const QString& what) {
         const std::string text = edit->text().trimmed().toStdString();
@@ -236,15 +293,16 @@ void NewPaymentDialog::review() {
         if (amount.ok()) minor = amount->minor;
         else if (problem.isEmpty()) problem = tr("%1: %2").arg(what, feed::said(amount.error().message));
     };
+    if (other && !other->asks_payer) draft.from.currency = draft.to.currency;
     read(m_amount, draft.amountMinor, tr("Amount"));
-    read(m_fee, draft.feeMinor, tr("Fee"));
+    if (!other) read(m_fee, draft.feeMinor, tr("Fee"));
     base::Result<events::Payment> payment = base::invalid_argument("");
     if (problem.isEmpty()) {
         if (m_accounts.empty()) problem = tr("There is no account yet: \"Generate traffic\" in Ctrl+K opens some.");
         else if (m_amount->text().trimmed().isEmpty()) problem = tr("Still needed: the amount.");
         else if (draft.reference.empty()) problem = tr("Still needed: a reference, which finds the payment again.");
         else {
-            payment = paymentOf(draft, m_context.feed->newest(), m_key);
+            payment = other ? paymentOf(draft, *other, m_context.feed->newest(), m_key) : paymentOf(draft, m_context.feed->newest(), m_key);
             if (!payment.ok()) problem = feed::errorText(payment.error());
         }
     }
@@ -256,8 +314,8 @@ void NewPaymentDialog::review() {
     }
     m_sum->setText(sum);
     // Refused for want of money is for the participant to say: the balance here may be a moment old.
-    if (problem.isEmpty() && draft.day.empty() && draft.amountMinor > draft.from.posted_minor - draft.from.held_minor)
-        m_problem->setText(tr("%1 has %2 available: the participant will probably refuse.").arg(qs(draft.from.holder), feed::amountText(draft.from.posted_minor - draft.from.held_minor, currency)));
+    if (problem.isEmpty() && draft.day.empty() && (!other || other->asks_payer) && events::has_floor(draft.from.kind) && draft.amountMinor > draft.from.available_minor())
+        m_problem->setText(tr("%1 has %2 available: the participant will probably refuse.").arg(qs(draft.from.holder), feed::amountText(draft.from.available_minor(), currency)));
     else m_problem->setText(problem);
     if (!m_busy) m_pay->setText(draft.day.empty() ? tr("Pay") : tr("Keep until %1").arg(feed::dayShort(draft.day)));
     m_pay->setEnabled(problem.isEmpty() && !m_busy);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Ctrl+N: from whom, to whom, how much, fee, reference, on which day, and by which protocol. Checks as one types; submits off the GUI thread and then selects the
+// Ctrl+N: what kind of payment, from whom, to whom, how much, fee, reference, on which day, and by which protocol. Checks as one types; submits off the GUI thread and then selects the
 // payment. It names cluster and environment, as every dialog that acts.
 #pragma once
 #include <QDialog>
@@ -8,10 +8,12 @@
 #include <utility>
 #include <vector>
 
+#include "client/type_calls.h"
 #include "feed/place.h"
 #include "widgets/fwd.h"
 
 class QComboBox;
+class QFormLayout;
 class QLineEdit;
 class QPushButton;
 
@@ -28,6 +30,8 @@ struct PaymentDraft {
     std::string reference;
     std::string day = {};                 // YYYY-MM-DD, if it is to be paid on a later one
 };
+// The same of another type, whose legs the cluster makes.
+base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const client::PaymentType& type, const view::View& view, const std::string& key);
 // The payment a draft becomes: debit amount; credit amount minus fee; fee. Same participant twice makes one branch.
 base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const view::View& view, const std::string& key);
 
@@ -49,13 +53,18 @@ class NewPaymentDialog : public QDialog {
     void fillAccounts(const Accounts& last);
     view::AccountRow chosen(const QComboBox* box) const;
     void fillProtocols();
+    void askTypes();
+    void showType();
+    const client::PaymentType* type() const;  // null: a transfer, with the legs that are chosen here
     void review();
     void submit();
     feed::Context m_context;
     events::ProtocolChoice m_usual;
     std::vector<view::AccountRow> m_accounts;
     pay::AccountBox *m_from, *m_to, *m_feeTo;
-    QComboBox* m_protocol;
+    QComboBox *m_type, *m_protocol;
+    QFormLayout* m_form;
+    std::vector<client::PaymentType> m_types;  // those in m_type behind the transfer
     QLineEdit *m_amount, *m_fee, *m_reference;
     DayField* m_day;
     widgets::TextLabel *m_problem, *m_sum;

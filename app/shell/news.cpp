@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "feed/wording.h"
+#include "shell/taken_over.h"
 #include "widgets/alert_bar.h"
 
 namespace indoubt::console::shell {
@@ -15,14 +16,27 @@ namespace indoubt::console::shell {
 namespace {
 
 constexpr std::size_t lines_most = 2, kept_most = 1000;
-constexpr int letters_most = 150;  // of a line: the payment has the whole remark
+constexpr int letters_most = 240;  // of a line: the payment has the whole remark
 constexpr const char* openKey = "Ctrl+Shift+N";
 
 QString inOneLine(const QString& text) {
-    return text.size() <= letters_most ? text : text.left(letters_most).trimmed() + QStringLiteral("...");
+    if (text.size() <= letters_most) return text;
+    const auto blank = text.lastIndexOf(u' ', letters_most);  // no word is cut in two
+    return text.left(blank > letters_most / 2 ? blank : letters_most).trimmed() + QStringLiteral("...");
 }
 
-QString newsKey(std::uint32_t cluster) { return QStringLiteral("news/%1").arg(cluster, 8, 16, QLatin1Char('0')); }
+QStringList textsOf(const std::vector<base::Xid>& payments) {
+    QStringList texts;
+    for (const auto& xid : payments) texts << feed::qs(xid.text());
+    return texts;
+}
+
+std::vector<base::Xid> paymentsIn(const QString& texts) {
+    std::vector<base::Xid> payments;
+    for (const QString& text : texts.split(u' '))
+        if (const auto xid = base::Xid::parse(text.toStdString()); xid.ok()) payments.push_back(*xid);
+    return payments;
+}
 
 }  // namespace
 
@@ -30,24 +44,31 @@ News::News(const feed::Context& context, QWidget* host)
     : QObject(host), m_context(context), m_notice(new widgets::Notice(host)), m_escape(new QShortcut(Qt::Key_Escape, m_notice)) {
     m_notice->setObjectName(QStringLiteral("news"));
     connect(context.navigator, &feed::Navigator::newsRequested, this, [this](const QString& text, const base::Xid& xid, std::int64_t hlc) {
-        add({hlc ? hlc : m_context.feed->liveHlc(), xid, text.simplified()});
+        tell({hlc, {xid}, text});
     });
-    connect(context.feed, &feed::Feed::secondPassed, this, [this] {
+    const auto look = [this] {
         if (!m_context.feed->connected() || m_context.feed->reading()) return;
         if (const auto* shape = m_context.feed->newest().shape()) recall(shape->tag());
+    };
+    connect(context.feed, &feed::Feed::secondPassed, this, look);
+    connect(context.session, &feed::Session::personChanged, this, [this, look] {
+        look();
+        if (!m_key.isEmpty()) recall(m_cluster);  // the cluster may be away: nobody reads another one's news meanwhile
     });
     connect(m_notice, &widgets::Notice::actionTriggered, this, &News::open);
     connect(m_notice, &widgets::Notice::dismissed, this, &News::close);
     connect(m_escape, &QShortcut::activated, this, &News::close);  // while it is visible
-    context.commands->add(this, {QStringLiteral("news.open"), tr("Open the payment that the news is about"),
-                                 tr("taken over, settled, or to be approved"), QLatin1String(openKey), theme::Glyph::Bell,
-                                 [this] { open(); }, [this] { return unread().empty() ? tr("there is no news") : QString(); }});
+    context.commands->add(
+        this, {QStringLiteral("news.open"), tr("Open the payment that the news is about"), tr("taken over, settled, or to be approved"),
+               QLatin1String(openKey), theme::Glyph::Bell, [this] { open(); },
+               [this] { return unread().empty() && m_awaited.empty() ? tr("there is no news") : QString(); }});
 }
 
 void News::setAwaited(std::vector<Line> lines) {
     if (lines == m_awaited) return;
     const auto isNew = [&](const Line& line) {
-        return std::find(m_awaited.begin(), m_awaited.end(), line) == m_awaited.end() && !m_readOnce.contains({line.xid, line.hlc});
+        return std::find(m_awaited.begin(), m_awaited.end(), line) == m_awaited.end() &&
+               !m_readOnce.contains({line.payments.front(), line.hlc});
     };
     const bool more = std::any_of(lines.begin(), lines.end(), isNew);
     m_closed = m_closed && !more;
@@ -63,20 +84,23 @@ void News::setRead(const base::Xid& xid, std::int64_t hlc) {
 std::vector<News::Line> News::unread() const {
     std::vector<Line> lines;
     for (const Line& line : m_awaited)
-        if (!m_readOnce.contains({line.xid, line.hlc})) lines.push_back(line);
+        if (!m_readOnce.contains({line.payments.front(), line.hlc})) lines.push_back(line);
     lines.insert(lines.end(), m_lines.begin(), m_lines.end());
     std::stable_sort(lines.begin(), lines.end(), [](const Line& a, const Line& b) { return a.hlc > b.hlc; });
     return lines;
 }
 
 void News::read(const Line& line) {
-    if (std::find(m_awaited.begin(), m_awaited.end(), line) != m_awaited.end()) m_readOnce.emplace(line.xid, line.hlc);
+    if (std::find(m_awaited.begin(), m_awaited.end(), line) != m_awaited.end()) m_readOnce.emplace(line.payments.front(), line.hlc);
     std::erase(m_lines, line);
     keep();
 }
 
-void News::add(Line line) {
-    recall(line.xid.cluster);  // what was not read before it is kept with it
+void News::tell(Line line) {
+    recall(line.payments.front().cluster);  // what was not read before it is kept with it
+    if (line.hlc == 0) line.hlc = m_context.feed->liveHlc();
+    line.text = line.text.simplified();
+    if (std::find(m_lines.begin(), m_lines.end(), line) != m_lines.end()) return;  // told before the last end, and not read yet
     m_closed = false;
     m_lines.insert(m_lines.begin(), std::move(line));
     if (m_lines.size() > kept_most) m_lines.pop_back();
@@ -87,21 +111,28 @@ void News::add(Line line) {
 
 // What was not read before the last end. Its payment may have left the console's memory since.
 void News::recall(std::uint32_t cluster) {
-    if (m_cluster == cluster) return;
+    const QString key = personKey(QStringLiteral("unread"), cluster, m_context.session->actor());
+    if (m_key == key) return;
+    if (!m_key.isEmpty()) {  // somebody else sits here now
+        m_awaited.clear();
+        m_readOnce.clear();
+        m_closed = false;
+    }
+    m_key = key;
     m_cluster = cluster;
     m_lines.clear();
-    for (const QString& one : QSettings().value(newsKey(cluster)).toStringList())
-        if (const auto xid = base::Xid::parse(one.section(u'\t', 1, 1).toStdString()); xid.ok())
-            m_lines.push_back({one.section(u'\t', 0, 0).toLongLong(), *xid, one.section(u'\t', 2)});
+    const QStringList kept = QSettings().value(m_key).toStringList();
+    for (const QString& one : kept)
+        if (auto payments = paymentsIn(one.section(u'\t', 1, 1)); !payments.empty())
+            m_lines.push_back({one.section(u'\t', 0, 0).toLongLong(), std::move(payments), one.section(u'\t', 2)});
     show();
 }
 
 void News::keep() const {
-    if (!m_cluster) return;
+    if (m_key.isEmpty()) return;
     QStringList lines;
-    for (const Line& line : m_lines)
-        lines << QString::number(line.hlc) + u'\t' + QString::fromStdString(line.xid.text()) + u'\t' + line.text;
-    QSettings().setValue(newsKey(*m_cluster), lines);
+    for (const Line& line : m_lines) lines << QString::number(line.hlc) + u'\t' + textsOf(line.payments).join(u' ') + u'\t' + line.text;
+    QSettings().setValue(m_key, lines);
 }
 
 void News::standIn(QWidget* room) {
@@ -135,18 +166,23 @@ void News::show() {
         words << feed::momentText(lines[i].hlc, m_context.feed->liveHlc(), m_context.session->zone(), feed::Precision::Minutes) +
                      QStringLiteral("  ") + inOneLine(lines[i].text);
     if (lines.size() > m_shown) words << tr("And %1 more.").arg(lines.size() - m_shown);
-    const QString show = lines.size() == 1 ? tr("Show it") : tr("Show the first");
+    const std::size_t payments = lines.front().payments.size();
+    const QString show = payments > 1        ? tr("Show the %1 payments").arg(feed::countText(payments))
+                         : lines.size() == 1 ? tr("Show it")
+                                             : tr("Show the first");
     m_notice->keep(words.join(u'\n'), theme::Glyph::Bell, QStringLiteral("%1 (%2)").arg(show, QLatin1String(openKey)));
 }
 
 // Whoever opens it has read it. The Desk shows what is in memory; the timeline asks the cluster for what is not.
 void News::open() {
-    const std::vector<Line> lines = unread();
+    std::vector<Line> lines = unread();
+    if (lines.empty()) lines = m_awaited;  // they have been read, and wait for an answer still
     if (lines.empty()) return;
-    const base::Xid xid = lines.front().xid;
     read(lines.front());
     m_closed = false;
     show();
+    if (lines.front().payments.size() > 1) return emit togetherRequested(lines.front().payments);
+    const base::Xid& xid = lines.front().payments.front();
     m_context.navigator->openPayment(m_context.feed->newest().find(xid) ? QStringLiteral("desk") : QStringLiteral("timeline"), xid);
 }
 

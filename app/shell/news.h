@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What somebody has to know about a payment, a few lines at the window's foot below every place, until they have read it: a colleague took
-// it over, or what they waited for has ended. It takes no focus, and it is there again after a new start: each cluster has its own, the
-// latest thousand. What waits for their answer stands there for as long as it does so, or until they have read it. GUI thread.
+// it over, or what they waited for has ended. It takes no focus, and it is there again after a new start: each person has their own of each
+// cluster, the latest thousand. What waits for their answer stands there for as long as it does so, or until they have read it. GUI thread.
 #pragma once
 #include <QObject>
-#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -25,20 +24,23 @@ class News : public QObject {
     void standIn(QWidget* room);
 
     struct Line {
-        std::int64_t hlc;
-        base::Xid xid;
+        std::int64_t hlc;                 // 0: now
+        std::vector<base::Xid> payments;  // one at least; several are opened together
         QString text;
         friend bool operator==(const Line&, const Line&) = default;
     };
+    void tell(Line line);
     // All that waits for an answer now, in place of what did before. Nobody has to keep it: at a new start it is asked for again.
     void setAwaited(std::vector<Line> lines);
     void setRead(const base::Xid& xid, std::int64_t hlc);  // what is awaited stands before their eyes in another place, or will at once
+
+  signals:
+    void togetherRequested(const std::vector<indoubt::base::Xid>& payments);
 
   protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
   private:
-    void add(Line line);
     void close();
     std::vector<Line> unread() const;  // the newest first
     void read(const Line& line);
@@ -56,7 +58,8 @@ class News : public QObject {
     bool m_closed = false;  // what was not shown comes with the next news, or a new start
     QShortcut* m_escape;
     QWidget* m_room = nullptr;
-    std::optional<std::uint32_t> m_cluster;  // whose lines these are, as its XIDs name it; none before the first
+    QString m_key;                // where the lines of this person on this cluster are kept; empty before the first
+    std::uint32_t m_cluster = 0;  // this cluster
 };
 
 }  // namespace indoubt::console::shell

@@ -46,7 +46,8 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     const QCommandLineOption name(QStringLiteral("cluster"), OptionTexts::tr("The bundled cluster's name."), QStringLiteral("NAME"));
     const QCommandLineOption story(QStringLiteral("first-payment"), OptionTexts::tr("Starts with the guided first payment."));
     const QCommandLineOption memory(QStringLiteral("memory"), OptionTexts::tr("MB that the console may take, %1 or more, and a cluster of its own as much again; what is older than fits is read from disk when somebody looks at it.").arg(memory_mb_min), QStringLiteral("MB"), QStringLiteral("600"));
-    parser.addOptions({help, version, data, connect, token, participants, protocol, cooperative, faults, role, theme, language, environment, name, story, memory});
+    const QCommandLineOption databases(QStringLiteral("databases"), OptionTexts::tr("Shows what is stuck in your own PostgreSQL and MariaDB servers."));
+    parser.addOptions({databases, help, version, data, connect, token, participants, protocol, cooperative, faults, role, theme, language, environment, name, story, memory});
 
     if (!parser.parse(arguments)) return wrong(parser.errorText());
     if (!parser.positionalArguments().isEmpty()) return wrong(OptionTexts::tr("no argument is expected, but there is '%1'").arg(parser.positionalArguments().first()));
@@ -58,7 +59,9 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     options.connectTarget = parser.value(connect);
     options.tokenFile = parser.value(token);
     options.clusterName = parser.value(name);
-    options.ownCluster = false;
+    options.databases = parser.isSet(databases);
+    options.environmentGiven = parser.isSet(environment);
+    options.ownCluster = options.databases;
     for (const auto* shape : {&data, &participants, &protocol, &cooperative, &faults, &environment, &name, &story}) options.ownCluster = options.ownCluster || parser.isSet(*shape);
     options.freshStory = parser.isSet(story);
     options.participantsGiven = parser.isSet(participants);

@@ -31,6 +31,8 @@ struct Options {
     QString clusterName;              // empty: by environment
     int memoryMb = 600;               // what the console keeps in memory; older history is asked from the cluster
     bool freshStory = false;          // show the guided first payment even if it was done
+    bool databases = false;           // stand for the attached database servers, in place of participants
+    bool environmentGiven = false;
     bool help = false, version = false;
     QString helpText;
 };

@@ -83,9 +83,10 @@ report::Span ReportCommands::proposedSpan() const {
     }
     const std::int64_t at = cause == causes.end() ? shown : cause->since_hlc;
     const bool lasts = cause != causes.end() && !wasDoneOnce(*cause);
-    const auto incident = rings   ? std::optional(incidentOfRule(std::move(troubles), stretchOf(*cause)))
-                          : lasts ? std::optional(incidentWith(std::move(troubles), stretchOf(*cause)))
-                                  : incidentAt(std::move(troubles), at);
+    auto incident = rings   ? std::optional(incidentOfRule(std::move(troubles), stretchOf(*cause)))
+                    : lasts ? std::optional(incidentWith(std::move(troubles), stretchOf(*cause)))
+                            : incidentAt(std::move(troubles), at);
+    if (incident) incident = untilSettled(*incident, feed.newest(), ringsOver(feed.newestRows(), incident->from_hlc), now);
     if (incident)
         return {std::max(incident->from_hlc, std::min(at, incident->until_hlc) - a_shift) - around_it,
                 std::min(now, incident->until_hlc + around_it)};

@@ -355,7 +355,7 @@ QWidget* StoryCard::doors() {
     auto* column = new QVBoxLayout(box);
     column->setContentsMargins(8, 12, 8, 8);
     column->setSpacing(2);
-    auto* head = new TextLabel(tr("THEN, THREE DOORS"), theme::TextRole::Caps, Ink::Muted, box);
+    auto* head = new TextLabel(tr("THEN, FOUR DOORS"), theme::TextRole::Caps, Ink::Muted, box);
     head->setContentsMargins(8, 0, 0, 4);
     column->addWidget(head);
     const struct {
@@ -363,7 +363,8 @@ QWidget* StoryCard::doors() {
         QString title, words, id;
     } doors[] = {{theme::Glyph::Watch, tr("Watch a morning's traffic"), tr("real generated load, up to 2,000 payments"), QStringLiteral("traffic")},
                  {theme::Glyph::Desk, tr("Settle a stuck payment"), tr("a drill: T crashes untold, you settle it"), QStringLiteral("settle")},
-                 {theme::Glyph::Lab, tr("Give a lesson"), tr("in the Lab: faults and nodes to show it with"), QStringLiteral("lesson")}};
+                 {theme::Glyph::Lab, tr("Give a lesson"), tr("in the Lab: faults and nodes to show it with"), QStringLiteral("lesson")},
+                 {theme::Glyph::InDoubt, tr("Look at my databases"), tr("what is stuck in PostgreSQL and MariaDB"), QStringLiteral("databases")}};
     for (const auto& door : doors) {
         auto* button = new DoorButton(door.glyph, door.title, door.words, box);
         button->setObjectName(QStringLiteral("story.door.") + door.id);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The card beside the timeline, 352 px: five steps, three doors, a way out. Shows and asks; FirstRun decides.
+// The card beside the timeline, 352 px: five steps, four doors, a way out. Shows and asks; FirstRun decides.
 #pragma once
 #include <QElapsedTimer>
 #include <QWidget>
@@ -26,7 +26,7 @@ class StoryCard : public QWidget {
     void showAgain();
     void answered(int answer);
     void skipped();
-    void doorChosen(const QString& door);          // "traffic", "settle", "lesson"
+    void doorChosen(const QString& door);          // "traffic", "settle", "lesson", "databases"
 
   protected:
     void paintEvent(QPaintEvent*) override;

@@ -254,6 +254,7 @@ void StoryPage::showMoney() {
 void StoryPage::showDisk() {
     struct Node {
         QStringList records, times, took;
+        std::int64_t first_hlc = 0;
     };
     std::map<base::NodeId, Node> nodes;
     std::vector<base::NodeId> order;
@@ -264,11 +265,13 @@ void StoryPage::showDisk() {
         auto& node = nodes[event.node];
         node.records << QStringLiteral("%1 %2").arg(qs(events::word(*event.record()))).arg(event.lsn);
         const QString time = feed::timeText(event.hlc, context().session->zone());
-        // What the first one says already is not said again: the minute, the second. Minutes and seconds alone would read like a time of day.
+        // What the first one says already is not said again: the minute, the second. Minutes and seconds alone would read like a time of day,
+        // and two whole times have no room in a smaller window: of another minute it is told how much later it was.
         qsizetype told = 0;
         for (const qsizetype part : {6, 8})
             if (!m_slim && !node.times.isEmpty() && node.times.front().left(part) == time.left(part)) told = part;
-        node.times << time.mid(told);
+        if (node.times.isEmpty()) node.first_hlc = event.hlc;
+        node.times << (told > 0 || m_slim || node.times.isEmpty() ? time.mid(told) : u'+' + feed::ageText(event.hlc - node.first_hlc));
         if (m_slim) node.took << QString();  // a line each
         if (!event.causes.empty())
             if (const int from = model.index_of(event.causes.front()); from >= 0) (m_slim ? node.took.last() : node.took.emplaceBack()) = feed::ageText(event.hlc - model.events[static_cast<std::size_t>(from)].hlc);

@@ -39,10 +39,10 @@ LastClaim lastClaim(const feed::Feed& feed, const view::Transaction& payment) {
 
 }  // namespace
 
-QString personKey(const QString& what, const events::ClusterShape& cluster, const std::string& person) {
+QString personKey(const QString& what, std::uint32_t cluster, const std::string& person) {
     return QStringLiteral("%1/%2/%3")
         .arg(what)
-        .arg(cluster.tag(), 8, 16, QLatin1Char('0'))
+        .arg(cluster, 8, 16, QLatin1Char('0'))
         .arg(QLatin1String(QByteArray::fromStdString(person).toHex()));
 }
 
@@ -53,7 +53,7 @@ TakenOver::TakenOver(const feed::Context& context, QObject* parent) : QObject(pa
 void TakenOver::look(const std::vector<view::TransactionPtr>& claimed) {
     const view::View& now = m_context.feed->newest();
     const std::string me = m_context.session->actor();
-    if (const QString key = personKey(QStringLiteral("claimed"), *now.shape(), me); key != m_key) {
+    if (const QString key = personKey(QStringLiteral("claimed"), now.shape()->tag(), me); key != m_key) {
         m_key = key;
         m_mine.clear();
         const QStringList kept = QSettings().value(m_key).toStringList();
@@ -89,10 +89,11 @@ void TakenOver::tell(const std::vector<view::TransactionPtr>& taken) {
         const LastClaim claim = lastClaim(*m_context.feed, *payment);
         news.add(payment->claimed_by, claim.why, payment->xid, feed::referenceText(*payment), claim.hlc);
     }
-    news.tell(*m_context.navigator, [](const QString& who, const QString& what, const QString& why) {
+    const auto sentence = [](const QString& who, const QString& what, const QString& why) {
         return why.isEmpty() ? tr("%1 has taken over %2 from you, without a remark.").arg(who, what)
                              : tr("%1 has taken over %2 from you: %3").arg(who, what, why);
-    });
+    };
+    for (const News::Line& line : news.lines(sentence)) emit told(line);
 }
 
 }  // namespace indoubt::console::shell

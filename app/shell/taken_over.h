@@ -5,17 +5,20 @@
 #include <QObject>
 #include <set>
 
-#include "feed/place.h"
+#include "shell/news.h"
 
 namespace indoubt::console::shell {
 
 // Where it is remembered what is one person's on one cluster.
-QString personKey(const QString& what, const events::ClusterShape& cluster, const std::string& person);
+QString personKey(const QString& what, std::uint32_t cluster, const std::string& person);  // the cluster as its XIDs name it
 
 class TakenOver : public QObject {
     Q_OBJECT
   public:
     TakenOver(const feed::Context& context, QObject* parent);
+
+  signals:
+    void told(const indoubt::console::shell::News::Line& line);
 
   private:
     void look(const std::vector<view::TransactionPtr>& claimed);  // of those that are open

@@ -4,7 +4,7 @@
 #include <QMenu>
 #include <algorithm>
 #include <cmath>
-#include <limits>
+#include <map>
 #include <utility>
 
 #include "feed/wording.h"
@@ -246,21 +246,26 @@ QString TimeBarLink::pastLag() const {
     return tr("from disk: %1 to %2").arg(feed::timeText(feed.stretch().fromHlc, zone, feed::Precision::Seconds), feed::timeText(feed.stretch().untilHlc, zone, feed::Precision::Seconds));
 }
 
-// A node that stands still is no further than its last event, however quick the others are. Of several, what is known to the earliest of them
-// is known of all.
+// A node that stands still is no further than its last event, however quick the others are. There is room for two times.
 QString TimeBarLink::behindOthers() const {
     const auto& feed = *m_context.feed;
-    QStringList behind;
-    std::int64_t until = std::numeric_limits<std::int64_t>::max();
+    const auto zone = m_context.session->zone();
+    std::map<std::int64_t, QStringList> stopped;  // by the second
     for (const auto& node : feed.newest().nodes()) {
         if ((node.state != view::NodeState::down && node.state != view::NodeState::suspended) || !node.last_hlc) continue;
-        behind << feed::qs(node.node.name());
-        until = std::min(until, node.last_hlc);
+        stopped[node.last_hlc / s_ns] << feed::qs(node.node.name());
     }
-    if (behind.isEmpty()) return {};
-    const QString names = behind.join(QStringLiteral(", ")), time = feed::timeText(until, m_context.session->zone(), feed::Precision::Seconds);
-    if (static_cast<std::size_t>(behind.size()) == feed.newest().nodes().size()) return tr("%1 as of %2").arg(names, time);
-    return tr("%1 as of %2, others %3 s").arg(names, time, QString::number(static_cast<double>(feed.lagNs()) / s_ns, 'f', 1));
+    if (stopped.empty()) return {};
+    QStringList names, times;
+    for (const auto& [second, nodes] : stopped) {
+        names << nodes.join(QStringLiteral(", "));
+        times << feed::timeText(second * s_ns, zone, feed::Precision::Seconds);
+    }
+    if (times.size() == 2) return tr("%1 as of %2, %3 %4", "nodes, time, nodes, time").arg(names[0], times[0], names[1], times[1]);
+    const QString all = names.join(QStringLiteral(", ")), &time = times.first();
+    if (times.size() > 2) return tr("%1 as of %2 or later").arg(all, time);
+    if (static_cast<std::size_t>(stopped.begin()->second.size()) == feed.newest().nodes().size()) return tr("%1 as of %2").arg(all, time);
+    return tr("%1 as of %2, others %3 s").arg(all, time, QString::number(static_cast<double>(feed.lagNs()) / s_ns, 'f', 1));
 }
 
 void TimeBarLink::tick() {

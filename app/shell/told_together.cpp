@@ -9,23 +9,22 @@
 namespace indoubt::console::shell {
 
 void ToldTogether::add(const std::string& who, const QString& remark, const base::Xid& xid, const QString& reference, std::int64_t hlc) {
-    Line& line = m_lines[{feed::qs(who), remark}];
-    if (line.payments.empty()) {
-        line.first = xid;
-        line.reference = reference;
-    }
-    line.payments.insert(xid);
-    line.hlc = std::max(line.hlc, hlc);
+    Said& said = m_said[{feed::qs(who), remark}];
+    if (said.payments.empty()) said.reference = reference;
+    said.payments.insert(xid);
+    said.hlc = std::max(said.hlc, hlc);
 }
 
-void ToldTogether::tell(feed::Navigator& navigator,
-                        const std::function<QString(const QString& who, const QString& what, const QString& remark)>& sentence) const {
-    for (const auto& [said, line] : m_lines) {
-        const QString what = line.payments.size() == 1
-                                 ? line.reference
-                                 : QCoreApplication::translate("News", "%1 payments").arg(feed::countText(line.payments.size()));
-        navigator.tell(sentence(said.first, what, said.second), line.first, line.hlc);
+std::vector<News::Line> ToldTogether::lines(
+    const std::function<QString(const QString& who, const QString& what, const QString& remark)>& sentence) const {
+    std::vector<News::Line> lines;
+    for (const auto& [by, said] : m_said) {
+        const QString what = said.payments.size() == 1
+                                 ? said.reference
+                                 : QCoreApplication::translate("News", "%1 payments").arg(feed::countText(said.payments.size()));
+        lines.push_back({said.hlc, {said.payments.begin(), said.payments.end()}, sentence(by.first, what, by.second)});
     }
+    return lines;
 }
 
 }  // namespace indoubt::console::shell

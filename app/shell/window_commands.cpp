@@ -12,6 +12,7 @@
 #include "shell/first_run.h"
 #include "shell/keys_sheet.h"
 #include "shell/main_window.h"
+#include "shell/people_dialog.h"
 #include "shell/place_stack.h"
 #include "shell/time_jump.h"
 #include "shell/zoom.h"
@@ -50,9 +51,10 @@ void MainWindow::addCommands() {
     commands.add(this, {QStringLiteral("copy.ticket"), tr("Copy ticket text"), tr("reference, parties, amount, state, evidence"), QStringLiteral("Ctrl+Shift+C"), theme::Glyph::Copy, [this] { copyTicket(); },
                         [this] { return m_parts->selection.xid().empty() ? tr("no payment is selected") : desk::whyNotOne(context()); }});
     commands.add(this, {QStringLiteral("window.tearoff"), tr("Open this place in its own window"), {}, {}, theme::Glyph::TearOff, [this] { m_places->tearOff(m_places->current()); }, live});
+    addDatabaseCommands();
     commands.add(this, {QStringLiteral("help.keys"), tr("All keys"), {}, QStringLiteral("F1"), theme::Glyph::None,
                         [this] {
-                            auto* sheet = new KeysSheet(m_parts->session.singleKeys(), this);
+                            auto* sheet = new KeysSheet(m_parts->session.singleKeys(), m_parts->session.databases(), this);
                             sheet->setAttribute(Qt::WA_DeleteOnClose);
                             connect(sheet, &KeysSheet::singleKeysChanged, &m_parts->session, &feed::Session::setSingleKeys);
                             sheet->open();
@@ -170,6 +172,8 @@ void MainWindow::addPersonMenu() {
     named(QStringLiteral("person.ana"), QStringLiteral("Ana Ruiz"), feed::Role::Owner);
     named(QStringLiteral("person.ben"), QStringLiteral("Ben Roth"), feed::Role::Operator);
     m_parts->commands.add(this, {QStringLiteral("person.other"), tr("Change the person to somebody else..."), {}, {}, theme::Glyph::None, [this] { askForPerson(); }, alone});
+    m_parts->commands.add(this, {QStringLiteral("people.rights"), tr("People and rights"), tr("and above which amount a forced outcome takes two"), {}, theme::Glyph::None,
+                                 [this] { (new PeopleDialog(context(), this))->open(); }, [this] { return m_live ? QString() : tr("no cluster"); }});
     const auto showPeople = [this, people] { people->setVisible(m_parts->session.personCanBeChosen()); };
     connect(&m_parts->session, &feed::Session::clusterChanged, people, showPeople);
     showPeople();
@@ -178,7 +182,7 @@ void MainWindow::addPersonMenu() {
             for (const auto& command : m_parts->commands.list())
                 if (command.id == QLatin1String(id)) menu->addAction(widgets::buttonText(command.text), this, [this, name = command.id] { m_parts->navigator.run(name); })->setData(command.id);
     };
-    add({"report.shift"});
+    add({"people.rights", "report.shift"});
     menu->addSeparator();
     add({"theme.system", "theme.light", "theme.dark"});
     menu->addSeparator();

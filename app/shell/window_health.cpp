@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How the cluster is at the moment that is shown: band, title, rail. Looking back they tell of then, as the places do, and say so.
 #include <algorithm>
-#include <set>
 
+#include "feed/cause_words.h"
 #include "feed/nodes_shown.h"
 #include "feed/said.h"
 #include "feed/wording.h"
@@ -39,6 +39,7 @@ QString MainWindow::answersText() const {
     for (const auto node : feed::silentNodes(feed)) silent << qs(node.name());
     const QString names = silent.join(QStringLiteral(", "));
     if (!past) {
+        if (silent.isEmpty() && m_parts->session.databases()) return tr("every server answers");
         if (silent.isEmpty()) return nodes.size() == 1 ? tr("the node answers") : tr("all %1 nodes answer").arg(nodes.size());
         return silent.size() == 1 ? tr("%1 does not answer").arg(names) : tr("%1 do not answer").arg(names);
     }
@@ -85,9 +86,7 @@ void MainWindow::showHealth() {
     }
     m_noContact->setVisible(lost);
     // Whatever needs a person, each payment once, wherever it stands on the Desk.
-    std::set<base::Xid> waiting;
-    for (const auto& cause : feed.causes()) waiting.insert(cause.payments.begin(), cause.payments.end());
-    m_rail->setBadge(QStringLiteral("desk"), static_cast<int>(waiting.size()));
+    m_rail->setBadge(QStringLiteral("desk"), static_cast<qint64>(feed::heldUp(feed.causes())));
 }
 
 }  // namespace indoubt::console::shell

@@ -17,6 +17,7 @@
 #include "shell/time_bar_link.h"
 #include "shell/traffic.h"
 #include "theme/theme.h"
+#include "view/foreign.h"
 #include "watch/last_incident.h"
 #include "watch/watch_place.h"
 #include "widgets/filter_field.h"
@@ -64,10 +65,18 @@ void MainWindow::chooseLanguage(Language language) {
     else QTimer::singleShot(0, this, [this, language] { speak(language); });
 }
 
+// Whoever connects learns only now whether that cluster has payments or databases.
+void MainWindow::speakOfDatabases() {
+    m_parts->session.setDatabases(view::has_databases(m_host->info().shape));
+    if (m_parts->session.databases() == m_options.databases) return;
+    m_options.databases = m_parts->session.databases();
+    QTimer::singleShot(0, this, [this] { speak(m_options.language); });
+}
+
 void MainWindow::speak(Language language) {
     if (m_closing) return;
     m_options.language = language;
-    shell::speak(language);
+    shell::speak(language, m_options.databases);
     // What a person has set and no other part remembers.
     const QString place = m_places->current();
     const auto story = m_firstRun->progress();

@@ -364,7 +364,15 @@ QString stateWord(PaymentState state) { return glyphWord(stateGlyph(state)); }
 
 bool isVerdict(PaymentState state) { return state == PaymentState::Committed || state == PaymentState::Aborted; }
 
-void paintPlate(QPainter& painter, const QRectF& box, const QString& id, const Tokens& tokens, bool muted) {
+QString plateLetters(const QString& id) {
+    if (id.size() <= 3) return id;
+    QString letters;
+    for (const QString& part : id.split(u'-', Qt::SkipEmptyParts)) letters += part.front();
+    return (letters.size() > 1 ? letters.left(3) : id.left(2)).toUpper();
+}
+
+void paintPlate(QPainter& painter, const QRectF& box, const QString& name, const Tokens& tokens, bool muted) {
+    const QString id = plateLetters(name);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
@@ -373,6 +381,7 @@ void paintPlate(QPainter& painter, const QRectF& box, const QString& id, const T
     QFont f = font(TextRole::AxisStrong);
     f.setPixelSize(std::max(6, static_cast<int>(std::lround(box.height() * (id.size() > 2 ? 8.0 : 11.0) / 16))));
     f.setWeight(QFont::Bold);
+    while (f.pixelSize() > 6 && QFontMetricsF(f).horizontalAdvance(id) > box.width() - 1) f.setPixelSize(f.pixelSize() - 1);
     painter.setFont(f);
     painter.setPen(tokens.surface);
     painter.drawText(box, Qt::AlignCenter, id);

@@ -44,6 +44,8 @@ QString glyphWord(Glyph glyph);              // accessible name of any sign
 bool isVerdict(PaymentState state);          // settled for good: committed, aborted
 
 // A box of 16 with the node's letter, inverse; `muted` for one that does not answer.
+// Two or three letters for a plate or a narrow column: all of "T2", "DP" of "drill-pg", "NA" of "narayana".
+QString plateLetters(const QString& id);
 void paintPlate(QPainter& painter, const QRectF& box, const QString& id, const Tokens& tokens, bool muted = false);
 
 }  // namespace indoubt::console::theme

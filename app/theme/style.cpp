@@ -66,12 +66,14 @@ void drawFocusRing(QPainter& painter, const QRectF& control, const Tokens& token
 
 namespace {
 
-// A part that fills its pane, or a row of one, has no room around it: the ring stands inside, or it would cover its neighbours.
+// A part that fills its pane, or a row of one, has no room around it: the ring stands inside, or it would cover its neighbours. Words have
+// no room within: theirs stands outside.
 bool ringInside(const QWidget* frame) {
     const auto* ring = qobject_cast<const QFocusFrame*>(frame);
     const QWidget* target = ring != nullptr ? ring->widget() : nullptr;
     if (target == nullptr) return false;
-    return target->property("indoubtRingInside").toBool() || (qobject_cast<const QAbstractButton*>(target) == nullptr && target->height() > grid::filterRow);
+    return target->property("indoubtRingInside").toBool() ||
+           (qobject_cast<const QAbstractButton*>(target) == nullptr && qobject_cast<const QLabel*>(target) == nullptr && target->height() > grid::filterRow);
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "feed/said.h"
 #include "feed/wording.h"
 #include "log/facts.h"
+#include "view/foreign.h"
 
 namespace indoubt::console::timeline {
 namespace {
@@ -72,12 +73,14 @@ bool isDrawn(const events::Event& e) {
     }
 }
 
-SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& model, bool down) {
+SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& model, bool down, bool databases) {
     SceneLane out;
     out.id = qs(lane.node.name());
     out.name = feed::said(lane.title);
     out.muted = down;
-    if (lane.role == view::LaneRole::coordinator) {
+    if (lane.node == view::own_node) {
+        out.role = Words::tr("keeps the decisions");
+    } else if (lane.role == view::LaneRole::coordinator) {
         out.role = protocolWords(model.protocol, false);
         if (lane.outcome == events::Outcome::commit) {
             out.sign = Glyph::Committed;
@@ -91,6 +94,11 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
     } else if (lane.role == view::LaneRole::manager) {  // has no branch, casts no vote
         out.role = feed::said(view::word(lane.role));
         if (down) out.word = Words::tr("no answer");
+    } else if (databases) {
+        // What was done against the decision stays done, whatever is written down later.
+        const bool commits = lane.heuristic == events::Heuristic::none ? lane.outcome == events::Outcome::commit : lane.heuristic == events::Heuristic::commit;
+        const bool over = lane.heuristic != events::Heuristic::none || lane.outcome != events::Outcome::none;
+        out.role = !over ? Words::tr("has it prepared") : commits ? Words::tr("has committed") : Words::tr("has rolled back");
     } else {
         out.role = feed::said(view::word(lane.role));
         if (!lane.amount.currency.empty())
@@ -166,7 +174,7 @@ void addStretches(const view::TimelineModel& model, Scene& scene) {
     }
 }
 
-void addSpans(const view::TimelineModel& model, Scene& scene) {
+void addSpans(const view::TimelineModel& model, Scene& scene, bool databases) {
     for (const view::TimelineWrite& write : model.writes) {
         if (!write.forced) {
             if (write.append >= 0) scene.marks.push_back({SceneMark::Kind::Lazy, write.append, {}});
@@ -189,6 +197,8 @@ void addSpans(const view::TimelineModel& model, Scene& scene) {
         switch (band.kind) {
             case view::BandKind::in_doubt:
                 span.kind = SceneSpan::Kind::InDoubt;
+                // Its server had it prepared before anybody here looked.
+                if (const auto* record = model.events[static_cast<std::size_t>(band.begin)].record(); databases && record) span.sinceNs = record->at_ns;
                 break;
             case view::BandKind::blocked:
                 span.kind = SceneSpan::Kind::Blocked;
@@ -321,7 +331,7 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
     std::vector<bool> down(model.lanes.size());
     for (const view::TimelineBand& band : model.bands)
         if (band.kind == view::BandKind::down && band.end < 0) down[static_cast<std::size_t>(band.lane)] = true;
-    for (std::size_t i = 0; i < model.lanes.size(); ++i) scene->lanes.push_back(laneOf(model.lanes[i], model, down[i]));
+    for (std::size_t i = 0; i < model.lanes.size(); ++i) scene->lanes.push_back(laneOf(model.lanes[i], model, down[i], session && session->databases()));
 
     std::map<events::EventRef, int> index;
     for (std::size_t i = 0; i < model.events.size(); ++i) index.emplace(model.events[i].ref(), static_cast<int>(i));
@@ -367,7 +377,7 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
         }
     }
     addStretches(model, *scene);
-    addSpans(model, *scene);
+    addSpans(model, *scene, session && session->databases());
     addMarks(model, *scene);
     return scene;
 }

@@ -2,6 +2,7 @@
 #include "timeline/timeline_pane.h"
 
 #include <QEvent>
+#include <QHBoxLayout>
 #include <QPushButton>
 #include <QSplitter>
 #include <QVBoxLayout>
@@ -13,6 +14,7 @@
 #include "log/event_inspector.h"
 #include "theme/metrics.h"
 #include "timeline/events_model.h"
+#include "timeline/follow_ups.h"
 #include "timeline/payment_head.h"
 #include "timeline/scene_builder.h"
 #include "timeline/state_span.h"
@@ -48,7 +50,8 @@ PaymentHeadText headTextOf(const view::Transaction& tx, const view::TimelineMode
     PaymentHeadText text;
     const events::PaymentPtr& payment = tx.payment ? tx.payment : model.payment;
     text.reference = feed::referenceText(tx);
-    if (payment) {
+    const bool pays = payment && !payment->legs.empty();  // else another program has left it at databases
+    if (pays) {
         text.amount = qs(base::decimal_text(payment->amount.minor, payment->amount.currency.minor_digits(), true));
         text.currency = qs(payment->amount.currency.code());
         text.legs = legsText(*payment);
@@ -58,9 +61,10 @@ PaymentHeadText headTextOf(const view::Transaction& tx, const view::TimelineMode
     text.parties = feed::partiesText(tx);
     text.state = feed::stateOf(tx);
     text.age = stateSpan(tx, nowHlc);
+    if (!pays && (text.state == theme::PaymentState::Committing || text.state == theme::PaymentState::Aborting)) text.word = feed::stateWord(tx);
     text.faults = static_cast<int>(faultMarks(model).size());
     text.xid = qs(tx.xid.short_text());
-    text.protocol = protocolWords(tx.protocol, true);
+    if (pays || !payment) text.protocol = protocolWords(tx.protocol, true);
     return text;
 }
 
@@ -85,7 +89,14 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     report->setObjectName(QStringLiteral("report"));
     report->setAccessibleName(tr("Report of this payment"));
     report->setToolTip(tr("All that a colleague needs to go on with it: to read, print, save or send"));
-    m_head->addRight(report);
+    m_followUps = new FollowUps(context, this);
+    auto* right = new QWidget(m_head);
+    auto* buttons = theme::tight<QHBoxLayout>(right);
+    buttons->setSpacing(theme::grid::unit * 2);
+    buttons->addWidget(m_followUps->buttons());
+    buttons->addWidget(report);
+    m_head->addRight(right);
+    connect(m_followUps, &FollowUps::buttonsChanged, this, [this, right] { m_head->addRight(right); });  // its width is another one
     connect(report, &QPushButton::clicked, this, [this] { this->context().navigator->report(m_panel->xid()); });
     m_panel = new TimelinePanel(context, PanelStyle::Large, this);
     m_pin = widgets::iconButton(theme::Glyph::Pin, tr("Pin: keep this payment"), this);
@@ -97,6 +108,7 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     m_customer->setObjectName(QStringLiteral("timelineCustomer"));
     connect(m_customer, &QPushButton::clicked, this, &TimelinePane::tellCustomer);
     m_panel->head()->addRight(m_customer);
+    m_customer->setHidden(context.session->databases());  // there is none
     m_panel->head()->addRight(m_pin);
     m_panel->head()->addRight(tear);
 
@@ -112,6 +124,7 @@ TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Plac
     auto* layout = theme::tight<QVBoxLayout>(this);
     layout->addWidget(m_head);
     layout->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
+    layout->addWidget(m_followUps);
     layout->addWidget(m_rows, 1);
 
     connect(m_panel->payment(), &PaymentTimeline::changed, this, &TimelinePane::refreshHead);
@@ -159,6 +172,9 @@ void TimelinePane::registerCommands() {
     add("copy", tr("Copy the timeline as a picture"), {}, [this] { m_panel->copyPicture(); });
     add("invariants", tr("Invariants: what was judged of this payment"), {}, [this] { m_badge->openSheet(); });
     add("customer", tr("Tell the customer: copy the words"), {}, [this] { tellCustomer(); }, [this] { return whyNoWords(); });
+    add("continue", tr("Continue this payment: capture, refund or return it"), {}, [this] {
+        if (!m_followUps->goOn()) context().navigator->say(tr("Nothing can continue this payment now."));
+    });
     add("pin", tr("Pin the timeline to this payment, or unpin it"), {}, [this] { setPinned(!m_pinned); });
 }
 
@@ -271,11 +287,12 @@ void TimelinePane::tellCustomer() {
 void TimelinePane::showCustomer() {
     const QString words = customerWords();
     m_customer->setEnabled(!words.isEmpty());
-    m_customer->setToolTip(!words.isEmpty() ? words : whyNoWords());
+    m_customer->setToolTip(m_customer->isHidden() ? QString() : !words.isEmpty() ? words : whyNoWords());
 }
 
 void TimelinePane::refreshHead() {
     const view::TransactionPtr tx = m_panel->payment()->transaction();
+    m_followUps->setPayment(tx);
     showCustomer();
     const view::TimelineModel& model = *m_panel->payment()->model();
     if (!tx) {

@@ -19,6 +19,7 @@ class InvariantsBadge;
 namespace indoubt::console::timeline {
 
 class PaymentHead;
+class FollowUps;
 
 class TimelinePane : public feed::Place {
     Q_OBJECT
@@ -50,6 +51,7 @@ class TimelinePane : public feed::Place {
     QWidget* buildBelow();
     TimelinePanel* m_panel;
     PaymentHead* m_head;
+    FollowUps* m_followUps;
     feed::PaymentInvariants* m_invariants;
     feed::InvariantsBadge* m_badge;
     widgets::DataTable* m_table = nullptr;

@@ -6,6 +6,7 @@
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QVBoxLayout>
+#include <algorithm>
 
 #include "feed/cause_filter.h"
 #include "feed/cause_steps.h"
@@ -63,9 +64,18 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_edge = new widgets::Rule(Qt::Horizontal, false, counters);
     m_edge->hide();
     m_counters->addWidget(m_edge);
+    m_hidden = new widgets::CountRow(theme::Glyph::Watch, {}, counters);
+    m_hidden->setObjectName(QStringLiteral("causesOutOfSight"));
+    m_hidden->setCheckable(false);
+    m_hidden->setDivider(true);
+    m_hidden->hide();
+    m_counters->addWidget(m_hidden);
+    connect(m_hidden, &QAbstractButton::clicked, this, &CausesPane::showHidden);
+    connect(m_scroll->verticalScrollBar(), &QScrollBar::valueChanged, this, &CausesPane::nameHidden);
     m_rare = new QBoxLayout(QBoxLayout::TopToBottom);
     m_rare->setSpacing(0);
     outer->addWidget(counters);
+    if (context.session->databases()) counters->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);  // so few do not fill it
     auto* rest = new widgets::Surface(this);
     rest->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     outer->addWidget(rest);
@@ -80,11 +90,12 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
         m_rare->addWidget(row);
         row->setToolTip(row->text());
     }
-    m_counters->insertLayout(3, m_rare);  // behind the edge and the first two
+    m_counters->insertLayout(4, m_rare);  // behind the edge, the line of what is out of sight, and the first two
     connect(context.feed, &feed::Feed::secondPassed, this, &CausesPane::refresh);
+    connect(context.feed, &feed::Feed::counted, this, &CausesPane::refresh);
     connect(context.feed, &feed::Feed::timeChanged, this, &CausesPane::refresh);
     connect(context.feed, &feed::Feed::connectionChanged, this, &CausesPane::refresh);
-    connect(context.session, &feed::Session::personChanged, this, &CausesPane::refresh);
+    connect(context.session, &feed::Session::personChanged, this, [this] { m_context.feed->countAnew(); });
 }
 
 widgets::CountRow* CausesPane::addCounter(theme::Glyph glyph, const QString& words, const QString& filter) {
@@ -111,8 +122,15 @@ void CausesPane::refresh() {
     const auto causes = m_context.feed->causes();
     // A look into the past is no end of a cause, and half of a past looks like many of them after a start.
     if (m_context.feed->actable() && !m_context.feed->reading()) m_last.see(view, causes, now);
+    m_stuck->setText(feed::stuckText(view, causes, now));
     showCards(causes, now);
     if (causes.empty()) showNothing(now);
+    if (m_context.session->databases()) {  // nobody pays there: seldom, a server has ended what was decided otherwise
+        m_waiting->hide();
+        m_heuristic->setVisible(counters.heuristic > 0);
+        m_damage->setVisible(counters.damage > 0);
+        m_pastDue->setVisible(counters.past_due > 0);
+    }
     arrange();
 }
 
@@ -123,10 +141,13 @@ void CausesPane::resizeEvent(QResizeEvent* event) {
 
 // The cards have what height they need and the counters stand right below. What is too high scrolls, the counters never do.
 void CausesPane::arrange() {
-    constexpr int rows = 6, folded_rows = 4;
+    const QWidget* seldom[] = {m_heuristic, m_damage, m_pastDue};
+    const auto rare = static_cast<int>(std::count_if(std::begin(seldom), std::end(seldom), [](const QWidget* row) { return !row->isHidden(); }));
     const int high = m_stuck->sizeHint().height(), room = height() - m_head->height();
     int wanted = wantedHeight(false);
+    const int rows = m_context.session->databases() ? 2 + rare : 6;
     const bool fold = wanted + rows * high > room;
+    const int folded_rows = m_context.session->databases() ? 2 + std::min(rare, 1) : 4;
     if (wanted + folded_rows * high > room) wanted = wantedHeight(true);
     for (auto* row : {m_heuristic, m_damage, m_pastDue}) row->setCompact(fold);
     m_rare->setDirection(fold ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
@@ -135,7 +156,47 @@ void CausesPane::arrange() {
     m_edge->setVisible(cut);  // cards go on below it
     // Wrapped words ask for more than they need, and get less where a bar takes of their width: neither is left to the layout.
     m_body->setFixedHeight(cut ? bodyHeight(width() - m_scroll->verticalScrollBar()->sizeHint().width()) : wanted);
-    m_scroll->setFixedHeight(cut ? wholeLines(std::max(0, left - 1)) : wanted);
+    const bool hides = cut && hidesOne(left - 1);
+    m_scroll->setFixedHeight(cut ? wholeLines(std::max(0, left - 1 - (hides ? high : 0))) : wanted);
+    if (!hides) widgets::restFocus(m_hidden);
+    m_hidden->setVisible(hides);
+    nameHidden();
+}
+
+constexpr int seen_of_card = 30;  // its title
+
+bool CausesPane::hidesOne(int height) const {
+    return std::any_of(m_cards.begin(), m_cards.end(), [height](const auto& one) { return one.second->y() + seen_of_card > height; });
+}
+
+// Above or below what is shown. One is named, of several their number is.
+void CausesPane::nameHidden() {
+    if (m_hidden->isHidden()) return;
+    const int from = m_scroll->verticalScrollBar()->value(), to = from + m_scroll->height();
+    const auto causes = m_context.feed->causes();
+    std::vector<const view::Cause*> hidden;
+    bool below = false;
+    for (const auto& cause : causes) {
+        const auto card = m_cards.find(feed::keyOf(cause));
+        if (card == m_cards.end()) continue;
+        const int top = card->second->y();
+        if (top >= from && top + seen_of_card <= to) continue;
+        if (hidden.empty() || (!below && top >= from)) m_nextHidden = card->first;  // the first below, else the first of all
+        below = below || top >= from;
+        hidden.push_back(&cause);
+    }
+    if (hidden.empty()) return;
+    const auto words = feed::headOf(m_context.feed->view(), *hidden.front(), m_context.feed->nowHlc(), *m_context.session);
+    const bool one = hidden.size() == 1;
+    m_hidden->setGlyph(one ? words.glyph : theme::Glyph::Watch);
+    m_hidden->setText(one ? words.title : tr("%1 more causes").arg(hidden.size()));
+    m_hidden->setShortcut({});  // "R&D" in the name of a rule is none
+    m_hidden->setValue({});     // a number here opens as many payments, and this only leads to the card
+    m_hidden->setAccessibleName(m_hidden->text());
+}
+
+void CausesPane::showHidden() {
+    if (const auto card = m_cards.find(m_nextHidden); card != m_cards.end()) m_scroll->verticalScrollBar()->setValue(card->second->y());
 }
 
 int CausesPane::wantedHeight(bool tight) {
@@ -172,7 +233,7 @@ void CausesPane::showCards(const std::vector<view::Cause>& causes, std::int64_t 
     if (!causes.empty()) widgets::restFocus(m_empty);
     m_empty->setVisible(causes.empty() && !aimed);
     const bool then = !m_context.feed->actable();  // its date needs the room
-    m_head->setRight(causes.empty() && then ? QString() : causes.empty() ? tr("stuck after %1 ms").arg(feed::countText(base::limits::stuck_after_ms)) : feed::countedText(causes));
+    m_head->setRight(causes.empty() && (then || m_context.session->databases()) ? QString() : causes.empty() ? tr("stuck after %1 ms").arg(feed::countText(base::limits::stuck_after_ms)) : feed::countedText(causes));
     std::map<QString, widgets::CauseCard*> kept;
     for (const auto& cause : causes) {
         const auto words = feed::wordsOf(view, cause, now, *m_context.session);
@@ -186,7 +247,7 @@ void CausesPane::showCards(const std::vector<view::Cause>& causes, std::int64_t 
             connect(card, &widgets::CauseCard::chosen, this, [this, key = words.key] {
                 m_selected = m_selected == key ? QString() : key;
                 emit filterWanted(feed::filterOf(m_context, key));
-                refresh();
+                m_context.feed->countAnew();
             });
             auto* together = card->addAside(theme::Glyph::Desk, tr("Its payments together, on the Desk"));
             together->setObjectName(QStringLiteral("together.") + words.key);
@@ -281,7 +342,7 @@ void CausesPane::showNothing(std::int64_t now) {
     m_open->setVisible(opens);
     if (const QString notKnown = m_context.feed->notKnownThen(); !notKnown.isEmpty()) {
         // Silence is no good news.
-        const bool was = !m_context.feed->partly() && view.last_hlc() != 0;
+        const bool was = !m_context.feed->partly() && view.last_hlc() != 0 && !m_context.session->databases();
         m_empty->setText(notKnown, was ? tr("As of %1 nothing was stuck.").arg(feed::timeText(now, m_context.session->zone(), feed::Precision::Seconds)) : QString(), theme::Glyph::Undetermined);
         return;
     }

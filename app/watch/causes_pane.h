@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // STUCK by cause: a card per cause with the remedy that settles the group without forcing anything, and the counters. The cause that
 // holds up most stands first; cards keep their places while a hand moves over them. Texts tick once a second. The counters never scroll: where a card needs the room, the three
-// that are nearly always 0 share a line.
+// that are nearly always 0 share a line. Causes that are out of sight all the same are named in one.
 #pragma once
 #include <QWidget>
 #include <map>
@@ -41,6 +41,9 @@ class CausesPane : public QWidget {
     int wantedHeight(bool tight);
     int bodyHeight(int width) const;
     int wholeLines(int most) const;
+    bool hidesOne(int height) const;  // where the cards have so much room
+    void nameHidden();
+    void showHidden();
     void showCards(const std::vector<view::Cause>& causes, std::int64_t now);
     void orderTabs();
     static void leaveStanding(widgets::CauseCard* card, bool last);
@@ -60,6 +63,8 @@ class CausesPane : public QWidget {
     LastIncident m_last;
     std::stop_source m_scan;
     std::optional<std::uint64_t> m_counting;  // the version of `m_last` whose payments are being counted
+    widgets::CountRow* m_hidden;
+    QString m_nextHidden;  // key of the cause that a click on that line shows
     widgets::CountRow *m_stuck, *m_waiting, *m_undelivered, *m_heuristic, *m_damage, *m_pastDue;
 };
 

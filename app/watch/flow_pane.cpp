@@ -60,8 +60,11 @@ FlowPane::FlowPane(const feed::Context& context, QWidget* parent) : QWidget(pare
     outer->addWidget(m_head);
     auto* row = new QHBoxLayout;
     row->setSpacing(0);
+    // What other programs leave behind at databases does not flow.
+    const bool databases = context.session->databases();
+    for (auto* plot : {m_throughput, m_latency}) plot->setHidden(databases);
     for (auto* plot : {m_throughput, m_latency, m_oldest}) {
-        if (plot != m_throughput) row->addWidget(new widgets::Rule(Qt::Vertical, false, this));
+        if (plot != m_throughput && !databases) row->addWidget(new widgets::Rule(Qt::Vertical, false, this));
         row->addWidget(plot, 1);
     }
     outer->addLayout(row, 1);
@@ -141,7 +144,7 @@ void FlowPane::show(const FlowSeries& counted, const Known& since) {
         m_latency->setBigNumber(number, brief ? unit : tr("%1 p50 of commits").arg(unit));
         m_latency->setGapText(0, {});
     } else if (series.lastCommitSecond > 0) {
-        m_latency->setBigNumber(tr("none"), tr("since %1", "the last commit; after: none").arg(feed::timeText(series.lastSettledSecond * 1'000'000'000, m_context.session->zone(), brief ? feed::Precision::Minutes : feed::Precision::Seconds)));
+        m_latency->setBigNumber(tr("none"), tr("ended since %1", "the last commit; after: none").arg(feed::timeText(series.lastSettledSecond * 1'000'000'000, m_context.session->zone(), brief ? feed::Precision::Minutes : feed::Precision::Seconds)));
         m_latency->setGapText(static_cast<double>(std::max(series.lastSettledSecond + 1, since.second) * 1000), stopped ? tr("no commits") : QString());
     } else if (since.more) {
         m_latency->setBigNumber(QStringLiteral("?"), tr("not known"));

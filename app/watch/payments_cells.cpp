@@ -80,6 +80,7 @@ QVariant PaymentsModel::cell(const view::Transaction& t, int column, int role) c
         case widgets::FaultRole: return {};
         case widgets::AmountRole:
             if (!t.payment) return {};
+            if (t.payment->amount.currency.empty() && t.payment->amount.minor == 0) return {};  // a database says nothing of money
             if (column == Amount) return QVariant::fromValue(feed::amountOf(t.payment->amount));
             if (column == OnHold) return QVariant::fromValue(feed::amountOf({t.held_minor(), t.payment->amount.currency}));
             return {};

@@ -9,6 +9,7 @@
 
 #include "feed/cause_words.h"
 #include "feed/wording.h"
+#include "view/foreign.h"
 #include "widgets/amount.h"
 #include "widgets/roles.h"
 
@@ -19,8 +20,10 @@ using feed::qs;
 namespace {
 constexpr int older_most = 40'000;  // some 100 MB
 
+bool isParticipant(const view::View& view, const view::NodeRow& node) { return !node.coordinator && !view::is_other_program(view, node.node); }
+
 std::size_t participantsOf(const view::View& view) {
-    return static_cast<std::size_t>(std::count_if(view.nodes().begin(), view.nodes().end(), [](const auto& node) { return !node.coordinator; }));
+    return static_cast<std::size_t>(std::count_if(view.nodes().begin(), view.nodes().end(), [&](const auto& node) { return isParticipant(view, node); }));
 }
 }  // namespace
 
@@ -49,7 +52,7 @@ quint64 PaymentsModel::total() const { return m_context.feed->view().size() + m_
 
 QStringList PaymentsModel::participants() const {
     QStringList letters;
-    for (const auto& node : m_participants) letters << qs(node.name());
+    for (const auto& node : m_participants) letters << theme::plateLetters(qs(node.name()));
     return letters;
 }
 
@@ -170,7 +173,7 @@ void PaymentsModel::take(const Built& built) {
         m_pending.clear();
         m_participants.clear();
         for (const auto& node : m_context.feed->view().nodes())
-            if (!node.coordinator) m_participants.push_back(node.node);
+            if (isParticipant(m_context.feed->view(), node)) m_participants.push_back(node.node);
         if (m_shownOrder == Order::ByCause) group();
         endResetModel();
         emit pendingChanged(0);

@@ -12,14 +12,17 @@
 #include <QScrollBar>
 #include <QSettings>
 #include <QVBoxLayout>
+#include <utility>
 
 #include "feed/cause_filter.h"
 #include "feed/filter_hint.h"
 #include "feed/filter_language.h"
 #include "feed/may_order.h"
 #include "feed/payments_begun.h"
+#include "feed/said.h"
 #include "feed/wording.h"
 #include "theme/metrics.h"
+#include "view/obstacles.h"
 #include "watch/cluster_pane.h"
 #include "watch/payments_columns.h"
 #include "watch/payments_file.h"
@@ -105,7 +108,7 @@ QWidget* PaymentsPane::makeFilterRow() {
     m_field->setAccessibleName(tr("Filter payments"));
     m_field->setLanguage(m_language.get());
     m_field->setResults([this] { return m_table; });
-    m_field->setFieldHint(QStringLiteral("state: age: node: ref: party: amount:"));
+    m_field->setFieldHint(m_context.session->databases() ? QStringLiteral("state: age: node: ref: party:") : QStringLiteral("state: age: node: ref: party: amount:"));
     m_field->setKeyHintText(QStringLiteral("Ctrl F"));
     m_field->setFixedWidth(560);
     m_count = new widgets::TextLabel({}, theme::TextRole::Strong, widgets::Ink::Text, this);
@@ -141,11 +144,19 @@ void PaymentsPane::makeTable() {
     m_table->setItemDelegateForColumn(M::Amount, new widgets::AmountDelegate(m_table));
     m_table->setItemDelegateForColumn(M::OnHold, new widgets::AmountDelegate(m_table, true, true));
     m_table->setItemDelegateForColumn(M::Votes, new widgets::VotesDelegate(m_table));
+    if (m_context.session->databases()) {
+        auto* names = new widgets::RowDelegate(m_table);
+        names->setElideMode(Qt::ElideMiddle);  // they often differ only at their end
+        m_table->setItemDelegateForColumn(M::Reference, names);
+    }
     m_table->describe(m_model->columns(), countedPaymentColumns());
     connect(m_table, &widgets::DataTable::columnsChanged, this, &PaymentsPane::showColumns);
     m_empty = new widgets::EmptyState(m_table->viewport());
     m_empty->setObjectName(QStringLiteral("noPayments"));
     m_empty->setCentred(false);
+    m_listedNow = m_empty->setAction(tr("Show them"));
+    m_listedNow->setObjectName(QStringLiteral("listedNow"));
+    connect(m_listedNow, &QPushButton::clicked, this, [this] { setFilter(m_listedNow->property("filter").toString()); });
     m_empty->hide();
 }
 
@@ -219,7 +230,7 @@ void PaymentsPane::focusFilter() {
 }
 
 void PaymentsPane::applyFilter(const QString& text) {
-    m_filter = text.trimmed();
+    if (std::exchange(m_filter, text.trimmed()) != text.trimmed()) m_listed.clear();
     if (m_filter.isEmpty()) widgets::restFocus(m_clear);
     m_clear->setVisible(!m_filter.isEmpty());
     auto predicate = feed::compilePaymentFilter(m_filter, m_context);
@@ -233,6 +244,7 @@ void PaymentsPane::applyFilter(const QString& text) {
 }
 
 void PaymentsPane::showRemark() {
+    m_pay->setVisible(!m_context.session->databases());
     feed::allow(m_pay, feed::whyNoOrder(m_context), tr("One, or many from a file"));
     const bool stuck = m_model->order() == M::Order::ByCause;
     const auto& sort = m_model->sort();
@@ -257,6 +269,10 @@ void PaymentsPane::arrange() {
     const bool stuck = m_model->order() == M::Order::ByCause;
     m_table->placeColumn(M::Due, stuck ? 0 : M::Due);
     m_table->setColumnHidden(M::Started, stuck);
+    if (m_context.session->databases()) {  // nobody pays there: what is left are names, and those may be long
+        for (const int column : {M::Amount, M::OnHold, M::Due, M::Waiting, M::Behind}) m_table->setColumnHidden(column, true);
+        m_table->setColumnWidth(M::Reference, 250);
+    }
     // Names before what is nearly always 0 or empty.
     m_table->setGivingWay(stuck ? QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Votes, M::Age, M::LastEvent}
                                 : QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Due, M::LastEvent, M::Votes, M::Started});
@@ -331,28 +347,6 @@ void PaymentsPane::showCounts() {
     if (looked.isEmpty()) m_lookedLater.stop(), m_looked->hide();
     else if (m_looked->isHidden() && !m_lookedLater.isActive()) m_lookedLater.start();
     showEmpty();
-}
-
-void PaymentsPane::showEmpty() {
-    const bool empty = m_model->rowCount() == 0 && m_model->pending() == 0;
-    m_empty->setVisible(empty);
-    if (!empty) return;
-    const QString notKnown = m_context.feed->notKnownThen();
-    const bool ofNow = m_filter.isEmpty() || m_filter == QLatin1String("is:stuck");
-    const auto asked = feed::askedCause(m_context, m_filter);
-    if (ofNow && !notKnown.isEmpty()) m_empty->setText(notKnown, {}, theme::Glyph::Undetermined);
-    else if (m_context.feed->isPast() && m_filter.isEmpty()) m_empty->setText(tr("No payment had begun."));
-    else if (m_filter.isEmpty()) m_empty->setText(tr("No payment yet."), m_context.session->faultsAllowed() ? tr("Ctrl+N makes one, Ctrl+O pays a file; \"Generate traffic\" in Ctrl+K makes many.") : tr("Ctrl+N makes one, Ctrl+O pays a file."));
-    else if (m_filter == QLatin1String("is:stuck")) m_empty->setText(m_context.feed->isPast() ? tr("Nothing was stuck.") : tr("Nothing is stuck."), {}, theme::Glyph::Check);
-    else if (m_context.feed->isFar() && (asked == feed::CauseAsked::NotBegun || asked == feed::CauseAsked::Over)) m_empty->setText(tr("Nothing is known to have waited for this cause then."), tr("No log tells who was down, and what payments waited for."));
-    else if (asked == feed::CauseAsked::NotBegun) m_empty->setText(m_context.feed->isPast() ? tr("This cause had not begun.") : tr("This cause has not begun."), tr("\"Clear\" shows all payments."), theme::Glyph::Check);
-    else if (asked == feed::CauseAsked::Over) m_empty->setText(tr("This cause is over."), tr("Nothing waits for it any more; \"Clear\" shows all payments."), theme::Glyph::Check);
-    else if (asked == feed::CauseAsked::NeverWas) m_empty->setText(tr("0 match."), tr("The cluster has no node of that name."));
-    else if (const QString elsewhere = asked == feed::CauseAsked::Lasts ? feed::listedElsewhere(m_context, m_filter) : QString(); !elsewhere.isEmpty()) m_empty->setText(tr("None waits for this cause alone."), elsewhere);
-    else if (asked == feed::CauseAsked::Lasts && m_model->settled()) m_empty->setText(m_context.feed->isPast() ? tr("Nothing waited for this cause then.") : tr("Nothing waits for this cause now."), {}, theme::Glyph::Check);
-    else if (!m_model->settled()) m_empty->setText(tr("None found yet."), m_model->older().words());
-    else m_empty->setText(tr("0 match."), QStringList{m_hint->of(m_filter), m_model->older().words()}.join(u' ').trimmed());
-    m_empty->setGeometry(QRect(0, 4, m_table->viewport()->width(), 96));
 }
 
 void PaymentsPane::followSelection(bool chosenNow) {
@@ -458,7 +452,7 @@ void PaymentsPane::addPinned(const QString& name, const QString& filter) {
 
 void PaymentsPane::loadPinned() {
     addPinned(tr("stuck"), QStringLiteral("is:stuck"));
-    addPinned(tr("due<1h"), QStringLiteral("due<1h"));
+    if (!m_context.session->databases()) addPinned(tr("due<1h"), QStringLiteral("due<1h"));
     addPinned(tr("aborted"), QStringLiteral("state:aborted"));
     for (const QString& line : QSettings().value(QStringLiteral("watch/pinned")).toStringList())
         if (const auto tab = line.indexOf(u'\t'); tab > 0) addPinned(line.left(tab), line.mid(tab + 1));

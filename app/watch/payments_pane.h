@@ -47,6 +47,9 @@ class PaymentsPane : public QWidget {
     void applyFilter(const QString& text);
     void showCounts();
     void showEmpty();
+    void noteListed();
+    bool showListedNow();
+    QString whatMayFollow() const;
     void showRemark();
     void arrange();
     void showColumns();
@@ -74,11 +77,12 @@ class PaymentsPane : public QWidget {
     feed::FilterHint* m_hint;
     QTimer m_lookedLater;
     widgets::EmptyState* m_empty;
-    QPushButton *m_pay, *m_columns, *m_clear;
+    QPushButton *m_pay, *m_columns, *m_clear, *m_listedNow;
     QHBoxLayout* m_pinned;
     QList<widgets::Chip*> m_chips;
     std::unique_ptr<widgets::FilterLanguage> m_language;
     QString m_filter;
+    std::vector<base::Xid> m_listed;  // those that waited for the cause that the filter names, when some did
     widgets::Seldom m_countsNow{150, [this] { showCounts(); }};
     bool m_selecting = false;
     int m_above = 0;  // came in above what is being read

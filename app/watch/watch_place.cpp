@@ -90,6 +90,7 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, pay::FileR
     connect(m_causes, &CausesPane::filterWanted, m_payments, &PaymentsPane::setFilter);
     connect(m_payments, &PaymentsPane::tearOffRequested, this, [this] { this->context().navigator->run(QStringLiteral("window.tearoff")); });
     connect(context.feed, &feed::Feed::secondPassed, this, &WatchPlace::showAlert);
+    connect(context.feed, &feed::Feed::counted, this, &WatchPlace::showAlert);
     connect(context.feed, &feed::Feed::timeChanged, this, &WatchPlace::showAlert);
     connect(context.feed, &feed::Feed::connectionChanged, this, [this] {
         if (isVisible()) activate();
@@ -97,7 +98,7 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, pay::FileR
     connect(m_alert, &widgets::AlertBar::acknowledged, this, [this] {
         for (const auto& cause : feed().newestCauses())
             if (feed::keyOf(cause) == m_alerted) m_acknowledged.add(feed().newest(), cause);
-        showAlert();
+        feed().countAnew();
     });
     connect(m_alert, &widgets::AlertBar::opened, this, [this] {
         // It tells of now, and so do the payments that it opens.
@@ -185,7 +186,7 @@ void WatchPlace::showAlert() {
     const QString wait = count == 0 ? words.size.left(1).toUpper() + words.size.mid(1) : feed::counted(count, tr("1 payment waits"), tr("%1 payments wait"));
     using Kind = view::Cause::Kind;
     QString told = alerted->kind == Kind::damage || alerted->kind == Kind::heuristic ? words.size : alerted->held_minor.empty() ? wait : tr("%1, %2 on hold").arg(wait, feed::amountsText(alerted->held_minor));
-    if (alerted->kind == view::Cause::Kind::rule) told = words.best;
+    if (alerted->kind == view::Cause::Kind::rule || (count == 0 && !alerted->said.empty())) told = words.best;
     if (!words.due.isEmpty()) told = feed::listed({told, words.due});
     told = feed::ended(told);
     // The bar cuts off what has no room: what goes on harming people comes first.
@@ -211,7 +212,8 @@ QString WatchPlace::alerted() {
 // The bar stays where it is: what stands below must not move when an alert ends.
 void WatchPlace::showCalm(int quiet) {
     m_alerted.clear();
-    if (feed().reading()) return m_alert->setCalm(feed().notKnown(), theme::Glyph::Undetermined);  // a tick would say that all is well
+    const bool unread = context().session->databases() && !feed().notKnown().isEmpty();
+    if (feed().reading() || unread) return m_alert->setCalm(feed().notKnown(), theme::Glyph::Undetermined);  // a tick would say that all is well
     if (feed().newest().last_hlc() == 0 || feed().outOfTouch()) return m_alert->setCalm({});
     QString words = quiet == 0 ? tr("No alert.") : quiet == 1 ? tr("No new alert. 1 that you acknowledged still stands.") : tr("No new alert. %1 that you acknowledged still stand.").arg(quiet);
     if (feed().isPast()) {

@@ -6,8 +6,11 @@
 #include <QHBoxLayout>
 #include <QPainter>
 #include <QPushButton>
+#include <QTextLayout>
 #include <QTimer>
+#include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "theme/fonts.h"
 #include "theme/metrics.h"
@@ -145,6 +148,52 @@ void AlertBar::paintEvent(QPaintEvent*) {
                            theme::elidedTabular(p.font(), m_words, room.width()));
 }
 
+namespace {
+
+// Lines as they are read. One may begin with a time and two blanks: what has no room goes on below its words, and not below the time.
+class NoticeLines {
+  public:
+    explicit NoticeLines(const QString& text) : m_font(theme::font(TextRole::Body)) {
+        constexpr int longest_time = 24;
+        for (const QString& line : text.split(u'\n')) {
+            const auto blanks = line.indexOf(QStringLiteral("  "));
+            const bool timed = blanks > 0 && blanks <= longest_time;
+            m_lines.append({timed ? line.left(blanks) : QString(), timed ? line.mid(blanks + 2) : line});
+            if (timed) m_lead = std::max(m_lead, theme::tabularWidth(m_font, m_lines.last().first) + 10);
+        }
+    }
+    int width() const {
+        double longest = 0;
+        for (const auto& [time, words] : m_lines) longest = std::max(longest, theme::tabularWidth(m_font, words));
+        return static_cast<int>(std::ceil(m_lead + longest)) + 1;
+    }
+    int rows(int width) const { return draw(nullptr, QPointF(), width); }
+    // Returns how many rows they take.
+    int draw(QPainter* painter, QPointF at, int width) const {
+        const double high = QFontMetricsF(m_font).lineSpacing();
+        int rows = 0;
+        for (const auto& [time, words] : m_lines) {
+            if (painter) theme::drawTabular(*painter, QRectF(at.x(), at.y() + rows * high, m_lead, high), Qt::AlignVCenter | Qt::AlignLeft, time);
+            QTextLayout layout(words, m_font);
+            layout.beginLayout();
+            for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine(), ++rows) {
+                line.setLineWidth(std::max(1.0, width - m_lead));
+                line.setPosition(QPointF(m_lead, rows * high));
+            }
+            layout.endLayout();
+            if (painter) layout.draw(painter, at);
+        }
+        return std::max(rows, 1);
+    }
+
+  private:
+    QFont m_font;
+    QList<std::pair<QString, QString>> m_lines;
+    double m_lead = 0;
+};
+
+}  // namespace
+
 Notice::Notice(QWidget* host)
     : QWidget(host),
       m_action(linkButton({}, this)),
@@ -196,15 +245,17 @@ void Notice::put(const QString& text, theme::Glyph glyph, const QString& action)
 void Notice::place() {
     const QFontMetricsF metrics(theme::font(TextRole::Body));
     const int action = m_action->text().isEmpty() ? 0 : m_action->sizeHint().width() + 10;
-    double longest = 0;
-    const QStringList given = m_text.split(u'\n');
-    for (const QString& line : given) longest = std::max(longest, theme::tabularWidth(theme::font(TextRole::Body), line));
-    const int want = 38 + static_cast<int>(longest) + action + 38;
+    const NoticeLines text(m_text);
+    const int around = 36 + (action > 0 ? 42 + action : 30);
     constexpr int widest = 860;  // a line that is read at a glance; the rail and the panes' ends stay free
-    const int width = std::min({want, widest, parentWidget()->width() - 24});
-    // A reason is read to its end: what is longer than a line takes more of them.
-    const int end = action > 0 ? width - 42 - action : width - 30;
-    const int lines = want <= width ? static_cast<int>(given.size()) : static_cast<int>(std::lround(metrics.boundingRect(QRectF(0, 0, end - 36, 10'000), Qt::TextWordWrap, m_text).height() / metrics.lineSpacing()));
+    int width = std::min({around + text.width(), widest, parentWidget()->width() - 24});
+    // A reason is read to its end: what is longer than a line takes more of them, and those are about as long as each other.
+    const int lines = text.rows(width - around);
+    if (lines > 1)
+        for (int least = around + 200; width - least > 8;) {
+            const int middle = (least + width) / 2;
+            (text.rows(middle - around) <= lines ? width : least) = middle;
+        }
     const int height = lines <= 1 ? 36 : static_cast<int>(std::ceil(lines * metrics.lineSpacing())) + 18;
     const int foot = m_under && !m_under->isHidden() ? m_under->y() - 8 : parentWidget()->height() - 12;
     setGeometry((parentWidget()->width() - width) / 2, foot - height, width, height);
@@ -223,9 +274,9 @@ void Notice::paintEvent(QPaintEvent*) {
     p.setFont(theme::font(TextRole::Body));
     p.setPen(t.text);
     const int end = m_action->text().isEmpty() ? m_close->x() : m_action->x() - 8;
-    const QRect room(36, 0, end - 36, height());
-    if (height() == 36) theme::drawTabular(p, room, Qt::AlignVCenter | Qt::AlignLeft, m_text);
-    else p.drawText(room, Qt::AlignVCenter | Qt::AlignLeft | Qt::TextWordWrap, m_text);
+    const NoticeLines text(m_text);
+    const double high = text.rows(end - 36) * QFontMetricsF(p.font()).lineSpacing();
+    text.draw(&p, QPointF(36, (height() - high) / 2), end - 36);
 }
 
 void Notice::hideEvent(QHideEvent* event) {

@@ -58,8 +58,15 @@ void TableHead::paintSection(QPainter* painter, const QRect& rect, int section) 
             cell.setRight(cell.right() - amountBehind);
     if (const auto letters = m_letters.constFind(section); letters != m_letters.constEnd()) {
         int x = cell.left();
+        const QFont usual = painter->font();
         for (const QString& letter : *letters) {
-            painter->drawText(QRect(x, cell.top(), 14, cell.height()), Qt::AlignCenter, letter);
+            // Two of them are drawn narrower, as on a plate, before an edge cuts them.
+            constexpr int room = VotesDelegate::pitch - 1;
+            const int width = QFontMetrics(usual).horizontalAdvance(letter);
+            QFont narrow = usual;
+            if (width > room) narrow.setStretch(100 * room / width);
+            painter->setFont(narrow);
+            painter->drawText(QRect(x, cell.top(), 14, cell.height()), Qt::AlignCenter | Qt::TextDontClip, letter);
             x += VotesDelegate::pitch;
         }
         return;

@@ -1,38 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/paper.h"
 
-#include <QAbstractTextDocumentLayout>
-#include <QPagedPaintDevice>
 #include <QPointer>
 #include <QTextDocument>
-#include <QTextTable>
 #include <QUrl>
 #include <algorithm>
 #include <memory>
 
 #include "theme/fonts.h"
+#include "widgets/sheets.h"
 
 namespace indoubt::console::widgets {
 
 namespace {
-
-// As QTextDocument::print lays it out.
-void layFor(QTextDocument& page, QPagedPaintDevice& device) {
-    constexpr double margin_cm = 2, cm_of_inch = 2.54, points_of_inch = 96, edge_mm = 2;
-    if (device.pageLayout().margins().isNull()) device.setPageMargins({edge_mm, edge_mm, edge_mm, edge_mm}, QPageLayout::Millimeter);
-    page.documentLayout()->setPaintDevice(&device);
-    QTextFrameFormat frame = page.rootFrame()->frameFormat();
-    frame.setMargin(margin_cm / cm_of_inch * points_of_inch);
-    page.rootFrame()->setFrameFormat(frame);
-    page.setPageSize(QSizeF(device.width(), device.height()));
-}
-
-// What a heading must not be parted from: the first row below a table's head, or the next text.
-QTextBlock belongingTo(const QTextBlock& heading) {
-    const QTextBlock next = heading.next();
-    const QTextTable* table = next.isValid() ? QTextCursor(next).currentTable() : nullptr;
-    return table && table->rows() > 1 ? table->cellAt(1, 0).firstCursorPosition().block() : next;
-}
 
 // Words stay whole, unless one is so long that paper would not hold its table.
 QTextOption::WrapMode wrapOf(const QTextDocument& page) {
@@ -44,12 +24,6 @@ QTextOption::WrapMode wrapOf(const QTextDocument& page) {
     laid->setDocumentMargin(0);
     laid->setTextWidth(paper);
     return laid->size().width() > paper + 1 ? QTextOption::WrapAtWordBoundaryOrAnywhere : QTextOption::WordWrap;
-}
-
-void beginPage(const QTextBlock& block) {
-    QTextBlockFormat format;
-    format.setPageBreakPolicy(QTextFormat::PageBreak_AlwaysBefore);
-    QTextCursor(block).mergeBlockFormat(format);
 }
 
 }  // namespace
@@ -94,20 +68,6 @@ ExportResult Paper::saveAsPdf(const QString& path, const QString& title) const {
     return exportPages(path, title, [this](QPagedPaintDevice& pages) { printOn(pages); });
 }
 
-// Qt would leave a heading alone at the foot of a page.
-void Paper::printOn(QPagedPaintDevice& device) const {
-    const std::unique_ptr<QTextDocument> page(document()->clone(document())), laid(document()->clone(document()));
-    layFor(*laid, device);
-    const auto pageOf = [&](const QTextBlock& block) {
-        return static_cast<int>(laid->documentLayout()->blockBoundingRect(block).top() / laid->pageSize().height());
-    };
-    for (QTextBlock block = laid->begin(); block.isValid(); block = block.next()) {
-        const QTextBlock below = block.blockFormat().headingLevel() > 1 ? belongingTo(block) : QTextBlock();
-        if (!below.isValid() || pageOf(below) == pageOf(block)) continue;
-        beginPage(block);
-        beginPage(page->findBlockByNumber(block.blockNumber()));
-    }
-    page->print(&device);
-}
+void Paper::printOn(QPagedPaintDevice& device) const { printOnSheets(*document(), device); }
 
 }  // namespace indoubt::console::widgets

@@ -48,6 +48,10 @@
         <translation>%1 笔支付，%2</translation>
     </message>
     <message>
+        <source>%1 payments, %2 of them listed: %3</source>
+        <translation>%1 笔支付，其中列出 %2 笔：%3</translation>
+    </message>
+    <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
@@ -296,8 +300,16 @@
         <translation>自 %1 起原因未知</translation>
     </message>
     <message>
+        <source>Payments slow since %1</source>
+        <translation>自 %1 起支付变慢</translation>
+    </message>
+    <message>
         <source>Best next step: see how each payment stands now.</source>
         <translation>最佳下一步：查看每笔支付现在的状态。</translation>
+    </message>
+    <message>
+        <source>Best next step: see in the timeline of a payment where its time goes.</source>
+        <translation>最佳下一步：在一笔支付的时间线中查看时间花在哪里。</translation>
     </message>
     <message>
         <source>%1 since %2</source>
@@ -508,6 +520,83 @@
         <source>%1 were forced, and may turn out to be damage.</source>
         <translation>%1 笔已被强制处理，可能与最终决定相矛盾。</translation>
     </message>
+    <message>
+        <source>in doubt &gt; 2 s</source>
+        <translation>存疑超过 2 秒</translation>
+    </message>
+    <message>
+        <source>in doubt &gt; 2 s, 1 gets on</source>
+        <translation>存疑超过 2 秒，其中 1 笔在推进</translation>
+    </message>
+    <message>
+        <source>in doubt &gt; 2 s, %1 get on</source>
+        <translation>存疑超过 2 秒，其中 %1 笔在推进</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>payments in all, causes</comment>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>1 payment in all</source>
+        <translation>共 1 笔支付</translation>
+    </message>
+    <message>
+        <source>%1 payments in all</source>
+        <translation>共 %1 笔支付</translation>
+    </message>
+    <message>
+        <source>1 request to force an outcome waits for approval.</source>
+        <translation>有 1 个强制结果的请求等待批准。</translation>
+    </message>
+    <message>
+        <source>%1 requests to force an outcome wait for approval.</source>
+        <translation>有 %1 个强制结果的请求等待批准。</translation>
+    </message>
+    <message>
+        <source>Best next step: bring that server back.</source>
+        <translation>最佳下一步：恢复该服务器。</translation>
+    </message>
+    <message>
+        <source>%1 has not ended these since %2</source>
+        <translation>自 %2 起 %1 没有结束这些</translation>
+    </message>
+    <message>
+        <source>Best next step: find out how each was to end.</source>
+        <translation>最佳下一步：查明每个应如何结束。</translation>
+    </message>
+    <message>
+        <source>Decided, not carried out since %1</source>
+        <translation>自 %1 起已决定而未执行</translation>
+    </message>
+    <message>
+        <source>Best next step: deliver it to the servers.</source>
+        <translation>最佳下一步：送达服务器。</translation>
+    </message>
+    <message>
+        <source>prepared, not ended</source>
+        <translation>已准备，未结束</translation>
+    </message>
+    <message>
+        <source>A PostgreSQL subscription has prepared these since %1</source>
+        <translation>PostgreSQL 订阅自 %1 起已准备这些事务</translation>
+    </message>
+    <message>
+        <source>Leave them alone: it ends them by itself.</source>
+        <translation>不要处理：它会自行结束这些事务。</translation>
+    </message>
+    <message>
+        <source>If they stay for long, look whether the publisher answers.</source>
+        <translation>如果长时间未结束，请检查发布端是否有响应。</translation>
+    </message>
+    <message>
+        <source>Best next step: put the data right there by hand.</source>
+        <translation>最佳下一步：在该服务器上手动更正数据。</translation>
+    </message>
+    <message>
+        <source>Ended both ways since %1</source>
+        <translation>自 %1 起结局相反</translation>
+    </message>
 </context>
 <context>
     <name>CsvFile</name>
@@ -550,6 +639,101 @@
     <message>
         <source>Table for spreadsheets, CSV</source>
         <translation>供电子表格使用的表，CSV</translation>
+    </message>
+</context>
+<context>
+    <name>DatabaseWords</name>
+    <message>
+        <source>transaction, manager, server, command</source>
+        <translation>事务、管理器、服务器、命令</translation>
+    </message>
+    <message>
+        <source>transaction, manager, is:stuck</source>
+        <translation>事务、管理器、is:stuck</translation>
+    </message>
+    <message>
+        <source>Choose one at the left, or press Ctrl+K and type a part of its name.</source>
+        <translation>在左侧选择一笔，或按 Ctrl+K 输入其名称的一部分。</translation>
+    </message>
+    <message>
+        <source>Select a transaction: how it is to end, and why, stands here.</source>
+        <translation>选择一笔事务：它应如何结束以及原因，都在这里。</translation>
+    </message>
+    <message>
+        <source>made by</source>
+        <translation>创建者</translation>
+    </message>
+    <message>
+        <source>transaction</source>
+        <translation>事务</translation>
+    </message>
+    <message>
+        <source>Names</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>its name, its manager, how it is to end</source>
+        <translation>名称、管理器、应如何结束</translation>
+    </message>
+    <message>
+        <source>the longest prepared on top</source>
+        <translation>准备最久的在最上面</translation>
+    </message>
+    <message>
+        <source>decided, not carried out</source>
+        <translation>已决定，未执行</translation>
+    </message>
+    <message>
+        <source>ended by hand</source>
+        <translation>手工结束</translation>
+    </message>
+    <message>
+        <source>ended both ways</source>
+        <translation>结局相反</translation>
+    </message>
+    <message>
+        <source>How long</source>
+        <translation>时长</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Map of the servers</source>
+        <translation>服务器图</translation>
+    </message>
+    <message>
+        <source>Looking at your databases</source>
+        <translation>正在查看您的数据库</translation>
+    </message>
+    <message>
+        <source>Each server is asked what it has prepared. Nothing is changed there.</source>
+        <translation>正在询问每台服务器有哪些已准备的事务。那里不会有任何改动。</translation>
+    </message>
+    <message>
+        <source>Nothing is stuck.</source>
+        <translation>没有滞留。</translation>
+    </message>
+    <message>
+        <source>What is prepared for longer than 5 s stands here. Most managers end theirs sooner.</source>
+        <translation>准备超过 5 秒的事务列在这里。多数管理器会更早结束自己的事务。</translation>
+    </message>
+    <message>
+        <source>Nothing is prepared and not ended.</source>
+        <translation>没有已准备而未结束的事务。</translation>
+    </message>
+    <message>
+        <source>Every decision has been carried out.</source>
+        <translation>每个决定都已执行。</translation>
+    </message>
+    <message>
+        <source>who may look, and who may settle</source>
+        <translation>谁可以查看，谁可以了结</translation>
+    </message>
+    <message>
+        <source>what was stuck, and who settled what</source>
+        <translation>有哪些滞留，谁了结了什么</translation>
     </message>
 </context>
 <context>
@@ -1532,6 +1716,46 @@
         <source>A payment that waits does not begin before its day, and is not forgotten</source>
         <translation>等待中的支付不会在约定日之前开始，也不会被遗忘</translation>
     </message>
+    <message>
+        <source>Positions</source>
+        <translation>头寸</translation>
+    </message>
+    <message>
+        <source>Every payment between banks counts in what they owe each other</source>
+        <translation>银行之间的每笔支付都计入它们彼此的欠款</translation>
+    </message>
+    <message>
+        <source>Windows</source>
+        <translation>清算场次</translation>
+    </message>
+    <message>
+        <source>Each payment falls due in one window, and a settlement leaves nothing due</source>
+        <translation>每笔支付只在一个场次到期，结算后不留待付款项</translation>
+    </message>
+    <message>
+        <source>Money at the agent</source>
+        <translation>代理行存款</translation>
+    </message>
+    <message>
+        <source>What a bank believes to have at the agent is what lies there</source>
+        <translation>银行自己记的代理行存款，与那里实际的一致</translation>
+    </message>
+    <message>
+        <source>Follow-ups</source>
+        <translation>后续付款</translation>
+    </message>
+    <message>
+        <source>Captures, refunds and returns never take more than there was</source>
+        <translation>请款、退款和退回的总额绝不超过原金额</translation>
+    </message>
+    <message>
+        <source>Account bounds</source>
+        <translation>账户界限</translation>
+    </message>
+    <message>
+        <source>No YES leads out of an account&apos;s bounds; a closed account never moves</source>
+        <translation>任何 YES 都不会越出账户的界限；已关闭的账户不再变动</translation>
+    </message>
 </context>
 <context>
     <name>LastIncident</name>
@@ -1741,6 +1965,10 @@
     <message>
         <source>--memory takes a number of megabytes from %1 to %2, not &apos;%3&apos;</source>
         <translation>--memory 需要 %1 到 %2 之间的兆字节数，而不是“%3”</translation>
+    </message>
+    <message>
+        <source>Shows what is stuck in your own PostgreSQL and MariaDB servers.</source>
+        <translation>显示您自己的 PostgreSQL 和 MariaDB 服务器中滞留的内容。</translation>
     </message>
 </context>
 <context>
@@ -2022,6 +2250,14 @@
     <message>
         <source>told the customer: %1</source>
         <translation>已告知客户：%1</translation>
+    </message>
+    <message>
+        <source>%1; it counts %2</source>
+        <translation>%1；统计范围：%2</translation>
+    </message>
+    <message>
+        <source>rule %1</source>
+        <translation>规则 %1</translation>
     </message>
 </context>
 <context>
@@ -2348,6 +2584,33 @@ The history goes back to %1.</source>
         <source>waiting</source>
         <translation>等待</translation>
     </message>
+    <message>
+        <source>keeps the decisions</source>
+        <translation>保存决定</translation>
+    </message>
+    <message>
+        <source>has committed</source>
+        <translation>已提交</translation>
+    </message>
+    <message>
+        <source>has rolled back</source>
+        <translation>已回滚</translation>
+    </message>
+    <message>
+        <source>has it prepared</source>
+        <translation>已准备</translation>
+    </message>
+</context>
+<context>
+    <name>VoteTime</name>
+    <message>
+        <source>The coordinator gives up by itself when its time for votes runs out, and aborts.</source>
+        <translation>收集投票的时限到期时，协调者会自行放弃并中止。</translation>
+    </message>
+    <message>
+        <source>The coordinator gives up by itself %1 after a payment began, and aborts it.</source>
+        <translation>支付开始 %1 后，协调者会自行放弃并将其中止。</translation>
+    </message>
 </context>
 <context>
     <name>Wording</name>
@@ -2437,6 +2700,14 @@ The history goes back to %1.</source>
     <message>
         <source>forced ROLLBACK</source>
         <translation>强制 ROLLBACK</translation>
+    </message>
+    <message>
+        <source>ended after %1</source>
+        <translation>历时 %1 结束</translation>
+    </message>
+    <message>
+        <source>decided</source>
+        <translation>已决定</translation>
     </message>
 </context>
 <context>
@@ -3465,6 +3736,114 @@ The history goes back to %1.</source>
         <source>Done and checked: what a branch had booked is booked back</source>
         <translation>已完成并核对：分支记过的账已冲回</translation>
     </message>
+    <message>
+        <source>%1 was down before this payment began. So it has not voted, and without its YES nobody commits. It can be ended as soon as %2 is back.</source>
+        <translation>这笔支付开始之前，%1 就已宕机，所以它没有投票；没有它的 YES，谁也不会提交。%2 一恢复，就可以了结这笔支付。</translation>
+    </message>
+    <message>
+        <source>%1 was suspended before this payment began. So it has not voted, and without its YES nobody commits. It can be ended as soon as %2 is back.</source>
+        <translation>这笔支付开始之前，%1 就已挂起，所以它没有投票；没有它的 YES，谁也不会提交。%2 一恢复，就可以了结这笔支付。</translation>
+    </message>
+    <message>
+        <source>%1 gives up by itself, and aborts</source>
+        <translation>%1 会自行放弃并中止</translation>
+    </message>
+    <message>
+        <source>in %1</source>
+        <translation>还有 %1</translation>
+    </message>
+    <message>
+        <source>Read its decisions...</source>
+        <translation>读取它的决定...</translation>
+    </message>
+    <message>
+        <source>Commit it...</source>
+        <translation>提交...</translation>
+    </message>
+    <message>
+        <source>Roll it back...</source>
+        <translation>回滚...</translation>
+    </message>
+    <message>
+        <source>cannot be asked</source>
+        <translation>无法询问</translation>
+    </message>
+    <message>
+        <source>its log decides</source>
+        <translation>以它的日志为准</translation>
+    </message>
+    <message>
+        <source>its manager&apos;s name for it</source>
+        <translation>管理器所用的名称</translation>
+    </message>
+    <message>
+        <source>its decision is kept</source>
+        <translation>决定保存于</translation>
+    </message>
+    <message>
+        <source>prepared at %1</source>
+        <translation>已在 %1 准备</translation>
+    </message>
+    <message>
+        <source>%1 at 1 server</source>
+        <translation>在 1 台服务器上 %1</translation>
+    </message>
+    <message>
+        <source>%1 at %2 servers</source>
+        <translation>在 %2 台服务器上 %1</translation>
+    </message>
+    <message>
+        <source>%1 does not answer.</source>
+        <translation>%1 没有应答。</translation>
+    </message>
+    <message>
+        <source>It is prepared: each server keeps it, also over a restart, until somebody says how it ends. How long it has waited is not evidence.</source>
+        <translation>它已准备：每台服务器都会保留它，重启后也一样，直到有人说明它如何结束。等了多久不是证据。</translation>
+    </message>
+    <message>
+        <source>A manager writes COMMIT down before it tells any server. One that still runs may be about to.</source>
+        <translation>管理器先写下 COMMIT，再告知服务器。仍在运行的管理器可能正要这样做。</translation>
+    </message>
+    <message>
+        <source>What is decided is on disk and never taken back. All servers have to end it the same way.</source>
+        <translation>已决定的内容已落盘，绝不收回。所有服务器都必须以同样的方式结束它。</translation>
+    </message>
+    <message>
+        <source>The data at %1 is right again</source>
+        <translation>%1 上的数据已更正</translation>
+    </message>
+    <message>
+        <source>What a server has ended stays so. This list keeps it until somebody says that its data was put right.</source>
+        <translation>服务器已结束的不会改变。在有人说明数据已更正之前，它一直留在此列表中。</translation>
+    </message>
+    <message>
+        <source>Each server was asked again afterwards, and has it prepared no longer.</source>
+        <translation>之后又询问了每台服务器，它已不再处于已准备状态。</translation>
+    </message>
+    <message>
+        <source>Ended both ways, put right</source>
+        <translation>结局相反，已更正</translation>
+    </message>
+    <message>
+        <source>The decision is COMMIT, and %1 had rolled back.</source>
+        <translation>决定为 COMMIT，而 %1 已回滚。</translation>
+    </message>
+    <message>
+        <source>The decision is ROLLBACK, and %1 had committed.</source>
+        <translation>决定为 ROLLBACK，而 %1 已提交。</translation>
+    </message>
+    <message>
+        <source>Its data is right again.</source>
+        <translation>其数据现已更正。</translation>
+    </message>
+    <message>
+        <source>Written down: the data at %1 is right again.</source>
+        <translation>已记录：%1 上的数据已更正。</translation>
+    </message>
+    <message>
+        <source>No server has it prepared any longer. How it ended at %1 is what a person has said, with the reason above.</source>
+        <translation>已没有服务器处于准备状态。它在 %1 如何结束，是由人说明的，理由见上。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AbortDialog</name>
@@ -3679,6 +4058,14 @@ The history goes back to %1.</source>
         <source>its outcome is known</source>
         <translation>其结果已知</translation>
     </message>
+    <message>
+        <source>Commit it</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>Roll it back</source>
+        <translation>回滚</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AnswerDialog</name>
@@ -3721,6 +4108,10 @@ The history goes back to %1.</source>
     <message>
         <source>It has lapsed. Since then: %1.</source>
         <translation>请求已失效。此后：%1。</translation>
+    </message>
+    <message>
+        <source>%1 has withdrawn it.</source>
+        <translation>%1 已撤回请求。</translation>
     </message>
 </context>
 <context>
@@ -4143,6 +4534,18 @@ The history goes back to %1.</source>
         <source>a remark for whoever has it next</source>
         <translation>给下一位处理人的留言</translation>
     </message>
+    <message>
+        <source>At the servers</source>
+        <translation>服务器上</translation>
+    </message>
+    <message>
+        <source>Read again: still %1.</source>
+        <translation>已重新读取：仍为 %1。</translation>
+    </message>
+    <message>
+        <source>decided, not carried out</source>
+        <translation>已决定，未执行</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::CausesBox</name>
@@ -4202,6 +4605,22 @@ The history goes back to %1.</source>
     <message>
         <source>Nothing is to be done.</source>
         <translation>无需任何操作。</translation>
+    </message>
+    <message>
+        <source>%1 causes that are over...</source>
+        <translation>%1 个已结束的原因…</translation>
+    </message>
+    <message>
+        <source>1 more cause...</source>
+        <translation>另有 1 个原因…</translation>
+    </message>
+    <message>
+        <source>others wait by now</source>
+        <translation>现在有别的支付在等待</translation>
+    </message>
+    <message>
+        <source>The line below says for what.</source>
+        <translation>下面一行说明在等什么。</translation>
     </message>
 </context>
 <context>
@@ -4494,8 +4913,8 @@ The history goes back to %1.</source>
         <translation>现在已无须他人批准：按下按钮即立即强制执行。</translation>
     </message>
     <message>
-        <source>The request is made; nothing is forced yet. Who may approve it: %1. It holds until one of these facts changes: %2.</source>
-        <translation>请求已提出，尚未强制任何结果。可批准者：%1。以下事实之一改变前，请求有效：%2。</translation>
+        <source>The request for %1 is made; nothing is forced yet. Who may approve it: %2. It holds until one of these facts changes: %3.</source>
+        <translation>针对 %1 的请求已提出，尚未强制任何结果。可批准者：%2。以下事实之一改变前，请求有效：%3。</translation>
     </message>
 </context>
 <context>
@@ -4536,6 +4955,22 @@ The history goes back to %1.</source>
         <source>it cannot be compensated here any more; this books nothing</source>
         <translation>在这里就不能再补偿；清除并不入账</translation>
     </message>
+    <message>
+        <source>The data at %1 is right again</source>
+        <translation>%1 上的数据已更正</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;%1&lt;/b&gt; leaves the list of what has ended both ways. Who said so, and how it was put right, stays in the log.</source>
+        <translation>&lt;b&gt;%1&lt;/b&gt; 将从结局相反的列表中移除。由谁确认以及如何更正，会保留在日志中。</translation>
+    </message>
+    <message>
+        <source>How it was put right</source>
+        <translation>如何更正的</translation>
+    </message>
+    <message>
+        <source>It is right again</source>
+        <translation>数据已更正</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::HandOverDialog</name>
@@ -4568,8 +5003,16 @@ The history goes back to %1.</source>
         <translation>您已认领 &lt;b&gt;%1&lt;/b&gt;。释放后无人处理，下一位打开的人会看到您的说明。说明中提到的同事会立即收到通知。</translation>
     </message>
     <message>
-        <source>It is over, and its customer does not know yet. Nobody&apos;s list says so once it is released.</source>
-        <translation>它已结束，但客户还不知情。释放后，不再有任何列表提醒此事。</translation>
+        <source>It is over, and its customer does not know yet. Once it is released nobody&apos;s list says so, unless you say when to look at it again.</source>
+        <translation>它已结束，但客户还不知情。释放后，不再有任何列表提醒此事，除非您说明何时再次查看。</translation>
+    </message>
+    <message>
+        <source>With a remark it is handed over: if it ends before somebody has claimed it, the Desk lists it under &quot;to look at again&quot;.</source>
+        <translation>写了留言即为移交：若在有人认领之前它就已结束，处置台会将它列在“待再次查看”下。</translation>
+    </message>
+    <message>
+        <source>It is over, and its customer still waits for word. Once it is released everybody&apos;s Desk lists it, until somebody has told them.</source>
+        <translation>它已结束，客户仍在等待答复。释放后，每个人的处置台都会列出它，直到有人告知客户。</translation>
     </message>
 </context>
 <context>
@@ -4744,10 +5187,6 @@ The history goes back to %1.</source>
         <translation>取消认领其中由您认领的支付</translation>
     </message>
     <message>
-        <source>Nobody works on them then. Whoever opens one of them next reads this.</source>
-        <translation>此后无人处理它们。下一个打开其中一笔的人会看到这段话。</translation>
-    </message>
-    <message>
         <source>Remark</source>
         <translation>留言</translation>
     </message>
@@ -4814,6 +5253,22 @@ The history goes back to %1.</source>
     <message>
         <source>That was the first of two steps: they still wait for the second.</source>
         <translation>这是两步中的第一步：这些支付仍在等待第二步。</translation>
+    </message>
+    <message>
+        <source>Nobody works on them then. Whoever opens one of them next reads this. With a remark they are handed over: what ends before somebody has claimed it stands under &quot;to look at again&quot;.</source>
+        <translation>此后无人处理它们。下一个打开其中一笔的人会看到这段话。写了留言即为移交：在有人认领之前就已结束的，列在“待再次查看”下。</translation>
+    </message>
+    <message>
+        <source>Each of them is over, and somebody is to look at them again. Claim them, or write a note once that is done.</source>
+        <translation>它们均已结束，但还要有人再次查看。请认领它们，或在办完后写一条备注。</translation>
+    </message>
+    <message>
+        <source>What is over already is in nobody&apos;s list then, unless you say when to look at it again.</source>
+        <translation>已经结束的，此后不在任何列表中，除非您说明何时再次查看。</translation>
+    </message>
+    <message>
+        <source>Customers who were told that it is not settled stay listed, for everybody, until they know more.</source>
+        <translation>曾被告知尚未了结的客户会继续对所有人列出，直到他们得知结果。</translation>
     </message>
 </context>
 <context>
@@ -4919,10 +5374,6 @@ The history goes back to %1.</source>
     <message>
         <source>Payments of the queue</source>
         <translation>队列中的支付</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1，%2</translation>
     </message>
     <message>
         <source>Nothing stood in this queue.</source>
@@ -5035,20 +5486,8 @@ The history goes back to %1.</source>
         <translation>没有人请求第二人。</translation>
     </message>
     <message>
-        <source>This cause is over.</source>
-        <translation>该原因已结束。</translation>
-    </message>
-    <message>
         <source>nothing is stuck</source>
         <translation>没有支付滞留</translation>
-    </message>
-    <message>
-        <source>1 payment in all</source>
-        <translation>共 1 笔支付</translation>
-    </message>
-    <message>
-        <source>%1 payments in all</source>
-        <translation>共 %1 笔支付</translation>
     </message>
     <message>
         <source>%1 of %2 are listed; &quot;All&quot; means all of them.</source>
@@ -5226,16 +5665,106 @@ The history goes back to %1.</source>
         <source>You have asked to %1. The request is made.</source>
         <translation>您请求%1。请求已提出。</translation>
     </message>
+    <message>
+        <source>%1 has withdrawn the request to %2.</source>
+        <translation>%1 已撤回请求：%2。</translation>
+    </message>
+    <message>
+        <source>Above %1 it takes two people.</source>
+        <translation>超过 %1 需要两人。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::desk::ServersPane</name>
+    <message>
+        <source>What each server tells of this transaction</source>
+        <translation>每台服务器对此事务的说明</translation>
+    </message>
+    <message>
+        <source>asked at %1</source>
+        <translation>询问于 %1</translation>
+    </message>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>The server is being asked...</source>
+        <translation>正在询问服务器...</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Copy %1</source>
+        <translation>复制 %1</translation>
+    </message>
+    <message>
+        <source>Copied. Do the same at every server; what you did there shows here within seconds.</source>
+        <translation>已复制。请在每台服务器上照做；您在那里所做的，几秒内会显示在这里。</translation>
+    </message>
+    <message>
+        <source>the server does not answer</source>
+        <translation>服务器没有应答</translation>
+    </message>
+    <message>
+        <source>%1 What it has prepared stays prepared.</source>
+        <translation>%1它已准备的事务仍保持已准备。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::desk::SettleDialog</name>
+    <message>
+        <source>Commit it at every server</source>
+        <translation>在每台服务器上提交</translation>
+    </message>
+    <message>
+        <source>Roll it back at every server</source>
+        <translation>在每台服务器上回滚</translation>
+    </message>
+    <message>
+        <source>The servers carry it out at once, and it cannot be undone. If its manager decided otherwise, the data of its other databases will contradict these.</source>
+        <translation>服务器会立即执行，且无法撤销。如果其管理器另有决定，它的其他数据库中的数据将与这些相矛盾。</translation>
+    </message>
+    <message>
+        <source>its changes stand, and its locks go</source>
+        <translation>其更改生效，锁被释放</translation>
+    </message>
+    <message>
+        <source>its changes are gone, and so are its locks</source>
+        <translation>其更改被撤销，锁也被释放</translation>
+    </message>
+    <message>
+        <source>Reason: how you know</source>
+        <translation>理由：您如何得知</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+    <message>
+        <source>Keep waiting</source>
+        <translation>继续等待</translation>
+    </message>
+    <message>
+        <source>Commit</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <source>Roll back</source>
+        <translation>回滚</translation>
+    </message>
+    <message>
+        <source>Its manager says otherwise</source>
+        <translation>它的管理器另有说法</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::ToTellPane</name>
     <message>
         <source>Ended: tell the customer</source>
         <translation>已结束：请告知客户</translation>
-    </message>
-    <message>
-        <source>Payments of yours that are over, and whose customers do not know yet</source>
-        <translation>您认领的、已结束而客户尚不知情的支付</translation>
     </message>
     <message>
         <source>state</source>
@@ -5259,8 +5788,12 @@ The history goes back to %1.</source>
         <translation>一并显示全部已结束的支付</translation>
     </message>
     <message>
-        <source>Show all that have ended together, to release them at once</source>
-        <translation>一并显示全部已结束的支付，以便一次取消认领</translation>
+        <source>Payments that are over, and whose customers do not know yet</source>
+        <translation>已结束而客户尚不知情的支付</translation>
+    </message>
+    <message>
+        <source>Show all that have ended together, to claim or release them at once</source>
+        <translation>一并显示全部已结束的支付，以便一次认领或取消认领</translation>
     </message>
 </context>
 <context>
@@ -5389,6 +5922,10 @@ The history goes back to %1.</source>
     <message>
         <source>The cluster does not answer.</source>
         <translation>集群没有应答。</translation>
+    </message>
+    <message>
+        <source>The servers are being asked.</source>
+        <translation>正在询问服务器。</translation>
     </message>
 </context>
 <context>
@@ -5545,8 +6082,8 @@ The history goes back to %1.</source>
         <translation>%1 项不变量全部成立</translation>
     </message>
     <message>
-        <source>The twenty invariants and what was found</source>
-        <translation>二十项不变量及其结果</translation>
+        <source>The invariants and what was found</source>
+        <translation>不变量及检查结果</translation>
     </message>
 </context>
 <context>
@@ -7146,6 +7683,53 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::money::AccountBar</name>
+    <message>
+        <source>One debit at a time</source>
+        <translation>每次一笔借记</translation>
+    </message>
+    <message>
+        <source>Change...</source>
+        <translation>更改...</translation>
+    </message>
+    <message>
+        <source>Close...</source>
+        <translation>销户...</translation>
+    </message>
+    <message>
+        <source>Each debit waits until the one before is decided. Else it waits only where the money on hold makes the difference.</source>
+        <translation>每笔借记等到前一笔有了决定。否则只有在冻结的资金影响结果时才等待。</translation>
+    </message>
+    <message>
+        <source>It is closed for good</source>
+        <translation>账户已永久关闭</translation>
+    </message>
+    <message>
+        <source>Freeze it, or change its credit line and its limits</source>
+        <translation>停用账户，或更改其信用额度和限额</translation>
+    </message>
+    <message>
+        <source>What is left goes to another account</source>
+        <translation>余额转入另一账户</translation>
+    </message>
+    <message>
+        <source>change the account</source>
+        <translation>更改账户</translation>
+    </message>
+    <message>
+        <source>The account was not changed. %1</source>
+        <translation>账户没有更改。%1</translation>
+    </message>
+    <message>
+        <source>%1: one debit at a time.</source>
+        <translation>%1：一次一笔借记。</translation>
+    </message>
+    <message>
+        <source>%1: debits wait only where money is short.</source>
+        <translation>%1：借记仅在资金不足时等待。</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::money::AccountsModel</name>
     <message>
         <source>account</source>
@@ -7183,6 +7767,14 @@ The history goes back to %1.</source>
         <source>%1 (opening lost)</source>
         <translation>%1（开户余额丢失）</translation>
     </message>
+    <message>
+        <source>any amount</source>
+        <translation>不限</translation>
+    </message>
+    <message>
+        <source>state and bounds</source>
+        <translation>状态与限额</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::Bookings</name>
@@ -7193,6 +7785,172 @@ The history goes back to %1.</source>
     <message>
         <source>reading older ones</source>
         <translation>正在读取更早的入账</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::ChangeAccountDialog</name>
+    <message>
+        <source>%1 more</source>
+        <translation>另外 %1 笔</translation>
+    </message>
+    <message>
+        <source>Change the account of %1</source>
+        <translation>更改 %1 的账户</translation>
+    </message>
+    <message>
+        <source>%1 is there, %2 of it on hold.</source>
+        <translation>账上有 %1，其中 %2 已冻结。</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>正常</translation>
+    </message>
+    <message>
+        <source>No payments out</source>
+        <translation>只收不付</translation>
+    </message>
+    <message>
+        <source>Frozen</source>
+        <translation>停用</translation>
+    </message>
+    <message>
+        <source>What may happen to the account</source>
+        <translation>账户可以做什么</translation>
+    </message>
+    <message>
+        <source>Credit line</source>
+        <translation>信用额度</translation>
+    </message>
+    <message>
+        <source>Holds at most</source>
+        <translation>余额上限</translation>
+    </message>
+    <message>
+        <source>Pays at most a day</source>
+        <translation>每日付款上限</translation>
+    </message>
+    <message>
+        <source>Other names, such as a phone number</source>
+        <translation>别名，例如电话号码</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+    <message>
+        <source>Leave it as it is</source>
+        <translation>保持不变</translation>
+    </message>
+    <message>
+        <source>Change it</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Nothing goes in or out.</source>
+        <translation>资金不进也不出。</translation>
+    </message>
+    <message>
+        <source>It can be paid, and pays nobody.</source>
+        <translation>可以收款，不能付款。</translation>
+    </message>
+    <message>
+        <source>What is on hold ends as its payments are decided.</source>
+        <translation>已冻结的资金按其支付的决定处理。</translation>
+    </message>
+    <message>
+        <source>More is used than that: nothing goes out until %1 is paid back.</source>
+        <translation>已用的超过此额度：还清 %1 之前不能付款。</translation>
+    </message>
+    <message>
+        <source>%1 can still come in.</source>
+        <translation>还可以收入 %1。</translation>
+    </message>
+    <message>
+        <source>More lies there already: nothing comes in until it is less.</source>
+        <translation>账上已经更多：减少之前不能收款。</translation>
+    </message>
+    <message>
+        <source>That is how it is now.</source>
+        <translation>目前就是如此。</translation>
+    </message>
+    <message>
+        <source>Changing it...</source>
+        <translation>正在更改...</translation>
+    </message>
+    <message>
+        <source>The account of %1 is changed.</source>
+        <translation>%1 的账户已更改。</translation>
+    </message>
+    <message>
+        <source>%1 is available.</source>
+        <translation>可用 %1。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::CloseAccountDialog</name>
+    <message>
+        <source>Close the account of %1</source>
+        <translation>关闭 %1 的账户</translation>
+    </message>
+    <message>
+        <source>Nothing is left there. Closed, it takes and pays nothing for ever, and its number is never used again.</source>
+        <translation>账上没有余额。关闭后永远不能收付款，账号也不再使用。</translation>
+    </message>
+    <message>
+        <source>What is left goes to</source>
+        <translation>余额转入</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+    <message>
+        <source>Keep it</source>
+        <translation>保留账户</translation>
+    </message>
+    <message>
+        <source>Close it for ever</source>
+        <translation>永久关闭</translation>
+    </message>
+    <message>
+        <source>Under way, and awaited: %1.</source>
+        <translation>正在进行，将等待其结束：%1。</translation>
+    </message>
+    <message>
+        <source>Waits for its day, and will be refused then: %1.</source>
+        <translation>待付，到期时将被拒绝：%1。</translation>
+    </message>
+    <message>
+        <source>Choose the account that gets what is left</source>
+        <translation>请选择接收余额的账户</translation>
+    </message>
+    <message>
+        <source>Closing it...</source>
+        <translation>正在关闭...</translation>
+    </message>
+    <message>
+        <source>The account of %1 is closed.</source>
+        <translation>%1 的账户已关闭。</translation>
+    </message>
+    <message>
+        <source>The account of %1 is closed; %2 went over.</source>
+        <translation>%1 的账户已关闭；%2 已转出。</translation>
+    </message>
+    <message>
+        <source>Its %1 go to the account that you name. Then this one takes and pays nothing for ever, and its number is never used again.</source>
+        <translation>其中的 %1 会转到您指定的账户。此后这个账户永远不再收付款，其账号也永不再用。</translation>
     </message>
 </context>
 <context>
@@ -7401,30 +8159,6 @@ The history goes back to %1.</source>
         <translation>资金</translation>
     </message>
     <message>
-        <source>One debit at a time</source>
-        <translation>每次一笔借记</translation>
-    </message>
-    <message>
-        <source>Each debit waits until the one before is decided. Else it waits only where the money on hold makes the difference.</source>
-        <translation>每笔借记等到前一笔有了决定。否则只有在冻结的资金影响结果时才等待。</translation>
-    </message>
-    <message>
-        <source>change the account</source>
-        <translation>更改账户</translation>
-    </message>
-    <message>
-        <source>The account was not changed. %1</source>
-        <translation>账户没有更改。%1</translation>
-    </message>
-    <message>
-        <source>%1: one debit at a time.</source>
-        <translation>%1：一次一笔借记。</translation>
-    </message>
-    <message>
-        <source>%1: debits wait only where money is short.</source>
-        <translation>%1：借记仅在资金不足时等待。</translation>
-    </message>
-    <message>
         <source>%1 more</source>
         <translation>另外 %1 笔</translation>
     </message>
@@ -7506,12 +8240,142 @@ The history goes back to %1.</source>
         <translation>账户</translation>
     </message>
     <message>
-        <source>as it was opened</source>
+        <source>at opening</source>
         <translation>开户时</translation>
     </message>
     <message>
         <source>the newest %1 bookings</source>
         <translation>最新的 %1 笔入账</translation>
+    </message>
+    <message>
+        <source>Positions</source>
+        <translation>头寸</translation>
+    </message>
+    <message>
+        <source>What banks owe each other, and settling it</source>
+        <translation>银行之间的欠款及其结算</translation>
+    </message>
+    <message>
+        <source>Money, Positions</source>
+        <translation>资金，头寸</translation>
+    </message>
+    <message>
+        <source>New account...</source>
+        <translation>新账户…</translation>
+    </message>
+    <message>
+        <source>Open an account</source>
+        <translation>开立账户</translation>
+    </message>
+    <message>
+        <source>for a customer, or a wallet</source>
+        <translation>为客户开户，或开立钱包</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::NettingPicture</name>
+    <message>
+        <source>No bank owes another anything.</source>
+        <translation>各银行互不相欠。</translation>
+    </message>
+    <message>
+        <source>%1 are left to be paid.</source>
+        <translation>剩下 %1 要付。</translation>
+    </message>
+    <message>
+        <source>%1 become %2</source>
+        <translation>%1 变为 %2</translation>
+    </message>
+    <message>
+        <source>%1 to %2: %3</source>
+        <translation>%1 至 %2：%3</translation>
+    </message>
+    <message>
+        <source>An example: three banks, one morning</source>
+        <translation>示例：三家银行，一个上午</translation>
+    </message>
+    <message>
+        <source>what customers sent</source>
+        <translation>客户汇出的款项</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <translation>在 %1</translation>
+    </message>
+    <message>
+        <source>what is left to pay</source>
+        <translation>剩下要付的款项</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::OpenAccountDialog</name>
+    <message>
+        <source>Open an account</source>
+        <translation>开立账户</translation>
+    </message>
+    <message>
+        <source>It begins with nothing: money comes by payments, a deposit or a top-up.</source>
+        <translation>开户时余额为零：资金通过付款、存款或充值进入。</translation>
+    </message>
+    <message>
+        <source>The bank that keeps it</source>
+        <translation>开户行</translation>
+    </message>
+    <message>
+        <source>Current account</source>
+        <translation>活期账户</translation>
+    </message>
+    <message>
+        <source>Wallet</source>
+        <translation>钱包</translation>
+    </message>
+    <message>
+        <source>Kind of account</source>
+        <translation>账户种类</translation>
+    </message>
+    <message>
+        <source>Number</source>
+        <translation>账号</translation>
+    </message>
+    <message>
+        <source>Holder</source>
+        <translation>持有人</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>币种</translation>
+    </message>
+    <message>
+        <source>Credit line</source>
+        <translation>信用额度</translation>
+    </message>
+    <message>
+        <source>Holds at most</source>
+        <translation>余额上限</translation>
+    </message>
+    <message>
+        <source>Pays at most a day</source>
+        <translation>每日付款上限</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Open it</source>
+        <translation>开立</translation>
+    </message>
+    <message>
+        <source>Opening it...</source>
+        <translation>正在开立…</translation>
+    </message>
+    <message>
+        <source>The account of %1 is open.</source>
+        <translation>%1 的账户已开立。</translation>
     </message>
 </context>
 <context>
@@ -7663,6 +8527,280 @@ The history goes back to %1.</source>
     <message>
         <source>%1 payments</source>
         <translation>%1 笔支付</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::PositionsPage</name>
+    <message>
+        <source>Positions</source>
+        <translation>头寸</translation>
+    </message>
+    <message>
+        <source>what banks owe each other</source>
+        <translation>银行彼此的欠款</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>货币</translation>
+    </message>
+    <message>
+        <source>Windows</source>
+        <translation>清算场次</translation>
+    </message>
+    <message>
+        <source>Nobody counts yet what the banks owe each other.</source>
+        <translation>还没有人统计银行彼此的欠款。</translation>
+    </message>
+    <message>
+        <source>When a customer of one bank pays a customer of another, the first bank owes the second that money. Clearing adds all of it up and sets it off, so that little is left to be paid. For that, one bank keeps an account for each of the others.</source>
+        <translation>一家银行的客户付款给另一家银行的客户时，前者就欠后者这笔钱。清算把所有欠款加总并相互抵销，剩下要付的很少。为此，由一家银行替其他每家银行设一个账户。</translation>
+    </message>
+    <message>
+        <source>Set up settlement...</source>
+        <translation>设置结算...</translation>
+    </message>
+    <message>
+        <source>Bring in money...</source>
+        <translation>调入资金...</translation>
+    </message>
+    <message>
+        <source>Cap...</source>
+        <translation>上限...</translation>
+    </message>
+    <message>
+        <source>Close the window...</source>
+        <translation>关闭场次...</translation>
+    </message>
+    <message>
+        <source>Settle...</source>
+        <translation>结算...</translation>
+    </message>
+    <message>
+        <source>bank</source>
+        <translation>银行</translation>
+    </message>
+    <message>
+        <source>owes  |  is owed</source>
+        <translation>欠款  |  应收</translation>
+    </message>
+    <message>
+        <source>owes</source>
+        <translation>欠款</translation>
+    </message>
+    <message>
+        <source>is owed</source>
+        <translation>应收</translation>
+    </message>
+    <message>
+        <source>due now</source>
+        <translation>现已到期</translation>
+    </message>
+    <message>
+        <source>can pay</source>
+        <translation>可付</translation>
+    </message>
+    <message>
+        <source>What banks owe each other</source>
+        <translation>银行彼此的欠款</translation>
+    </message>
+    <message>
+        <source>window</source>
+        <translation>场次</translation>
+    </message>
+    <message>
+        <source>fell due</source>
+        <translation>到期金额</translation>
+    </message>
+    <message>
+        <source>closed</source>
+        <translation>关闭于</translation>
+    </message>
+    <message>
+        <source>settled</source>
+        <translation>结算于</translation>
+    </message>
+    <message>
+        <source>Closed windows</source>
+        <translation>已关闭的场次</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>settlement accounts at %1</source>
+        <translation>结算账户在 %1</translation>
+    </message>
+    <message>
+        <source>due</source>
+        <translation>待结算</translation>
+    </message>
+    <message>
+        <source>Choose a bank in the list</source>
+        <translation>请在列表中选择一家银行</translation>
+    </message>
+    <message>
+        <source>Money from outside for the settlement account of the chosen bank</source>
+        <translation>从外部为所选银行的结算账户调入资金</translation>
+    </message>
+    <message>
+        <source>The most that the chosen bank may owe the others</source>
+        <translation>所选银行最多可欠其他银行的金额</translation>
+    </message>
+    <message>
+        <source>Nothing is owed that is not due already</source>
+        <translation>没有尚未到期的欠款</translation>
+    </message>
+    <message>
+        <source>Nothing is due: close the window first</source>
+        <translation>没有到期款项：请先关闭场次</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::SettlementActs</name>
+    <message>
+        <source>%1 lacks %2</source>
+        <translation>%1 缺 %2</translation>
+    </message>
+    <message>
+        <source>%1 are due, and %2. Until that is there nobody is paid: bring in money for it, then settle.</source>
+        <translation>%1 已到期，而%2。资金到位之前谁也收不到款：请先为它调入资金，再结算。</translation>
+    </message>
+    <message>
+        <source>%1 are due, and everybody can pay.</source>
+        <translation>%1 已到期，各行都有能力支付。</translation>
+    </message>
+    <message>
+        <source>The window is open. It closes by itself at 10:00, 14:00 and 18:00; then what is owed is paid.</source>
+        <translation>场次开放中。它在 10:00、14:00 和 18:00 自动关闭，随后支付欠款。</translation>
+    </message>
+    <message>
+        <source>All is settled.</source>
+        <translation>已全部结算。</translation>
+    </message>
+    <message>
+        <source>Leave it</source>
+        <translation>不做更改</translation>
+    </message>
+    <message>
+        <source>Set up settlement</source>
+        <translation>设置结算</translation>
+    </message>
+    <message>
+        <source>One bank keeps an account for each of the others, from which they pay what they owe. It stays that bank. From now on each payment between banks also counts what they owe each other; no customer&apos;s money moves by this.</source>
+        <translation>由一家银行替其他每家银行设一个账户，各行从中支付欠款。以后一直是这家银行。从现在起，银行之间的每笔支付同时计入彼此的欠款；客户的资金不因此变动。</translation>
+    </message>
+    <message>
+        <source>The bank that keeps the accounts</source>
+        <translation>设立账户的银行</translation>
+    </message>
+    <message>
+        <source>Set it up</source>
+        <translation>设置</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Write an amount, such as 50000.00</source>
+        <translation>请填写金额，例如 50000.00</translation>
+    </message>
+    <message>
+        <source>Bring in money for %1</source>
+        <translation>为 %1 调入资金</translation>
+    </message>
+    <message>
+        <source>It comes from outside to the account that %1 has at %2, and %1 can pay with it what it owes.</source>
+        <translation>资金从外部进入 %1 在 %2 的账户，%1 可用它支付欠款。</translation>
+    </message>
+    <message>
+        <source>Bring it in</source>
+        <translation>调入</translation>
+    </message>
+    <message>
+        <source>Amount in %1</source>
+        <translation>金额（%1）</translation>
+    </message>
+    <message>
+        <source>Cap of %1</source>
+        <translation>%1 的上限</translation>
+    </message>
+    <message>
+        <source>A payment by which %1 would owe the others more than this is refused. What it already owes stays. 0 takes the cap away.</source>
+        <translation>若某笔支付使 %1 欠其他银行的金额超过此数，则被拒绝。已有的欠款不变。填 0 取消上限。</translation>
+    </message>
+    <message>
+        <source>Set the cap</source>
+        <translation>设置上限</translation>
+    </message>
+    <message>
+        <source>Close the window</source>
+        <translation>关闭场次</translation>
+    </message>
+    <message>
+        <source>What the banks owe each other now falls due: %1. What customers pay later belongs to the next window. No money moves by this.</source>
+        <translation>银行目前彼此的欠款就此到期：%1。客户之后的付款属于下一场次。资金不因此变动。</translation>
+    </message>
+    <message>
+        <source>Settle</source>
+        <translation>结算</translation>
+    </message>
+    <message>
+        <source>One payment over all banks, from and to their accounts at %1: all of it happens, or nothing.</source>
+        <translation>一笔涵盖所有银行的支付，在它们于 %1 的账户之间进行：要么全部完成，要么什么也不发生。</translation>
+    </message>
+    <message>
+        <source>gets %1</source>
+        <translation>收到 %1</translation>
+    </message>
+    <message>
+        <source>pays %1, and lacks %2</source>
+        <translation>支付 %1，缺 %2</translation>
+    </message>
+    <message>
+        <source>pays %1</source>
+        <translation>支付 %1</translation>
+    </message>
+    <message>
+        <source>As it stands the payment will be refused, and nothing moves.</source>
+        <translation>照目前情况，这笔支付会被拒绝，资金不会变动。</translation>
+    </message>
+    <message>
+        <source>settle</source>
+        <translation>结算</translation>
+    </message>
+    <message>
+        <source>%1 are not decided yet. The Timeline shows where the payment stands.</source>
+        <translation>%1 尚未决定。时间线显示这笔支付的进展。</translation>
+    </message>
+    <message>
+        <source>Nothing moved: %1</source>
+        <translation>资金没有变动：%1</translation>
+    </message>
+    <message>
+        <source>Nothing moved, for %1 cannot pay.</source>
+        <translation>资金没有变动，因为 %1 无力支付。</translation>
+    </message>
+    <message>
+        <source>Window %1 is closed: %2 are due.</source>
+        <translation>场次 %1 已关闭：%2 到期。</translation>
+    </message>
+    <message>
+        <source>Settled: %1 are paid.</source>
+        <translation>已结算：支付了 %1。</translation>
+    </message>
+    <message>
+        <source>%1 are there.</source>
+        <translation>%1 已到账。</translation>
+    </message>
+    <message>
+        <source>From now on it is counted what the banks owe each other.</source>
+        <translation>从现在起统计银行彼此的欠款。</translation>
+    </message>
+    <message>
+        <source>The cap is set.</source>
+        <translation>上限已设置。</translation>
     </message>
 </context>
 <context>
@@ -8179,6 +9317,145 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::AttachDialog</name>
+    <message>
+        <source>Look at your databases</source>
+        <translation>查看您的数据库</translation>
+    </message>
+    <message>
+        <source>Which PostgreSQL or MariaDB server holds transactions that nobody finishes? It is only read until you settle one.</source>
+        <translation>哪台 PostgreSQL 或 MariaDB 服务器中有无人结束的事务？在您处理某个事务之前，只读取它。</translation>
+    </message>
+    <message>
+        <source>what to call it here, such as orders</source>
+        <translation>在此处的名称，例如 orders</translation>
+    </message>
+    <message>
+        <source>production</source>
+        <translation>生产</translation>
+    </message>
+    <message>
+        <source>test</source>
+        <translation>测试</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Environment</source>
+        <translation>环境</translation>
+    </message>
+    <message>
+        <source>Practise on two private servers</source>
+        <translation>用两台私有服务器练习</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Attach</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Asking the server...</source>
+        <translation>正在询问服务器...</translation>
+    </message>
+    <message>
+        <source>Starting two private servers with transactions that nobody finishes. This takes some seconds.</source>
+        <translation>正在启动两台私有服务器，其中有无人结束的事务。需要几秒钟。</translation>
+    </message>
+    <message>
+        <source>by its address</source>
+        <translation>通过地址</translation>
+    </message>
+    <message>
+        <source>by a service of PostgreSQL</source>
+        <translation>通过 PostgreSQL 的服务名</translation>
+    </message>
+    <message>
+        <source>by an option file of MariaDB</source>
+        <translation>通过 MariaDB 的选项文件</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>选择…</translation>
+    </message>
+    <message>
+        <source>none but [client]</source>
+        <translation>只有 [client]</translation>
+    </message>
+    <message>
+        <source>Reach it</source>
+        <translation>连接方式</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>组</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>An option file of MariaDB</source>
+        <translation>MariaDB 的选项文件</translation>
+    </message>
+    <message>
+        <source>its name in pg_service.conf</source>
+        <translation>它在 pg_service.conf 中的名称</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Or mariadb://ana@db2. Leave out the password: it is read from ~/.pgpass or ~/.my.cnf, or you are asked for it.</source>
+        <translation>或 mariadb://ana@db2。不要写密码：它会从 ~/.pgpass 或 ~/.my.cnf 读取，否则会询问您。</translation>
+    </message>
+    <message>
+        <source>The password is read from the same file, or you are asked for it.</source>
+        <translation>密码从同一文件读取，否则会询问您。</translation>
+    </message>
+    <message>
+        <source>There are: %1.</source>
+        <translation>现有：%1。</translation>
+    </message>
+    <message>
+        <source>Attach it all the same</source>
+        <translation>仍然连接</translation>
+    </message>
+    <message>
+        <source>Where is it?</source>
+        <translation>它在哪里？</translation>
+    </message>
+    <message>
+        <source>The server does not take this password: %1</source>
+        <translation>服务器不接受此密码：%1</translation>
+    </message>
+    <message>
+        <source>%1. Type it here: this window keeps it in memory alone, and asks again when you open it the next time.</source>
+        <translation>%1。请在此输入：本窗口只将其保存在内存中，下次打开时会再次询问。</translation>
+    </message>
+    <message>
+        <source>This server is attached already, as %1. All its databases are shown there.</source>
+        <translation>此服务器已以 %1 的名称连接。它的所有数据库都显示在那里。</translation>
+    </message>
+    <message>
+        <source>It does not answer: %1</source>
+        <translation>它没有应答：%1</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::ClusterCommands</name>
     <message>
         <source>Heal all: take away every fault</source>
@@ -8335,6 +9612,43 @@ The history goes back to %1.</source>
     <message>
         <source>Nothing waits for it any more.</source>
         <translation>已没有支付为此等待。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::DatabasesWindow</name>
+    <message>
+        <source>%1 wants a password</source>
+        <translation>%1 需要密码</translation>
+    </message>
+    <message>
+        <source>The password of %1.
+It is kept in the memory of this window alone.</source>
+        <translation>%1 的密码。
+它只保存在本窗口的内存中。</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>连接</translation>
+    </message>
+    <message>
+        <source>Not now</source>
+        <translation>暂不</translation>
+    </message>
+    <message>
+        <source>Where does the transaction manager keep its decisions?</source>
+        <translation>事务管理器把决定保存在哪里？</translation>
+    </message>
+    <message>
+        <source>These decisions are read from now on. What is decided shows within seconds.</source>
+        <translation>从现在起会读取这些决定。已决定的内容会在几秒内显示。</translation>
+    </message>
+    <message>
+        <source>Detach a database server</source>
+        <translation>断开数据库服务器</translation>
+    </message>
+    <message>
+        <source>Which one is no longer to be looked at? Nothing changes at the server.</source>
+        <translation>不再查看哪一台？服务器上不会有任何变化。</translation>
     </message>
 </context>
 <context>
@@ -8690,6 +10004,14 @@ The history goes back to %1.</source>
     <message>
         <source>Claim this payment, release it or take it over; claim all that are chosen</source>
         <translation>认领、释放或接管此支付；认领所有已选的支付</translation>
+    </message>
+    <message>
+        <source>Ctrl+1 .. 4</source>
+        <translation>Ctrl+1 .. 4</translation>
+    </message>
+    <message>
+        <source>Watch, Desk, Timeline, Log</source>
+        <translation>监控、处置台、时间线、日志</translation>
     </message>
 </context>
 <context>
@@ -9175,6 +10497,106 @@ The history goes back to %1.</source>
         <source>Change the person to somebody else...</source>
         <translation>更换人员为其他人...</translation>
     </message>
+    <message>
+        <source>People and rights</source>
+        <translation>人员与权限</translation>
+    </message>
+    <message>
+        <source>and above which amount a forced outcome takes two</source>
+        <translation>以及强制结果超过多少金额需要两人</translation>
+    </message>
+    <message>
+        <source>1 server</source>
+        <translation>1 台服务器</translation>
+    </message>
+    <message>
+        <source>%1 servers</source>
+        <translation>%1 台服务器</translation>
+    </message>
+    <message>
+        <source>Look at my databases</source>
+        <translation>查看我的数据库</translation>
+    </message>
+    <message>
+        <source>what is stuck in PostgreSQL and MariaDB, in a window of its own</source>
+        <translation>PostgreSQL 和 MariaDB 中滞留的内容，在单独的窗口中</translation>
+    </message>
+    <message>
+        <source>Read the decisions of a transaction manager</source>
+        <translation>读取事务管理器的决定</translation>
+    </message>
+    <message>
+        <source>Narayana&apos;s object store, Atomikos&apos; tmlog*.log</source>
+        <translation>Narayana 的对象存储，Atomikos 的 tmlog*.log</translation>
+    </message>
+    <message>
+        <source>only in the window of your databases</source>
+        <translation>仅在数据库窗口中可用</translation>
+    </message>
+    <message>
+        <source>Attach a database server</source>
+        <translation>连接数据库服务器</translation>
+    </message>
+    <message>
+        <source>every server answers</source>
+        <translation>所有服务器都有应答</translation>
+    </message>
+    <message>
+        <source>Detach a database server</source>
+        <translation>断开数据库服务器</translation>
+    </message>
+    <message>
+        <source>nothing changes there</source>
+        <translation>那里不会有任何变化</translation>
+    </message>
+    <message>
+        <source>Show the database servers that are attached now</source>
+        <translation>显示现在已连接的数据库服务器</translation>
+    </message>
+    <message>
+        <source>this window shows them all</source>
+        <translation>本窗口已全部显示</translation>
+    </message>
+    <message>
+        <source>Type the password of a database server</source>
+        <translation>输入数据库服务器的密码</translation>
+    </message>
+    <message>
+        <source>no server waits for one</source>
+        <translation>没有服务器在等待密码</translation>
+    </message>
+    <message>
+        <source>Other database servers are attached now.</source>
+        <translation>现在连接了其他数据库服务器。</translation>
+    </message>
+    <message>
+        <source>Show them</source>
+        <translation>显示它们</translation>
+    </message>
+    <message>
+        <source>That server belongs to another environment, which has a window of its own.</source>
+        <translation>该服务器属于另一个环境，那个环境有自己的窗口。</translation>
+    </message>
+    <message>
+        <source>Open it</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>%1 cannot be looked at without its password.</source>
+        <translation>没有密码就无法查看 %1。</translation>
+    </message>
+    <message>
+        <source>Type it</source>
+        <translation>输入密码</translation>
+    </message>
+    <message>
+        <source>Not now: transactions are getting their orders, and would go without.</source>
+        <translation>现在不行：事务正在接收指令，否则会收不到。</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>重试</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::NewPaymentDialog</name>
@@ -9322,6 +10744,14 @@ The history goes back to %1.</source>
         <source>Keep until %1</source>
         <translation>保留至 %1</translation>
     </message>
+    <message>
+        <source>Type of payment</source>
+        <translation>付款类型</translation>
+    </message>
+    <message>
+        <source>T&amp;ype</source>
+        <translation>类型(&amp;Y)</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::News</name>
@@ -9346,8 +10776,107 @@ The history goes back to %1.</source>
         <translation>查看第一条</translation>
     </message>
     <message>
+        <source>Show the %1 payments</source>
+        <translation>查看这 %1 笔支付</translation>
+    </message>
+    <message>
         <source>taken over, settled, or to be approved</source>
         <translation>已被接手、已了结或待批准</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::PeopleDialog</name>
+    <message>
+        <source>act</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>approve</source>
+        <translation>批准</translation>
+    </message>
+    <message>
+        <source>administer</source>
+        <translation>管理</translation>
+    </message>
+    <message>
+        <source>look</source>
+        <translation>查看</translation>
+    </message>
+    <message>
+        <source>People and rights</source>
+        <translation>人员与权限</translation>
+    </message>
+    <message>
+        <source>person</source>
+        <translation>人员</translation>
+    </message>
+    <message>
+        <source>may</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>People and what they may do</source>
+        <translation>人员及其权限</translation>
+    </message>
+    <message>
+        <source>Everybody may look. In a terminal, &lt;b&gt;%1&lt;/b&gt; gives somebody a token of their own, and rights.</source>
+        <translation>人人都可查看。在终端中，&lt;b&gt;%1&lt;/b&gt; 为某人签发其自己的令牌并授予权限。</translation>
+    </message>
+    <message>
+        <source>Two people above</source>
+        <translation>超过此金额需两人</translation>
+    </message>
+    <message>
+        <source>no amount: one is enough</source>
+        <translation>留空：一人即可</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>货币</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Set the amount</source>
+        <translation>设定金额</translation>
+    </message>
+    <message>
+        <source>the owner of the cluster</source>
+        <translation>集群的所有者</translation>
+    </message>
+    <message>
+        <source>everything</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>No forced outcome needs a second person now: whoever may act forces any amount alone.</source>
+        <translation>目前强制结果都不需要第二人：有操作权限的人可独自强制任何金额。</translation>
+    </message>
+    <message>
+        <source>Now a forced outcome needs a second person above %1. In any other currency none does.</source>
+        <translation>目前强制结果超过 %1 时需要第二人。其他货币则不需要。</translation>
+    </message>
+    <message>
+        <source>That is how it is now.</source>
+        <translation>目前就是如此。</translation>
+    </message>
+    <message>
+        <source>Setting it...</source>
+        <translation>正在设定……</translation>
+    </message>
+    <message>
+        <source>A forced outcome in %1 needs no second person any more.</source>
+        <translation>以 %1 计的强制结果不再需要第二人。</translation>
+    </message>
+    <message>
+        <source>A forced outcome of more than %1 needs a second person now.</source>
+        <translation>强制结果超过 %1 时现在需要第二人。</translation>
     </message>
 </context>
 <context>
@@ -9698,10 +11227,6 @@ The history goes back to %1.</source>
         <translation>存疑：已答 YES，不得自行决定</translation>
     </message>
     <message>
-        <source>THEN, THREE DOORS</source>
-        <translation>接下来，三个去处</translation>
-    </message>
-    <message>
         <source>Watch a morning&apos;s traffic</source>
         <translation>观察一个上午的流量</translation>
     </message>
@@ -9724,6 +11249,18 @@ The history goes back to %1.</source>
     <message>
         <source>in the Lab: faults and nodes to show it with</source>
         <translation>在实验室：用故障和节点来演示</translation>
+    </message>
+    <message>
+        <source>THEN, FOUR DOORS</source>
+        <translation>然后，四扇门</translation>
+    </message>
+    <message>
+        <source>Look at my databases</source>
+        <translation>查看我的数据库</translation>
+    </message>
+    <message>
+        <source>what is stuck in PostgreSQL and MariaDB</source>
+        <translation>PostgreSQL 和 MariaDB 中滞留的内容</translation>
     </message>
 </context>
 <context>
@@ -9965,6 +11502,15 @@ The history goes back to %1.</source>
         <source>%1 as of %2</source>
         <translation>%1 截至 %2</translation>
     </message>
+    <message>
+        <source>%1 as of %2, %3 %4</source>
+        <comment>nodes, time, nodes, time</comment>
+        <translation>%1 截至 %2，%3 截至 %4</translation>
+    </message>
+    <message>
+        <source>%1 as of %2 or later</source>
+        <translation>%1 截至 %2 或更晚</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::Traffic</name>
@@ -10152,6 +11698,49 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::timeline::FollowUps</name>
+    <message>
+        <source>left %1</source>
+        <translation>剩余 %1</translation>
+    </message>
+    <message>
+        <source>%1, %2. Of this %3 is left.</source>
+        <translation>%1，%2。其中剩余 %3。</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>Reason code</source>
+        <translation>原因代码</translation>
+    </message>
+    <message>
+        <source>such as AC04</source>
+        <translation>例如 AC04</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Between nothing and %1</source>
+        <translation>介于零和 %1 之间</translation>
+    </message>
+    <message>
+        <source>Paying</source>
+        <translation>正在支付</translation>
+    </message>
+    <message>
+        <source>pay</source>
+        <translation>支付</translation>
+    </message>
+    <message>
+        <source>reserved %1</source>
+        <translation>保留 %1</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::timeline::PaymentHead</name>
     <message>
         <source>No payment chosen</source>
@@ -10294,6 +11883,14 @@ The history goes back to %1.</source>
     <message>
         <source>This is the past, read only</source>
         <translation>这是历史，只读</translation>
+    </message>
+    <message>
+        <source>Continue this payment: capture, refund or return it</source>
+        <translation>继续这笔付款：请款、退款或退回</translation>
+    </message>
+    <message>
+        <source>Nothing can continue this payment now.</source>
+        <translation>现在没有可以继续这笔付款的操作。</translation>
     </message>
 </context>
 <context>
@@ -10614,6 +12211,10 @@ The history goes back to %1.</source>
         <source>The other cards say what is left to do.</source>
         <translation>其他卡片说明还需要做什么。</translation>
     </message>
+    <message>
+        <source>%1 more causes</source>
+        <translation>另有 %1 个原因</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::ClusterMap</name>
@@ -10740,6 +12341,30 @@ The history goes back to %1.</source>
         <source>suspended</source>
         <translation>已挂起</translation>
     </message>
+    <message>
+        <source>looks at them</source>
+        <translation>查看它们</translation>
+    </message>
+    <message>
+        <source>1 prepared</source>
+        <translation>1 笔已准备</translation>
+    </message>
+    <message>
+        <source>%1 prepared</source>
+        <translation>%1 笔已准备</translation>
+    </message>
+    <message>
+        <source>every second</source>
+        <translation>每秒一次</translation>
+    </message>
+    <message>
+        <source>answers</source>
+        <translation>有应答</translation>
+    </message>
+    <message>
+        <source>as of %1</source>
+        <translation>截至 %1</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::watch::FlowPane</name>
@@ -10832,9 +12457,9 @@ The history goes back to %1.</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>since %1</source>
+        <source>ended since %1</source>
         <comment>the last commit; after: none</comment>
-        <translation>自 %1 起</translation>
+        <translation>自 %1 起无支付结束</translation>
     </message>
     <message>
         <source>no commits</source>
@@ -11215,12 +12840,12 @@ The history goes back to %1.</source>
         <translation>集群中没有这个名称的节点。</translation>
     </message>
     <message>
-        <source>This cause is over.</source>
-        <translation>该原因已结束。</translation>
+        <source>Show them</source>
+        <translation>显示这些支付</translation>
     </message>
     <message>
-        <source>Nothing waits for it any more; &quot;Clear&quot; shows all payments.</source>
-        <translation>不再有支付为它等待；“清除”可显示全部支付。</translation>
+        <source>They wait for another cause now.</source>
+        <translation>它们现在因另一个原因而等待。</translation>
     </message>
     <message>
         <source>Nothing waits for this cause now.</source>
@@ -11251,8 +12876,20 @@ The history goes back to %1.</source>
         <translation>当时没有支付在等待此原因。</translation>
     </message>
     <message>
+        <source>Nothing waited for this cause any more.</source>
+        <translation>当时已没有支付因此原因而等待。</translation>
+    </message>
+    <message>
         <source>None waits for this cause alone.</source>
         <translation>没有支付只等待此原因。</translation>
+    </message>
+    <message>
+        <source>Nothing waits for this cause any more.</source>
+        <translation>已没有支付因此原因而等待。</translation>
+    </message>
+    <message>
+        <source>Payments may get stuck again: %1 is still set.</source>
+        <translation>支付可能再次滞留：仍设置着 %1。</translation>
     </message>
 </context>
 <context>

@@ -311,6 +311,7 @@
         <translation>投给 %1</translation>
     </message>
     <message>
+        <location filename="../../backend/client/close_account.cpp"/>
         <location filename="../../backend/events/in_the_way.cpp"/>
         <location filename="../../backend/events/title.cpp"/>
         <location filename="../../backend/operator/people.cpp"/>
@@ -600,6 +601,7 @@
         <translation>未知</translation>
     </message>
     <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
         <location filename="../../backend/commit/words.cpp"/>
         <source>prepared</source>
         <translation>已准备</translation>
@@ -752,7 +754,7 @@
     </message>
     <message>
         <location filename="../../backend/operator/account_desk.cpp"/>
-        <location filename="../../backend/operator/acts.cpp"/>
+        <location filename="../../backend/operator/account_settings.cpp"/>
         <location filename="../../backend/operator/rights.cpp"/>
         <location filename="../../backend/runtime/core.cpp"/>
         <source>set account</source>
@@ -944,12 +946,12 @@
         <translation>随 %1 丢失</translation>
     </message>
     <message>
-        <location filename="../../backend/view/timeline_model.cpp"/>
+        <location filename="../../backend/view/timeline_marks.cpp"/>
         <source>FAULT drop %1 to %2</source>
         <translation>丢弃发往 %2 的 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/view/timeline_model.cpp"/>
+        <location filename="../../backend/view/timeline_marks.cpp"/>
         <source>FAULT hold %1 from %2</source>
         <translation>扣住来自 %2 的 %1</translation>
     </message>
@@ -990,12 +992,12 @@
         <translation>%1 崩溃</translation>
     </message>
     <message>
-        <location filename="../../backend/view/timeline_model.cpp"/>
+        <location filename="../../backend/view/timeline_marks.cpp"/>
         <source>restart, reads record %1</source>
         <translation>重启，读取记录 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/view/timeline_model.cpp"/>
+        <location filename="../../backend/view/timeline_marks.cpp"/>
         <source>restart, knows nothing of it</source>
         <translation>重启，对此一无所知</translation>
     </message>
@@ -1012,7 +1014,7 @@
         <translation>答复 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/view/timeline_model.cpp"/>
+        <location filename="../../backend/view/timeline_marks.cpp"/>
         <source>waits for %1</source>
         <translation>等待 %1</translation>
     </message>
@@ -1523,7 +1525,9 @@
     </message>
     <message>
         <location filename="../../backend/operator/acts.cpp"/>
+        <location filename="../../backend/operator/own_accounts.cpp"/>
         <location filename="../../backend/operator/rights.cpp"/>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
         <location filename="../../backend/view/order_filter.cpp"/>
         <source>open accounts</source>
         <translation>开立账户</translation>
@@ -1679,6 +1683,131 @@
         <source>request lapsed</source>
         <translation>请求已失效</translation>
     </message>
+    <message>
+        <location filename="../../backend/events/alert.cpp"/>
+        <source>alert</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/withdrawal.h"/>
+        <source>withdraw request</source>
+        <translation>撤回请求</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>current</source>
+        <translation>往来账户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>wallet</source>
+        <translation>钱包</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>loan</source>
+        <translation>贷款</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>own</source>
+        <translation>银行自有</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>outside</source>
+        <translation>外部</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>settlement</source>
+        <translation>清算</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>no payments out</source>
+        <translation>不可付出</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>frozen</source>
+        <translation>已冻结</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>closing</source>
+        <translation>销户中</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>closed</source>
+        <translation>已销户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>account closed</source>
+        <translation>账户已销户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>account frozen</source>
+        <translation>账户已冻结</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>above the ceiling</source>
+        <translation>超过余额上限</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>above the day&apos;s limit</source>
+        <translation>超过当日限额</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>type not allowed</source>
+        <translation>不允许此类交易</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>above the bank&apos;s cap</source>
+        <translation>超过该银行的限额</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>beyond what is left</source>
+        <translation>超过剩余金额</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/words.cpp"/>
+        <source>mirror</source>
+        <translation>对照账</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/at_server.cpp"/>
+        <source>1 session waits for it</source>
+        <translation>1 个会话在等待它</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/at_server.cpp"/>
+        <source>%1 sessions wait for it</source>
+        <translation>%1 个会话在等待它</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/at_server.cpp"/>
+        <source>%1 tables are locked, %2</source>
+        <translation>已锁定 %1 个表，%2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/at_server.cpp"/>
+        <source>1 table is locked</source>
+        <translation>已锁定 1 个表</translation>
+    </message>
+    <message>
+        <location filename="../../backend/events/at_server.cpp"/>
+        <source>%1 tables are locked</source>
+        <translation>已锁定 %1 个表</translation>
+    </message>
 </context>
 <context>
     <name>answers</name>
@@ -1808,6 +1937,7 @@
     <message>
         <location filename="../../backend/operator/acts.cpp"/>
         <location filename="../../backend/operator/order_steps.cpp"/>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
         <source>node %1 took the order and has not answered; look again before repeating it</source>
         <translation>节点 %1 已接收指令但尚未应答；重复之前请先再看一次</translation>
     </message>
@@ -1818,6 +1948,7 @@
     </message>
     <message>
         <location filename="../../backend/operator/acts.cpp"/>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
         <source>node %1 has not answered; the same call again opens only what is missing</source>
         <translation>节点 %1 没有应答；再次执行只会开立缺少的账户</translation>
     </message>
@@ -2057,6 +2188,7 @@
         <translation>%1 已在 %2 执行</translation>
     </message>
     <message>
+        <location filename="../../backend/operator/chain.cpp"/>
         <location filename="../../backend/operator/order_steps.cpp"/>
         <location filename="../../backend/operator/queries.cpp"/>
         <source>no payment %1 is known here</source>
@@ -2068,6 +2200,7 @@
         <translation>这里没有保留支付 %1 的事件</translation>
     </message>
     <message>
+        <location filename="../../backend/client/close_account.cpp"/>
         <location filename="../../backend/operator/queries.cpp"/>
         <source>no account &apos;%1&apos; is known here</source>
         <translation>这里不知道账户“%1”</translation>
@@ -2241,9 +2374,10 @@
     </message>
     <message>
         <location filename="../../backend/operator/account_desk.cpp"/>
-        <location filename="../../backend/operator/moment_stream.cpp"/>
+        <location filename="../../backend/operator/answer_stream.h"/>
         <location filename="../../backend/operator/rule_calls.cpp"/>
         <location filename="../../backend/operator/service.cpp"/>
+        <location filename="../../backend/operator/type_desk.cpp"/>
         <source>the cluster is stopping</source>
         <translation>集群正在停止</translation>
     </message>
@@ -2498,7 +2632,6 @@
         <translation>actor：指令需要有人署名负责</translation>
     </message>
     <message>
-        <location filename="../../backend/operator/acts.cpp"/>
         <source>alone, bank: name what to set</source>
         <translation>alone、bank：请指明要设置什么</translation>
     </message>
@@ -2920,7 +3053,6 @@
         <translation>%1 为 %L3 恢复出 %2，但入账合计是 %4</translation>
     </message>
     <message>
-        <location filename="../../backend/checks/money.cpp"/>
         <source>the holds of %L1 do not lie inside its balance</source>
         <translation>%L1 的冻结金额超出了余额</translation>
     </message>
@@ -3136,6 +3268,101 @@
         <location filename="../../backend/checks/money.cpp"/>
         <source>an outcome was forced against the decision, and the accounts are off by %1</source>
         <translation>有分支被强制为与决定相反的结果，账户因此相差 %1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/bounds.cpp"/>
+        <source>moves, and is closed</source>
+        <translation>发生变动，而账户已关闭</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/bounds.cpp"/>
+        <source>has a lock for %1, and is closed</source>
+        <translation>为 %1 加了锁，而账户已关闭</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/bounds.cpp"/>
+        <source>has a lock for %1, and is frozen</source>
+        <translation>为 %1 加了锁，而账户已停用</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/bounds.cpp"/>
+        <source>is closing, and has a lock for something else than all that is left</source>
+        <translation>正在关闭，却为转出全部余额以外的事加了锁</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/bounds.cpp"/>
+        <source>would fall below its floor</source>
+        <translation>会低于其下限</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/bounds.cpp"/>
+        <source>would rise above its ceiling</source>
+        <translation>会超过其上限</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/bounds.cpp"/>
+        <source>is closed, and something is left there</source>
+        <translation>已关闭，却还有余额</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/bounds.cpp"/>
+        <source>pays more than its limit on %1</source>
+        <translation>在 %1 付款超过限额</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/clearing.cpp"/>
+        <source>%1 moves %2 at %3 that its position does not count</source>
+        <translation>%1 在 %3 变动了 %2，其头寸没有计入</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/clearing.cpp"/>
+        <source>%1 has booked %2 without counting what it owes for it</source>
+        <translation>%1 已将 %2 入账，却没有计入因此产生的欠款</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/clearing.cpp"/>
+        <source>%1 is made, and %2 of %3 are due all the same</source>
+        <translation>%1 已完成，而 %3 仍有 %2 待付</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/clearing.cpp"/>
+        <source>%1 is not what the payments up to its cut come to, each counted once</source>
+        <translation>%1 与截至其界限的各笔支付（每笔计一次）不符</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/clearing.cpp"/>
+        <source>%1 is booked at %2, and %3 does not say so</source>
+        <translation>%1 已在 %2 入账，而 %3 没有体现</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/clearing.cpp"/>
+        <source>%1 changes what banks have at the agent by %2 more than what they believe</source>
+        <translation>%1 使银行在代理行的存款比它们自己记的多变动了 %2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/clearing.cpp"/>
+        <source>%1 has booked %2, and not on %3</source>
+        <translation>%1 已将 %2 入账，却没有记入 %3</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/money.cpp"/>
+        <source>the holds of %1 do not lie inside its balance and its credit line</source>
+        <translation>%1 的冻结金额超出其余额与信用额度</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/follow_ups.cpp"/>
+        <source>%1 continues %2, which was not paid</source>
+        <translation>%1 接续的 %2 未曾支付</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/follow_ups.cpp"/>
+        <source>payments that continue %1 take %2, and it was %3</source>
+        <translation>接续 %1 的支付共取走 %2，而它原为 %3</translation>
+    </message>
+    <message>
+        <location filename="../../backend/checks/follow_ups.cpp"/>
+        <source>%1 has %2 minor units, and the open authorisations come to %3</source>
+        <translation>%1 有 %2 个最小货币单位，而未结的预授权合计为 %3</translation>
     </message>
 </context>
 <context>
@@ -5309,12 +5536,11 @@
         <translation>多个账户</translation>
     </message>
     <message>
-        <location filename="../../backend/view/order_filter.cpp"/>
         <source>one debit at a time; belongs to %1</source>
         <translation>一次一笔借记；属于 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/view/order_filter.cpp"/>
+        <location filename="../../backend/view/account_line.cpp"/>
         <source>belongs to %1</source>
         <translation>属于 %1</translation>
     </message>
@@ -5988,6 +6214,7 @@
     </message>
     <message>
         <location filename="../../backend/client/read_state.cpp"/>
+        <location filename="../../backend/operator/causes_stream.cpp"/>
         <source>the cluster has not told all of its state</source>
         <translation>集群尚未说明其全部状态</translation>
     </message>
@@ -6015,6 +6242,72 @@
         <location filename="../../backend/client/grpc_client.cpp"/>
         <source>this cluster runs an older version, which cannot remind anybody; leave out the time to look again, or start it with this one</source>
         <translation>此集群运行的是较旧的版本，无法提醒任何人；请不填再次查看的时间，或用此版本启动它</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/close_account.cpp"/>
+        <source>%1 is closed already</source>
+        <translation>%1 已经关闭</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/close_account.cpp"/>
+        <location filename="../../backend/ledger/ledger.cpp"/>
+        <source>%1 is %2 below zero; that has to be paid back before it is closed</source>
+        <translation>%1 透支 %2；还清后才能关闭</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/close_account.cpp"/>
+        <source>%1 cannot get its own money; name another one</source>
+        <translation>%1 不能接收自己的余额；请指定另一账户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/close_account.cpp"/>
+        <source>%1 is kept in %2, and %3 in %4</source>
+        <translation>%1 的币种是 %2，而 %3 的币种是 %4</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/close_account.cpp"/>
+        <source>account %1 is %2, and takes no money</source>
+        <translation>账户 %1 状态为“%2”，不能收款</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/close_account.cpp"/>
+        <source>account %1 has %2; name the account that is to get it</source>
+        <translation>账户 %1 还有 %2；请指定接收余额的账户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/close_account.cpp"/>
+        <source>what is left could not be paid to %1: %2; the account is closing, and nothing else comes or goes</source>
+        <translation>余额未能付给 %1：%2；账户正在关闭，没有其他收付</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/close_account.cpp"/>
+        <source>account %1 is closing, and takes and pays nothing new. %2. Close it again once that is over</source>
+        <translation>账户 %1 正在关闭，不再有新的收付。%2。结束后请再次关闭</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/close_account.cpp"/>
+        <source>account %1 is closing, and takes and pays nothing new. Under way: %2. Close it again once that is over</source>
+        <translation>账户 %1 正在关闭，不再有新的收付。正在进行：%2。结束后请再次关闭</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/close_account.cpp"/>
+        <source>Under way: %1</source>
+        <translation>正在进行：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/settlement_calls.cpp"/>
+        <source>banks do not settle here; that needs a running cluster</source>
+        <translation>这里没有银行结算；需要运行中的集群</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/type_calls.cpp"/>
+        <source>there are no payment types here; they need a running cluster</source>
+        <translation>这里没有支付类型；需要运行中的集群</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/open_account.cpp"/>
+        <source>the account %1 cannot be opened: %2</source>
+        <translation>无法开立账户 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -6363,6 +6656,169 @@
         <source>the managers had no leader</source>
         <translation>管理者当时没有领导者</translation>
     </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>an application</source>
+        <translation>某个应用程序</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/foreign_transactions.cpp"/>
+        <source>the decision could not be written down in time; nothing was sent to a server</source>
+        <translation>未能及时写下该决定；没有向任何服务器发送内容</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>the server answers again</source>
+        <translation>服务器又有应答了</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>the server does not answer: %1</source>
+        <translation>服务器没有应答：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>it was settled at the server: %1</source>
+        <translation>它已在服务器上被处理：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>another server answers at this address now</source>
+        <translation>现在由另一台服务器在此地址应答</translation>
+    </message>
+    <message>
+        <source>%1; it counts as ended like the others</source>
+        <translation>%1；视为与其他分支一样结束</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>it could not be written down in time</source>
+        <translation>未能及时写下</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>it is decided otherwise: %1, by record %2 at %3</source>
+        <translation>已另有决定：%1，见 %3 的记录 %2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>%1 had settled it before, the other way: %2</source>
+        <translation>%1 此前已按相反方式处理：%2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/for_databases.cpp"/>
+        <source>no database of the environment %1 is attached. `indoubtctl database add NAME URI` attaches one, and `indoubtctl database drill` starts two to practise on</source>
+        <translation>没有连接环境 %1 的数据库。`indoubtctl database add NAME URI` 可连接一个，`indoubtctl database drill` 可启动两个供练习</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/host.cpp"/>
+        <source>these are databases of your own: nobody pays here</source>
+        <translation>这些是您自己的数据库：这里不进行支付</translation>
+    </message>
+    <message>
+        <source>settled by hand with: %1</source>
+        <translation>手动处理可用：%1</translation>
+    </message>
+    <message>
+        <source>has locked %1, rows: %2</source>
+        <translation>锁定了 %1，行数：%2</translation>
+    </message>
+    <message>
+        <source>has locked %1</source>
+        <translation>锁定了 %1</translation>
+    </message>
+    <message>
+        <source>session %1 of %2 has waited for it for %3 s: %4</source>
+        <translation>%2 的会话 %1 已等待它 %3 秒：%4</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/node_control.cpp"/>
+        <source>%1 has been restarted already</source>
+        <translation>%1 已经重启过了</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/node_control.cpp"/>
+        <source>%1 has been restarted already by %2</source>
+        <translation>%1 已由 %2 重启</translation>
+    </message>
+    <message>
+        <source>to commit it by hand: %1</source>
+        <translation>手动提交：%1</translation>
+    </message>
+    <message>
+        <source>to roll it back by hand: %1</source>
+        <translation>手动回滚：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>it belongs to a subscription, which settles it by itself and stops for good if somebody else does: leave it alone</source>
+        <translation>它属于某个订阅，订阅会自行处理它；若由别人处理，订阅会就此停止：不要处理它</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>its manager&apos;s log cannot be read whole: %1</source>
+        <translation>其事务管理器的日志无法完整读取：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>this program</source>
+        <translation>本程序</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>%1 is a replica now: its primary has the branches</source>
+        <translation>%1 现在是副本：分支在它的主服务器上</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>the other branches of this transaction were %1 before this one was found</source>
+        <translation>在发现这个分支之前，该事务的其他分支已经%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>a transaction of the same name was %1 before. If this branch belongs to it, it is to end so, too</source>
+        <translation>之前有一个同名事务已经%1。如果这个分支属于它，也应同样结束</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>%1. Look at its data there, and say how it ended</source>
+        <translation>%1。请在那里查看其数据，并说明它是如何结束的</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>nothing is decided yet</source>
+        <translation>尚未作出任何决定</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>%1. Nothing was sent to it</source>
+        <translation>%1。没有向它发送任何内容</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>%1 no longer holds a branch of it, and nobody knows how that ended. Look at its data there. Then give the order that fits the data, and it is written down as you say</source>
+        <translation>%1 已不再持有它的分支，而且没有人知道该分支如何结束。请在那里查看其数据，然后下达与数据相符的指令，系统将按您所说的记录下来</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>%1 has said OK and done nothing: the branch keeps its locks and is listed again after the server&apos;s next restart. It can be settled then</source>
+        <translation>%1 回答了 OK，却什么也没做：该分支仍保留其锁，并会在服务器下次重启后重新列出。届时即可了结</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>%1. Look at its data there, and then give the order that fits the data</source>
+        <translation>%1。请在那里查看其数据，然后下达与数据相符的指令</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>its manager has decided to commit it, and a person to roll it back, which no server is known to have done. Look at its data at every server that does not answer here</source>
+        <translation>它的管理器已决定提交它，而有人决定回滚它，但尚不知有任何服务器执行了回滚。请在每台此处无应答的服务器上查看其数据</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>the server is a replica: its primary has the branches</source>
+        <translation>该服务器是副本：分支在其主库上</translation>
+    </message>
 </context>
 <context>
     <name>commit</name>
@@ -6408,6 +6864,56 @@
         <location filename="../../backend/ledger/ledger.cpp"/>
         <source>account %1 is kept in %2 and cannot be opened in %3; choose another name for it</source>
         <translation>账户 %1 以 %2 记账，不能以 %3 开立；请为它选择其他名称</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ledger/ledger.cpp"/>
+        <source>%1 is closed for good; open another one</source>
+        <translation>%1 已永久关闭；请另开账户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ledger/ledger.cpp"/>
+        <source>%1 has payments under way; it can be closed once they are over</source>
+        <translation>%1 有支付正在进行；结束后才能关闭</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ledger/ledger.cpp"/>
+        <source>%1 still has %2; pay that out first</source>
+        <translation>%1 还有 %2；请先转出</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ledger/wording.cpp"/>
+        <source>account %1 is being closed</source>
+        <translation>账户 %1 正在关闭</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ledger/wording.cpp"/>
+        <source>account %1 is closed</source>
+        <translation>账户 %1 已关闭</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ledger/wording.cpp"/>
+        <source>account %1 may not pay at present</source>
+        <translation>账户 %1 目前不能付款</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ledger/wording.cpp"/>
+        <source>account %1 is frozen</source>
+        <translation>账户 %1 已停用</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ledger/wording.cpp"/>
+        <source>account %1 may hold at most %2; %3 is there or on its way, %4 would come</source>
+        <translation>账户 %1 余额上限为 %2；已有或在途 %3，还会收入 %4</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ledger/wording.cpp"/>
+        <source>the payer&apos;s bank may owe other banks at most %1; %2 is owed or promised, %3 would come</source>
+        <translation>付款行最多可欠其他银行 %1；已欠或已承诺 %2，还会增加 %3</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ledger/wording.cpp"/>
+        <source>account %1 may pay at most %2 a day; %3 is paid or on hold, %4 is asked</source>
+        <translation>账户 %1 每日最多付款 %2；已付或已冻结 %3，而要求 %4</translation>
     </message>
 </context>
 <context>
@@ -6697,6 +7203,11 @@
         <location filename="../../backend/operator/refusals.cpp"/>
         <source>number %1 within an hour, of which not all are written down: %2</source>
         <translation>一小时内的第 %1 次，并非全部记录：%2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/refusals.cpp"/>
+        <source>number %1 of one order for many payments, of which not all are written down: %2</source>
+        <translation>同时对多笔支付下达的一条指令中的第 %1 笔，并非全部记录：%2</translation>
     </message>
     <message>
         <location filename="../../backend/operator/rights.cpp"/>
@@ -7079,6 +7590,266 @@
         <source>it is done already</source>
         <translation>已经完成</translation>
     </message>
+    <message>
+        <location filename="../../backend/operator/second_person.cpp"/>
+        <source>not carried out: %1 has withdrawn the request</source>
+        <translation>未执行：%1 已撤回请求</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/second_person.cpp"/>
+        <source>%1 has withdrawn it already, at %2</source>
+        <translation>%1 已在 %2 撤回</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/answered.cpp"/>
+        <source>node %1 went down while it wrote this down, and may have it; start it, then repeat this</source>
+        <translation>节点 %1 在写入此记录时宕机，可能已经写下；请先启动它，然后再重复此操作</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/own_accounts.cpp"/>
+        <source>an account of the bank itself, for the first payment that needs it</source>
+        <translation>银行自己的账户，供第一笔需要它的支付使用</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_desk.cpp"/>
+        <source>payment.legs: with a leg for what each bank owes the others there are %1, and a payment has at most %2</source>
+        <translation>payment.legs：加上各行欠款的分录共有 %1 条，一笔支付最多 %2 条</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>state: one of open, no payments out, frozen, closing, closed</source>
+        <translation>state：open、no payments out、frozen、closing、closed 之一</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>reason: say why; whoever asks about this account later is told</source>
+        <translation>reason：请说明原因；以后查询该账户的人会看到</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>reopen account</source>
+        <translation>恢复账户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>stop payments out of account</source>
+        <translation>停止账户付款</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>freeze account</source>
+        <translation>停用账户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>begin to close account</source>
+        <translation>开始关闭账户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>close account</source>
+        <translation>关闭账户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>floor_minor: is further from zero than any balance</source>
+        <translation>floor_minor：离零比任何余额都远</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>ceiling_minor: the most that may lie there, or 0 for any amount</source>
+        <translation>ceiling_minor：余额上限；0 表示不限</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>day_limit_minor: the most that may go out on one day, or 0 for any amount</source>
+        <translation>day_limit_minor：每日付款上限；0 表示不限</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>floor_minor: %1 have to be left, and at most %2 may lie there</source>
+        <translation>floor_minor：至少须留 %1，而余额上限为 %2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>aliases: have at most %1 bytes together</source>
+        <translation>aliases：合计最多 %1 字节</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>aliases: are not valid UTF-8</source>
+        <translation>aliases：不是有效的 UTF-8</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>aliases: %1 looks like an IBAN, and would be taken for that account</source>
+        <translation>aliases：%1 看起来是 IBAN，会被当作那个账户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>aliases: %1 is another name of account %2 at %3 already</source>
+        <translation>aliases：%1 已经是 %3 账户 %2 的别名</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/own_accounts.cpp"/>
+        <source>an account of the bank itself, for the first payment that needs it</source>
+        <translation>银行自己的账户，用于第一笔需要它的付款</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>nobody has set up settlement; `settle agent` names the bank where the others keep money for it</source>
+        <translation>还没有人设置结算；`settle agent` 指定其他银行存放结算资金的银行</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>what settlement needs</source>
+        <translation>结算所需</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>the banks keep their settlement accounts at %1 already, and money lies there</source>
+        <translation>各行的结算账户已设在 %1，那里存有资金</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>bank: %1 keeps no accounts; name one of the participants</source>
+        <translation>bank：%1 不设账户；请指定一个参与者</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>99 windows were closed today; the next one can be closed tomorrow</source>
+        <translation>今天已关闭 99 个场次；下一个明天才能关闭</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>the log of node %1 does not tell which window is due; try again</source>
+        <translation>节点 %1 的日志没有说明哪个场次到期；请重试</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>the cluster is busy, and what is owed is not known up to now; try again</source>
+        <translation>集群繁忙，目前的欠款尚不清楚；请重试</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>a window or a settlement in %1 is under way, and nobody has decided it yet; try again</source>
+        <translation>%1 的一个场次或结算正在进行，尚未决定；请重试</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>what the banks owe in %1 does not sum to zero: records of a bank were lost</source>
+        <translation>各行以 %1 计的欠款之和不为零：某银行的记录已丢失</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>amount: it must be above zero</source>
+        <translation>amount：必须大于零</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>amount: it must not be below zero</source>
+        <translation>amount：不得小于零</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>set up settlement</source>
+        <translation>设置结算</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>action: one of agent, fund, cap, close window, settle</source>
+        <translation>action：agent、fund、cap、close window、settle 之一</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/convert.cpp"/>
+        <source>payment.follows: name the type, and leave out the legs; they are made of what is left of the other payment</source>
+        <translation>payment.follows：请写明类型，不要写分录；分录按另一笔支付的余额生成</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/rights.cpp"/>
+        <source>load types</source>
+        <translation>载入支付类型</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_calls.cpp"/>
+        <source>reason: say why the types change; the audit keeps it</source>
+        <translation>reason：请说明为什么更改类型；审计会保留</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>no participant has the account %1</source>
+        <translation>没有参与者有账户 %1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>the payment types in %1 cannot be read: %2; `indoubtctl type load` with a right file mends it</source>
+        <translation>无法读取 %1 中的支付类型：%2；用正确的文件执行 `indoubtctl type load` 即可修复</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>load types: %1</source>
+        <translation>载入支付类型：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>there is no payment type &quot;%L1&quot;; `indoubtctl type list` has them</source>
+        <translation>没有支付类型“%L1”；`indoubtctl type list` 会列出全部类型</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>%1 continues no payment</source>
+        <translation>%1 不接续任何支付</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>the payment types have just changed; try again</source>
+        <translation>支付类型刚刚更改；请重试</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>%1: empty; %2 needs it</source>
+        <translation>%1：为空；%2 需要它</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>follows: no payment has the idempotency key &quot;%L1&quot;</source>
+        <translation>follows：没有幂等键为“%L1”的支付</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>somebody has continued this payment at the same moment; look at what is left of it, and try again</source>
+        <translation>有人同时接续了这笔支付；请查看余额后重试</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>payment.idempotency_key: the next payment that continues this one has the key &quot;%L1&quot;</source>
+        <translation>payment.idempotency_key：接续这笔支付的下一笔，其键为“%L1”</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>%1 cannot continue a payment of the type %2</source>
+        <translation>%1 不能接续类型为 %2 的支付</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>the payment that it continues was not paid</source>
+        <translation>它接续的支付未曾支付</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>the payment that it continues is not decided yet</source>
+        <translation>它接续的支付尚未决定</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>%1 is the bank&apos;s own account: only payment types and settlement take from it</source>
+        <translation>%1 是银行自己的账户：只有付款类型和结算才会从中取款</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>reason_code: four letters or digits, such as AC04</source>
+        <translation>reason_code：四个字母或数字，例如 AC04</translation>
+    </message>
 </context>
 <context>
     <name>runtime</name>
@@ -7157,6 +7928,11 @@
         <source>it ends at record %1, and %2 has booked on the word of record %3</source>
         <translation>它止于记录 %1，而 %2 已依据记录 %3 入账</translation>
     </message>
+    <message>
+        <location filename="../../backend/runtime/account_change.cpp"/>
+        <source>payment %1 was forced here, and may have to be made good on this account; forget it first, then close the account</source>
+        <translation>支付 %1 曾在此强制处理，可能还要在该账户补偿；请先清除，再关闭账户</translation>
+    </message>
 </context>
 <context>
     <name>simulation</name>
@@ -7224,6 +8000,18 @@
         <location filename="../../backend/simulation/explore/symmetry.cpp"/>
         <source>%1 and %2 are not alike: %3</source>
         <translation>%1 和 %2 不相同：%3</translation>
+    </message>
+    <message>
+        <source>account bounded</source>
+        <translation>账户已设限</translation>
+    </message>
+    <message>
+        <source>account reopened</source>
+        <translation>账户已重新开放</translation>
+    </message>
+    <message>
+        <source>account closing</source>
+        <translation>账户正在关闭</translation>
     </message>
 </context>
 <context>
@@ -7690,12 +8478,12 @@
 <context>
     <name>view</name>
     <message>
-        <location filename="../../backend/view/order_filter.cpp"/>
+        <location filename="../../backend/view/account_line.cpp"/>
         <source>one debit at a time</source>
         <translation>每次一笔借记</translation>
     </message>
     <message>
-        <location filename="../../backend/view/order_filter.cpp"/>
+        <location filename="../../backend/view/account_line.cpp"/>
         <source>debits wait only where money is short</source>
         <translation>只有资金不足时借记才等待</translation>
     </message>
@@ -7897,6 +8685,7 @@
         <translation>尚未了结</translation>
     </message>
     <message>
+        <location filename="../../backend/types/words.cpp"/>
         <location filename="../../backend/view/order_result.cpp"/>
         <source>paid</source>
         <translation>已支付</translation>
@@ -7907,7 +8696,6 @@
         <translation>未支付</translation>
     </message>
     <message>
-        <location filename="../../backend/view/filter_fields.cpp"/>
         <source>over and claimed, and the customer has not been told since how it ended</source>
         <translation>已结束且有人认领，但尚未告知客户结果</translation>
     </message>
@@ -7960,6 +8748,121 @@
         <location filename="../../backend/view/force_request.cpp"/>
         <source>%1 went down</source>
         <translation>%1 宕机了</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/cause_text.cpp"/>
+        <source>%1 is slow: %2</source>
+        <translation>%1 很慢：%2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/pace.cpp"/>
+        <source>payments take %1</source>
+        <translation>每笔支付用时 %1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/pace.cpp"/>
+        <source>payments take %1, usually %2</source>
+        <translation>每笔支付用时 %1，平常为 %2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/cause_text.cpp"/>
+        <source>the link between %1 and %2 is cut</source>
+        <translation>%1 与 %2 之间的链路已切断</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/cause_text.cpp"/>
+        <source>the link from %1 to %2 is cut</source>
+        <translation>从 %1 到 %2 的链路已切断</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/cause_text.cpp"/>
+        <source>not known who is slow: %1</source>
+        <translation>不知道是谁慢：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/filter_fields.cpp"/>
+        <source>to be looked at again: its time has come, or it ended before a colleague took it</source>
+        <translation>待再次查看：时间已到，或在同事认领之前就已结束</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/cause_text.cpp"/>
+        <source>a decision has yet to be carried out by a server</source>
+        <translation>有决定尚待服务器执行</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/cause_text.cpp"/>
+        <source>%1 has prepared transactions and does not end them</source>
+        <translation>%1 准备了事务却没有结束它们</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/filter_fields.cpp"/>
+        <source>over, and its customer waits to hear how it ended</source>
+        <translation>已结束，而客户仍在等待告知结果</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/filter_fields.cpp"/>
+        <source>who decides: a node, or narayana and the like at a database</source>
+        <translation>由谁决定：一个节点，或数据库处的 narayana 等</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/cause_text.cpp"/>
+        <source>a PostgreSQL subscription has prepared transactions: leave them alone, it ends them by itself</source>
+        <translation>PostgreSQL 订阅已准备了事务：不要处理，它会自行结束</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/cause_text.cpp"/>
+        <source>%1 has ended a transaction against the decision</source>
+        <translation>%1 结束事务的方式与决定相反</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/other_program.cpp"/>
+        <source>PostgreSQL subscription</source>
+        <translation>PostgreSQL 订阅</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/account_choice.cpp"/>
+        <source>BE23: several accounts have this other name (%1); name one of them by its number</source>
+        <translation>BE23：有多个账户使用此别名（%1）；请用账号指定其中一个</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/account_choice.cpp"/>
+        <source>BE23: several accounts have this other name (%1); name one of them by its number</source>
+        <translation>BE23：多个账户都有这个别名（%1）；请用账号指明其中一个</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/account_line.cpp"/>
+        <source>credit line %1</source>
+        <translation>信用额度 %1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/account_line.cpp"/>
+        <source>keeps at least %1</source>
+        <translation>至少留 %1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/account_line.cpp"/>
+        <source>holds at most %1</source>
+        <translation>余额上限 %1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/account_line.cpp"/>
+        <source>pays at most %1 a day</source>
+        <translation>每日最多付款 %1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/account_line.cpp"/>
+        <source>also called %1</source>
+        <translation>又名 %1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/filter_fields.cpp"/>
+        <source>transfer, card-capture, refund and the like</source>
+        <translation>transfer、card-capture、refund 等</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/filter_fields.cpp"/>
+        <source>the payment that it continues, by its idempotency key; *: any</source>
+        <translation>它接续的支付，按幂等键；*：任意</translation>
     </message>
 </context>
 <context>
@@ -8213,6 +9116,241 @@
         <source>%1; what was forced at %2 would be damage then</source>
         <translation>%1；那样的话，%2 处被强制的结果就成为差错</translation>
     </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>Your payment will not be carried out. The amount may still be reserved; please do not pay again until we confirm.</source>
+        <translation>您的支付不会执行。款项可能仍在冻结；在我们确认之前，请勿重复支付。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>owner</source>
+        <translation>所有者</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>%1 ago</source>
+        <translation>%1前</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>the server does not keep when</source>
+        <translation>服务器不保存时间</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>costs</source>
+        <translation>代价</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>has locked</source>
+        <translation>已锁定</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>waits for it</source>
+        <translation>在等待它</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>and %1 more</source>
+        <translation>另有 %1 个</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>nobody</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>to commit</source>
+        <translation>提交</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>to roll back</source>
+        <translation>回滚</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>VACUUM keeps the dead rows of 1 transaction that began since</source>
+        <translation>VACUUM 须保留此后开始的 1 笔事务的死行</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>VACUUM keeps the dead rows of %1 transactions that began since</source>
+        <translation>VACUUM 须保留此后开始的 %1 笔事务的死行</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>the server keeps the undo log of all changes since</source>
+        <translation>服务器须保留此后所有更改的 undo 日志</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>nothing yet</source>
+        <translation>暂无</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>session %L1 of %L2, for %3: %L4</source>
+        <translation>%L2 的会话 %L1，已等 %3：%L4</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>%L1 has prepared it at %L2 and does not end it.</source>
+        <translation>%L1 已在 %L2 准备它，却没有结束它。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>How was it to end?</source>
+        <translation>它本应如何结束？</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>Most likely: roll it back</source>
+        <translation>很可能应回滚</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>Leave it alone</source>
+        <translation>不要动它</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>Commit it</source>
+        <translation>提交它</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>Roll it back</source>
+        <translation>回滚它</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>Ended both ways</source>
+        <translation>结局相反</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>Until then its rows stay locked.</source>
+        <translation>在此之前，它的行一直锁定。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>It has to end the same way at every server.</source>
+        <translation>它在每台服务器上必须以同样的方式结束。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>If it stays here for long, look whether the publisher answers.</source>
+        <translation>如果它长时间留在这里，请查看发布端是否有应答。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>It cannot end any other way. At %L1 it is still prepared.</source>
+        <translation>它不能以其他方式结束。在 %L1 上它仍处于已准备状态。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>The decision is COMMIT.</source>
+        <translation>决定是 COMMIT。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>The decision is ROLLBACK.</source>
+        <translation>决定是 ROLLBACK。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>%1 has committed.</source>
+        <translation>%1 已提交。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>%1 has rolled back.</source>
+        <translation>%1 已回滚。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>No server takes that back: put the data right there by hand.</source>
+        <translation>没有服务器会收回：请在那里手工更正数据。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>Rolled back</source>
+        <translation>已回滚</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>Every server has committed it.</source>
+        <translation>每台服务器都已提交它。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>Every server has rolled it back.</source>
+        <translation>每台服务器都已回滚它。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>Its locks are gone.</source>
+        <translation>它的锁已释放。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>%L1, 1 row</source>
+        <translation>%L1，1 行</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>%L1, %2 rows</source>
+        <translation>%L1，%2 行</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>the decision is kept %1</source>
+        <translation>决定保存于：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>the manager may settle it without you: %1</source>
+        <translation>管理器可能自行了结它：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>still connected</source>
+        <translation>仍然连接</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
+        <source>session %1 of %2, not known for how long: %3</source>
+        <translation>%2 的会话 %1，等了多久未知：%3</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/foreign.cpp"/>
+        <source>%1 does not remember how it ended: a person has looked at the data there and said so.</source>
+        <translation>%1 不记得它如何结束：有人查看了那里的数据并作了说明。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>The money was sent back.</source>
+        <translation>款项已退回。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>Your card was accepted. The shop takes the money when it delivers.</source>
+        <translation>您的卡已被接受。商店发货时才会扣款。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>The shop has given the money back before taking it.</source>
+        <translation>商店在扣款之前已将款项释放。</translation>
+    </message>
 </context>
 <context>
     <name>batch</name>
@@ -8291,6 +9429,7 @@
         <translation>届时已中止：%1</translation>
     </message>
     <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
         <location filename="../../backend/batch/run.cpp"/>
         <location filename="../../backend/view/order_result.cpp"/>
         <source>not known</source>
@@ -8310,16 +9449,19 @@
         <translation>班次</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/incident.cpp"/>
         <source>from</source>
         <translation>开始</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/incident.cpp"/>
         <source>until</source>
         <translation>结束</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/incident.cpp"/>
         <source>Since</source>
         <translation>开始</translation>
@@ -8330,6 +9472,7 @@
         <translation>结束</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/incident.cpp"/>
         <location filename="../../backend/report/words.cpp"/>
         <source>What</source>
@@ -8356,21 +9499,25 @@
         <translation>开始时间</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/incident.cpp"/>
         <source>Now</source>
         <translation>现状</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/incident.cpp"/>
         <source>After</source>
         <translation>历时</translation>
     </message>
     <message>
+        <location filename="../../backend/events/words.cpp"/>
         <location filename="../../backend/report/incident.cpp"/>
         <source>open</source>
         <translation>未了结</translation>
     </message>
     <message>
+        <location filename="../../backend/advice/at_server.cpp"/>
         <location filename="../../backend/report/incident.cpp"/>
         <source>not told</source>
         <translation>未说明原因</translation>
@@ -8428,6 +9575,7 @@
         <translation>支付</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/payment.cpp"/>
         <source>state</source>
         <translation>状态</translation>
@@ -8503,11 +9651,13 @@
         <translation>开始时间</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/payment.cpp"/>
         <source>since</source>
         <translation>自</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/payment.cpp"/>
         <source>took</source>
         <translation>用时</translation>
@@ -8523,6 +9673,7 @@
         <translation>建议</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/payment.cpp"/>
         <source>why so</source>
         <translation>依据</translation>
@@ -8583,6 +9734,7 @@
         <translation>角色</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/payment.cpp"/>
         <source>Says</source>
         <translation>所述</translation>
@@ -8641,6 +9793,7 @@
         <translation>从未</translation>
     </message>
     <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
         <location filename="../../backend/report/payment.cpp"/>
         <source>rolled back</source>
         <translation>已回滚</translation>
@@ -8690,8 +9843,8 @@
     </message>
     <message>
         <location filename="../../backend/report/pause.cpp"/>
-        <source>Longest without a commit: %1, from %2 on.</source>
-        <translation>最长无提交时段：%1，自 %2 起。</translation>
+        <source>Longest without a decision to commit: %1, from %2 on.</source>
+        <translation>最长无提交决定时段：%1，自 %2 起。</translation>
     </message>
     <message>
         <source>Payments by outcome</source>
@@ -8726,8 +9879,8 @@
         <translation>半数提交用时不超过 %1，99% 不超过 %2。</translation>
     </message>
     <message>
-        <source>They took longest at %1: up to %2.</source>
-        <translation>%1 时用时最长：达 %2。</translation>
+        <source>Those that ended everywhere at %1 took longest: up to %2.</source>
+        <translation>在 %1 全部完成的支付用时最长：达 %2。</translation>
     </message>
     <message>
         <location filename="../../backend/report/incident.cpp"/>
@@ -8812,6 +9965,7 @@
         <translation>未执行：%1</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/payment.cpp"/>
         <source>for so long</source>
         <translation>已持续</translation>
@@ -8822,6 +9976,7 @@
         <translation>决定是 %1，而 %2 被强制为相反结果</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/payment.cpp"/>
         <source>would settle it</source>
         <translation>可由此了结</translation>
@@ -8862,11 +10017,13 @@
         <translation>该付款方另有未了结</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/payment.cpp"/>
         <source>worked on by</source>
         <translation>处理人</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/payment.cpp"/>
         <source>made by</source>
         <translation>经办人</translation>
@@ -9059,6 +10216,7 @@
         <translation>已无人等待此报告</translation>
     </message>
     <message>
+        <location filename="../../backend/report/databases.cpp"/>
         <location filename="../../backend/report/payment.cpp"/>
         <source>look at it again</source>
         <translation>再次查看</translation>
@@ -9093,8 +10251,8 @@
     </message>
     <message>
         <location filename="../../backend/report/pause.cpp"/>
-        <source>Nothing was committed in this time.</source>
-        <translation>这段时间内没有任何支付提交。</translation>
+        <source>No decision to commit was made in this time.</source>
+        <translation>这段时间内没有作出任何提交决定。</translation>
     </message>
     <message>
         <location filename="../../backend/report/incident.cpp"/>
@@ -9180,6 +10338,112 @@
         <location filename="../../backend/report/incident.cpp"/>
         <source>%1 payments of %2 were forced, and whether that is damage is not known yet.</source>
         <translation>%1 笔支付（%2）被强制处理，是否构成差错尚不清楚。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>prepared at</source>
+        <translation>准备于</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>how it is to end</source>
+        <translation>应如何结束</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>At the servers</source>
+        <translation>服务器上</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>has it prepared</source>
+        <translation>已准备</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>has committed it</source>
+        <translation>已提交它</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>has rolled it back</source>
+        <translation>已回滚它</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>decided: COMMIT</source>
+        <translation>已决定：COMMIT</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>decided: ROLLBACK</source>
+        <translation>已决定：ROLLBACK</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>Transactions</source>
+        <translation>事务</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>Its manager&apos;s name for it</source>
+        <translation>管理器所用的名称</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>Made by</source>
+        <translation>创建者</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>At</source>
+        <translation>位于</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>And %1 more.</source>
+        <translation>另有 %1 笔。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>Nothing is stuck now.</source>
+        <translation>现在没有滞留。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>1 transaction is stuck now.</source>
+        <translation>现在有 1 笔事务滞留。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>%1 transactions are stuck now.</source>
+        <translation>现在有 %1 笔事务滞留。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>1 was settled in this time.</source>
+        <translation>此期间了结了 1 笔。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>%1 were settled in this time.</source>
+        <translation>此期间了结了 %1 笔。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <location filename="../../backend/report/words.cpp"/>
+        <source>Transaction</source>
+        <translation>事务</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/words.cpp"/>
+        <source>%1, for %2 transactions</source>
+        <translation>%1，共 %2 笔事务</translation>
     </message>
 </context>
 <context>
@@ -9431,6 +10695,710 @@
         <location filename="../../backend/ways/bell.cpp"/>
         <source>this cluster is a restored copy, and its alerts stay in the windows; `indoubtctl rule ways --on` lets them out</source>
         <translation>该集群是恢复出的副本，其告警只留在窗口中；`indoubtctl rule ways --on` 让它们发出</translation>
+    </message>
+</context>
+<context>
+    <name>databases</name>
+    <message>
+        <location filename="../../backend/databases/address.cpp"/>
+        <source>it holds a password, which would be written into a file: leave it out. PostgreSQL reads it from ~/.pgpass, MariaDB from ~/.my.cnf, or you are asked for it</source>
+        <translation>其中含有密码，而密码会被写入文件：请去掉它。PostgreSQL 从 ~/.pgpass 读取密码，MariaDB 从 ~/.my.cnf 读取，否则会向您询问</translation>
+    </message>
+    <message>
+        <source>it cannot be read</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/address.cpp"/>
+        <source>it is no URI such as mariadb://USER@HOST:3306/DATABASE</source>
+        <translation>它不是 mariadb://USER@HOST:3306/DATABASE 这样的 URI</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/address.cpp"/>
+        <source>it says %1, and Indoubt knows socket, defaults-file and group there</source>
+        <translation>其中写有 %1，而 Indoubt 在此处只认识 socket、defaults-file 和 group</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/address.cpp"/>
+        <source>it begins with neither postgresql:// nor mariadb://</source>
+        <translation>它既不以 postgresql:// 也不以 mariadb:// 开头</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/attached.cpp"/>
+        <source>a server&apos;s name has 1 to 8 letters, digits and &apos;-&apos;, got &quot;%L1&quot;</source>
+        <translation>服务器名称由 1 至 8 个字母、数字和“-”组成，收到的是“%L1”</translation>
+    </message>
+    <message>
+        <source>the address %1: %2</source>
+        <translation>地址 %1：%2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/attached.cpp"/>
+        <source>an environment is sandbox, drill, test or production, got &quot;%L1&quot;</source>
+        <translation>环境只能是 sandbox、drill、test 或 production，收到的是“%L1”</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/attached.cpp"/>
+        <source>%1 is damaged: %2. Mend or remove it</source>
+        <translation>%1 已损坏：%2。请修复或删除它</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/attached.cpp"/>
+        <source>it holds no list of databases</source>
+        <translation>其中没有数据库列表</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/attached.cpp"/>
+        <source>a server called %1 is attached already: %2</source>
+        <translation>名为 %1 的服务器已经连接：%2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/attached.cpp"/>
+        <source>no server called %1 is attached</source>
+        <translation>没有连接名为 %1 的服务器</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/decisions.cpp"/>
+        <source>%1 is no directory that can be read</source>
+        <translation>%1 不是可以读取的目录</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/decisions.cpp"/>
+        <source>there is neither an ObjectStore of Narayana nor a tmlog*.log of Atomikos in %1</source>
+        <translation>%1 中既没有 Narayana 的 ObjectStore，也没有 Atomikos 的 tmlog*.log</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>in its object store, as the file AtomicAction/...</source>
+        <translation>在它的对象存储中，即文件 AtomicAction/...</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>in its object store, as the file AtomicAction/%1</source>
+        <translation>在它的对象存储中，即文件 AtomicAction/%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>it looks every two minutes, and settles what the nodes have made that it is set up for</source>
+        <translation>它每两分钟检查一次，并处理它所负责的节点创建的事务</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>in its files tmlog*.log, in the line that begins with %1</source>
+        <translation>在它的文件 tmlog*.log 中，以 %1 开头的那一行</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>without that line it never decided to commit: ROLLBACK, once the transaction is older than the manager&apos;s time limit (five minutes unless it was changed)</source>
+        <translation>没有该行，说明它从未决定提交：待事务超过管理器的时限（若未改动则为五分钟）后，ROLLBACK</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>it looks at its start and every few minutes, and settles what bears its name</source>
+        <translation>它在启动时以及每隔几分钟检查一次，并处理带有它名称的事务</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>in its files btm1.tlog and btm2.tlog</source>
+        <translation>在它的文件 btm1.tlog 和 btm2.tlog 中</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>without a record there it never decided to commit: ROLLBACK</source>
+        <translation>那里没有记录，说明它从未决定提交：ROLLBACK</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>it looks at its start and every minute, and settles what bears its own server id</source>
+        <translation>它在启动时以及每分钟检查一次，并处理带有它自己服务器标识的事务</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>in the tables global_table and branch_table of its store</source>
+        <translation>在它的存储的 global_table 和 branch_table 两个表中</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>that says nothing: rows of finished transactions are deleted, so ask whoever runs the coordinator</source>
+        <translation>这说明不了什么：已结束事务的行会被删除，请询问协调者的运维人员</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>in the table pg_dist_transaction of the node that began it</source>
+        <translation>在发起它的节点的 pg_dist_transaction 表中</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>without a row there, and once that transaction no longer runs: ROLLBACK</source>
+        <translation>那里没有该行，且该事务已不再运行：ROLLBACK</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>it looks every minute</source>
+        <translation>它每分钟检查一次</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>in the table pgfdw_plus.xact_commits of the server that began it</source>
+        <translation>在发起它的服务器的 pgfdw_plus.xact_commits 表中</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>that alone says nothing: look there how the transaction ended</source>
+        <translation>仅凭这一点说明不了什么：请在那里查看事务如何结束</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>in the log of MSDTC on the Windows machine that began it</source>
+        <translation>在发起它的 Windows 机器的 MSDTC 日志中</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>MSDTC settles it once it reaches this server again</source>
+        <translation>MSDTC 再次连上此服务器后会处理它</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>in its transaction log (the directory tranlog, or a database)</source>
+        <translation>在它的事务日志中（tranlog 目录，或某个数据库）</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>that is not known: ask whoever runs the application server</source>
+        <translation>这一点未知：请询问应用服务器的运维人员</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>in its transaction log</source>
+        <translation>在它的事务日志中</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>at the server that it was copied from</source>
+        <translation>在它的复制来源服务器上</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>that says nothing</source>
+        <translation>这说明不了什么</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>the subscription settles it as soon as the publisher has, and stops for good if somebody else does</source>
+        <translation>发布端处理后，订阅会随即处理它；若由别人处理，订阅会就此停止</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>nowhere but in the application that made it</source>
+        <translation>只在创建它的应用程序中</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>ask whoever runs the application</source>
+        <translation>请询问该应用程序的运维人员</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>leave alone</source>
+        <translation>不要处理</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>its manager decided to commit: %1</source>
+        <translation>它的管理器决定了提交：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>its manager has written something that is no plain decision: %1</source>
+        <translation>它的管理器写下的内容不是明确的决定：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>its manager&apos;s log holds no decision. That is certain once this manager is stopped, and if the log is its own</source>
+        <translation>它的管理器的日志中没有决定。只有当该管理器已停止、且日志确属于它时，这才是确定的</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>nobody has read its manager&apos;s decision yet</source>
+        <translation>还没有人读过它的管理器的决定</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/maker.cpp"/>
+        <source>WebSphere or Open Liberty</source>
+        <translation>WebSphere 或 Open Liberty</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_connection.cpp"/>
+        <source>there is no memory for a connection</source>
+        <translation>没有内存可用于建立连接</translation>
+    </message>
+    <message>
+        <source>the right to see other connections is missing, and without it nobody can tell whether the server does what it says: GRANT PROCESS ON *.* TO the user that you connect as</source>
+        <translation>缺少查看其他连接的权限，没有它就无法判断服务器是否言行一致：请对您连接所用的用户执行 GRANT PROCESS ON *.* TO</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>it is MySQL %1; Indoubt can look at PostgreSQL and MariaDB</source>
+        <translation>这是 MySQL %1；Indoubt 可以查看 PostgreSQL 和 MariaDB</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>MariaDB does not tell which branch has locked what: this is so for all that are prepared there</source>
+        <translation>MariaDB 不说明哪个分支锁定了什么：以上针对那里所有已准备的分支</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>its id cannot be read: %1</source>
+        <translation>无法读取它的标识：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>this server is a replica: settle the branch at its primary, or replication stops</source>
+        <translation>此服务器是副本：请在其主服务器上处理该分支，否则复制会停止</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>it is no longer prepared, and MariaDB does not remember how it ended</source>
+        <translation>它已不再处于已准备状态，而 MariaDB 不记得它如何结束</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>the connection was lost before anything was sent</source>
+        <translation>尚未发送任何内容，连接就断开了</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>it had changed nothing, and the server has dropped it</source>
+        <translation>它没有更改任何内容，服务器已将其丢弃</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>somebody else has settled it, and MariaDB does not remember how</source>
+        <translation>别人已经处理了它，而 MariaDB 不记得是如何处理的</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>the connection that prepared it is still open: its application may settle it itself</source>
+        <translation>准备它的连接仍然打开：其应用程序可能会自行处理</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>the server said OK, but could not be asked whether its transaction has ended: %1</source>
+        <translation>服务器答复 OK，但无法询问其事务是否已结束：%1</translation>
+    </message>
+    <message>
+        <source>the server said OK, and transaction %1 has ended</source>
+        <translation>服务器答复 OK，事务 %1 已结束</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>the server said OK, but it is still prepared</source>
+        <translation>服务器答复 OK，但它仍处于已准备状态</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>the server said OK and did nothing: its locks stay, and it will be prepared again after the server&apos;s next restart. The connection that prepared it was reset; end that connection, or restart the server, and settle it then</source>
+        <translation>服务器答复 OK 却什么也没做：它的锁仍在，服务器下次重启后它会再次处于已准备状态。准备它的连接曾被重置；请结束该连接或重启服务器，然后再处理</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>the answer was lost (%1), and the server could not be asked again</source>
+        <translation>答复已丢失（%1），且无法再次询问服务器</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>the answer was lost (%1). It is no longer prepared, and MariaDB does not remember how it ended: look at its data</source>
+        <translation>答复已丢失（%1）。它已不再处于已准备状态，而 MariaDB 不记得它如何结束：请查看其数据</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>it is still prepared: %1</source>
+        <translation>它仍处于已准备状态：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>the answer was lost (%1), and the server may still be at it</source>
+        <translation>答复已丢失（%1），服务器可能仍在处理</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/postgres_connection.cpp"/>
+        <source>no answer within %1 seconds</source>
+        <translation>%1 秒内没有答复</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>prepared transactions are switched off here (max_prepared_transactions = 0), so none can be stuck</source>
+        <translation>这里关闭了预备事务（max_prepared_transactions = 0），因此不会有事务滞留</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>PostgreSQL %1 can leave a branch that was being rolled back prepared after a crash, and then it could be committed: update to 15.20</source>
+        <translation>PostgreSQL %1 崩溃后可能使正在回滚的分支仍处于已准备状态，从而可能被提交：请升级到 15.20</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>this server is a replica: settle the branch at its primary</source>
+        <translation>此服务器是副本：请在其主服务器上处理该分支</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>only %1 or a superuser may settle it: connect as one of them, or %2</source>
+        <translation>只有 %1 或超级用户可以处理它：请以其中之一连接，或 %2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>transaction %1 is %2</source>
+        <translation>事务 %1 的状态：%2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>it is no longer prepared, and the server does not remember how transaction %1 ended</source>
+        <translation>它已不再处于已准备状态，而服务器不记得事务 %1 如何结束</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/attached.cpp"/>
+        <source>no decisions are read in %1</source>
+        <translation>没有在 %1 中读取决定</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/typed_passwords.cpp"/>
+        <source>it wants a password, and that of %1 stands in no file</source>
+        <translation>它要求密码，而 %1 的密码不在任何文件中</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/attaching.cpp"/>
+        <source>it is a replica: what is prepared belongs to its primary, and is settled there. Attach that one, too</source>
+        <translation>这是副本：已准备的事务属于它的主服务器，并在那里处理。请同时接入主服务器</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>the server answers in a way that is not known</source>
+        <translation>服务器的应答方式未知</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>GRANT PROCESS ON *.* TO %1 would show who waits for prepared branches</source>
+        <translation>GRANT PROCESS ON *.* TO %1 可以显示谁在等待已准备的分支</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>to settle it you need %1, or to connect as %2</source>
+        <translation>要处理它，您需要 %1，或以 %2 的身份连接</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>GRANT pg_read_all_stats TO %1 would show what other users&apos; sessions wait with</source>
+        <translation>GRANT pg_read_all_stats TO %1 可以显示其他用户的会话在执行什么</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/drill_directory.cpp"/>
+        <source>%1 cannot be locked</source>
+        <translation>无法锁定 %1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/attached.cpp"/>
+        <source>&quot;%L1&quot; stands for a transaction manager here: call the server something else</source>
+        <translation>“%L1”在这里表示一个事务管理器：请给服务器另取名字</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>this server has been a replica, and nobody without the right to ask can tell whether it still is one: GRANT REPLICA MONITOR ON *.* TO %1</source>
+        <translation>这台服务器曾是副本，没有查询权限就无法知道它现在是否仍是副本：GRANT REPLICA MONITOR ON *.* TO %1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>connection %1 (%2 at %3) is still open and holds a prepared branch, perhaps this one: its application may settle it itself. If that has given up, end the connection: KILL %4. The branch stays prepared</source>
+        <translation>连接 %1（%2，来自 %3）仍然打开，并持有一个已准备的分支，可能就是这一个：其应用程序可能会自行了结。如果它已放弃，请结束该连接：KILL %4。该分支仍保持已准备状态</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>this server is a replica now: its primary knows how the branch ended</source>
+        <translation>这台服务器现在是副本：它的主服务器知道该分支如何结束</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>transaction %1 is about to end</source>
+        <translation>事务 %1 即将结束</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>without that file it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>
+        <translation>没有该文件，说明它尚未决定提交：待它停止或放弃后 ROLLBACK</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>without a record there it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>
+        <translation>那里没有记录，说明它尚未决定提交：待它停止或放弃后 ROLLBACK</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>the server said OK and was lost before that was on its disk: it may be prepared again</source>
+        <translation>服务器回答了 OK，但在写入其磁盘之前就失去了连接：该分支可能会再次处于已准备状态</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>the server said OK, but does not write its log: after a crash it would be prepared again</source>
+        <translation>服务器回答了 OK，却没有写入日志：崩溃后该分支会再次处于已准备状态</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/address.cpp"/>
+        <source>it says %1, and PostgreSQL knows no such parameter</source>
+        <translation>其中写有 %1，而 PostgreSQL 没有这个参数</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/address.cpp"/>
+        <source>its port is no number</source>
+        <translation>它的端口不是数字</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/address.cpp"/>
+        <source>it names no option file</source>
+        <translation>它没有指明选项文件</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/address.cpp"/>
+        <source>an @ stands behind the server&apos;s name, as it does if a password holds a / or a #. Leave the password out; an @ that belongs to a name is written as an escape</source>
+        <translation>服务器名之后出现了 @，密码中含有 / 或 # 时就会这样。请去掉密码；属于名称的 @ 要写成转义</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/address.cpp"/>
+        <source>it is no URI such as postgresql://USER@HOST:5432/DATABASE, with an escape for each @, / and percent sign of a name</source>
+        <translation>它不是 postgresql://USER@HOST:5432/DATABASE 这样的 URI；名称中的每个 @、/ 和百分号都要写成转义</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>the server said OK, and its transaction has ended</source>
+        <translation>服务器回答 OK，其事务已结束</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <source>the server said OK, but fewer transactions have ended there than branches have gone: this one may be prepared again after the server&apos;s next restart</source>
+        <translation>服务器回答 OK，但在那里结束的事务少于消失的分支：服务器下次重启后，该分支可能会再次处于已准备状态</translation>
+    </message>
+</context>
+<context>
+    <name>drill</name>
+    <message>
+        <location filename="../../backend/databases/drill_directory.cpp"/>
+        <source>no directory can be made in %1</source>
+        <translation>无法在 %1 中创建目录</translation>
+    </message>
+    <message>
+        <location filename="../../backend/drill/private_server.cpp"/>
+        <source>no port of this computer is free</source>
+        <translation>此计算机没有空闲端口</translation>
+    </message>
+    <message>
+        <location filename="../../backend/drill/private_server.cpp"/>
+        <source>PostgreSQL&apos;s server is not installed: apt install postgresql</source>
+        <translation>未安装 PostgreSQL 服务器：apt install postgresql</translation>
+    </message>
+    <message>
+        <location filename="../../backend/drill/private_server.cpp"/>
+        <source>MariaDB&apos;s server is not installed: apt install mariadb-server-core</source>
+        <translation>未安装 MariaDB 服务器：apt install mariadb-server-core</translation>
+    </message>
+    <message>
+        <location filename="../../backend/drill/private_server.cpp"/>
+        <source>%1 did not start: %2; it says why in %3</source>
+        <translation>%1 未能启动：%2；原因见 %3</translation>
+    </message>
+    <message>
+        <location filename="../../backend/drill/process.cpp"/>
+        <source>setpriv cannot be started: %1</source>
+        <translation>无法启动 setpriv：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/drill/process.cpp"/>
+        <source>%1 did not end within two minutes</source>
+        <translation>%1 在两分钟内没有结束</translation>
+    </message>
+</context>
+<context>
+    <name>types</name>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Transfer</source>
+        <translation>转账</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Top up</source>
+        <translation>充值</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>topped up</source>
+        <translation>已充值</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Withdraw</source>
+        <translation>提现</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>withdrawn from the wallet</source>
+        <translation>已从钱包提现</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Deposit</source>
+        <translation>存款</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>deposited</source>
+        <translation>已存入</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Cash</source>
+        <translation>取现</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>paid out in cash</source>
+        <translation>已付现金</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Authorise a card</source>
+        <translation>银行卡预授权</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>authorised</source>
+        <translation>已预授权</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Capture</source>
+        <translation>请款</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>captured</source>
+        <translation>已请款</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Capture a part</source>
+        <translation>部分请款</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>captured in part</source>
+        <translation>已部分请款</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Release</source>
+        <translation>解除预授权</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>released</source>
+        <translation>已解除</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Refund</source>
+        <translation>退款</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>refunded</source>
+        <translation>已退款</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Return</source>
+        <translation>退汇</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>returned</source>
+        <translation>已退汇</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Fee</source>
+        <translation>收费</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>charged</source>
+        <translation>已收费</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Correct</source>
+        <translation>更正</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>corrected</source>
+        <translation>已更正</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/fill.cpp"/>
+        <source>nothing is left of the payment that it continues</source>
+        <translation>它接续的支付已无余额</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/fill.cpp"/>
+        <source>only %1 is left of the payment that it continues</source>
+        <translation>它接续的支付只剩 %1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <location filename="../../backend/types/fill.cpp"/>
+        <source>%1 continues a payment: say which</source>
+        <translation>%1 接续一笔支付：请说明是哪一笔</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/fill.cpp"/>
+        <source>%1: say who pays</source>
+        <translation>%1：请说明付款方</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/fill.cpp"/>
+        <source>%1: say who is paid</source>
+        <translation>%1：请说明收款方</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/fill.cpp"/>
+        <source>the payment that it continues was made in %1, not in %2</source>
+        <translation>它接续的支付以 %1 支付，而不是 %2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/fill.cpp"/>
+        <source>%1 takes all that is left: leave out the amount</source>
+        <translation>%1 取走全部余额：请不要写金额</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/fill.cpp"/>
+        <source>a payment moves more than nothing</source>
+        <translation>支付金额必须大于零</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/fill.cpp"/>
+        <source>%1 has a sum in %2, and this payment is in %3</source>
+        <translation>%1 含有以 %2 计的金额，而这笔支付以 %3 计</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/fill.cpp"/>
+        <source>the amount is too large</source>
+        <translation>金额太大</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/fill.cpp"/>
+        <source>%1: the fees are more than %2</source>
+        <translation>%1：手续费超过 %2</translation>
     </message>
 </context>
 </TS>

@@ -13,6 +13,7 @@
 #include "feed/cause_words.h"
 #include "support/test_main.h"
 #include "theme/theme.h"
+#include "view/script.h"
 #include "widgets/cards.h"
 #include "widgets/data_table.h"
 #include "widgets/filter_field.h"
@@ -112,6 +113,41 @@ class DeskChoiceTest : public QObject {
             QCOMPARE(all.selection->xid(), cause.node == base::NodeId::of("A") ? atA : atB);
             QCOMPARE(feed::filterOf(all.context(), feed::keyOf(cause)), QStringLiteral("cause:") + feed::qs(cause.place()));
         }
+    }
+
+    // The first of them is forgotten, and what is left began later: it said "Nothing waits for this cause any more".
+    void forced_outcomes_stay_listed_when_the_first_of_them_is_forgotten() {
+        Script s;
+        for (const std::uint64_t number : {1, 2}) s.all_yes(s.xid(number), s.payment("INV-" + std::to_string(number)));
+        s.crash(s.T);
+        for (const std::uint64_t number : {1, 2}) {
+            s.wait_ns(3'000'000'000);
+            s.force(s.xid(number), s.payment("INV-" + std::to_string(number)), s.A, events::Outcome::commit);
+        }
+        Surroundings all;
+        all.show(Trace{std::exchange(s.log, {}), {}, 0});
+        Desk desk(all);
+        const auto forced = [&] {
+            for (const auto& cause : all.feed->view().causes(all.feed->nowHlc()))
+                if (cause.kind == view::Cause::Kind::heuristic) return cause;
+            return view::Cause();
+        };
+        QCOMPARE(forced().payments.size(), std::size_t(2));
+        const QString opened = feed::keyOf(forced());
+        all.context().navigator->openCause(opened);
+        QCOMPARE(desk.model->rowCount(), 2);
+        s.forget(s.xid(1), s.A);
+        all.show(Trace{std::exchange(s.log, {}), {}, 0});
+        QCOMPARE(forced().payments, std::vector{s.xid(2)});
+        const auto listed = [&] {  // beside the first, which keeps its row while it is selected
+            for (int row = 0; row < desk.model->rowCount(); ++row)
+                if (desk.model->xidAt(row) == s.xid(2)) return true;
+            return false;
+        };
+        QTRY_VERIFY(listed());
+        // Its card is still the one that was chosen.
+        QCOMPARE(feed::keyOf(forced()), opened);
+        QVERIFY(desk.place.findChild<widgets::CauseCard*>(QStringLiteral("deskCause.") + opened));
     }
 
     // Else it would go to whatever comes first in the window, with a ring around it.

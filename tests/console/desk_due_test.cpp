@@ -43,6 +43,7 @@ class DeskDueTest : public QObject {
         QCOMPARE(due(-2), QStringLiteral("21:30"));
         QCOMPARE(due(24 * 11), QStringLiteral("28 Dec"));
         QCOMPARE(feed::dueText(night + 2 * hour, night, feed::Zone::Utc), QStringLiteral("01:30"));
+        QCOMPARE(feed::hourText(night + 24 * 5 * hour, night, feed::Zone::Utc), QStringLiteral("22 Dec, 23:30"));
     }
 
     // "Call her back once it is settled": the Desk still says so when the time has come.
@@ -102,6 +103,42 @@ class DeskDueTest : public QObject {
         place.activate();
         QTRY_COMPARE(list->belonging(), 0);
         QVERIFY(!due->isVisible());
+    }
+
+    // What somebody was promised has an hour, also on another day; and the payment's own time is no reminder.
+    void the_hour_of_a_reminder_stands_in_the_list_too() {
+        constexpr std::int64_t day = 24 * 3'600'000'000'000;
+        for (const std::int64_t dueIn : {std::int64_t{0}, 2 * day}) {
+            Script s;
+            auto payment = std::make_shared<events::Payment>(*s.payment("INV-2051"));
+            if (dueIn != 0) payment->due_at_ns = s.now + dueIn;
+            s.all_yes(s.xid(1), payment);
+            events::Record record;
+            record.kind = RecordKind::order;
+            record.forced = true;
+            record.xid = s.xid(1);
+            events::OperatorNote order{"ana", "she calls back", "", "note", "", 0};
+            const std::int64_t again = order.look_again_ns = s.now + 5 * day;
+            record.order = std::make_shared<events::OperatorNote>(std::move(order));
+            s.append(s.T, std::move(record));
+            s.sync(s.T);
+            s.crash(s.T);
+            s.wait_ns(5'000'000'000);
+            s.ask(s.xid(1), s.A);
+            Surroundings all;
+            all.show(Trace{s.log, s.xid(1), 0});
+            desk::DeskPlace place(all.context());
+            place.resize(1368, 828);
+            place.show();
+            place.activate();
+            const auto* list = place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"))->model();
+            QTRY_COMPARE(list->rowCount(), 1);
+            const auto now = all.feed->nowHlc();
+            const auto zone = all.context().session->zone();
+            QCOMPARE(list->index(0, desk::QueueModel::Due).data(Qt::ToolTipRole).toString(),
+                     dueIn != 0 ? feed::dueText(payment->due_at_ns, now, zone)
+                                : QStringLiteral("look at it again: %1").arg(feed::hourText(again, now, zone)));
+        }
     }
 
     // In the room that the design gives the queue, and beside it the evidence.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // A payment that ends while somebody is about to press a button for it: the next Enter does no harm, and Tab goes on from there.
 #include <QClipboard>
 #include <QPushButton>
@@ -38,6 +38,25 @@ class DeskFocusTest : public QObject {
         QCOMPARE(console.context().selection->xid(), paid->xid);
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         QVERIFY2(console.find<QWidget>(QStringLiteral("advicePane"))->isAncestorOf(QApplication::focusWidget()), qPrintable(focused()));
+    }
+    // Who has written down what the customer was told goes on by key from there.
+    void after_telling_the_customer_the_keys_go_on_beside_it() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(console.client().add_fault("drop COMMIT from T to B always", "test").ok());
+        const auto paid = console.client().submit(tests::story_payment("FOCUS-2"), std::nullopt, client::Wait::decided);
+        QVERIFY(paid.ok());
+        console.context().navigator->openPayment(QStringLiteral("desk"), paid->xid);
+        const auto told = [&] { return console.find<QPushButton>(QStringLiteral("toldCustomer")); };
+        QTRY_VERIFY_WITH_TIMEOUT(told() && told()->isEnabled(), 10'000);
+        told()->setFocus(Qt::TabFocusReason);
+        QTest::keyClick(told(), Qt::Key_Return);
+        QCOMPARE(focused(), QStringLiteral("customerTold"));  // where Enter does nothing
+        QTRY_VERIFY(console.text(QStringLiteral("customerTold")).contains(QStringLiteral("told them")));
+        QCOMPARE(focused(), QStringLiteral("customerTold"));
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        const auto* advice = console.find<QWidget>(QStringLiteral("advicePane"));
+        QVERIFY2(advice->isAncestorOf(QApplication::focusWidget()) && QApplication::focusWidget() != told(), qPrintable(focused()));
     }
 };
 

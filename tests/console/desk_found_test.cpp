@@ -244,6 +244,30 @@ class DeskFoundTest : public QObject {
         QTRY_COMPARE(chosen.size(), std::size_t{told + shown});
     }
 
+    // Another customer's payment stayed open beside it, until Enter was pressed twice.
+    void the_only_one_that_is_found_is_opened() {
+        QueuesPane pane(m_parts->context, nullptr);
+        pane.resize(360, 800);
+        pane.show();
+        const auto& open = [this]() -> const base::Xid& { return m_parts->selection.xid(); };
+        m_parts->selection.selectPayment(m_script.xid(told + 1));
+        pane.setFilter(QStringLiteral("ref:NEW-777"));
+        QTRY_COMPARE((pane.refresh(), open()), m_script.xid(777));
+        QCOMPARE(pane.table()->currentIndex().row(), 0);
+        pane.setFilter(QStringLiteral("ref:OLD-7"));  // OLD-70 to OLD-79, too
+        QTRY_VERIFY((pane.refresh(), pane.model()->settled() && pane.model()->belonging() > 1));
+        QCOMPARE(open(), m_script.xid(777));
+        // Whoever has chosen another one by the time that the logs have answered keeps that.
+        m_cluster->slow = true;
+        pane.setFilter(QStringLiteral("ref:NEW-778"));
+        QTRY_COMPARE((pane.refresh(), pane.model()->matching()), std::size_t{1});
+        QVERIFY(!pane.model()->settled());
+        m_parts->selection.selectPayment(m_script.xid(told + 2));
+        m_cluster->slow = false;
+        QTRY_VERIFY((pane.refresh(), pane.model()->settled()));
+        QCOMPARE(open(), m_script.xid(told + 2));
+    }
+
     // Whoever gives an order for all of them reads its results for those, whatever has ended meanwhile.
     void those_that_an_order_was_given_for_stay_chosen() {
         constexpr std::uint64_t stuck = 30, over = 10;

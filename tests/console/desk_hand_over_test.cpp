@@ -241,11 +241,30 @@ class DeskHandOverTest : public QObject {
         QCOMPARE(whose(next)->currentIndex(), int(desk::Whose::All));
         QCOMPARE(references(next).size(), 3);
         QVERIFY(!m_fed.selection().xid().empty());
-        // Whoever asks for Mine now is told that there is none.
+        QCOMPARE(QSettings().value(QStringLiteral("desk/whose")).toInt(), int(desk::Whose::Mine));  // as somebody chose it
+        // Whoever asks for Mine now is told that there is none, also when they come back to the Desk.
         m_fed.selection().clear();
         whose(next)->setCurrentIndex(int(desk::Whose::Mine));
         emit m_fed.feed().secondPassed();
         QCOMPARE(whose(next)->currentIndex(), int(desk::Whose::Mine));
+        next.activate();
+        QCOMPARE(whose(next)->currentIndex(), int(desk::Whose::Mine));
+    }
+
+    // Orders are for the selected payment: the Desk puts no other in its place.
+    void a_settled_payment_stays_selected_though_nothing_is_mine() {
+        const auto refused =
+            m_fed.cluster().client().submit(tests::story_payment("REFUSED", 900'000'000, 10), std::nullopt, client::Wait::applied);
+        QVERIFY(refused.ok());
+        QVERIFY(m_fed.untilKnown(refused->xid, view::PaymentState::aborted));
+        QSettings().setValue(QStringLiteral("desk/whose"), int(desk::Whose::Mine));
+        m_fed.selection().selectPayment(refused->xid);
+        desk::DeskPlace place(m_fed.context());
+        place.resize(1224, 640);
+        place.show();
+        place.activate();
+        QCOMPARE(m_fed.selection().xid(), refused->xid);
+        QCOMPARE(place.findChild<QLabel*>(QStringLiteral("caseReference"))->text(), QStringLiteral("REFUSED"));
     }
 
     // Whatever queue is open; and who looks at one of them goes on with that.
@@ -344,8 +363,8 @@ class DeskHandOverTest : public QObject {
         const auto* claim = place.findChild<QWidget*>(QStringLiteral("claim"));
         QVERIFY2(claim->width() >= claim->sizeHint().width(), "the reference takes the room of the buttons");
         for (const auto* chip : std::as_const(chips)) {
-            QVERIFY2(chip->width() >= chip->sizeHint().width() && head->rect().contains(chip->geometry()),
-                     qPrintable(chip->accessibleName()));
+            QTRY_VERIFY2(chip->width() >= chip->sizeHint().width() && head->rect().contains(chip->geometry()),
+                         qPrintable(chip->accessibleName()));
             for (const auto* other : std::as_const(chips)) QVERIFY(other == chip || !other->geometry().intersects(chip->geometry()));
         }
     }

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // What people wrote on a payment stands in the Desk's History, also when the cluster and the console were started anew since.
 #include <QSettings>
 #include <QTableView>
 
 #include "desk/case_facts.h"
 #include "desk/desk_place.h"
-#include "desk/request_box.h"
 #include "events/lapse.h"
+#include "feed/reasons.h"
 #include "shell/language.h"
 #include "shell/parts.h"
 #include "support/live_cluster.h"
@@ -115,13 +115,25 @@ class DeskHistoryTest : public QObject {
         QCOMPARE(rows.front().cells[1].text, QStringLiteral("Ana Ruiz"));
         tell(events::note_of(events::Lapse{50, "T is up again"}));  // an earlier request: nothing else tells of its end
         QCOMPARE(console::desk::historyRows(told, parts.session, &request).size(), 2);
+        request.end = view::ForceRequest::End::declined;  // withdrawn since: that it had lapsed only this line tells
+        QCOMPARE(console::desk::historyRows(told, parts.session, &request).size(), 2);
     }
     void why_it_lapsed_is_told_in_chinese_too() {
         console::shell::speak(console::shell::Language::Chinese);
         const auto english = qScopeGuard([] { console::shell::speak(console::shell::Language::English); });
-        QCOMPARE(console::desk::factsText("C went down"), QStringLiteral("C 宕机了"));
-        QCOMPARE(console::desk::factsText("C was suspended"), QStringLiteral("C 曾被挂起"));
-        QCOMPARE(console::desk::factsText("T came back"), QStringLiteral("T 恢复了运行"));
+        events::Event event;
+        event.node = base::NodeId::of("A");
+        event.kind = events::EventKind::order;
+        events::Note given;
+        given.order = std::make_shared<const events::OperatorNote>(events::note_of(events::Lapse{50, "T came back"}));
+        event.payload = std::make_shared<const events::Note>(given);
+        const console::shell::Parts parts;
+        const auto rows = console::desk::historyRows({event}, parts.session, nullptr);
+        QCOMPARE(rows.front().cells[1].text, QStringLiteral("集群"));
+        QCOMPARE(rows.front().cells[4].text, QStringLiteral("T 恢复了运行"));
+        QCOMPARE(console::feed::factsText("C went down"), QStringLiteral("C 宕机了"));
+        QCOMPARE(console::feed::factsText("C was suspended"), QStringLiteral("C 曾被挂起"));
+        QCOMPARE(console::feed::factsText("T came back"), QStringLiteral("T 恢复了运行"));
     }
 };
 

@@ -41,10 +41,15 @@ class Orders : public FakeCluster {
         if (request.action == Action::deliver && slow) (void)m_asked.try_acquire_for(std::chrono::seconds(20));
         const std::lock_guard lock(m_mutex);
         m_taken.push_back(request);
+        if (const auto fails = std::exchange(m_fails, std::nullopt)) return *fails;
         return client::OrderReply{"done: A has booked what was decided; the damage there is compensated", {}};
     }
     std::atomic<bool> slow = false;  // a delivery takes until `answer()`
     void answer() { m_asked.release(); }
+    void fail(base::Error with) {  // once, the next order
+        const std::lock_guard lock(m_mutex);
+        m_fails = std::move(with);
+    }
     std::vector<client::OrderRequest> taken() const {
         const std::lock_guard lock(m_mutex);
         return m_taken;
@@ -54,6 +59,7 @@ class Orders : public FakeCluster {
     mutable std::mutex m_mutex;
     std::binary_semaphore m_asked{0};
     std::vector<client::OrderRequest> m_taken;
+    std::optional<base::Error> m_fails;
 };
 
 // A pane beside a cluster that takes every order.
@@ -214,7 +220,22 @@ class DeskOrdersTest : public QObject {
         QCOMPARE(here.cluster->taken().back().xid, meant);
     }
 
+    // What had no answer may be written down all the same, and is sent again as it was: then it is written once. What was refused is
+    // refused for good, by its key.
+    void a_note_that_is_not_recorded_stands_there_again_data() {
+        QTest::addColumn<QString>("lookAgain");
+        QTest::addColumn<base::Error>("error");
+        QTest::addColumn<bool>("same");
+        const base::Error late{base::ErrorCode::deadline_exceeded, "T has not written it down yet"};
+        QTest::newRow("late") << QString() << late << true;
+        QTest::newRow("late, with a time") << QStringLiteral("10 min") << late << true;
+        QTest::newRow("away") << QStringLiteral("10 min") << base::unavailable("T is down") << true;
+        QTest::newRow("refused") << QStringLiteral("10 min") << base::invalid_argument("reason: no card numbers") << false;
+    }
     void a_note_that_is_not_recorded_stands_there_again() {
+        QFETCH(QString, lookAgain);
+        QFETCH(base::Error, error);
+        QFETCH(bool, same);
         auto made = decidedNotTold();
         AtDesk here(*made);
         desk::CasePane pane(here.context(), nullptr);
@@ -226,19 +247,23 @@ class DeskOrdersTest : public QObject {
         QVERIFY(dialog);
         auto* words = dialog->findChild<QLineEdit*>(QStringLiteral("noteWords"));
         QTest::keyClicks(words, QStringLiteral("she calls back at six"));
+        QTest::keyClicks(dialog->findChild<QLineEdit*>(QStringLiteral("lookAgain")), lookAgain);
         const auto press = [&](const char* says) {
             QSignalSpy said(here.navigator.get(), &feed::Navigator::noticeRequested);
             dialog->actButton()->click();
             return QTest::qWaitFor([&] { return !said.isEmpty(); }, 5000) && said[0][0].toString().contains(QLatin1String(says));
         };
-        here.context().executor->setClient(nullptr);
+        here.cluster->fail(error);
         QVERIFY(press("Not recorded"));
         QVERIFY(dialog && dialog->isVisible());
         QCOMPARE(words->text(), QStringLiteral("she calls back at six"));
-        here.context().executor->setClient(here.cluster);
+        QTest::qWait(5);  // "10 min" from now is another time
         QVERIFY(press("in the log"));
-        QCOMPARE(here.cluster->taken().size(), std::size_t{1});
         QTRY_VERIFY(!dialog);
+        const auto taken = here.cluster->taken();
+        QCOMPARE(taken.size(), std::size_t{2});
+        QCOMPARE(taken[0].idempotency_key == taken[1].idempotency_key, same);
+        QCOMPARE(taken[0].look_again_ns == taken[1].look_again_ns, same);
     }
 
     // Whoever pressed it would wait for nothing.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // Two people at the Desk: one asks to force an outcome, the other finds it in a queue of its own, and approves it.
 #include <QAbstractButton>
 #include <QLabel>
@@ -147,13 +147,16 @@ class DeskSecondPersonTest : public QObject {
         QTRY_VERIFY(approve->isVisible() && approve->isEnabled());
         QTRY_VERIFY(!queue->isHidden());
         const auto* box = seat.find<console::desk::RequestBox>("requestBox");
-        QVERIFY(!box->nextStep());  // T can be started here, and that forces nothing
+        QCOMPARE(box->nextStep(), approve);  // whoever opened the request came for it, and no key is to start T
+        QVERIFY(box->hasSaferStep());        // T can be started here, and that forces nothing: it is the main button
         auto& session = seat.parts.session;
         session.setCluster(session.environment(), session.cluster(), false);
         seat.desk.activate();
-        QTRY_COMPARE(box->nextStep(), approve);  // to read a log, or to be told, settles nothing
+        QTRY_VERIFY(!box->hasSaferStep());  // to read a log, or to be told, settles nothing
+        QCOMPARE(box->nextStep(), approve);
         session.setCluster(session.environment(), session.cluster(), true);
         const QString words = seat.find<QLabel>("requestWords")->text();
+        QVERIFY2(words.contains(QStringLiteral("Above 100.00 EUR it takes two people.")), qPrintable(words));
         QVERIFY2(words.contains(QStringLiteral("the customer waits")) && words.contains(QStringLiteral("Ticket: CASE-77")) &&
                      words.contains(QStringLiteral("A prepared")) && words.contains(QStringLiteral("T down")),
                  qPrintable(words));
@@ -215,6 +218,48 @@ class DeskSecondPersonTest : public QObject {
             if (label->isVisible()) words << label->text();
         QVERIFY2(words.join(u'\n').contains(QStringLiteral("another request")), qPrintable(words.join(u'\n')));
         QVERIFY(cluster.show(xid)->branch(NodeId::of("A"))->in_doubt());
+
+        // She takes it back herself: nobody has declined anything.
+        QVERIFY(ana(events::OrderKind::decline_request).ok());
+        const auto* title = seat.find<QLabel>("requestTitle");
+        QTRY_COMPARE(title->text(), QStringLiteral("Ana Ruiz has withdrawn the request to force COMMIT at Hafenbank."));
+    }
+    // She withdrew one request and made another: once that is approved, "withdrawn" no longer stands beside what was forced.
+    void what_was_said_of_one_request_goes_with_the_next() {
+        tests::LiveCluster cluster;
+        const base::Xid xid = in_doubt_above_the_amount(cluster, "AGAIN");
+        QVERIFY(!xid.empty());
+        const auto order = [&](client::Action action, const char* actor) {
+            client::OrderRequest request;
+            request.xid = xid;
+            request.action = action;
+            if (action == client::Action::force_rollback) request.branch = NodeId::of("A");
+            request.actor = actor;
+            request.reason = "the customer waits";
+            request.idempotency_key = console::feed::newKey();
+            return cluster.client().order(request).ok();
+        };
+        QVERIFY(!order(client::Action::force_rollback, "Ana Ruiz"));
+        Seat seat(cluster);
+        QVERIFY(seat.ready());
+        seat.parts.selection.selectPayment(xid);
+        QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return t.to_approve(); }));
+        auto* withdraw = seat.find<QPushButton>("decline");
+        QTRY_VERIFY(withdraw->isVisible() && withdraw->isEnabled());
+        withdraw->click();
+        auto* dialog = seat.desk.findChild<console::desk::AnswerDialog*>();
+        QVERIFY(dialog);
+        QTest::mouseClick(dialog->findChild<QPushButton*>(QStringLiteral("answerConfirm")), Qt::LeftButton);
+        const auto* result = seat.find<QLabel>("adviceResult");
+        QTRY_VERIFY(result->isVisible() && result->text().contains(QStringLiteral("withdrawn")));
+        QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return t.request->end == view::ForceRequest::End::declined; }));
+        QVERIFY(result->isVisible());
+
+        QVERIFY(!order(client::Action::force_rollback, "Ana Ruiz"));
+        QVERIFY(order(events::OrderKind::approve_request, "Ben Roth"));
+        QVERIFY(
+            seat.sees(xid, [](const view::Transaction& t) { return t.branch(NodeId::of("A"))->heuristic == events::Heuristic::rollback; }));
+        QVERIFY2(!result->isVisible(), qPrintable(result->text()));
     }
     // Whoever presses the button knows that it only asks, and whom; what came of it is said once, and has room.
     void who_forces_above_the_set_amount_is_told_beforehand_that_it_is_asked_for() {
@@ -255,8 +300,9 @@ class DeskSecondPersonTest : public QObject {
         QTRY_VERIFY(!dialog.isVisible());
         QCOMPARE(notices.size(), 1);
         const QString notice = notices[0][0].toString();
-        QVERIFY2(notice.startsWith(QStringLiteral("The request is made")) && notice.contains(QStringLiteral("you, as somebody else")) &&
-                     notice.contains(QStringLiteral("A prepared")) && notice.contains(QStringLiteral("T down")),
+        QVERIFY2(notice.startsWith(QStringLiteral("The request for ASK is made")) &&
+                     notice.contains(QStringLiteral("you, as somebody else")) && notice.contains(QStringLiteral("A prepared")) &&
+                     notice.contains(QStringLiteral("T down")),
                  qPrintable(notice));
         QVERIFY(!notices[0][1].toBool());
         seat.parts.selection.selectPayment(*xid);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A cause has a sentence, which the command line prints too (view/cause_text.h), and the console's card a short title. Both tell the same.
+#include <algorithm>
 #include <map>
 
 #include "console/timeline_scenes.h"
@@ -35,6 +36,20 @@ Cause causeOf(Cause::Kind kind, const char* node = "B") {
 class FeedCauseWordsTest : public QObject {
     Q_OBJECT
   private slots:
+    // "95 payments in all" beside "in doubt > 2 s: 110": the others had been answered just now.
+    void a_number_that_counts_more_than_the_causes_says_so() {
+        tests::Script s;
+        const std::int64_t second = 1'000'000'000;
+        s.all_yes(s.xid(1), s.payment("INV-1"));
+        s.wait_ns(3 * second);
+        const view::View view = tests::fold(s.log);
+        QCOMPARE(console::feed::stuckText(view, view.causes(s.now), s.now), QStringLiteral("in doubt > 2 s"));
+        s.decide_commit(s.xid(1));
+        const view::View later = tests::fold(s.log);
+        QCOMPARE(console::feed::heldUp(later.causes(s.now)), std::size_t(0));
+        QCOMPARE(console::feed::stuckText(later, later.causes(s.now), s.now), QStringLiteral("in doubt > 2 s, 1 gets on"));
+    }
+
     void title_and_sentence_of_each_kind_tell_the_same() {
         using Kind = Cause::Kind;
         tests::Script s;
@@ -48,6 +63,8 @@ class FeedCauseWordsTest : public QObject {
         cut.peer = base::NodeId::of("C");
         Cause both_ways = cut;
         both_ways.both_ways = true;
+        Cause slow = causeOf(Kind::not_known, "T");
+        slow.said = "payments take 912 ms, usually 11 ms";
         rule.rule = "Slow banks";
         rule.said = "7 payments took longer than 10 s";
         Cause lost_vote = causeOf(Kind::not_delivered), missed_vote = causeOf(Kind::not_delivered, "T");
@@ -68,6 +85,7 @@ class FeedCauseWordsTest : public QObject {
                                     {causeOf(Kind::damage), "Damage", "contradicts the decision"},
                                     {causeOf(Kind::lost_records), "Records of B lost", "%1 has lost its records"},
                                     {causeOf(Kind::not_known), "Cause not known", "not known"},
+                                    {slow, "Payments slow", "not known who is slow: payments take 912 ms"},
                                     {rule, "Slow banks", "Slow banks: 7 payments"}};
         // What was mended and is still waited for; and what is over.
         for (auto [kind, title, sentence] : {std::tuple{Kind::node_down, "B back", "%1 is back"},
@@ -113,6 +131,69 @@ class FeedCauseWordsTest : public QObject {
         };
         QVERIFY2(!remark(false).contains(QStringLiteral("forced, and")), qPrintable(remark(false)));
         QCOMPARE(remark(true), QStringLiteral("1 was forced, and may turn out to be damage."));
+    }
+
+    // "2 also wait for T - B" stood on one card, and "nothing waits" on that of the link.
+    void a_link_that_payments_wait_for_besides_says_so() {
+        tests::Script s;
+        events::Note rule;
+        rule.text = "cut T and B";
+        rule.count = 7;
+        s.note(events::EventKind::fault_on, s.T, {}, rule);
+        s.all_yes(s.xid(1), s.payment("INV-1"));
+        s.decide_commit(s.xid(1));
+        s.wait_ns(3'000'000'000);
+        s.ask(s.xid(1), s.A);
+        const auto size = [&s] {
+            const view::View view = tests::fold(s.log);
+            for (const Cause& cause : view.causes(s.now))
+                if (cause.kind == Cause::Kind::cut_link) return feed::headOf(view, cause, s.now, *tests::Surroundings().session).size;
+            return QString();
+        };
+        QVERIFY2(size().startsWith(QStringLiteral("1 payment")), qPrintable(size()));
+        s.crash(s.T);
+        s.wait_ns(3'000'000'000);
+        QCOMPARE(size(), QStringLiteral("nothing waits for it alone"));
+    }
+
+    // Every COMMIT to A is lost, and A was down: "Try again now" led nowhere, for the fault was still on.
+    void who_is_back_is_tried_again_in_vain_while_a_fault_is_on() {
+        tests::Script s;
+        const auto pay = s.payment("INV-1");
+        events::Note rule;
+        rule.text = "drop COMMIT to A always";
+        rule.count = 7;
+        s.note(events::EventKind::fault_on, s.T, {}, rule);
+        s.all_yes(s.xid(1), pay);
+        s.decide_commit(s.xid(1));
+        for (const auto node : {s.B, s.C}) s.take_commit(s.xid(1), pay, node, s.send_decision(s.xid(1), node, events::MessageKind::commit));
+        s.wait_ns(3'000'000'000);
+        const auto words = [&s] {
+            const view::View view = tests::fold(s.log);
+            for (const Cause& cause : view.causes(s.now))
+                if (cause.kind == Cause::Kind::node_down) return feed::wordsOf(view, cause, s.now, *tests::Surroundings().session);
+            return feed::CauseWords();
+        };
+        const auto offers = [](const feed::CauseWords& said, const char* command) {
+            return std::any_of(said.steps.begin(), said.steps.end(),
+                               [&](const auto& step) { return step.command == QLatin1String(command); });
+        };
+        s.crash(s.A);
+        s.wait_ns(1'000'000'000);
+        const auto down = words();
+        QCOMPARE(down.best, QStringLiteral("Best next step: bring A back."));
+        QVERIFY2(down.remark.contains(QStringLiteral("A fault is on")), qPrintable(down.remark));
+        QVERIFY(offers(down, "node.restart.A") && offers(down, "fault.clear"));
+        s.restart(s.A);
+        s.wait_ns(1'000'000'000);
+        const auto back = words();
+        QVERIFY2(back.title.startsWith(QStringLiteral("A back")), qPrintable(back.title));
+        QCOMPARE(back.best, QStringLiteral("Best next step: heal all."));
+        QVERIFY2(back.remark.startsWith(QStringLiteral("A fault is on")), qPrintable(back.remark));
+        QVERIFY(offers(back, "fault.clear") && !offers(back, "cause.retry"));
+        s.note(events::EventKind::fault_off, s.T, {}, rule);
+        s.wait_ns(100'000'000);
+        QVERIFY(offers(words(), "cause.retry"));
     }
 };
 

@@ -173,7 +173,7 @@ class FeedInvariantsTest : public QObject {
         if (opened.size() == 1) QCOMPARE(opened.front().at(0).toString(), QStringLiteral("timeline"));
     }
 
-    void the_list_tells_all_twenty() {
+    void the_list_tells_all_of_them() {
         tests::FedCluster fed;
         QVERIFY(fed.start(TraceLevel::all));
         feed::PaymentInvariants one(fed.context());
@@ -213,7 +213,7 @@ class FeedInvariantsTest : public QObject {
         badge.openSheet();
         QStringList said;
         for (const auto* label : window.findChild<feed::InvariantsSheet*>()->findChildren<QLabel*>()) said << label->text();
-        QVERIFY2(said.contains(QStringLiteral("4 of 20 invariants hold, 3 as far as traced, 12 not exercised")), qPrintable(said.join(u'|')));
+        QVERIFY2(said.contains(QStringLiteral("4 of 25 invariants hold, 3 as far as traced, 12 not exercised")), qPrintable(said.join(u'|')));
     }
 
     void every_payment_is_judged_or_counted_though_old_events_are_folded_away() {

@@ -69,6 +69,20 @@ class FeedOlderTest : public QObject {
         QVERIFY(m_older->found().empty() && !m_older->asked());
     }
 
+    // It went on saying that T is not up, minutes after it was.
+    void a_log_that_could_not_be_asked_is_asked_again_once_it_can() {
+        m_cluster->one_is_down = true;
+        m_older->ask({});
+        m_older->want(30);
+        QTRY_VERIFY(m_older->words().contains(QStringLiteral("T is not up")));
+        QTRY_VERIFY(!m_older->searching());
+        const std::size_t found = m_older->found().size();
+        m_cluster->one_is_down = false;
+        QTRY_VERIFY_WITH_TIMEOUT(m_older->words().isEmpty(), 10'000);
+        QVERIFY(m_older->found().size() >= found);  // none is listed twice, and none goes
+        for (std::size_t i = 0; i < found; ++i) QCOMPARE(m_older->found()[i]->xid.counter, 300 - i);
+    }
+
     void what_is_still_being_indexed_is_said_and_found_a_moment_later() {
         m_cluster->indexed_hlc = tests::Script::epoch;
         m_older->ask(QStringLiteral("ref:NEW"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // The daemon was started anew and has told nobody of yesterday: the console finds it on disk.
 #include <QtTest>
 

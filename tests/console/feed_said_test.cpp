@@ -6,6 +6,10 @@
 
 #include "commit/machine.h"
 #include "console/english_left.h"
+#include "events/alert.h"
+#include "events/lapse.h"
+#include "events/second_person.h"
+#include "feed/reasons.h"
 #include "log/facts.h"
 #include "shell/language.h"
 #include "simulation/seed.h"
@@ -35,6 +39,23 @@ class FeedSaidTest : public QObject {
   private slots:
     void init() { console::shell::speak(Language::Chinese); }
     void cleanup() { console::shell::speak(Language::English); }
+
+    // The audit lists when a rule rang, and that is nobody's own word.
+    void what_a_rule_says_is_said_too() {
+        const events::OperatorNote rang = events::note_of(events::Alert{"Spät", 1'700'000'000'000'000'000, true, "63 % of 412 payments were refused within 5 min", "is:refused"});
+        for (const QString& shown : {console::feed::orderText(rang.action), console::feed::actorText(rang.actor, rang.action),
+                                     console::feed::reasonText(rang.actor, rang.action, rang.reason).remove(QStringLiteral("is:refused"))})
+            QVERIFY2(tests::englishLeft(shown).isEmpty(), qPrintable(shown));
+        const QString refused =
+            console::feed::reasonText("ana", events::refused_action("force ROLLBACK at A"), "no vote from C within 2000 ms");
+        QVERIFY2(tests::englishLeft(refused).isEmpty(), qPrintable(refused));  // so the service said, and no person
+        const events::OperatorNote lapse = events::note_of(events::Lapse{1, "T came back"});
+        QCOMPARE(console::feed::actorText(lapse.actor, lapse.action), QStringLiteral("集群"));
+        QCOMPARE(console::feed::reasonText(lapse.actor, lapse.action, lapse.reason), QStringLiteral("T 恢复了运行"));
+        for (const char* order : {"add person ana: act, approve", "set person ben: administer", "add person ben: look only"})
+            QCOMPARE(tests::englishLeft(console::feed::orderText(order)), QStringList{QString::fromLatin1(order).mid(11, 3)});
+        QVERIFY(console::feed::reasonText("ana", "note", "alert").contains(QStringLiteral("alert")));
+    }
 
     void sentences_are_said_whole_data() {
         QTest::addColumn<QString>("english");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // The page Audit of the Log: who did what, when and why, as a person finds, sorts, filters and exports it.
 #include <QAbstractItemModelTester>
 #include <QHeaderView>
@@ -225,6 +225,11 @@ class LogAuditTest : public QObject {
         QTRY_COMPARE(waiting, 1);
         model->setHeld(false);
         QTRY_COMPARE(table->model()->rowCount(), 4);
+        // Closed while the rows are put into another order: it is closed after that, too.
+        model->setSort({});
+        for (int row = 0; row < model->rowCount(); ++row)
+            if (model->isHead(row)) model->toggle(row);
+        QTRY_COMPARE(model->rowCount(), 2);
     }
 
     void who_pays_by_hand_is_named_and_generated_payments_are_not() {

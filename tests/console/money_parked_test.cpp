@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // Payments that wait for their day: chosen under New payment, listed by day with their sums, withdrawn with a reason.
 #include <QAbstractItemModelTester>
 #include <QDateEdit>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=180 serial
+// ctest: timeout=180
 // A payment file in the console, from the drop to the status report: shown before it pays, paid once.
 #include <QDir>
 #include <QHeaderView>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=240 serial
+// ctest: timeout=240
 // A payment file with every kind of row, and the payments that wait for their day: in both themes, both languages and every size no text
 // is cut and no list has to scroll sideways. With INDOUBT_SHOTS the pictures are kept.
 #include <QScrollBar>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // What a payment file leaves open is asked with both readings in full, and the answer is what is then paid.
 #include "console/pay_files.h"
 #include "pay/file_run.h"

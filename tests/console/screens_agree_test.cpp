@@ -99,7 +99,8 @@ class ScreensAgreeTest : public QObject {
         QMap<QString, int> found;
         const auto* verdicts = desk.findChild<widgets::DataTable*>(QStringLiteral("manyVerdicts"))->model();
         for (int row = 0; row < verdicts->rowCount(); ++row)
-            found[verdicts->index(row, 0).data().toString()] += verdicts->index(row, 1).data().toInt();
+            if (const QString verdict = verdicts->index(row, 0).data().toString(); !verdict.isEmpty())  // else a reason goes on there
+                found[verdict] += verdicts->index(row, 1).data().toInt();
         return found;
     }
 
@@ -133,6 +134,32 @@ class ScreensAgreeTest : public QObject {
         QVERIFY2(!words.contains(QStringLiteral("safe")), qPrintable(words));
         const QString advice = desk.place.findChild<widgets::TextLabel*>(QStringLiteral("manyAdvice"))->text();
         QVERIFY2(advice.endsWith(QStringLiteral("bring C, T back.")), qPrintable(advice));
+    }
+
+    // Drawing takes its time, and meanwhile more payments are stuck: the badge said 95, the alert 92 and the card 91.
+    void parts_that_are_drawn_one_after_the_other_count_the_same() {
+        Script s(false);
+        s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000 - 6 * second;
+        s.start();
+        events::Note rule;
+        rule.text = "cut T and B";
+        rule.count = 7;
+        s.note(EventKind::fault_on, s.T, {}, rule);
+        for (std::uint64_t open = 1; open <= 300; ++open) {
+            const auto pay = s.payment("INV-" + std::to_string(open));
+            s.begin(s.xid(open), pay);
+            s.prepare_all(s.xid(open), pay);
+            for (const auto node : {s.A, s.C}) s.vote_yes(s.xid(open), pay, node);
+            s.wait_ns(20'000'000);
+        }
+        Surroundings all;
+        all.show(Trace{s.log, {}, 0});
+        Open<watch::WatchPlace> watch(all);
+        const auto badge = feed::heldUp(all.feed->causes());
+        QTest::qSleep(300);
+        QCOMPARE(feed::heldUp(all.feed->newestCauses()), badge);
+        QCOMPARE(all.feed->view().counters(all.feed->nowHlc()).stuck, all.feed->newest().counters(all.feed->liveHlc()).stuck);
+        QTRY_VERIFY(feed::heldUp(all.feed->causes()) > badge);  // with the next turn they count anew
     }
 
     void the_desk_names_those_that_are_undetermined() {

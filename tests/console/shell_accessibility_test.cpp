@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // Whoever cannot see the window is told what every part of it is: everything that takes the focus, or a press, has a name.
 #include <QAbstractButton>
 #include <QAccessible>

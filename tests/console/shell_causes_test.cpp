@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=180 serial
+// ctest: timeout=180
 // More causes than the Desk has room for: each leads to its payments as one selection, from the Desk and from Watch, by mouse and by keys.
 #include <QMenu>
 #include <QPushButton>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // A cluster that has gone leaves no tick behind: the window says so over every place, and nothing pretends to be of now.
 #include <QLabel>
 #include <QPushButton>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // Ctrl+K finds a command by its name in either language, whichever the console speaks, and by what people call it. Enter runs what acts on
 // a node, a fault or money by its name alone.
 #include <QListView>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // What hands do to the whole window: a look at another place chooses nothing, the palette finds actions by their names, closing
 // asks while payments are in doubt.
 #include <QListView>

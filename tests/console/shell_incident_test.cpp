@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which stretch the report of an incident proposes, by what was told of nodes and links.
+#include "events/alert.h"
+#include "events/test_alert.h"
 #include "shell/incident_span.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
@@ -31,6 +33,30 @@ class ShellIncidentTest : public QObject {
         const auto span = incidentAt(troublesOf(marks, newest, 5000 * 1'000'000'000LL), second * 1'000'000'000LL);
         return span ? QStringLiteral("%1-%2").arg(span->from_hlc / 1'000'000'000).arg(span->until_hlc / 1'000'000'000)
                     : QStringLiteral("none");
+    }
+    // T and B write down that a payment begins, or how it ends.
+    static void tell(view::View& newest, int second, std::uint64_t payment, bool ends) {
+        const auto number = static_cast<std::uint64_t>(second) * 10 + payment;
+        for (const char* node : {"T", "B"}) {
+            auto record = std::make_shared<events::Record>();
+            record->kind = ends ? events::RecordKind::decision : node[0] == 'T' ? events::RecordKind::begin : events::RecordKind::prepared;
+            record->coordinator = node[0] == 'T';
+            record->outcome = ends ? events::Outcome::commit : events::Outcome::none;
+            record->xid = {base::NodeId::of("T"), 1, payment};
+            record->enrolled = {{base::NodeId::of("B"), true, 1}};
+            record->protocol = {"2pc-pa", false};
+            record->payment = tests::transfer("INV-" + std::to_string(payment), "B", "B-1", "B", "B-2", 100);
+            events::Event event = mark(second, EventKind::append, node);
+            event.incarnation = 1;
+            event.seq = event.lsn = number;
+            event.xid = record->xid;
+            event.payload = events::RecordPtr(std::move(record));
+            newest.fold(event);
+            event = mark(second, EventKind::sync, node);
+            event.incarnation = 1;
+            event.seq = event.lsn = number;
+            newest.fold(event);
+        }
     }
 
   private slots:
@@ -126,35 +152,9 @@ class ShellIncidentTest : public QObject {
     // B did not hear of a decision for a minute, and no node went down for that.
     void a_long_wait_that_is_over_is_an_incident() {
         view::View newest;
-        std::uint64_t number = 0;
-        const auto tell = [&](int second, std::uint64_t payment, bool ends) {
-            ++number;
-            for (const char* node : {"T", "B"}) {
-                auto record = std::make_shared<events::Record>();
-                record->kind = ends             ? events::RecordKind::decision
-                               : node[0] == 'T' ? events::RecordKind::begin
-                                                : events::RecordKind::prepared;
-                record->coordinator = node[0] == 'T';
-                record->outcome = ends ? events::Outcome::commit : events::Outcome::none;
-                record->xid = {base::NodeId::of("T"), 1, payment};
-                record->enrolled = {{base::NodeId::of("B"), true, 1}};
-                record->protocol = {"2pc-pa", false};
-                record->payment = tests::transfer("INV-" + std::to_string(payment), "B", "B-1", "B", "B-2", 100);
-                events::Event event = mark(second, EventKind::append, node);
-                event.incarnation = 1;
-                event.seq = event.lsn = number;
-                event.xid = record->xid;
-                event.payload = events::RecordPtr(std::move(record));
-                newest.fold(event);
-                event = mark(second, EventKind::sync, node);
-                event.incarnation = 1;
-                event.seq = event.lsn = number;
-                newest.fold(event);
-            }
-        };
         for (const bool ends : {false, true}) {
-            tell(ends ? 4060 : 4000, 1, ends);
-            if (ends) tell(4099, 2, false);  // payments go on, and each is in doubt for a moment
+            tell(newest, ends ? 4060 : 4000, 1, ends);
+            if (ends) tell(newest, 4099, 2, false);  // payments go on, and each is in doubt for a moment
             const auto waits = console::shell::longWaitsOf(newest, (ends ? 4100 : 4050) * 1'000'000'000LL);
             const auto span = console::shell::incidentAt(waits, 4100 * 1'000'000'000LL);
             QCOMPARE(span.has_value(), ends);
@@ -162,6 +162,70 @@ class ShellIncidentTest : public QObject {
             QVERIFY(span->from_hlc / 1'000'000'000 == 4000 || span->from_hlc / 1'000'000'000 == 4001);
             QCOMPARE(span->until_hlc / 1'000'000'000, 4061);
         }
+    }
+
+    // It was proposed until ten seconds after B was back: payments still waited, and what people did for them was missing.
+    void an_incident_goes_on_until_its_payments_are_settled() {
+        constexpr std::int64_t s = 1'000'000'000;
+        view::View newest;
+        for (const std::uint64_t payment : {1, 2}) tell(newest, 4000, payment, false);
+        const auto until = [&] { return console::shell::untilSettled({4001 * s, 4010 * s}, newest, {}, 5000 * s).until_hlc / s; };
+        tell(newest, 4034, 1, true);
+        tell(newest, 4033, 2, true);
+        QCOMPARE(until(), 4034);
+        tell(newest, 4100, 3, false);  // after some quiet
+        tell(newest, 4110, 3, true);
+        QCOMPARE(until(), 4034);
+        const auto remark = [&](int second) {
+            auto order = std::make_shared<events::Record>();
+            order->kind = events::RecordKind::order;
+            order->xid = {base::NodeId::of("T"), 1, 1};
+            order->order = std::make_shared<const events::OperatorNote>(events::OperatorNote{"ana", "told", "", "note", ""});
+            events::Event event = mark(second, EventKind::append, "T");
+            event.incarnation = 1;
+            event.seq = event.lsn = static_cast<std::uint64_t>(second) * 10;
+            event.xid = order->xid;
+            event.payload = events::RecordPtr(std::move(order));
+            newest.fold(event);
+        };
+        remark(4090);
+        QCOMPARE(until(), 4090);
+        events::Event answer = mark(4300, EventKind::receive, "T");  // nobody has ordered that
+        answer.incarnation = 1;
+        answer.seq = 43000;
+        answer.xid = {base::NodeId::of("T"), 1, 1};
+        newest.fold(answer);
+        QCOMPARE(until(), 4090);
+        remark(9000);
+        QCOMPARE(until(), 4034);  // that was for something else
+    }
+
+    // It rings until nothing that it counts is left in the minutes that it looks at.
+    void an_incident_goes_on_until_no_rule_rings_for_it() {
+        constexpr std::int64_t s = 1'000'000'000;
+        view::EventStore store;
+        const auto tellOf = [&](const std::string& rule, int since, bool rings, int second) {
+            auto order = std::make_shared<events::Record>();
+            order->kind = events::RecordKind::order;
+            order->order = std::make_shared<const events::OperatorNote>(events::note_of({rule, since * s, rings, "63 % were refused", {}}));
+            events::Event event = mark(second, EventKind::append, "T");
+            event.incarnation = 1;
+            event.seq = event.lsn = static_cast<std::uint64_t>(second);
+            event.payload = events::RecordPtr(std::move(order));
+            store.append(event);
+        };
+        tellOf("many refusals", 4005, true, 4005);
+        const auto until = [&] {
+            return console::shell::untilSettled({4001 * s, 4010 * s}, {}, console::shell::ringsOver(store.rows(), 4001 * s), 9000 * s)
+                       .until_hlc /
+                   s;
+        };
+        QCOMPARE(until(), 4010);
+        tellOf("many refusals", 4005, false, 4200);
+        QCOMPARE(until(), 4200);
+        tellOf("another", 4300, false, 4400);  // it began later
+        tellOf(events::test_alert_rule, 4006, false, 4500);
+        QCOMPARE(until(), 4200);
     }
 
     void what_lasts_ends_now_and_a_prepared_fault_is_no_incident() {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // The Desk without a mouse: Tab, F6, Enter and Ctrl+K reach what a click does.
 #include <QClipboard>
 #include <QFocusFrame>
@@ -142,7 +142,8 @@ class ShellKeysTest : public QObject {
         QVERIFY(ask_for_a_second_person(console, xid));
         QTRY_VERIFY(console.find<QPushButton>(QStringLiteral("approve")));
 
-        // To force an outcome is never the main button, nor where the keys begin: the step that forces nothing is.
+        // To force an outcome is never the main button: the step that forces nothing is. The keys begin at the answer that somebody waits
+        // for, and that opens a question first.
         const auto main_buttons = [&] {
             QStringList names;
             for (const auto* button : console.find<QWidget>(QStringLiteral("advicePane"))->findChildren<QPushButton*>())
@@ -154,12 +155,12 @@ class ShellKeysTest : public QObject {
         const QString first = main_buttons().front();
         QVERIFY2(first.startsWith(QStringLiteral("act.")), qPrintable(first));
         console.keys(Qt::Key_F6, {});
-        QCOMPARE(focused(), first);
+        QCOMPARE(focused(), QStringLiteral("approve"));
 
         const QStringList passed = round_by_tab();
         const auto at = [&](const char* name) { return passed.indexOf(QLatin1String(name)); };
-        QVERIFY2(at("copyCustomer") >= 0 && at("forceLink") > at("copyCustomer") && at("approve") > at("forceLink") &&
-                     at("decline") == at("approve") + 1 && at("decline") == passed.size() - 2 && passed.last() == first,
+        QVERIFY2(at("decline") == 0 && passed.indexOf(first) > 0 && at("copyCustomer") > passed.indexOf(first) &&
+                     at("forceLink") > at("copyCustomer") && passed.last() == QLatin1String("approve"),
                  qPrintable(passed.join(u' ')));
 
         console.go(1);

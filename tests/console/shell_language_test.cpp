@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // The window is built anew in another language; what a person has asked for goes on.
 #include <QScopeGuard>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // What a person moved, hid or tore off is there again the next time, on the same screens.
 #include <QMenu>
 #include <QRegularExpression>

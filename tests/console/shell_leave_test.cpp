@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=180 serial
+// ctest: timeout=180
 // Who closes the window while payments get their orders is asked about them, and then about what stays in doubt.
 #include <QPushButton>
 #include <QSemaphore>

@@ -8,6 +8,7 @@
 #include <QTemporaryDir>
 
 #include "cli/stuck_payments.h"
+#include "feed/wording.h"
 #include "shell/gui_stats.h"
 #include "shell/main_window.h"
 #include "shell/options.h"
@@ -87,7 +88,8 @@ class ShellManyBenchTest : public QObject {
         if (const auto* table = find<console::widgets::DataTable>("manyVerdicts"))
             for (int row = 0; row < table->model()->rowCount(); ++row) {
                 const auto cell = [&](int column) { return table->model()->index(row, column).data().toString(); };
-                if (!cell(3).isEmpty()) lines << cell(0) + QStringLiteral(": ") + cell(1).remove(u',');
+                // An empty first cell: the words go on from the row above.
+                if (!cell(0).isEmpty()) lines << cell(0) + QStringLiteral(": ") + cell(1).remove(u',');
             }
         lines.sort();
         return lines;
@@ -125,7 +127,8 @@ class ShellManyBenchTest : public QObject {
             QTRY_VERIFY_WITH_TIMEOUT(report->report(), 300'000);
             const double seconds = static_cast<double>(clock.elapsed()) / 1000;
             const auto text = QString::fromStdString(report::plain_text(*report->report()));
-            QVERIFY2(text.contains(QStringLiteral("%1 payments of ").arg(m_stuck.all)), qPrintable(text.left(2000)));
+            QVERIFY2(text.contains(console::feed::countText(static_cast<std::uint64_t>(m_stuck.all)) + QStringLiteral(" payments of ")),
+                     qPrintable(text.left(2000)));
             QTemporaryDir directory;
             QList<qint64> kilobytes;
             for (const char* name : {"report.pdf", "report.html"}) {

@@ -1,22 +1,57 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // Who loses a payment to a colleague is told at once, wherever they are, and still after lunch.
 #include <QPointer>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTimer>
+#include <algorithm>
+#include <mutex>
+#include <set>
 
 #include "console/feed_support.h"
 #include "console/story_support.h"
+#include "desk/many_pane.h"
 #include "events/order.h"
 #include "shell/handed_to.h"
 #include "shell/news.h"
 #include "shell/taken_over.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
+#include "workload/fake_cluster.h"
 
 using namespace indoubt;
 using console::widgets::Notice;
+
+namespace {
+
+// One log cannot be asked. What the others tell of releases comes as ever.
+class LogAway : public tests::FakeCluster {
+  public:
+    base::Result<client::OrderList> orders(const client::OrderQuestion& question) override {
+        const std::lock_guard lock(m_mutex);
+        m_from.push_back(question.from_hlc);
+        client::OrderList list;
+        if (m_released && m_released->hlc >= question.from_hlc) list.orders.push_back(*m_released);
+        list.missing = "B is down";
+        return list;
+    }
+    void release(view::GivenOrder order) {
+        const std::lock_guard lock(m_mutex);
+        m_released = std::move(order);
+    }
+    std::vector<std::int64_t> from() const {  // each question
+        const std::lock_guard lock(m_mutex);
+        return m_from;
+    }
+
+  private:
+    mutable std::mutex m_mutex;
+    std::vector<std::int64_t> m_from;
+    std::optional<view::GivenOrder> m_released;
+};
+
+}  // namespace
 
 class ShellNewsTest : public QObject {
     Q_OBJECT
@@ -42,8 +77,54 @@ class ShellNewsTest : public QObject {
             15'000);
     }
 
+    static QString textOf(const QSignalSpy& told) { return told.last()[0].value<console::shell::News::Line>().text; }
+
   private slots:
     void cleanupTestCase() { QSettings().clear(); }
+
+    void payments_that_are_handed_over_together_open_together_and_no_other_news_goes() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        auto& client = console.client();
+        QVERIFY(client.add_fault("drop COMMIT from T to B always", "test").ok());
+        std::set<base::Xid> handed;
+        for (int i = 0; i < 3; ++i) {
+            const auto paid = client.submit(tests::story_payment("HAND-" + std::to_string(i)), std::nullopt, client::Wait::decided);
+            QVERIFY(paid.ok() && claim(client, paid->xid, "Ben Roth", ""));
+            handed.insert(paid->xid);
+        }
+        const auto other = client.submit(tests::story_payment("OTHER"), std::nullopt, client::Wait::decided);
+        QVERIFY(other.ok());
+        const std::int64_t before = console.feed().liveHlc();
+        for (const auto& xid : handed) {
+            client::OrderRequest release;
+            release.xid = xid;
+            release.action = events::OrderKind::release_claim;
+            release.actor = "Ben Roth";
+            release.reason = "Cara takes these";
+            release.idempotency_key = console::feed::newKey();
+            QVERIFY(client.order(release).ok());
+        }
+        console.go(5);
+        // Who comes later hears of all at once.
+        console.context().session->setPerson(QStringLiteral("Cara Lind"), console::feed::Role::Owner);
+        console.context().navigator->tell(QStringLiteral("The other one"), other->xid, before);
+        Notice* news = nullptr;
+        QTRY_VERIFY((news = console.find<Notice>(QStringLiteral("news"))) && news->text().contains(QStringLiteral("3 payments")));
+        console.shoot(QStringLiteral("news-together"));
+        console.keys(Qt::Key_N, Qt::ControlModifier | Qt::ShiftModifier);
+        const auto* many = console.window().findChild<console::desk::ManyPane*>();
+        QTRY_VERIFY(many->isVisible());
+        QSignalSpy looked(console.context().feed, &console::feed::Feed::secondPassed);
+        QTRY_VERIFY(looked.size() >= 2);
+        QVERIFY(many->isVisible());
+        QCOMPARE(std::set<base::Xid>(many->payments().begin(), many->payments().end()), handed);
+        QVERIFY2(news->isVisible() && news->text().contains(QStringLiteral("The other one")), qPrintable(news->text()));
+        console.shoot(QStringLiteral("news-opened-together"));
+        console.keys(Qt::Key_N, Qt::ControlModifier | Qt::ShiftModifier);
+        QTRY_VERIFY(!many->isVisible());
+        QCOMPARE(console.context().selection->xid(), other->xid);
+    }
 
     void who_loses_a_payment_to_a_colleague_is_told_until_they_have_read_it() {
         tests::ConsoleUnderTest console(false);
@@ -147,12 +228,12 @@ class ShellNewsTest : public QObject {
         release.actor = "Ben Roth";
         release.reason = (first + QStringLiteral(" takes these")).toStdString();
         release.idempotency_key = console::feed::newKey();
-        QSignalSpy told(fed.context().navigator, &console::feed::Navigator::newsRequested);
         {
             const console::shell::HandedTo here(fed.context(), nullptr);
+            const QSignalSpy told(&here, &console::shell::HandedTo::told);
             QVERIFY(client.order(release).ok());
             QTRY_COMPARE(told.size(), 1);
-            const QString text = told[0][0].toString();
+            const QString text = textOf(told);
             QVERIFY2(text.contains(QStringLiteral("Ben Roth has released HAND-1 and names you")), qPrintable(text));
         }
         // While nobody looks another one is released, which is over, and somebody writes a note on it.
@@ -171,12 +252,49 @@ class ShellNewsTest : public QObject {
         note.idempotency_key = console::feed::newKey();
         QVERIFY(client.order(note).ok());
         const console::shell::HandedTo again(fed.context(), nullptr);
-        QTRY_COMPARE(told.size(), 2);
-        QVERIFY2(told[1][0].toString().contains(QStringLiteral("Ben Roth has released HAND-2 and names you")),
-                 qPrintable(told[1][0].toString()));
+        const QSignalSpy told(&again, &console::shell::HandedTo::told);
+        QTRY_COMPARE(told.size(), 1);
+        QVERIFY2(textOf(told).contains(QStringLiteral("Ben Roth has released HAND-2 and names you")), qPrintable(textOf(told)));
         QSignalSpy looked(&fed.feed(), &console::feed::Feed::secondPassed);
         QTRY_VERIFY_WITH_TIMEOUT(looked.size() >= 5, 10'000);
-        QCOMPARE(told.size(), 2);
+        QCOMPARE(told.size(), 1);
+    }
+
+    // All releases of a week are asked for once a minute then, and the newest ones every few seconds.
+    void a_log_that_is_away_holds_up_no_news() {
+        QSettings().clear();
+        tests::FedCluster fed;
+        QVERIFY(fed.start());
+        const auto cluster = std::make_shared<LogAway>();
+        fed.context().executor->setClient(cluster);
+        const console::shell::HandedTo here(fed.context(), nullptr);
+        const QSignalSpy told(&here, &console::shell::HandedTo::told);
+        const auto pass = [&](int seconds) {
+            for (int i = 0; i < seconds; ++i) {
+                emit fed.feed().secondPassed();
+                QTest::qWait(5);
+            }
+        };
+        const auto whole = [&] {
+            const auto from = cluster->from();
+            return from.empty() ? 0 : std::count(from.begin(), from.end(), from.front());
+        };
+        pass(10);
+        view::GivenOrder release;
+        release.xid = base::Xid(base::NodeId::of("T"), 1, 77);
+        release.node = base::NodeId::of("T");
+        release.lsn = 9;
+        release.hlc = fed.feed().liveHlc();
+        release.actor = "Ben Roth";
+        release.action = events::word(events::OrderKind::release_claim);
+        release.reason = fed.session().actor() + " takes this";
+        cluster->release(release);
+        pass(10);
+        QCOMPARE(told.size(), 1);
+        QCOMPARE(whole(), 1);
+        pass(60);
+        QCOMPARE(whole(), 2);
+        QCOMPARE(told.size(), 1);
     }
 
     void what_was_mine_on_one_cluster_is_remembered_while_another_is_open() {
@@ -203,10 +321,10 @@ class ShellNewsTest : public QObject {
             QTRY_VERIFY(looked.size() >= 2);
         }
         QTRY_VERIFY_WITH_TIMEOUT(isOf("Ben Roth") || (claim(client, paid->xid, "Ben Roth", "Ana is away"), false), 15'000);
-        QSignalSpy told(rhein.context().navigator, &console::feed::Navigator::newsRequested);
         const console::shell::TakenOver again(rhein.context(), nullptr);
+        const QSignalSpy told(&again, &console::shell::TakenOver::told);
         QTRY_COMPARE(told.size(), 1);
-        QVERIFY(told[0][0].toString().contains(QStringLiteral("Ben Roth has taken over NEWS-1 from you")));
+        QVERIFY(textOf(told).contains(QStringLiteral("Ben Roth has taken over NEWS-1 from you")));
     }
 
     void news_waits_for_its_reader_by_cluster_also_when_its_payment_is_out_of_memory() {
@@ -237,6 +355,59 @@ class ShellNewsTest : public QObject {
         QCOMPARE(opened.size(), 1);
         QCOMPARE(opened[0][0].toString(), QStringLiteral("timeline"));  // which asks the cluster for it
         QCOMPARE(opened[0][1].value<base::Xid>(), gone(rhein));
+    }
+
+    void requests_that_are_only_counted_open_one_after_the_other_also_when_the_line_was_closed() {
+        QSettings().clear();
+        tests::FedCluster fed;
+        QVERIFY(fed.start());
+        QWidget window;
+        window.show();
+        console::shell::News news(fed.context(), &window);
+        const auto payment = [&](std::uint64_t seq) {
+            return base::Xid(base::NodeId::of("T"), 1, seq, fed.feed().newest().shape()->tag());
+        };
+        std::vector<console::shell::News::Line> requests;
+        for (int i = 1; i <= 4; ++i) requests.push_back({i, {payment(i)}, QStringLiteral("request %1").arg(i)});
+        news.setAwaited(requests);
+        QVERIFY2(news.notice()->text().endsWith(QStringLiteral("And 3 more.")), qPrintable(news.notice()->text()));
+        emit news.notice()->dismissed();  // the newest has been read
+        QVERIFY(!news.notice()->isVisible());
+        const QSignalSpy opened(fed.context().navigator, &console::feed::Navigator::paymentRequested);
+        for (int i = 3; i >= 1; --i) {
+            QVERIFY(fed.context().commands->run(QStringLiteral("news.open")));
+            QCOMPARE(opened.last()[1].value<base::Xid>(), payment(i));
+            QCOMPARE(news.notice()->isVisible(), i > 1);
+        }
+    }
+
+    // Two colleagues share a computer: each has their own news, and what is told again before it was read stands there once.
+    void news_waits_for_the_person_it_was_told_to() {
+        QSettings().clear();
+        tests::FedCluster fed;
+        QVERIFY(fed.start());
+        auto& session = fed.session();
+        const QString ana = session.person();
+        const console::feed::Role role = session.role();
+        QWidget window;
+        window.show();
+        const console::shell::News news(fed.context(), &window);
+        const base::Xid xid(base::NodeId::of("T"), 1, 77, fed.feed().newest().shape()->tag());
+        for (int i = 0; i < 2; ++i) fed.context().navigator->tell(QStringLiteral("for Ana"), xid, 5);
+        QVERIFY(news.notice()->isVisible());
+        QCOMPARE(news.notice()->text().count(QStringLiteral("for Ana")), 1);
+        session.setPerson(QStringLiteral("Ben Roth"), role);
+        QVERIFY(!news.notice()->isVisible());
+        fed.context().navigator->tell(QStringLiteral("for Ben"), xid);
+        QVERIFY2(!news.notice()->text().contains(QStringLiteral("for Ana")), qPrintable(news.notice()->text()));
+        session.setPerson(ana, role);
+        QVERIFY(news.notice()->isVisible() && news.notice()->text().contains(QStringLiteral("for Ana")));
+        QVERIFY2(!news.notice()->text().contains(QStringLiteral("for Ben")), qPrintable(news.notice()->text()));
+        // Also while the cluster is away.
+        fed.feed().detach();
+        session.setPerson(QStringLiteral("Ben Roth"), role);
+        QVERIFY2(news.notice()->text().contains(QStringLiteral("for Ben")) && !news.notice()->text().contains(QStringLiteral("for Ana")),
+                 qPrintable(news.notice()->text()));
     }
 };
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // At a moment when A was down and a link was cut, no part of the window speaks as if it were now.
 #include <QLabel>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=240 serial
+// ctest: timeout=240
 // Reports from the window: of a payment, of an incident whose ends are dragged on the time bar, of a shift; read, saved, copied, in
 // Chinese.
 #include <QClipboard>

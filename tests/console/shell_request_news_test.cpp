@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // Two people decide, and are told of each other wherever they are in the console: that somebody asks, and what the answer was.
 #include <QPushButton>
 #include <QSignalSpy>
@@ -105,6 +105,31 @@ class ShellRequestNewsTest : public QObject {
         QTRY_VERIFY(!news->isVisible());
     }
 
+    // They may look elsewhere when it comes: the request is announced, and the key leads to it for as long as it waits.
+    void who_has_the_payment_open_already_is_told_of_a_new_request() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        auto& client = console.client();
+        const base::Xid xid = inDoubt(client, "TWO-4");
+        QVERIFY(!xid.empty() && console.until(xid, allInDoubt));
+        console.context().navigator->openPayment(QStringLiteral("desk"), xid);
+        QTRY_VERIFY(console.find<QWidget>(QStringLiteral("adviceTitle")));
+        QSignalSpy looked(console.context().feed, &console::feed::Feed::secondPassed);
+        QTRY_VERIFY(looked.size() >= 2);
+        QVERIFY(!client.order(orderOf(xid, events::OrderKind::force_rollback, "Ben Roth", "the customer waits")).ok());
+        Notice* news = nullptr;
+        QTRY_VERIFY((news = console.find<Notice>(QStringLiteral("news"))) && news->text().contains(QStringLiteral("TWO-4")));
+        looked.clear();
+        QTRY_VERIFY(looked.size() >= 2);
+        QVERIFY(news->isVisible());  // until they have read it
+        console.keys(Qt::Key_N, Qt::ControlModifier | Qt::ShiftModifier);
+        QTRY_VERIFY(!news->isVisible());
+        console.go(5);
+        QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("requestBox")));
+        console.keys(Qt::Key_N, Qt::ControlModifier | Qt::ShiftModifier);  // read, and not answered
+        QTRY_VERIFY(console.find<QWidget>(QStringLiteral("requestBox")));
+    }
+
     void what_was_answered_while_the_console_was_closed_is_told_at_its_next_start() {
         QSettings().clear();
         tests::FedCluster fed;
@@ -138,6 +163,65 @@ class ShellRequestNewsTest : public QObject {
         QVERIFY2(text.contains(QStringLiteral("Ben Roth has approved")) && text.contains(QStringLiteral("I have called her")),
                  qPrintable(text));
         QTRY_VERIFY(news.notice()->isVisibleTo(&window));
+    }
+
+    void what_was_asked_for_in_a_terminal_and_answered_before_the_console_opened_is_told_once() {
+        QSettings().clear();
+        tests::FedCluster fed;
+        QVERIFY(fed.start());
+        auto& client = fed.cluster().client();
+        const base::Xid xid = inDoubt(client, "TWO-4");
+        QVERIFY(!xid.empty());
+        const std::string me = fed.session().actor();
+        const auto payment = [&] { return fed.feed().newest().find(xid); };
+        QTRY_VERIFY(payment() && allInDoubt(*payment()));
+        QVERIFY(!client.order(orderOf(xid, events::OrderKind::force_rollback, me.c_str(), "the customer waits")).ok());
+        QVERIFY(client.order(orderOf(xid, events::OrderKind::decline_request, "Ben Roth", "T is back in ten minutes")).ok());
+        QTRY_VERIFY(payment()->request && payment()->request->end == view::ForceRequest::End::declined);
+        QSignalSpy told(fed.context().navigator, &console::feed::Navigator::newsRequested);
+        QSignalSpy looked(&fed.feed(), &console::feed::Feed::secondPassed);
+        QWidget window;
+        for (int start = 0; start < 2; ++start) {
+            console::shell::News news(fed.context(), &window);
+            const console::shell::RequestNews here(fed.context(), &news);
+            QTRY_COMPARE(told.size(), 1);
+            looked.clear();
+            QTRY_VERIFY(looked.size() >= 4);
+            delete news.notice();
+        }
+        QCOMPARE(told.size(), 1);
+        const QString text = told[0][0].toString();
+        QVERIFY2(text.contains(QStringLiteral("Ben Roth has declined")) && text.contains(QStringLiteral("T is back in ten minutes")),
+                 qPrintable(text));
+    }
+
+    // T is away, so that the cluster is asked for older requests at each start.
+    void an_older_answer_is_told_once_while_a_newer_request_for_the_same_payment_stands() {
+        QSettings().clear();
+        tests::FedCluster fed;
+        QVERIFY(fed.start());
+        auto& client = fed.cluster().client();
+        const base::Xid xid = inDoubt(client, "TWO-5");
+        QVERIFY(!xid.empty());
+        const std::string me = fed.session().actor();
+        const auto payment = [&] { return fed.feed().newest().find(xid); };
+        QTRY_VERIFY(payment() && allInDoubt(*payment()));
+        QVERIFY(!client.order(orderOf(xid, events::OrderKind::force_rollback, me.c_str(), "the customer waits")).ok());
+        QVERIFY(client.order(orderOf(xid, events::OrderKind::decline_request, "Ben Roth", "T is back in ten minutes")).ok());
+        QVERIFY(!client.order(orderOf(xid, events::OrderKind::force_rollback, me.c_str(), "it is not back")).ok());
+        QTRY_VERIFY(payment()->to_approve() && payment()->request->reason == "it is not back");
+        const QSignalSpy told(fed.context().navigator, &console::feed::Navigator::newsRequested);
+        QSignalSpy looked(&fed.feed(), &console::feed::Feed::secondPassed);
+        QWidget window;
+        for (int start = 0; start < 2; ++start) {
+            console::shell::News news(fed.context(), &window);
+            const console::shell::RequestNews here(fed.context(), &news);
+            QTRY_COMPARE(told.size(), 1);
+            looked.clear();
+            QTRY_VERIFY(looked.size() >= 4);
+            delete news.notice();
+        }
+        QCOMPARE(told.size(), 1);
     }
 };
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // Who may only look finds everything off that gives an order, in whatever place, and reads why. Whoever may act has it on.
 #include <QAbstractButton>
 #include <QSettings>

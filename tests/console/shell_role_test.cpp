@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // `--role` chooses the page that a console begins with, and nothing else: what somebody may do their token says.
 #include <QAbstractButton>
 #include <QSettings>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // A console that is opened while a cluster runs: it offers that one, and starts another only when told to.
 #include <QLabel>
 #include <QPushButton>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // Data that cannot be opened: what the window says of it, what it advises, and which ways out it offers.
 #include <sqlite3.h>
 #include <sys/stat.h>

@@ -175,6 +175,36 @@ class ShellTimeTest : public QObject {
         emit bar.liveRequested();
         QVERIFY(parts.feed.isLive());
     }
+
+    // C was down for longer than T, and both were said to be as old as C.
+    void each_node_that_is_down_has_its_own_time() {
+        tests::Script s(false);
+        s.now = (QDateTime::currentMSecsSinceEpoch() / 1000 - 60) * a_second;  // of today: no date stands beside it
+        s.start();
+        s.commit(s.xid(1), s.payment("INV-1", 1000));
+        const std::size_t from = s.log.size();
+        const auto after = [&](std::int64_t ns, base::NodeId node) {
+            s.wait_ns(ns);
+            s.crash(node);
+            return s.log.back().hlc;
+        };
+        const std::int64_t cWent = after(a_second, s.C), tWent = after(46 * a_second, s.T);
+        s.wait_ns(a_second);
+        s.sync(s.A);
+        auto cluster = std::make_shared<tests::PastCluster>(s.log, from);
+        shell::Parts parts;
+        parts.feed.setWallClock([now = s.now] { return now; });
+        widgets::TimeBar bar;
+        bar.resize(1440, 40);
+        shell::TimeBarLink link(parts.context, &bar, nullptr);
+        parts.feed.attach(cluster);
+        QTRY_COMPARE(parts.feed.newest().last_hlc(), s.log.back().hlc);
+        const auto time = [&](std::int64_t hlc) { return feed::timeText(hlc, parts.context.session->zone(), feed::Precision::Seconds); };
+        const QString said = QStringLiteral("C as of %1, T %2").arg(time(cWent), time(tWent));
+        QTRY_COMPARE(bar.lag(), said);
+        for (const auto& text : tests::paintedTexts(bar))
+            QVERIFY2(!text.text.contains(QChar(0x2026)), qPrintable(text.text));  // it has room
+    }
 };
 
 INDOUBT_TEST(ShellTimeTest);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=240 serial
+// ctest: timeout=240
 // Payers, accounts, references, people and a cluster whose names some program would obey: every place, dialog, tool tip and export shows
 // them to the letter. With INDOUBT_SHOTS the pictures are kept.
 #include <QClipboard>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // Ways through the whole window end where they say: a record is chosen in the Log, a step is followed by the lists, the next step of a
 // payment is three keys away.
 #include <QTableView>

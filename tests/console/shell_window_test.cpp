@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=180 serial
+// ctest: timeout=180
 // The window itself: up at once, live soon, keys, palette, a start that fails says why, closing ends the cluster.
 #include <QLabel>
 #include <QPushButton>
@@ -71,7 +71,7 @@ class ShellWindowTest : public QObject {
         QVERIFY2(console.said().startsWith(QStringLiteral("BIG-1 was aborted: ")) && console.said().contains(QStringLiteral("2480.00 EUR available, 999999.00 EUR is asked")), qPrintable(console.said()));
         QVERIFY(!console.find<QWidget>(QStringLiteral("newPayment")));
         const auto refused = console.context().selection->xid();
-        QCOMPARE(console.feed().newest().find(refused)->state, view::PaymentState::aborted);
+        QTRY_COMPARE(console.feed().newest().find(refused)->state, view::PaymentState::aborted);  // the cluster answers before its events come
         console.shoot(QStringLiteral("payment-refused"));
         console.context().selection->selectPayment({});
         auto* notice = console.window().findChild<console::widgets::Notice*>(QStringLiteral("notice"));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=240 serial
+// ctest: timeout=240
 // A shift with one incident, through the real window: many payments ended at once, the rule that rang, the report, and an outcome that a
 // second person approves. With INDOUBT_SHOTS the pictures are kept.
 #include <QPushButton>
@@ -67,7 +67,9 @@ class ShiftPicturesTest : public QObject {
         const auto prepared = [](const view::Transaction& t) {
             return t.branches.size() == 3 && std::ranges::all_of(t.branches, [](const auto& branch) { return branch.in_doubt(); });
         };
-        if (!paid.ok() || !console.until(paid->xid, prepared)) return {};
+        // T is about to crash then, and would take an order with it.
+        const auto down = [&] { return console.feed().newest().node(NodeId::of("T"))->state == view::NodeState::down; };
+        if (!paid.ok() || !console.until(paid->xid, prepared) || !QTest::qWaitFor(down, 10'000)) return {};
         client::OrderRequest force;
         force.xid = paid->xid;
         force.action = client::Action::force_rollback;

@@ -42,6 +42,15 @@ class ConsoleUnderTest {
         m_window->resize(size);
         m_window->show();
     }
+    // As the options say, on a directory of its own.
+    explicit ConsoleUnderTest(console::shell::Options options) {
+        qputenv("XDG_RUNTIME_DIR", m_directory.path().toUtf8());
+        QSettings().clear();
+        options.dataDirectory = m_directory.path() + QStringLiteral("/data");
+        m_window = std::make_unique<console::shell::MainWindow>(options);
+        m_window->resize({1440, 900});
+        m_window->show();
+    }
     ~ConsoleUnderTest() { m_window.reset(); }
 
     bool untilLive() {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=240 serial
+// ctest: timeout=240
 // The three stories of the console, through the real window and the real cluster.
 #include <QMenu>
 #include <QTimer>

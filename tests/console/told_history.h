@@ -28,6 +28,7 @@ class ToldHistory : public FakeCluster {
     std::atomic<bool> slow{false};          // while it is, nobody gets an answer
     std::atomic<int> looked_at_most{1000};  // payments that one page looks through
     std::atomic<std::int64_t> indexed_hlc{0};
+    std::atomic<bool> one_is_down{false};   // whose log cannot be asked
     std::atomic<std::int64_t> left_hlc{0};  // what began later has not ended yet; 0: all has
     std::atomic<int> asked{0}, given_up{0}, at_once{0}, most_at_once{0};
     std::int64_t begun_hlc(std::size_t payment) const { return m_view.at(payment - 1).begun_hlc; }
@@ -71,6 +72,7 @@ class ToldHistory : public FakeCluster {
         }
         if (i > 0) list.next = std::to_string(i);
         list.indexed_hlc = indexed_hlc;
+        if (one_is_down) list.missing = "not every node's log could be asked: T is not up";
         return list;
     }
 

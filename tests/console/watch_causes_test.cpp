@@ -146,6 +146,33 @@ class WatchCausesTest : public QObject {
         }
     }
 
+    // In the design's window the second cause was out of sight, and nothing but a number spoke of it.
+    void a_cause_that_is_out_of_sight_is_named_and_one_click_away() {
+        Script s = longCause();
+        s.crash(s.C);
+        s.wait_ns(3 * second);
+        const Open watch(s);
+        QTRY_COMPARE(watch.pane->causes(), 2);
+        const auto inSight = [&](const char* cause) {
+            const auto* scroll = watch.pane->findChild<QScrollArea*>();
+            for (const auto* card : watch.pane->findChildren<widgets::CauseCard*>())
+                if (card->objectName().contains(QLatin1String(cause))) {
+                    const int top = card->mapTo(scroll, QPoint()).y();
+                    return top >= 0 && top + 30 <= scroll->height();
+                }
+            return false;
+        };
+        auto* others = watch.pane->findChild<widgets::CountRow*>(QStringLiteral("causesOutOfSight"));
+        QVERIFY(inSight("node-down.T") && !inSight("node-down.C"));
+        QVERIFY(others && others->isVisible());
+        QVERIFY2(others->text().startsWith(QStringLiteral("C down since")), qPrintable(others->text()));
+        QTest::mouseClick(others, Qt::LeftButton);
+        QTRY_VERIFY(inSight("node-down.C"));
+        QVERIFY2(others->text().startsWith(QStringLiteral("T down since")), qPrintable(others->text()));
+        QTest::mouseClick(others, Qt::LeftButton);
+        QTRY_VERIFY(inSight("node-down.T"));
+    }
+
     // More causes than there is room for: they scroll, and none is squeezed.
     void no_line_of_many_causes_is_crushed() {
         Script s = longCause();
@@ -213,6 +240,64 @@ class WatchCausesTest : public QObject {
         QVERIFY(feed::askedCause(watch.all.context(), named) == feed::CauseAsked::Lasts);
         watch.place.payments()->setFilter(named);
         QTRY_COMPARE(watch.place.payments()->model()->matching(), quint64{1});
+    }
+
+    // B did not hear a COMMIT, and somebody looked at who waits for it. Then B went down: a tick stood in place of the payment.
+    void payments_that_wait_for_another_cause_now_are_one_click_away() {
+        Script s(false);
+        s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
+        s.start();
+        const auto pay = s.payment("INV-1");
+        s.all_yes(s.xid(1), pay);
+        s.decide_commit(s.xid(1));
+        for (const auto node : {s.A, s.C}) s.take_commit(s.xid(1), pay, node, s.send_decision(s.xid(1), node, events::MessageKind::commit));
+        s.wait_ns(5 * second);
+        s.sync(s.A);
+        Open watch(s);
+        auto* payments = watch.place.payments();
+        payments->setFilter(QStringLiteral("cause:not-delivered.B"));
+        QTRY_COMPARE(payments->model()->matching(), quint64{1});
+        const auto had = static_cast<std::ptrdiff_t>(s.log.size());
+        s.crash(s.B);
+        s.wait_ns(3 * second);
+        s.sync(s.A);
+        watch.all.show(Trace{{s.log.begin() + had, s.log.end()}, s.xid(1), 0});
+        QTRY_COMPARE(payments->model()->matching(), quint64{0});
+        auto* there = payments->findChild<QAbstractButton*>(QStringLiteral("listedNow"));
+        QTRY_VERIFY(there && there->isVisible());
+        QTest::mouseClick(there, Qt::LeftButton);
+        QCOMPARE(payments->filter(), QStringLiteral("cause:node-down.B"));
+        QTRY_COMPARE(payments->model()->matching(), quint64{1});
+    }
+
+    void a_cause_that_nobody_waits_for_is_not_called_over_while_its_fault_is_set() {
+        Script s;
+        s.note(EventKind::fault_on, s.T, {}, rule("drop COMMIT from T to B always"));
+        events::Note elsewhere = rule("drop COMMIT from T to C always");
+        elsewhere.count = 8;
+        s.note(EventKind::fault_on, s.T, {}, elsewhere);
+        const auto pay = s.payment("INV-1");
+        s.all_yes(s.xid(1), pay);
+        s.decide_commit(s.xid(1));
+        for (const auto node : {s.A, s.C}) s.take_commit(s.xid(1), pay, node, s.send_decision(s.xid(1), node, events::MessageKind::commit));
+        s.wait_ns(5 * second);
+        s.sync(s.A);
+        s.take_commit(s.xid(1), pay, s.B, s.send_decision(s.xid(1), s.B, events::MessageKind::commit));  // somebody delivered it
+        s.wait_ns(60 * second);  // it would be the same cause again before
+        s.sync(s.B);
+        Open watch(s);
+        watch.place.payments()->setFilter(QStringLiteral("cause:not-delivered.B"));
+        const auto says = [&](const char* words) {
+            const auto labels = watch.place.payments()->findChildren<QLabel*>();
+            return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) { return label->text() == QLatin1String(words); });
+        };
+        QTRY_VERIFY(says("Nothing waits for this cause any more."));
+        QVERIFY(says("Payments may get stuck again: drop COMMIT from T to B always is still set."));
+        // Of an earlier moment nobody knows whether it is.
+        watch.all.feed->scrubTo(watch.all.feed->totalEvents());
+        QTRY_VERIFY(watch.all.feed->isPast());
+        QTRY_VERIFY(!says("Payments may get stuck again: drop COMMIT from T to B always is still set."));
+        QVERIFY(says("Nothing waited for this cause any more."));
     }
 
     // What T has decided an order takes to B, whatever the link does. Where T still has to decide, only the link helps.

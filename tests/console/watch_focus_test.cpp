@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // Watch by keyboard: when the button under the focus has done its work, the next Enter does no harm, and whoever presses Tab goes on from
 // there.
 #include <QPushButton>

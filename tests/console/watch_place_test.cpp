@@ -52,7 +52,7 @@ class WatchPlaceTest : public QObject {
         auto* pane = place.findChild<watch::CausesPane*>();
         QTRY_COMPARE(pane->causes(), 1);
         QTest::qWait(0);
-        const auto rows = pane->findChildren<widgets::CountRow*>();
+        const auto rows = pane->findChildren<widgets::CountRow*>(QRegularExpression(QStringLiteral("^counter\\.")));
         QCOMPARE(rows.size(), 6);
         for (const auto* row : rows) {
             const QRect at(row->mapTo(pane, QPoint(0, 0)), row->size());
@@ -201,7 +201,7 @@ class WatchPlaceTest : public QObject {
                 return model->matching() == count && std::all_of(payments.begin(), payments.end(), [&](const base::Xid& xid) { return model->rowOf(xid) >= 0; });
             }, 2000);
         };
-        for (auto* row : pane->findChildren<widgets::CountRow*>()) {
+        for (auto* row : pane->findChildren<widgets::CountRow*>(QRegularExpression(QStringLiteral("^counter\\.")))) {
             const auto count = row->accessibleName().section(QStringLiteral(": "), -1).toUInt();
             const bool waits = which == 2 && row->text().startsWith(QStringLiteral("waiting"));
             QVERIFY(!waits || count == 1);

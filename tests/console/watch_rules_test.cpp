@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // The page Rules of Watch over a live cluster: a rule is written, tried on the past, kept, rings and is removed; and each way is tried, the
 // webhook against a server of the test's own.
 #include "client/rule_calls.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// ctest: timeout=120 serial
+// ctest: timeout=120
 // What Watch shows of a moment with traffic is what it showed then, though the cluster and the console have started anew since, and hold
 // other payments. What no log tells is not known.
 #include <QLabel>

@@ -122,6 +122,49 @@ class WidgetsPaperTest : public QObject {
         QVERIFY(broken > 0 && broken < 30);
     }
 
+    void a_row_stands_whole_on_one_page_below_the_head_of_its_table() {
+        report::Report report{"Incident", "", {}, {}, {}};
+        std::vector<std::vector<std::string>> rows;
+        for (int row = 0; row < 120; ++row) {
+            const std::string name = "r" + std::to_string(row) + "x";
+            std::string long_text;
+            for (int word = 0; word < 3 + row % 7 * 12; ++word) long_text += name + " ";
+            rows.push_back({name, long_text + "end" + name, "why" + name});
+        }
+        report.tables = {{"What happened", {{"Step"}, {"Words"}, {"Reason"}}, rows}};
+        Paper paper;
+        lay(paper, report);
+        ReadPages read;
+        paper.printOn(read);
+        QVERIFY(read.pages().size() > 4);
+        for (const QString& page : read.pages()) QCOMPARE(page.count(QStringLiteral("Reason")), 1);
+        for (const auto& row : rows) {
+            const QString name = QString::fromStdString(row.front());
+            int pages = 0;
+            qsizetype words = 0;
+            for (const QString& page : read.pages()) {
+                pages += page.contains(name) ? 1 : 0;
+                words += page.count(QStringLiteral("why") + name);
+            }
+            QVERIFY2(pages == 1 && words == 1, qPrintable(QStringLiteral("%1: %2 pages, %3 times").arg(name).arg(pages).arg(words)));
+        }
+    }
+
+    void a_row_that_is_longer_than_a_page_is_parted_between_its_lines() {
+        report::Report report{"Incident", "", {}, {}, {}};
+        std::string words;
+        for (int word = 0; word < 1500; ++word) words += "w" + std::to_string(word) + "x ";
+        report.tables = {{"What happened", {{"Step"}, {"Words"}}, {{"first", "short"}, {"long", words}, {"last", "short"}}}};
+        Paper paper;
+        lay(paper, report);
+        ReadPages read;
+        paper.printOn(read);
+        QVERIFY(read.pages().size() > 1);
+        const QString all = read.pages().join(u'\n');
+        for (int word = 0; word < 1500; ++word) QVERIFY(all.contains(QStringLiteral("w%1x").arg(word)));
+        QVERIFY(read.pages().last().contains(QStringLiteral("last")));
+    }
+
     // Where a table is too wide its long texts get more lines, and no time is torn apart.
     void no_time_is_broken_in_the_middle() {
         const std::string time = "2026-12-21 09:15:30.221", why = "the customer has called twice and wants to know whether it is paid";

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "desk/settle_dialog.h"
+
+#include <QLineEdit>
+#include <QPushButton>
+
+#include "feed/said.h"
+#include "feed/wording.h"
+
+namespace indoubt::console::desk {
+
+using feed::qs;
+using widgets::Markup;
+
+namespace {
+
+// What was read in its manager's log, whatever people have said since.
+QString readInLog(const feed::Feed& feed, const base::Xid& xid) {
+    QString read;
+    for (const auto& event : feed.eventsOf(xid)) {
+        const auto* record = event.record();
+        if (record && record->kind == events::RecordKind::order && record->order && record->order->actor == xid.coordinator.name())
+            read = feed::said(record->order->reason);
+    }
+    return read;
+}
+
+}  // namespace
+
+SettleDialog::SettleDialog(const feed::Context& context, const base::Xid& xid, events::Outcome outcome, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(),
+                  outcome == events::Outcome::commit ? tr("Commit it at every server") : tr("Roll it back at every server"), parent) {
+    setObjectName(QStringLiteral("settleDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    const bool commits = outcome == events::Outcome::commit;
+    const auto transaction = context.feed->view().find(xid);
+    addWords(Markup::of(QStringLiteral("<b>%1</b><br>%2"), transaction ? feed::referenceText(*transaction) : qs(xid.short_text()),
+                        tr("The servers carry it out at once, and it cannot be undone. If its manager decided otherwise, the data of its "
+                           "other databases will "
+                           "contradict these.")));
+    if (transaction)
+        for (const auto& branch : transaction->branches)
+            if (branch.in_doubt())
+                addConsequence(commits ? theme::Glyph::Check : theme::Glyph::Aborted, qs(branch.node.name()),
+                               commits ? tr("its changes stand, and its locks go") : tr("its changes are gone, and so are its locks"));
+    if (const QString read = readInLog(*context.feed, xid); commits && !read.isEmpty())
+        addConsequence(theme::Glyph::Damage, tr("Its manager says otherwise"), read);
+    beginRow();
+    auto* reason = addField(tr("Reason: how you know"));
+    reason->setObjectName(QStringLiteral("settleReason"));
+    auto* ticket = addField(tr("Ticket"), false);
+    ticket->setMaximumWidth(220);
+    endRow();
+    setSafeButton(tr("Keep waiting"));
+    setActButton(commits ? tr("Commit") : tr("Roll back"));
+    actButton()->setObjectName(QStringLiteral("settleConfirm"));
+    connect(this, &DialogFrame::acted, this, [this, reason, ticket] {
+        emit confirmed(reason->text().trimmed(), ticket->text().trimmed());
+        accept();
+    });
+}
+
+}  // namespace indoubt::console::desk

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "money/account_changes.h"
+
+#include "base/account_number.h"
+#include "view/account_line.h"
+#include "view/order_filter.h"
+
+namespace indoubt::console::money {
+
+void AccountChanges::show(const view::AccountRow& row) {
+    events::AccountLine line = view::line_of(row);
+    line.posted_minor = 0;
+    if (m_line == line && m_node == row.node) return;
+    if (!m_line || m_line->account != line.account || m_node != row.node) m_all.clear();
+    m_line = line;
+    m_node = row.node;
+    client::OrderQuestion question;
+    question.filter = "account:\"" + base::parts_of(row.account).number + "\"";
+    const auto ask = [question](client::OperatorClient& c) { return c.orders(question); };
+    m_context.executor->run(this, {}, ask, [this, line, node = row.node](const base::Result<client::OrderList>& found) {
+        if (!found.ok() || m_line != line || m_node != node) return;  // the bookings are there all the same
+        m_all = found->orders;
+        std::erase_if(m_all, [&](const view::GivenOrder& order) {
+            return order.node != node || order.account != line.account || order.action == "open accounts" || view::is_refused(order);
+        });
+        emit changed();
+    });
+}
+
+}  // namespace indoubt::console::money

@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "money/positions_page.h"
+
+#include <QComboBox>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QPushButton>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "events/clearing_leg.h"
+#include "feed/may_order.h"
+#include "feed/wording.h"
+#include "money/list_model.h"
+#include "money/netting_picture.h"
+#include "money/position_bar.h"
+#include "money/settlement_acts.h"
+#include "theme/metrics.h"
+#include "widgets/cards.h"
+#include "widgets/data_table.h"
+#include "widgets/delegates.h"
+#include "widgets/labels.h"
+#include "widgets/pane_head.h"
+
+namespace indoubt::console::money {
+
+using feed::qs;
+using widgets::Tone;
+
+namespace {
+
+constexpr int bar_column = 2;
+
+PositionsShown count(const view::View& view, base::Currency wanted) {
+    PositionsShown shown;
+    const auto cleared = clearing::cleared(view);
+    shown.currencies.assign(cleared.begin(), cleared.end());
+    if (cleared.empty()) return shown;
+    const auto euro = base::Currency::of("EUR");
+    const base::Currency currency = cleared.contains(wanted) ? wanted : cleared.contains(euro) ? euro : *cleared.begin();
+    shown.standing = clearing::standing_of(view, currency);
+    if (!shown.standing) return shown;
+    shown.windows = clearing::windows_of(view, currency);
+    shown.flows = clearing::open_flows(view, *shown.standing, shown.windows);
+    for (const auto& bank : shown.standing->banks)
+        if (const auto row = view.account(bank.bank, events::clearing_account(bank.bank, currency)))
+            shown.caps[bank.bank] = row->ceiling_minor;
+    return shown;
+}
+
+NettingScene exampleScene() {
+    constexpr auto a = base::NodeId::of("A"), b = base::NodeId::of("B"), c = base::NodeId::of("C");
+    NettingScene scene{base::Currency::of("EUR"),
+                       base::NodeId::of("D"),
+                       {{a, b, 90'000}, {a, c, 30'000}, {b, a, 40'000}, {b, c, 70'000}, {c, a, 50'000}, {c, b, 10'000}},
+                       {},
+                       true};
+    scene.owes = clearing::net(scene.flows);
+    return scene;
+}
+
+}  // namespace
+
+PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
+    : QWidget(parent), m_context(context), m_acts(new SettlementActs(context, this)) {
+    setObjectName(QStringLiteral("positionsPage"));
+    m_head = new widgets::PaneHead(tr("Positions"), this);
+    m_head->setRemark(tr("what banks owe each other"));
+    m_currency = new QComboBox(this);
+    m_currency->setObjectName(QStringLiteral("positions.currency"));
+    m_currency->setAccessibleName(tr("Currency"));
+    m_currency->hide();  // until there are several
+    m_head->addLeft(m_currency);
+    connect(m_currency, &QComboBox::activated, this, [this] {
+        m_wanted = base::Currency::of(m_currency->currentText().toStdString());
+        refresh();
+    });
+    makeButtons();
+    makeTables();
+    m_state = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
+    m_state->setObjectName(QStringLiteral("positions.state"));
+    m_state->setWordWrap(true);
+    m_state->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
+    m_netting = new NettingPicture(this);
+
+    auto* left = new widgets::Surface(this);
+    auto* column = theme::tight<QVBoxLayout>(left);
+    column->addWidget(m_state);
+    column->addWidget(m_banksTable, 3);
+    column->addWidget(new widgets::PaneHead(tr("Windows"), left));
+    column->addWidget(m_windowsTable, 2);
+    auto* both = new QSplitter(Qt::Horizontal, this);
+    both->setObjectName(QStringLiteral("positionsSplitter"));
+    both->addWidget(left);
+    both->addWidget(m_netting);
+    both->setStretchFactor(0, 3);
+    both->setStretchFactor(1, 2);
+    both->setSizes({850, 490});
+
+    auto* start = new widgets::Surface(this);
+    auto* words = theme::tight<QVBoxLayout>(start, theme::grid::pad);
+    words->setContentsMargins(theme::grid::pad, theme::grid::pad, theme::grid::pad, theme::grid::pad);
+    m_none = new widgets::EmptyState(start);
+    m_none->setText(
+        tr("Nobody counts yet what the banks owe each other."),
+        tr("When a customer of one bank pays a customer of another, the first bank owes the second that money. Clearing adds all of "
+           "it up and sets it off, so that little is left to be paid. For that, one bank keeps an account for each of the others."));
+    m_begin = m_none->setAction(tr("Set up settlement..."));
+    m_begin->setObjectName(QStringLiteral("positions.begin"));
+    connect(m_begin, &QPushButton::clicked, m_acts, &SettlementActs::setUp);
+    m_example = new NettingPicture(start);
+    m_example->setScene(exampleScene());
+    words->addWidget(m_none);
+    words->addWidget(m_example, 1);
+    m_stack = new QStackedWidget(this);
+    m_stack->addWidget(start);
+    m_stack->addWidget(both);
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    outer->addWidget(m_head);
+    outer->addWidget(m_stack, 1);
+    connect(m_acts, &SettlementActs::done, this, &PositionsPage::refresh);
+    showActions();
+}
+
+void PositionsPage::makeButtons() {
+    const auto add = [this](const QString& label, const char* name, auto act) {
+        auto* button = widgets::secondaryButton(label, this, true);
+        button->setObjectName(QLatin1String(name));
+        m_head->addRight(button);
+        connect(button, &QPushButton::clicked, this, act);
+        return button;
+    };
+    m_fund = add(tr("Bring in money..."), "positions.fund", [this] {
+        if (const auto bank = chosenBank()) m_acts->fund(*m_shown.standing, *bank);
+    });
+    m_cap = add(tr("Cap..."), "positions.cap", [this] {
+        if (const auto bank = chosenBank()) m_acts->cap(*m_shown.standing, *bank, m_shown.caps[*bank]);
+    });
+    m_close = add(tr("Close the window..."), "positions.close", [this] { m_acts->closeWindow(*m_shown.standing); });
+    m_settle = add(tr("Settle..."), "positions.settle", [this] { m_acts->settle(*m_shown.standing); });
+}
+
+void PositionsPage::makeTables() {
+    m_banks = new ListModel({{"node", {}, 32},
+                             {"bank", tr("bank"), 150},
+                             {"bar", tr("owes  |  is owed"), -1},
+                             {"position", tr("owes"), 116, Qt::AlignRight},
+                             {"is_owed", tr("is owed"), 116, Qt::AlignRight},
+                             {"due", tr("due now"), 116, Qt::AlignRight},
+                             {"money", tr("can pay"), 124, Qt::AlignRight}},
+                            this);
+    m_banksTable = new widgets::DataTable("positionsTable", tr("What banks owe each other"), m_banks, this);
+    m_banksTable->setStretchMinimum(160);
+    m_banksTable->setItemDelegateForColumn(0, new widgets::PlateDelegate(m_banksTable));
+    m_bars = new PositionBarDelegate(m_banksTable, [this](int row) {
+        const Line* line = m_banks->line(row);
+        const auto* bank = line && m_shown.standing ? m_shown.standing->bank(line->node) : nullptr;
+        if (!bank) return PositionBar();
+        return PositionBar{bank->owes_minor, bank->may_owe_minor, bank->may_get_minor, m_shown.caps[bank->bank]};
+    });
+    m_banksTable->setItemDelegateForColumn(bar_column, m_bars);
+    for (const int column : {3, 4, 5, 6}) m_banksTable->setItemDelegateForColumn(column, new widgets::AmountDelegate(m_banksTable));
+    connect(m_banksTable, &widgets::DataTable::rowChosen, this, &PositionsPage::showActions);
+
+    m_windows = new ListModel({{"number", tr("window"), 110},
+                               {"due", tr("fell due"), 124, Qt::AlignRight},
+                               {"closed", tr("closed"), 130},
+                               {"settled", tr("settled"), -1}},
+                              this);
+    m_windowsTable = new widgets::DataTable("windowsTable", tr("Closed windows"), m_windows, this);
+    m_windowsTable->setStretchMinimum(120);
+    m_windowsTable->setItemDelegateForColumn(1, new widgets::AmountDelegate(m_windowsTable));
+    connect(m_windowsTable, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
+        if (const auto* line = m_windows->line(index.row())) m_context.selection->selectPayment(line->xid);
+    });
+    connect(m_windowsTable, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        if (const auto* line = m_windows->line(index.row())) m_context.navigator->openPayment(QStringLiteral("timeline"), line->xid);
+    });
+}
+
+// All payments of a window are looked at, so not on the thread that draws.
+void PositionsPage::refresh() {
+    if (m_counting) return;
+    m_counting = true;
+    m_context.executor->background(
+        this, {}, [view = m_context.feed->view(), wanted = m_wanted] { return count(view, wanted); },
+        [this](const PositionsShown& shown) {
+            m_counting = false;
+            show(shown);
+        });
+}
+
+void PositionsPage::show(PositionsShown shown) {
+    m_shown = std::move(shown);
+    m_stack->setCurrentIndex(m_shown.standing ? 1 : 0);
+    if (m_shown.standing) {
+        showCurrencies();
+        showBanks();
+        showWindows();
+        NettingScene scene{m_shown.standing->currency, m_shown.standing->agent, m_shown.flows, {}, false};
+        for (const auto& bank : m_shown.standing->banks) clearing::add(scene.owes, {{bank.bank, bank.owes_minor}});
+        m_netting->setScene(std::move(scene));
+    }
+    showActions();
+}
+
+void PositionsPage::showCurrencies() {
+    QStringList codes;
+    for (const base::Currency currency : m_shown.currencies) codes << qs(currency.code());
+    if (m_currency->count() != codes.size()) {
+        m_currency->clear();
+        m_currency->addItems(codes);
+    }
+    m_currency->setCurrentText(qs(m_shown.standing->currency.code()));
+    m_currency->setVisible(codes.size() > 1);
+}
+
+void PositionsPage::showBanks() {
+    const clearing::Standing& standing = *m_shown.standing;
+    std::int64_t longest = 1;
+    for (const auto& bank : standing.banks)
+        longest = std::max({longest, std::abs(bank.owes_minor) + bank.may_owe_minor, bank.may_get_minor - bank.owes_minor});
+    for (const auto& [bank, cap] : m_shown.caps)
+        if (cap <= 3 * longest) longest = std::max(longest, cap);  // one that is far away would make every bar a dot
+    m_bars->setLongest(longest);
+    std::vector<Line> lines;
+    for (const auto& bank : standing.banks) {
+        Line line;
+        line.node = bank.bank;
+        line.key = qs(bank.bank.name());
+        const auto amount = [&](std::int64_t minor) { return minor == 0 ? Cell() : amountCell(minor, standing.currency); };
+        line.cells = {{qs(bank.bank.name())},
+                      {feed::nodeTitle(m_context.feed->view(), bank.bank)},
+                      {},
+                      amount(std::max<std::int64_t>(bank.owes_minor, 0)),
+                      amount(std::max<std::int64_t>(-bank.owes_minor, 0)),
+                      amount(bank.due_minor),
+                      bank.money_minor ? amountCell(*bank.money_minor, standing.currency) : Cell{tr("not known"), Tone::Muted}};
+        lines.push_back(std::move(line));
+    }
+    m_banks->setLines(std::move(lines));
+    m_state->setText(m_acts->stateText(standing));
+    m_head->setRight(tr("settlement accounts at %1").arg(feed::nodeTitle(m_context.feed->view(), standing.agent)));
+}
+
+void PositionsPage::showWindows() {
+    const auto time = [this](std::int64_t hlc) { return feed::momentText(hlc, m_context.feed->nowHlc(), m_context.session->zone()); };
+    std::vector<Line> lines;
+    for (auto window = m_shown.windows.rbegin(); window != m_shown.windows.rend(); ++window) {
+        Line line;
+        line.xid = window->settled_by.empty() ? window->closed_by : window->settled_by;
+        line.key = qs(window->number);
+        line.cells = {{qs(window->number), Tone::Reference},
+                      amountCell(window->due_minor, m_shown.standing->currency),
+                      {time(window->closed_hlc)},
+                      window->settled_hlc == 0 ? Cell{tr("due"), Tone::Strong} : Cell{time(window->settled_hlc)}};
+        lines.push_back(std::move(line));
+    }
+    m_windows->setLines(std::move(lines));
+}
+
+std::optional<base::NodeId> PositionsPage::chosenBank() const {
+    const Line* line = m_banks->line(m_banksTable->currentIndex().row());
+    return line && m_shown.standing ? std::optional(line->node) : std::nullopt;
+}
+
+void PositionsPage::showActions() {
+    const QString why = feed::whyNoOrder(m_context);
+    const bool there = m_shown.standing.has_value();
+    for (QPushButton* button : {m_fund, m_cap, m_close, m_settle}) button->setVisible(there);
+    feed::allow(m_begin, why);
+    const QString noBank = chosenBank() ? QString() : tr("Choose a bank in the list");
+    feed::allow(m_fund, why.isEmpty() ? noBank : why, tr("Money from outside for the settlement account of the chosen bank"));
+    feed::allow(m_cap, why.isEmpty() ? noBank : why, tr("The most that the chosen bank may owe the others"));
+    if (!there) return;
+    feed::allow(m_close, why.isEmpty() && m_shown.standing->not_yet_due().empty() ? tr("Nothing is owed that is not due already") : why);
+    feed::allow(m_settle, why.isEmpty() && m_shown.standing->due().empty() ? tr("Nothing is due: close the window first") : why);
+}
+
+QList<QWidget*> PositionsPage::regions() const {
+    if (!m_shown.standing) return {m_begin};
+    return {m_banksTable, m_windowsTable, m_close};
+}
+
+}  // namespace indoubt::console::money

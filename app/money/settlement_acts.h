@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The orders of the page *Positions*, each behind a dialog that says first what it does; and in words how things stand.
+#pragma once
+#include <QObject>
+
+#include "clearing/standing.h"
+#include "client/settlement_calls.h"
+#include "feed/place.h"
+
+namespace indoubt::console::widgets {
+class DialogFrame;
+}
+
+namespace indoubt::console::money {
+
+class SettlementActs : public QObject {
+    Q_OBJECT
+  public:
+    SettlementActs(const feed::Context& context, QWidget* parent);
+    QString stateText(const clearing::Standing& standing) const;
+
+    void setUp();  // who keeps the accounts
+    void fund(const clearing::Standing& standing, base::NodeId bank);
+    void cap(const clearing::Standing& standing, base::NodeId bank, std::int64_t cap_minor);
+    void closeWindow(const clearing::Standing& standing);
+    void settle(const clearing::Standing& standing);
+
+  signals:
+    void done();
+
+  private:
+    widgets::DialogFrame* dialog(const QString& title, const char* name);
+    void askAmount(widgets::DialogFrame* dialog, const QString& label, const QString& proposed, client::SettleOrder order,
+                   base::Currency currency);
+    void order(client::SettleOrder order);
+    void tell(const client::SettleOrder& order, const client::SettleResult& result);
+    QString title(base::NodeId bank) const;
+    feed::Context m_context;
+    QWidget* m_parent;
+};
+
+}  // namespace indoubt::console::money

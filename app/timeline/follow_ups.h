@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a payment continues and what continues it, as one line: "authorised 120.00 → captured 80.00 → refunded 30.00, left 50.00 EUR". And a
+// button for each type that can follow now, also for those of a user's own. The cluster is asked, for it knows older ones than the view.
+#pragma once
+#include <QTimer>
+#include <QWidget>
+#include <vector>
+
+#include "client/type_calls.h"
+#include "feed/place.h"
+
+class QHBoxLayout;
+
+namespace indoubt::console::timeline {
+
+class FollowUps : public QWidget {
+    Q_OBJECT
+  public:
+    FollowUps(const feed::Context& context, QWidget* parent);
+    QWidget* buttons() const { return m_buttons; }  // for the payment's head; whoever shows them takes them over
+    void setPayment(const view::TransactionPtr& payment);
+    bool goOn();  // as a click on the first button; false: nothing can follow
+
+  signals:
+    void buttonsChanged();
+
+  private:
+    void ask();
+    void look();  // whether somebody else has continued it meanwhile
+    void take(const std::vector<client::ChainedPayment>& chain);
+    void showChain();
+    void showButtons();
+    void begin(const std::string& type);
+    const client::ChainedPayment* own() const;
+
+    feed::Context m_context;
+    base::Xid m_xid;
+    bool m_paid = false;
+    std::vector<client::ChainedPayment> m_chain;
+    std::vector<std::string> m_offered;
+    std::uint64_t m_begun = 0;  // payments of the view that were looked at
+    QTimer m_again;
+    QHBoxLayout *m_line, *m_row;
+    QWidget* m_buttons;
+};
+
+}  // namespace indoubt::console::timeline
