@@ -54,17 +54,19 @@ function(indoubt_tests folder)
     endforeach()
     set(labels ${folder} ${A_LABELS})
     set(timeout 300)
+    set(cost 0)
     file(STRINGS ${source} hints REGEX "^// ctest:")
     if(hints MATCHES "label=([a-z]+)")
       list(APPEND labels ${CMAKE_MATCH_1})
     endif()
     if(hints MATCHES "timeout=([0-9]+)")
       set(timeout ${CMAKE_MATCH_1})
+      set(cost ${timeout})  # the longest begin first, so that none is left alone at the end
     endif()
     # Qt Test ends a function after five minutes of its own accord, whatever ctest allows.
     math(EXPR timeout_ms "${timeout} * 1000")
     add_test(NAME ${folder}.${stem} COMMAND test_${folder} --only ${class})
-    set_tests_properties(${folder}.${stem} PROPERTIES LABELS "${labels}" TIMEOUT ${timeout}
+    set_tests_properties(${folder}.${stem} PROPERTIES LABELS "${labels}" TIMEOUT ${timeout} COST ${cost}
       ENVIRONMENT "LC_ALL=C.UTF-8;QT_QPA_PLATFORM=offscreen;QT_STYLE_OVERRIDE=Fusion;INDOUBT_BIN=${PROJECT_BINARY_DIR}/bin;QTEST_FUNCTION_TIMEOUT=${timeout_ms}")
     if(hints MATCHES "serial")
       set_tests_properties(${folder}.${stem} PROPERTIES RUN_SERIAL ON)

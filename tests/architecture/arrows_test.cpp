@@ -96,11 +96,12 @@ const Fence kFences[] = {
     {"^utf8proc", "^backend/base/spelling\\.cpp$", "when two texts are the same is said in one place"},
     {"^pugixml", "^(backend/workload/|tests/)", "XML is read in workload only"},
     {"^absl/", "^(backend/(transport/|runtime/keys\\.h$)|packaging/cmake/.*_precompiled\\.h$)", "absl is what gRPC brings: it stays in transport, and in the one table of runtime whose speed rests on it"},
-    {"^openssl/", "^(backend/(security/|runtime/digest\\.cpp$)|tests/)", "secrets are made and compared in security, and a payment's digest in one file of runtime"},
+    {"^openssl/", "^(backend/(security/|runtime/digest\\.cpp$|databases/xa_id\\.cpp$)|tests/)", "secrets are made and compared in security, a payment's digest in one file of runtime, and ids of databases are read in one of theirs"},
     {"^CLI/|^spdlog/", "^app/(cli|daemon)/", "options and log lines belong to the programs"},
-    {"^nlohmann/", "^(app/(cli|daemon)/|backend/(rules/(book|told)|ways/message)\\.cpp$)",
-     "JSON belongs to the programs, the file of alert rules and what a webhook gets"},
-    {"^curl/|^systemd/|^httplib", "^(backend/ways/|tests/ways/)", "how an alert leaves the process is known to ways only"},
+    {"^nlohmann/", "^(app/(cli|daemon)/|backend/(rules/(book|told)|ways/message|databases/attached)\\.cpp$)",
+     "JSON belongs to the programs, the files of alert rules and of attached databases, and what a webhook gets"},
+    {"^curl/|^systemd/|^httplib", "^(backend/(ways/|databases/address\\.cpp$)|tests/ways/)", "how an alert leaves the process is known to ways only; a URI is read like any other"},
+    {"^libpq|^mysql", "^(backend/databases/|tests/bench/)", "databases are spoken to in one folder"},
     {"^Q[A-Z]|^Qt|^q[a-z]+\\.h$", "^(app/(?!cli|daemon)|tests/|packaging/cmake/)", "Qt belongs to the console and the tests"},
 };
 

@@ -23,7 +23,7 @@ const QList<TextRule>& text_rules() {
     static const QList<TextRule> all{
         {"app/", {widgets + "labels.cpp", "app/theme/style.cpp"}, "setTextFormat|Qt::(Rich|Auto|Markdown)Text", "TextLabel::setMarkup"},
         {"app/",
-         {widgets + "typed_text.cpp", widgets + "paper.h", widgets + "paper.cpp"},
+         {widgets + "typed_text.cpp", widgets + "paper.h", widgets + "paper.cpp", widgets + "sheets.h", widgets + "sheets.cpp"},
          "toHtmlEscaped|[sS]etHtml|insertHtml|appendHtml|QText(Browser|Edit|Document)\\b|QStaticText",
          "widgets::Markup"},
         {"app/", {}, "Markup::of\\((?!(\\w+ \\? )?(tr|QStringLiteral)\\()", "marks of our own, and the person's words in the gaps"},

@@ -28,15 +28,17 @@ QString allowed(QString line) {
     return line.replace("sudo apt install", "apt-get --simulate --quiet install");
 }
 
-// A cluster stays in the terminal where it was started: it gets one of its own, and the next line waits until it is ready.
+// A cluster stays in the terminal where it was started, and so does the databases' drill: each gets one of its own, and the next line waits
+// until it is ready.
 QString typed(int number, const QString& line) {
     const QString name = QString::number(number);
-    if (!line.startsWith("indoubtd")) return allowed(line) + "\necho \"@@ " + name + " $?\"\n";
+    const bool drill = line.startsWith("indoubtctl database drill");
+    if (!line.startsWith("indoubtd") && !drill) return allowed(line) + "\necho \"@@ " + name + " $?\"\n";
     return QString(
-               "%1 > ready.%2 2>&1 &\nclusters=\"$clusters $!\"\nfor i in $(seq 300); do grep -q ^ready ready.%2 && break; sleep 0.1; "
+               "%1 > ready.%2 2>&1 &\nclusters=\"$clusters $!\"\nfor i in $(seq 900); do grep -q '%3' ready.%2 && break; sleep 0.1; "
                "done\n"
-               "grep ^ready ready.%2 || cat ready.%2\ngrep -q ^ready ready.%2; echo \"@@ %2 $?\"\n")
-        .arg(QString(line).section('#', 0, 0), name);
+               "grep '%3' ready.%2 || cat ready.%2\ngrep -q '%3' ready.%2; echo \"@@ %2 $?\"\n")
+        .arg(QString(line).section('#', 0, 0), name, drill ? "^Two private servers are up" : "^ready");
 }
 
 }  // namespace
