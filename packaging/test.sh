@@ -5,7 +5,7 @@ set -euo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/lib/setup.sh"
 mkdir -p "$root/build"
 
-packages+=(clang-format poppler-utils postgresql mariadb-server-core)
+packages+=(clang-format poppler-utils postgresql mariadb-server-core mariadb-client-core)
 install_packages
 build_release -DINDOUBT_TESTS=ON -DINDOUBT_WERROR=ON
 

@@ -195,7 +195,8 @@ void add_database_commands(CLI::App& app, Context& context) {
 
     auto* practise = group->add_subcommand("drill", "start two private servers with stuck transactions, to practise on");
     practise->footer(
-        "It needs the packages postgresql and mariadb-server-core. The servers listen on this computer alone and end with the command.");
+        "It needs the packages postgresql, mariadb-server-core and mariadb-client-core. The servers listen on this computer alone and end "
+        "with the command.");
     practise->callback([&context] { run_drill(context); });
 }
 

@@ -105,8 +105,9 @@ Result<> PrivateServer::prepare_postgres() {
 }
 
 Result<> PrivateServer::prepare_mariadb() {
-    if (!files::exists("/usr/sbin/mariadbd"))
-        return base::failed_precondition("MariaDB's server is not installed: apt install mariadb-server-core");
+    // mariadb-install-db calls the second program, and Debian has that in the client's package.
+    if (!files::exists("/usr/sbin/mariadbd") || !files::exists("/usr/bin/my_print_defaults"))
+        return base::failed_precondition("MariaDB's server is not installed: apt install mariadb-server-core mariadb-client-core");
     const auto password = security::make_token();
     if (!password) return password.error();
     const files::path options = m_directory / "client.cnf";

@@ -11198,8 +11198,8 @@
     </message>
     <message>
         <location filename="../../backend/drill/private_server.cpp"/>
-        <source>MariaDB&apos;s server is not installed: apt install mariadb-server-core</source>
-        <translation>未安装 MariaDB 服务器：apt install mariadb-server-core</translation>
+        <source>MariaDB&apos;s server is not installed: apt install mariadb-server-core mariadb-client-core</source>
+        <translation>未安装 MariaDB 服务器：apt install mariadb-server-core mariadb-client-core</translation>
     </message>
     <message>
         <location filename="../../backend/drill/private_server.cpp"/>
