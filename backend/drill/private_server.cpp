@@ -63,6 +63,9 @@ std::string escaped(const std::string& path) {
     return text;
 }
 
+// A MariaDB that starts removes all temporary tables in this directory. In the system's own, it would take those of other servers.
+std::string own_temporary_tables(const files::path& directory) { return "--tmpdir=" + directory.string(); }
+
 }  // namespace
 
 Result<std::unique_ptr<PrivateServer>> PrivateServer::start(Engine engine) {
@@ -118,7 +121,7 @@ Result<> PrivateServer::prepare_mariadb() {
                                          // A new server lets root in without a password, from this computer by several names.
                                          "DELETE FROM mysql.global_priv WHERE User NOT IN ('drill', 'mariadb.sys');\nFLUSH PRIVILEGES;\n");
     const auto made = Process::run({"mariadb-install-db", "--no-defaults", "--datadir=" + (m_directory / "data").string(), "--skip-test-db",
-                                    "--auth-root-authentication-method=normal"},
+                                    "--auth-root-authentication-method=normal", own_temporary_tables(m_directory)},
                                    m_directory / "log", {});
     if (!made) return made.error();
     m_uri = "mariadb://drill@127.0.0.1:" + std::to_string(m_port) + "/?defaults-file=" + escaped(options);
@@ -142,6 +145,7 @@ Result<> PrivateServer::restart() {
             "/usr/sbin/mariadbd",           "--no-defaults", "--datadir=" + data,   "--port=" + port,
             "--bind-address=127.0.0.1",     "--socket=s",    "--skip-name-resolve", "--init-file=" + (m_directory / "first.sql").string(),
             "--innodb-buffer-pool-size=32M"};
+        command.push_back(own_temporary_tables(m_directory));
         if (::geteuid() == 0) command.emplace_back("--user=root");  // it refuses to run as root unless told to
     }
     // PostgreSQL leaves its shared memory behind if it is killed.

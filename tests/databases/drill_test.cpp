@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a newcomer finds in the drill: each transaction is whole, its manager is known, and the logs beside it tell what to do.
+#include <QDir>
+#include <QTemporaryFile>
 #include <QTest>
 #include <map>
 
@@ -16,6 +18,15 @@ class DrillTest : public QObject {
     Q_OBJECT
 
   private slots:
+    // MariaDB removes at its start every temporary table that it finds, also those that another server is working with.
+    void a_private_server_leaves_the_temporary_tables_of_others_alone() {
+        QTemporaryFile table(QDir::temp().filePath(QStringLiteral("#sql-temptable-XXXXXX.MAI")));
+        QVERIFY(table.open() && QFile::exists(table.fileName()));  // Qt gives it a name only when asked for one
+        const auto server = drill::PrivateServer::start(databases::Engine::mariadb);
+        QVERIFY2(server, server ? "" : server.error().message.c_str());
+        QVERIFY(QFile::exists(table.fileName()));
+    }
+
     void every_stuck_transaction_is_explained_and_settled() {
         auto stuck = drill::Stuck::start();
         QVERIFY2(stuck, stuck ? "" : stuck.error().message.c_str());
