@@ -48,11 +48,30 @@ const Leg* left_out(const Trace& trace, const Story& story, Index& at, const Whi
     return nullptr;
 }
 
-// Somebody has forced a branch of it, and forgotten that: what it had taken is open again.
-bool given_up(const Trace& trace, const Story& story) {
-    return !story.heuristics.empty() && std::any_of(story.events.begin(), story.events.end(), [&](Index i) {
-        return trace[i].kind == EventKind::append && trace[i].record() && trace[i].record()->kind == RecordKind::forget;
-    });
+// When somebody first forgot a branch of it that was forced against the decision; never: nobody did. From then on the accounts count and
+// not the decision, so what the payment had taken is open again.
+Index given_up_at(const Trace& trace, const Story& story) {
+    const Outcome decided = committed_at(story) != never ? Outcome::commit : Outcome::abort;
+    for (const Index i : story.events) {
+        if (trace[i].kind != EventKind::append || !trace[i].record() || trace[i].record()->kind != RecordKind::forget) continue;
+        if (const Written* forced = story.heuristic_at(trace[i].node); forced && forced->record->outcome != decided) return i;
+    }
+    return never;
+}
+
+// The first window and the first settlement after a payment of clearing was given up. They take in what that has left open.
+std::set<const Story*> catching_up(const Trace& trace, const std::vector<std::pair<Index, const Story*>>& committed) {
+    std::set<const Story*> found;
+    for (const Story& story : trace.stories()) {
+        if (!story.payment || story.heuristics.empty() || !events::is_of_clearing(*story.payment)) continue;
+        const Index given_up = given_up_at(trace, story);
+        std::set<std::string> types;
+        for (const auto& [at, later] : committed)
+            if (later->events.front() > given_up && events::is_of_clearing(*later->payment) &&
+                later->payment->amount.currency == story.payment->amount.currency && types.insert(later->payment->type).second)
+                found.insert(later);
+    }
+    return found;
 }
 
 std::string named(const Story& story) { return events::best_reference(*story.payment); }
@@ -90,17 +109,22 @@ CheckResult check_windows(const Trace& trace, const CheckContext&) {
     std::sort(committed.begin(), committed.end());
     std::map<Currency, std::int64_t> cut;  // up to where payments have their window
     Sums due;
+    const auto excused = catching_up(trace, committed);
     for (const auto& [at, story] : committed) {
         if (!events::is_of_clearing(*story->payment)) continue;
-        if (!trace.whole()) continue;  // which payments it has to hold nobody can tell then
-        if (given_up(trace, *story)) return finding.take();
-        finding.exercised();
+        const bool judged = trace.whole() && !excused.contains(story);  // a part of a trace does not tell which payments it has to hold
+        if (judged)
+            finding.exercised();
+        else
+            finding.untraced();
+        if (!trace.whole()) continue;
         const Currency currency = story->payment->amount.currency;
         Sums told;
         for (const Leg& leg : story->payment->legs)
             if (const NodeId bank = events::due_from(leg); !bank.empty()) told[{bank, currency}] += leg.signed_minor();
         for (const auto& [bank, minor] : told) due[bank] += minor;
         if (story->payment->type == events::settlement_type) {
+            if (!judged) std::erase_if(due, [currency](const auto& one) { return one.first.second == currency; });
             for (const auto& [bank, minor] : due)
                 if (bank.second == currency && minor != 0)
                     finding.broken(trace, at,
@@ -116,7 +140,7 @@ CheckResult check_windows(const Trace& trace, const CheckContext&) {
                     if (events::keeps_position(leg) && leg.amount.currency == currency) owed[{leg.node, currency}] += leg.signed_minor();
             }
             std::erase_if(owed, [](const auto& one) { return one.second == 0; });
-            if (owed != told)
+            if (judged && owed != told)
                 finding.broken(trace, at, named(*story) + " is not what the payments up to its cut come to, each counted once");
             cut[currency] = until;
         }

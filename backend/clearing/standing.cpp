@@ -137,11 +137,11 @@ std::optional<Standing> standing_of(const view::View& view, Currency currency) {
         if (const auto tx = view.find(xid); tx && !tx->open()) under_way.add(*tx);
     read(view, under_way, standing);
     if (sum_of(standing) == 0) return standing;
-    // Of some that was forgotten, too.
+    // So it is for what was forgotten. But not for a window: it changes no position, and a later one has taken in what it left open.
     const auto known = forced(view);
     for (std::size_t i = 0; i < view.size(); ++i)
         if (const view::Transaction& tx = view.at(i); !tx.open() && tx.heuristic != events::Heuristic::none && !known.contains(tx.xid))
-            under_way.add(tx);
+            if (!tx.payment || tx.payment->type != events::window_type) under_way.add(tx);
     read(view, under_way, standing);
     standing.apart = sum_of(standing) != 0;
     return standing;
