@@ -136,7 +136,11 @@ class BoundsJudge {
 
 CheckResult check_bounds(const Trace& trace, const CheckContext&) {
     Finding finding("Account bounds");
-    if (!trace.whole()) return finding.take();  // a change of the account may be missing
+    if (!trace.whole()) {  // an account's opening or a change of it may be missing, so its bounds are not known
+        for (const Story& story : trace.stories())
+            if (!story.prepared.empty()) finding.untraced();
+        return finding.take();
+    }
     BoundsJudge judge(trace, finding);
     for (Index i = 0; i < trace.size(); ++i) judge.take(i);
     return finding.take();

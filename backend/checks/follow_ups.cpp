@@ -57,6 +57,8 @@ CheckResult check_follow_ups(const Trace& trace, const CheckContext&) {
         if (before == paid.end()) {
             if (trace.whole() && !forced)
                 finding.broken(trace, story->events.front(), key + " continues " + payment.follows + ", which was not paid");
+            else
+                finding.untraced();
             continue;
         }
         finding.exercised();

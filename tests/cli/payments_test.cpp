@@ -54,7 +54,7 @@ class PaymentsTest : public QObject {
         QVERIFY2(human.out.contains("decides COMMIT") && human.out.contains("Mara Lindholm"), human.text());
 
         // Which invariants it was judged by, and that nothing is said of what it could not break.
-        QVERIFY2(human.out.contains(" invariants hold, ") && human.out.contains(" not exercised") && !human.out.contains("not traced"), human.text());
+        QVERIFY2(human.out.contains(" invariants hold, ") && human.out.contains(" not exercised") && human.out.contains(" 1 not traced"), human.text());  // the accounts' bounds
         std::map<QString, QJsonValue> holds;
         for (const auto& one : timeline.json().value("invariants").toArray()) holds[one.toObject().value("name").toString()] = one.toObject().value("holds");
         for (const char* name : {"TCConsistent", "Commit validity", "Log before send", "PA forgetting", "Conservation"}) QVERIFY2(holds[name].toBool(), name);

@@ -86,13 +86,13 @@ class FeedInvariantsTest : public QObject {
             one.setPayment(xid);
             fed.feed().wantTrace(xid);  // as the timeline does
             QTRY_VERIFY_WITH_TIMEOUT(one.verdict().known(), 5000);
-            if (trace != TraceLevel::off) QTRY_VERIFY_WITH_TIMEOUT(one.verdict().summary.not_traced == 0, 5000);
+            if (trace != TraceLevel::off) QTRY_VERIFY_WITH_TIMEOUT(one.verdict().summary.not_traced == (found(one, "Account bounds").untraced > 0 ? 1 : 0), 5000);
             QVERIFY2(!one.verdict().broken(), one.verdict().summary.first.why.c_str());
             if (trace != TraceLevel::off) {
                 QVERIFY2(one.verdict().summary.holds >= 6, checks::text(one.verdict().summary).c_str());
                 QCOMPARE(found(one, "Log before send").untraced, std::uint64_t{0});
             } else {
-                QVERIFY(one.verdict().summary.not_traced > 0);  // and never said to hold
+                QVERIFY(one.verdict().summary.not_traced > 1);  // and never said to hold
                 QCOMPARE(found(one, "Log before send").checked, std::uint64_t{0});
             }
         }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The invariants on what a console sees of a live cluster. Lives that the checkers found good as a whole must be found good in every part
 // of them, whatever is missing; and what is told whole is judged.
+#include <set>
+
 #include "simulation/family_batch.h"
 #include "support/live_parts.h"
 #include "support/test_main.h"
@@ -76,7 +78,8 @@ class LivePartsTest : public QObject {
     void a_payment_that_is_told_whole_is_judged_alone_data() { tests::family_rows(true); }
     void a_payment_that_is_told_whole_is_judged_alone() {
         QFETCH(QByteArray, protocol);
-        std::map<std::string, std::uint64_t> judged;
+        std::map<std::string, std::uint64_t> judged, not_known;
+        const std::set<std::string> of_many_payments{"Raft", "Account bounds", "Windows", "Follow-ups"};
         std::uint64_t untraced = 0;
         for (std::uint64_t seed = 1; seed <= 20; ++seed) {
             const Life life = live(protocol.toStdString(), seed, false);
@@ -84,12 +87,14 @@ class LivePartsTest : public QObject {
             for (const base::Xid& xid : tests::payments_of(store.rows()))
                 for (const auto& one : tests::judge(store.rows(), {xid}, life.managers)) {
                     judged[one.name] += one.checked;
-                    if (one.name != "Raft") untraced += one.untraced;
+                    (of_many_payments.contains(one.name) ? not_known[one.name] : untraced) += one.untraced;
                 }
         }
         for (const char* name : {"TCConsistent", "Stability", "Commit validity", "Abort validity", "Non-triviality", "Log before send", "No unilateral exit", "Locks", "Exactly once", "Conservation"})
             QVERIFY2(judged[name] > 0, name);
         QCOMPARE(untraced, std::uint64_t{0});
+        // One payment alone cannot show that these hold. It could have broken them, so they are not called "not exercised".
+        for (const char* name : {"Account bounds", "Windows", "Follow-ups"}) QVERIFY2(not_known[name] > 0, name);
     }
 };
 INDOUBT_TEST(LivePartsTest);
