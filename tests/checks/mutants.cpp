@@ -384,7 +384,7 @@ const std::vector<MutantRow>& mutants() {
         {"m-ends-at-first-ack", "PA forgetting", false},
         {"2pc-pc", "PC forgetting", false},
         {"paxos-commit", "Paxos", true},
-        {"m-votes-for-everybody", "Raft", true, 21},
+        {"m-votes-for-everybody", "Raft", true, true},
         {"m-chooses-alone", "Raft", false},
         {"raft-2pc", "Log before send", false},
         {"3pc", "Skeen", false},

@@ -3,17 +3,16 @@
 // they do. This test program has its own registry (mutants.cpp defines it in place of the product's), so that no product binary
 // ever contains one.
 #pragma once
-#include <cstdint>
 #include <string>
 #include <vector>
 
 namespace indoubt::tests {
 
 struct MutantRow {
-    std::string protocol;     // the name it is registered under
-    std::string caught_by;    // the invariant that must catch it
-    bool faults = true;       // shows only under faults; else a healthy cluster is enough
-    std::uint64_t first = 1;  // seed: in lives before it the product's own checks notice, and stop the process
+    std::string protocol;   // the name it is registered under
+    std::string caught_by;  // the invariant that must catch it
+    bool faults = true;     // shows only under faults; else a healthy cluster is enough
+    bool stops = false;     // in some lives the product's own checks notice it first, and stop the process
 };
 const std::vector<MutantRow>& mutants();
 

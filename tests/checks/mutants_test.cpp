@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "checks/mutants.h"
 
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <csignal>
 #include <set>
 
 #include "checks/check.h"
@@ -13,13 +17,25 @@ using simulation::SeedReport;
 
 class MutantsTest : public QObject {
     Q_OBJECT
-    // The first seed at which the invariant of this name breaks; 0: none did.
-    static std::uint64_t caught_at(const SeedOptions& options, const std::string& invariant, std::uint64_t most, std::uint64_t first = 1) {
-        for (std::uint64_t seed = first; seed <= most; ++seed) {
-            const SeedReport report = simulation::run_seed(seed, options);
-            for (const auto& check : report.checks)
-                if (check.name == invariant && !check.holds) return seed;
+    static bool breaks(std::uint64_t seed, const SeedOptions& options, const std::string& invariant) {
+        for (const auto& check : simulation::run_seed(seed, options).checks)
+            if (check.name == invariant && !check.holds) return true;
+        return false;
+    }
+    // The same in a process of its own. A life that stops that process does not count.
+    static bool breaks_apart(std::uint64_t seed, const SeedOptions& options, const std::string& invariant) {
+        const pid_t child = ::fork();
+        if (child == 0) {
+            std::signal(SIGABRT, [](int) { ::_exit(2); });
+            ::_exit(breaks(seed, options, invariant) ? 0 : 1);
         }
+        int status = 0;
+        return child > 0 && ::waitpid(child, &status, 0) == child && WIFEXITED(status) && WEXITSTATUS(status) == 0;
+    }
+    // The first seed at which the invariant of this name breaks; 0: none did.
+    static std::uint64_t caught_at(const SeedOptions& options, const std::string& invariant, std::uint64_t most, bool apart = false) {
+        for (std::uint64_t seed = 1; seed <= most; ++seed)
+            if ((apart ? breaks_apart : breaks)(seed, options, invariant)) return seed;
         return 0;
     }
 
@@ -44,7 +60,7 @@ class MutantsTest : public QObject {
         options.protocol = mutant.protocol;
         options.faults = mutant.faults;
         options.check_determinism = mutant.caught_by == "Determinism";
-        QVERIFY2(caught_at(options, mutant.caught_by, mutant.faults ? 600 : 5, mutant.first) != 0, "nobody noticed");
+        QVERIFY2(caught_at(options, mutant.caught_by, mutant.faults ? 600 : 5, mutant.stops) != 0, "nobody noticed");
     }
     void a_liar_about_blocked_branches_is_caught_both_ways() {
         SeedOptions options;
