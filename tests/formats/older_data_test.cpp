@@ -163,6 +163,48 @@ class OlderDataTest : public QObject {
         QCOMPARE(daemon.json({"tx", "show", "TODAY"}).json().value("by").toString(), "ana");
     }
 
+    void its_accounts_get_bounds_take_cards_and_are_settled_data() {
+        QTest::addColumn<QString>("version");
+        for (const QString& version : QDir(folder({})).entryList(QDir::Dirs | QDir::NoDotAndDotDot))
+            QTest::newRow(qPrintable(version)) << version;
+    }
+    void its_accounts_get_bounds_take_cards_and_are_settled() {
+        QFETCH(QString, version);
+        Daemon daemon;
+        daemon.stop();
+        QVERIFY(QDir(daemon.data()).removeRecursively());
+        QVERIFY(QDir().rename(unpack_cluster(version, "one-coordinator", daemon.file({})), daemon.data()));
+        daemon.start();
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        const QString mara = "DE37900000010000471108", shop = "LU289990000000471200";
+        const auto balance = [&](const QString& account) {
+            for (const auto& row : daemon.json({"account", "list", "--limit", "100000"}).json().value("accounts").toArray())
+                if (row.toObject().value("account") == account) return row.toObject().value("posted_minor").toInteger();
+            return qint64{-1};
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.json({"tx", "show", "IN-DOUBT"}).json().value("state").toString(), QString("committed"), 20'000);
+        const qint64 before = balance(mara);
+        const std::pair<int, QStringList> steps[] = {
+            {0, {"account", "freeze", mara, "--reason", "a court says so"}},
+            {1, {"submit", "--first", "--reference", "FROZEN"}},
+            {0, {"account", "unfreeze", mara, "--reason", "it was a mistake"}},
+            {0, {"settle", "agent", "C"}},
+            {0, {"submit", "--type", "card-authorise", "--from", mara, "--to", shop, "--amount", "120.00", "--reference", "BIKE"}},
+            {0, {"submit", "--type", "card-capture", "--of", "BIKE", "--amount", "80.00", "--wait", "applied"}},
+            {0, {"submit", "--type", "return", "--of", "PLAIN-2pc", "--amount", "20.00", "--code", "AC04", "--wait", "applied"}},
+            {0, {"settle", "close"}},
+            {1, {"settle", "run"}},  // Mara's bank has no money at the agent yet
+            {0, {"settle", "fund", "A", "500.00"}},
+            {0, {"settle", "run"}}};
+        for (const auto& [code, words] : steps) {
+            const Answer answer = daemon.json(words);
+            QVERIFY2(answer.code == code, words.join(' ').toUtf8() + ": " + answer.text());
+        }
+        QTRY_COMPARE(balance(mara), before - 8'000 + 2'000);
+        QTRY_COMPARE(balance("A/clearing"), 0);
+        QVERIFY(balance("C/for-A") > 40'000 && balance("C/for-A") < 50'000);
+    }
+
     // A start needs no record before the snapshot. But the first one of this version reads them all, for what they have paid.
     void a_damaged_record_before_the_snapshot_can_be_given_up() {
         using indoubt::storage::Connection;
