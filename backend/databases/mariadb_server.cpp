@@ -8,6 +8,8 @@
 #include <thread>
 #include <utility>
 
+#include "databases/query_values.h"
+
 namespace indoubt::databases {
 
 namespace {
@@ -198,7 +200,7 @@ Result<Held> MariadbServer::held(const Branch&) {
     if (!waiters) return waiters.error();
     std::set<std::string> tables;
     for (const Row& row : *waiters) {
-        held.waiters.push_back({text(row, 0), text(row, 1), text(row, 2), number<std::int64_t>(row, 3)});
+        held.waiters.push_back({text(row, 0), text(row, 1), without_values(text(row, 2), Engine::mariadb), number<std::int64_t>(row, 3)});
         if (!text(row, 4).empty()) tables.insert(text(row, 4));
     }
     for (const std::string& table : tables) held.tables.push_back({table, {}, {}});

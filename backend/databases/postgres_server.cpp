@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <chrono>
 
+#include "databases/query_values.h"
+
 namespace indoubt::databases {
 
 namespace {
@@ -177,8 +179,8 @@ Result<Held> PostgresServer::held(const Branch& branch) {
         " l) AND 0 = ANY (pg_blocking_pids(w.pid))))) ORDER BY a.query_start");
     if (!waiters) return failed(waiters.error());
     for (const Row& row : *waiters)
-        held.waiters.push_back(
-            {text(row, 0), text(row, 1), text(row, 2), row[3] ? std::optional(number<std::int64_t>(row, 3)) : std::nullopt});
+        held.waiters.push_back({text(row, 0), text(row, 1), without_values(text(row, 2), Engine::postgresql),
+                                row[3] ? std::optional(number<std::int64_t>(row, 3)) : std::nullopt});
     if (std::any_of(held.waiters.begin(), held.waiters.end(),
                     [](const auto& waiter) { return waiter.query == "<insufficient privilege>"; }))
         if (const auto me = server->read("SELECT quote_ident(current_user)"))

@@ -128,9 +128,10 @@ class ServersTest : public QObject {
         const Branch branch = only(*at);
         std::thread waits([&] {
             if (kind == Engine::postgresql)
-                static_cast<void>(postgres().command("SET statement_timeout = 3000; UPDATE account SET cents = 0 WHERE id = 1"));
+                static_cast<void>(postgres().command("SET statement_timeout = 3000; UPDATE account SET cents = '4711' WHERE id = 1"));
             else
-                static_cast<void>(mariadb().ask("SET STATEMENT max_statement_time = 3 FOR UPDATE shop.account SET cents = 0 WHERE id = 1"));
+                static_cast<void>(
+                    mariadb().ask("SET STATEMENT max_statement_time = 3 FOR UPDATE shop.account SET cents = '4711' WHERE id = 1"));
         });
         Held held;
         for (int tries = 0; tries < 100 && held.waiters.empty(); ++tries) {
@@ -142,7 +143,7 @@ class ServersTest : public QObject {
         waits.join();
         QCOMPARE(held.waiters.size(), std::size_t{1});
         QCOMPARE(held.waiters.front().user, std::string("drill"));
-        QVERIFY(held.waiters.front().query.find("UPDATE") != std::string::npos);
+        QVERIFY2(held.waiters.front().query.ends_with("account SET cents = '?' WHERE id = 1"), held.waiters.front().query.c_str());
         QCOMPARE(held.tables.size(), std::size_t{1});
         QVERIFY(held.tables.front().name.find("account") != std::string::npos);
         if (kind == Engine::postgresql) QCOMPARE(held.tables.front().rows.value_or(0), std::uint64_t{1});
