@@ -48,6 +48,12 @@ CellRow foreignRow(const view::Transaction& t) {
     const auto node = t.xid.coordinator;
     const QString kept = feed::said(advice::kept_where(t));
     CellRow row;
+    if (const auto log = advice::in_its_log(t); !log.place.empty()) {
+        const Cell says = log.commit ? Cell{tr("COMMIT"), Tone::Text, Glyph::Committed} : Cell{tr("no decision"), Tone::Text, Glyph::Undetermined};
+        const QString means = log.commit ? tr("proves the decision") : tr("most likely ROLLBACK");
+        row.cells = {plate(node), text(qs(node.name())), says, text(qs(log.place)), text(means, Tone::Muted), text(tr("its log"), Tone::Muted)};
+        return row;
+    }
     row.cells = {plate(node), text(qs(node.name())), Cell{tr("cannot be asked"), Tone::Text, Glyph::Undetermined}, text(kept.isEmpty() ? tr("not known") : kept, Tone::Muted), text(tr("its log decides"), Tone::Muted), text(QStringLiteral("–"), Tone::Muted)};
     return row;
 }

@@ -42,7 +42,7 @@ SettleDialog::SettleDialog(const feed::Context& context, const base::Xid& xid, e
         for (const auto& branch : transaction->branches)
             if (branch.in_doubt())
                 addConsequence(commits ? theme::Glyph::Check : theme::Glyph::Aborted, qs(branch.node.name()),
-                               commits ? tr("its changes stand, and its locks go") : tr("its changes are gone, and so are its locks"));
+                               commits ? tr("will keep its changes, and free its locks") : tr("will undo its changes, and free its locks"));
     if (const QString read = readInLog(*context.feed, xid); commits && !read.isEmpty())
         addConsequence(theme::Glyph::Damage, tr("Its manager says otherwise"), read);
     beginRow();

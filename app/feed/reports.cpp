@@ -39,6 +39,7 @@ std::optional<report::Report> reportNow(const Context& context, const base::Xid&
     const auto events = feed.eventsOf(xid);
     known.orders = report::orders_in(events);
     known.told = advice::told_at_servers(events);
+    known.events = events;
     report::Report made = report::of_payment(known, *payment, readerOf(context));
     sayReport(made);
     if (const QString notKnown = feed.notKnownThen(); !notKnown.isEmpty())

@@ -71,7 +71,7 @@ void showPrepared(MapNode& node, const view::NodeRow& row) {
     node.link.clear();
     if (row.state != view::NodeState::up) return;
     node.first = row.coordinator ? ClusterPane::tr("looks at them") : feed::counted(row.in_doubt, ClusterPane::tr("1 prepared"), ClusterPane::tr("%1 prepared"));
-    node.second = row.coordinator ? ClusterPane::tr("every second") : ClusterPane::tr("answers");
+    node.second = row.coordinator ? ClusterPane::tr("every second") : ClusterPane::tr("is in reach");
 }
 
 }  // namespace

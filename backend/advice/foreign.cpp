@@ -58,6 +58,14 @@ std::string made_by(const view::Transaction& t) { return t.payment ? t.payment->
 
 std::string kept_where(const view::Transaction& t) { return kept_of(t).where; }
 
+// untranslated: the beginnings of what databases/judge.cpp says
+InItsLog in_its_log(const view::Transaction& t) {
+    const bool commit = t.reason.starts_with("its manager decided to commit");
+    const std::size_t colon = t.reason.find(": ");
+    if (colon == std::string::npos || !(commit || t.reason.starts_with("its manager's log holds no decision"))) return {};
+    return {commit, t.reason.substr(colon + 2)};
+}
+
 ForeignAdvice foreign_advice(const view::View& view, const view::Transaction& t) {
     const Kept kept = kept_of(t);
     const std::string& why = t.reason;

@@ -2,8 +2,9 @@
 #include "cluster/held_branches.h"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
+
+#include "events/listed_branch.h"
 
 namespace indoubt::cluster {
 
@@ -40,29 +41,20 @@ std::vector<GoneBranch> take_listed(HeldByXid& held, HeldByXid listed) {
 std::string branches_as_bytes(const HeldBranches& held) {
     std::string bytes;
     for (const auto& branch : held.branches)
-        bytes += held.identity + '\t' + branch.database + '\t' + branch.owner + '\t' + std::to_string(branch.transaction) + '\t' +
-                 branch.listed + '\0';
+        bytes +=
+            bytes_of(events::ListedBranch{held.identity, branch.database, branch.owner, std::to_string(branch.transaction), branch.listed});
     return bytes;
 }
 
 void branches_from_bytes(std::string_view bytes, HeldBranches& held) {
     held.branches.clear();
-    while (!bytes.empty()) {
-        const std::string_view line = bytes.substr(0, bytes.find('\0'));
-        bytes.remove_prefix(std::min(line.size() + 1, bytes.size()));
-        std::array<std::string, 5> parts;  // the last one, the id, may hold anything
-        std::size_t from = 0;
-        for (std::size_t at = 0; at < parts.size() && from <= line.size(); ++at) {
-            const std::size_t to = at + 1 < parts.size() ? std::min(line.find('\t', from), line.size()) : line.size();
-            parts[at] = line.substr(from, to - from);
-            from = to + 1;
-        }
+    for (const events::ListedBranch& kept : events::listed_branches(bytes)) {
         databases::Branch& branch = held.branches.emplace_back();
-        held.identity = parts[0];
-        branch.database = parts[1];
-        branch.owner = parts[2];
-        std::from_chars(parts[3].data(), parts[3].data() + parts[3].size(), branch.transaction);
-        branch.listed = parts[4];
+        held.identity = kept.server;
+        branch.database = kept.database;
+        branch.owner = kept.owner;
+        std::from_chars(kept.transaction.data(), kept.transaction.data() + kept.transaction.size(), branch.transaction);
+        branch.listed = kept.id;
     }
 }
 

@@ -78,7 +78,7 @@ Judgement judge(const Global& global, const std::vector<Decisions>& decisions) {
     const Maker& maker = global.maker();
     const Keeping kept = keeping(maker);
     if (maker.leave_alone) return {Sure::leave_alone, {}, kept.by_itself};
-    std::string unread;
+    std::string unread, read;
     for (const Decisions& log : decisions) {
         if (log.manager() != maker.manager) continue;
         switch (log.of(maker)) {
@@ -91,14 +91,14 @@ Judgement judge(const Global& global, const std::vector<Decisions>& decisions) {
                 break;
             // Several managers of a kind may each have a log: another one may know it.
             case Decided::nothing:
+                read += (read.empty() ? "" : ", ") + log.place();
                 break;
         }
     }
     if (!unread.empty()) return {Sure::unknown, {}, "its manager's log cannot be read whole: " + unread};
-    const bool read = std::any_of(decisions.begin(), decisions.end(), [&](const Decisions& log) { return log.manager() == maker.manager; });
-    if (read)
+    if (!read.empty())
         return {Sure::likely, Way::rollback,
-                "its manager's log holds no decision. That is certain once this manager is stopped, and if the log is its own"};
+                "its manager's log holds no decision. That is certain once this manager is stopped, and if this log is its own: " + read};
     return {Sure::unknown, {}, "nobody has read its manager's decision yet"};
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "advice/foreign.h"
+#include "events/listed_branch.h"
 
 namespace indoubt::report {  // translated: people read each word of a report
 
@@ -38,9 +39,27 @@ std::vector<Fact> facts_at_servers(const KnownPayment& known, const view::Transa
     add_each(facts, "would settle it", advice.settles);
     facts.push_back({"worked on by", t.claimed_by, Of::as_is});
     facts.push_back({"look at it again", time_text(t.look_again_ns, reader.zone), Of::as_is});
-    // untranslated: a name
-    facts.push_back({"xid", t.xid.text(), Of::as_is});
+    facts.push_back({"its name in this program", t.xid.text(), Of::as_is});
+    if (const auto* shape = known.view.shape()) facts.push_back({"environment", shape->environment, Of::as_is});
     return facts;
+}
+
+// The ids that an administrator finds in the servers' own logs, also when it is over.
+Table branches_table(const KnownPayment& known) {
+    Table table{"Branches", {{"Server", Of::as_is}, {"Database", Of::as_is}, {"Its id there", Of::as_is}}, {}};
+    for (const auto& event : known.events) {
+        const auto* record = event.kind == events::EventKind::append ? event.record() : nullptr;
+        if (!record || record->kind != events::RecordKind::prepared) continue;
+        for (const auto& branch : events::listed_branches(record->bytes))
+            table.rows.push_back({event.node.name(), branch.database, branch.id});
+    }
+    return table;
+}
+
+// This program never decides. It writes down what a manager's log, a server or a person has said.
+std::string decision_step(const view::Transaction& t) {
+    if (t.decision == events::Outcome::commit) return t.reason.empty() ? "wrote down COMMIT" : "wrote down COMMIT: " + t.reason;
+    return t.reason.empty() ? "wrote down ROLLBACK" : "wrote down ROLLBACK: " + t.reason;
 }
 
 Table servers_table(const KnownPayment& known, const view::Transaction& t, const Reader& reader) {
@@ -64,9 +83,7 @@ std::vector<Step> steps_at_servers(const KnownPayment& known, const view::Transa
         const bool commits = branch.phase == view::BranchPhase::committed || branch.heuristic == events::Heuristic::commit;
         steps.push_back({branch.decided_hlc, branch.node, commits ? "has committed it" : "has rolled it back", branch.decided_lsn});
     }
-    if (t.decided_hlc != 0)
-        steps.push_back(
-            {t.decided_hlc, t.decided_at, t.decision == events::Outcome::commit ? "decided: COMMIT" : "decided: ROLLBACK", t.decision_lsn});
+    if (t.decided_hlc != 0) steps.push_back({t.decided_hlc, t.decided_at, decision_step(t), t.decision_lsn});
     const auto nodes = steps_of_nodes(known.marks, {t.begun_hlc, t.open() || t.ended_hlc == 0 ? reader.now_hlc : t.ended_hlc});
     steps.insert(steps.end(), nodes.begin(), nodes.end());
     return steps;
@@ -106,7 +123,8 @@ Report of_transaction(const KnownPayment& known, const view::Transaction& t, con
     report.subject = t.payment ? events::best_reference(*t.payment) : t.xid.short_text();
     report.summary = known.missing;
     report.facts = facts_at_servers(known, t, reader);
-    report.tables = {servers_table(known, t, reader), steps_table(steps_at_servers(known, t, reader), known.view, t.begun_hlc, reader),
+    report.tables = {branches_table(known), servers_table(known, t, reader),
+                     steps_table(steps_at_servers(known, t, reader), known.view, t.begun_hlc, reader),
                      orders_table(known.orders, t.begun_hlc, reader, false)};
     add_reader(report, known.view.shape() ? known.view.shape()->name : "", whoever);
     return report;

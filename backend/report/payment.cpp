@@ -254,6 +254,7 @@ base::Result<Report> of_payment(OperatorClient& client, const base::Xid& xid, co
     for (const auto& event : *events) alone.fold(event);
     KnownPayment known;
     known.told = advice::told_at_servers(*events);
+    known.events = *events;
     if (const auto payment = alone.find(xid)) add_others(client, *payment, *events);
     known.view = batch::known_of(client, std::move(*events), *info);
     const auto payment = known.view.find(xid);

@@ -16,6 +16,7 @@ struct KnownPayment {
     client::OrderList orders;                  // for this payment, newest first
     std::vector<std::string> missing;          // a sentence each: what could not be read
     std::vector<advice::ToldThere> told = {};  // where databases are shown: what their servers tell
+    std::vector<events::Event> events = {};    // ...and its own events, whose records name its branches there
 };
 Report of_payment(const KnownPayment& known, const view::Transaction& payment, const Reader& reader);  // pure; any thread
 base::Result<Report> of_payment(client::OperatorClient& client, const base::Xid& xid,

@@ -3844,6 +3844,14 @@ The history goes back to %1.</source>
         <source>No server has it prepared any longer. How it ended at %1 is what a person has said, with the reason above.</source>
         <translation>已没有服务器处于准备状态。它在 %1 如何结束，是由人说明的，理由见上。</translation>
     </message>
+    <message>
+        <source>most likely ROLLBACK</source>
+        <translation>很可能是 ROLLBACK</translation>
+    </message>
+    <message>
+        <source>its log</source>
+        <translation>它的日志</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AbortDialog</name>
@@ -5728,14 +5736,6 @@ The history goes back to %1.</source>
         <translation>服务器会立即执行，且无法撤销。如果其管理器另有决定，它的其他数据库中的数据将与这些相矛盾。</translation>
     </message>
     <message>
-        <source>its changes stand, and its locks go</source>
-        <translation>其更改生效，锁被释放</translation>
-    </message>
-    <message>
-        <source>its changes are gone, and so are its locks</source>
-        <translation>其更改被撤销，锁也被释放</translation>
-    </message>
-    <message>
         <source>Reason: how you know</source>
         <translation>理由：您如何得知</translation>
     </message>
@@ -5758,6 +5758,14 @@ The history goes back to %1.</source>
     <message>
         <source>Its manager says otherwise</source>
         <translation>它的管理器另有说法</translation>
+    </message>
+    <message>
+        <source>will keep its changes, and free its locks</source>
+        <translation>将保留其更改，并释放其锁</translation>
+    </message>
+    <message>
+        <source>will undo its changes, and free its locks</source>
+        <translation>将撤销其更改，并释放其锁</translation>
     </message>
 </context>
 <context>
@@ -12358,12 +12366,12 @@ It is kept in the memory of this window alone.</source>
         <translation>每秒一次</translation>
     </message>
     <message>
-        <source>answers</source>
-        <translation>有应答</translation>
-    </message>
-    <message>
         <source>as of %1</source>
         <translation>截至 %1</translation>
+    </message>
+    <message>
+        <source>is in reach</source>
+        <translation>可以连通</translation>
     </message>
 </context>
 <context>

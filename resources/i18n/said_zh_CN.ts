@@ -9202,102 +9202,82 @@
         <translation>%L2 的会话 %L1，已等 %3：%L4</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>%L1 has prepared it at %L2 and does not end it.</source>
         <translation>%L1 已在 %L2 准备它，却没有结束它。</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>How was it to end?</source>
         <translation>它本应如何结束？</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>Most likely: roll it back</source>
         <translation>很可能应回滚</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>Leave it alone</source>
         <translation>不要动它</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>Commit it</source>
         <translation>提交它</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>Roll it back</source>
         <translation>回滚它</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>Ended both ways</source>
         <translation>结局相反</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>Until then its rows stay locked.</source>
         <translation>在此之前，它的行一直锁定。</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>It has to end the same way at every server.</source>
         <translation>它在每台服务器上必须以同样的方式结束。</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>If it stays here for long, look whether the publisher answers.</source>
         <translation>如果它长时间留在这里，请查看发布端是否有应答。</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>It cannot end any other way. At %L1 it is still prepared.</source>
         <translation>它不能以其他方式结束。在 %L1 上它仍处于已准备状态。</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>The decision is COMMIT.</source>
         <translation>决定是 COMMIT。</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>The decision is ROLLBACK.</source>
         <translation>决定是 ROLLBACK。</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>%1 has committed.</source>
         <translation>%1 已提交。</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>%1 has rolled back.</source>
         <translation>%1 已回滚。</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>No server takes that back: put the data right there by hand.</source>
         <translation>没有服务器会收回：请在那里手工更正数据。</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>Rolled back</source>
         <translation>已回滚</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>Every server has committed it.</source>
         <translation>每台服务器都已提交它。</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>Every server has rolled it back.</source>
         <translation>每台服务器都已回滚它。</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>Its locks are gone.</source>
         <translation>它的锁已释放。</translation>
     </message>
@@ -9332,7 +9312,6 @@
         <translation>%2 的会话 %1，等了多久未知：%3</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/foreign.cpp"/>
         <source>%1 does not remember how it ended: a person has looked at the data there and said so.</source>
         <translation>%1 不记得它如何结束：有人查看了那里的数据并作了说明。</translation>
     </message>
@@ -10375,12 +10354,10 @@
         <translation>已回滚它</translation>
     </message>
     <message>
-        <location filename="../../backend/report/databases.cpp"/>
         <source>decided: COMMIT</source>
         <translation>已决定：COMMIT</translation>
     </message>
     <message>
-        <location filename="../../backend/report/databases.cpp"/>
         <source>decided: ROLLBACK</source>
         <translation>已决定：ROLLBACK</translation>
     </message>
@@ -10444,6 +10421,51 @@
         <location filename="../../backend/report/words.cpp"/>
         <source>%1, for %2 transactions</source>
         <translation>%1，共 %2 笔事务</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>its name in this program</source>
+        <translation>在本程序中的名称</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>environment</source>
+        <translation>环境</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>Branches</source>
+        <translation>分支</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>Database</source>
+        <translation>数据库</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>Its id there</source>
+        <translation>在该处的标识</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>wrote down COMMIT</source>
+        <translation>记下了 COMMIT</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>wrote down COMMIT: %1</source>
+        <translation>记下了 COMMIT：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>wrote down ROLLBACK</source>
+        <translation>记下了 ROLLBACK</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>wrote down ROLLBACK: %1</source>
+        <translation>记下了 ROLLBACK：%1</translation>
     </message>
 </context>
 <context>
@@ -10913,7 +10935,6 @@
         <translation>它的管理器写下的内容不是明确的决定：%1</translation>
     </message>
     <message>
-        <location filename="../../backend/databases/judge.cpp"/>
         <source>its manager&apos;s log holds no decision. That is certain once this manager is stopped, and if the log is its own</source>
         <translation>它的管理器的日志中没有决定。只有当该管理器已停止、且日志确属于它时，这才是确定的</translation>
     </message>
@@ -11177,6 +11198,11 @@
         <location filename="../../backend/databases/mariadb_server.cpp"/>
         <source>the server said OK, but fewer transactions have ended there than branches have gone: this one may be prepared again after the server&apos;s next restart</source>
         <translation>服务器回答 OK，但在那里结束的事务少于消失的分支：服务器下次重启后，该分支可能会再次处于已准备状态</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>its manager&apos;s log holds no decision. That is certain once this manager is stopped, and if this log is its own: %L1</source>
+        <translation>它的管理器的日志中没有决定。只有当该管理器已停止、且此日志确属于它时，这才是确定的：%L1</translation>
     </message>
 </context>
 <context>

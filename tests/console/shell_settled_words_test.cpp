@@ -6,8 +6,10 @@
 #include "console/story_support.h"
 #include "databases/postgres_connection.h"
 #include "databases/survey.h"
+#include "desk/case_facts.h"
 #include "drill/stuck.h"
 #include "feed/cause_words.h"
+#include "feed/reports.h"
 #include "support/test_main.h"
 #include "widgets/cards.h"
 
@@ -84,6 +86,17 @@ class ShellSettledWordsTest : public QObject {
         QTRY_VERIFY2(m_console->said().contains(QStringLiteral("still decided")), qPrintable(m_console->said()));
     }
 
+    void the_evidence_says_what_was_read_in_a_managers_log() {
+        for (const auto& [decision, says] :
+             {std::pair(events::Outcome::commit, "COMMIT"), std::pair(events::Outcome::none, "no decision")}) {
+            const auto rows = console::desk::evidenceRows(m_console->feed().view(), *of("narayana", decision), m_console->feed().nowHlc(),
+                                                          *m_console->context().session);
+            QCOMPARE(rows.front().cells[2].text, QString(says));
+            QVERIFY2(rows.front().cells[3].text.startsWith(QString::fromStdString(m_stuck->logs().string())),
+                     qPrintable(rows.front().cells[3].text));
+        }
+    }
+
     void an_order_tells_what_came_of_it_and_leaves_no_dead_button_data() {
         QTest::addColumn<bool>("decided");
         QTest::newRow("carried out") << true;
@@ -106,6 +119,10 @@ class ShellSettledWordsTest : public QObject {
         QTRY_VERIFY2(result().startsWith(QStringLiteral("Done and checked")), qPrintable(result()));
         QVERIFY2(!result().contains(QStringLiteral("hold")) && !result().contains(QStringLiteral("sums")), qPrintable(result()));
         QTRY_VERIFY(!m_console->find<QWidget>(QStringLiteral("actOver")));
+        // The report says who decided, and has the id under which PostgreSQL knew it.
+        const QString report = console::feed::ticketText(m_console->context(), xid).simplified();
+        QVERIFY2(report.contains(decided ? "wrote down COMMIT: its manager decided" : "wrote down ROLLBACK: "), qPrintable(report));
+        QVERIFY2(report.contains(decided ? "1096044365_" : "131077_"), qPrintable(report));
         m_console->shoot(decided ? QStringLiteral("databases-carried-out") : QStringLiteral("databases-rolled-back"));
     }
 
