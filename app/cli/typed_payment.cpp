@@ -87,6 +87,7 @@ std::string chain_text(client::OperatorClient& client, const base::Xid& xid) {
     for (const auto& one : *chain)
         if (one.outcome != events::Outcome::abort)
             text += (text.empty() ? "" : ", ") + types::done_word(*one.payment) + " " + amount_of(one) +
+                    (one.payment->reason_code.empty() ? "" : " (" + one.payment->reason_code + ")") +
                     (one.outcome == events::Outcome::none ? " (not decided yet)" : "");
     return text + ", left " + money(client::left_of(*chain), chain->front().payment->amount.currency);
 }

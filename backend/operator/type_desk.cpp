@@ -54,9 +54,7 @@ Result<types::Account> account_at(const view::View& view, base::NodeId node, con
 
 // Whoever took part in a payment has its account where that had it.
 Result<types::Account> account_of(const view::View& view, const events::Payment& payment, const events::Party& party) {
-    const auto leg =
-        std::find_if(payment.legs.begin(), payment.legs.end(), [&](const events::Leg& one) { return one.account == party.account; });
-    if (leg != payment.legs.end()) return types::Account{leg->node, party, leg->bank};
+    if (auto known = types::account_in(payment, party)) return std::move(*known);
     return account_at(view, {}, party, "follows");
 }
 
@@ -69,12 +67,6 @@ bool is_repeated(const events::Payment& asked, const events::Payment& known) {
 
 base::Error bank_pays(const std::string& account) {
     return base::invalid_argument(account + " is the bank's own account: only payment types and settlement take from it");
-}
-
-bool is_reason_code(const std::string& code) {
-    constexpr std::size_t letters = 4;
-    return code.empty() || (code.size() == letters &&
-                            std::all_of(code.begin(), code.end(), [](char c) { return (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); }));
 }
 
 }  // namespace
@@ -146,7 +138,7 @@ void TypeDesk::submit(events::Payment payment, std::optional<events::ProtocolCho
                          base::invalid_argument("there is no payment type \"" + payment.type + "\"" +
                                                 (near.empty() ? "; `indoubtctl type list` has them" : "; did you mean " + near + "?")));
     }
-    if (!is_reason_code(payment.reason_code))
+    if (!types::is_reason_code(payment.reason_code))
         return turn_away(progress, base::invalid_argument("reason_code: four letters or digits, such as AC04"));
     payment.type = type->name;
     if (type->begins() != payment.follows.empty())

@@ -124,6 +124,7 @@ std::vector<Fact> facts_of(const KnownPayment& known, const Transaction& t, cons
         facts.push_back({"execution date", payment.execution_date, Of::as_is});
         for (const events::ReferenceKind& kind : events::reference_kinds)
             facts.push_back({std::string(kind.title), payment.refs.*kind.text, Of::as_is});
+        facts.push_back({"reason code", payment.reason_code, Of::as_is});
         facts.push_back({"made by", payment.by, Of::as_is});
         facts.push_back({"remark on it", payment.remark, Of::as_is});
     }

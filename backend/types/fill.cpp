@@ -26,11 +26,7 @@ events::Leg leg_at(const Place& place, LegKind kind, const Asked& asked) {
 
 // A refund comes from whoever was paid. Where a bank's own account pays or is paid, it stands for the party that nobody named.
 void name_parties(events::Payment& payment, const Type& type, const Asked& asked) {
-    const auto takes_from = [&](Of person) {
-        return std::any_of(type.legs.begin(), type.legs.end(),
-                           [&](const LegRule& leg) { return leg.kind == LegKind::debit && leg.place.of == person; });
-    };
-    const bool goes_back = !type.begins() && takes_from(Of::payee);
+    const bool goes_back = type.goes_back();
     const auto& from = goes_back ? asked.payee : asked.payer;
     const auto& to = goes_back ? asked.payer : asked.payee;
     const auto own = [&](bool gives) {
@@ -45,6 +41,13 @@ void name_parties(events::Payment& payment, const Type& type, const Asked& asked
 }  // namespace
 
 std::string own_account(base::NodeId bank, const std::string& own) { return bank.name() + "/" + own; }
+
+std::optional<Account> account_in(const events::Payment& payment, const events::Party& party) {
+    const auto leg =
+        std::find_if(payment.legs.begin(), payment.legs.end(), [&](const events::Leg& one) { return one.account == party.account; });
+    if (leg == payment.legs.end()) return std::nullopt;
+    return Account{leg->node, party, leg->bank};
+}
 
 std::string beyond_rest(const Remainder& left, events::Amount amount) {
     if (amount.minor <= left.left_minor && left.left_minor > 0) return {};

@@ -24,6 +24,9 @@ struct Asked {
 // Errors: INVALID_ARGUMENT names what is missing, or does not fit.
 base::Result<events::Payment> fill(const Type& type, Asked asked);
 
+// Of somebody who took part in a payment: where that had the account. Nothing: none of its legs names it.
+std::optional<Account> account_in(const events::Payment& payment, const events::Party& party);
+
 // Why this is more than is left; empty: it is not.
 std::string beyond_rest(const Remainder& left, events::Amount amount);
 

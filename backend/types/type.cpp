@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "base/spelling.h"
+#include "events/clearing_leg.h"
 
 namespace indoubt::types {
 
@@ -24,6 +25,11 @@ bool paid_its_payee(const events::Payment& payment) {
     });
 }
 
+// A window, a settlement, money for one. Each has legs at the banks' own books that a return would leave as they are.
+bool is_among_banks(const events::Payment& payment) {
+    return events::is_own_name(payment.debtor.account) && events::is_own_name(payment.creditor.account);
+}
+
 }  // namespace
 
 bool Type::asks_payer() const { return begins() && names_one_of(*this, {Of::payer, Of::payer_bank}); }
@@ -31,6 +37,17 @@ bool Type::asks_payee() const { return begins() && names_one_of(*this, {Of::paye
 
 bool Type::asks_amount() const {
     return std::any_of(legs.begin(), legs.end(), [](const LegRule& leg) { return leg.share.is == Share::Is::amount; });
+}
+
+bool Type::goes_back() const {
+    return !begins() && std::any_of(legs.begin(), legs.end(),
+                                    [](const LegRule& leg) { return leg.kind == events::LegKind::debit && leg.place.of == Of::payee; });
+}
+
+bool is_reason_code(std::string_view code) {
+    constexpr std::size_t letters = 4;
+    return code.empty() || (code.size() == letters &&
+                            std::all_of(code.begin(), code.end(), [](char c) { return (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); }));
 }
 
 std::string type_name(std::string_view written) {
@@ -59,7 +76,7 @@ bool stays_paid(const events::Payment& first, const events::Payment& one) {
 bool continues(const Type& type, const events::Payment& payment) {
     const std::string_view before = type_of(payment);
     return std::any_of(type.after.begin(), type.after.end(), [&](const std::string& one) {
-        return one == before || (one == any_type && before != type.name && paid_its_payee(payment));
+        return one == before || (one == any_type && before != type.name && paid_its_payee(payment) && !is_among_banks(payment));
     });
 }
 

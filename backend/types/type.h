@@ -53,6 +53,7 @@ struct Type {
     bool asks_payer() const;   // whoever makes one has to say who pays...
     bool asks_payee() const;   // ...and who is paid
     bool asks_amount() const;  // else it moves all that is left
+    bool goes_back() const;    // it continues a payment, and takes from whoever that has paid
     friend bool operator==(const Type&, const Type&) = default;
 };
 
@@ -67,6 +68,9 @@ struct Book {
 inline constexpr std::string_view any_type = "any", transfer = "transfer";
 // Of a payment that names none: it was made before there were types, or by hand.
 inline std::string_view type_of(const events::Payment& payment) { return payment.type.empty() ? transfer : std::string_view(payment.type); }
+
+// Four capitals or digits, as ISO 20022 has them; or none.
+bool is_reason_code(std::string_view code);
 
 // Whether a payment of this type may continue that one, whatever is left of it.
 bool continues(const Type& type, const events::Payment& payment);

@@ -10,7 +10,7 @@ namespace indoubt::types {
 
 namespace {
 
-constexpr std::array<std::string_view, 13> known{{
+constexpr std::array<std::string_view, 19> known{{
     // untranslated: names
     "transfer",
     "top-up",
@@ -25,6 +25,12 @@ constexpr std::array<std::string_view, 13> known{{
     "return",
     "fee",
     "correct",
+    "clearing-window",
+    "settlement",
+    "settlement-funding",
+    "guarantee-funding",
+    "guarantee-cover",
+    "guarantee-repayment",
 }};
 
 struct Words {
@@ -42,11 +48,49 @@ constexpr std::array<Words, known.size()> words{{
     {"Authorise a card", "authorised"},
     {"Capture", "captured"},
     {"Capture a part", "captured in part"},
-    {"Release", "released"},
+    {"Release the money", "released"},
     {"Refund", "refunded"},
     {"Return", "returned"},
     {"Fee", "charged"},
     {"Correct", "corrected"},
+    {"Clearing window", "fell due between banks"},
+    {"Settlement between banks", "settled between banks"},
+    {"Money for settlement", "brought in for settlement"},
+    {"Money for the guarantee fund", "brought into the guarantee fund"},
+    {"Cover by the guarantee fund", "paid by the guarantee fund"},
+    {"Repayment to the guarantee fund", "repaid to the guarantee fund"},
+}};
+
+// ISO 20022, external return reason codes.
+constexpr std::array<std::string_view, 11> reason_codes{{
+    // untranslated: codes
+    "AC01",
+    "AC04",
+    "AC06",
+    "AG01",
+    "AM05",
+    "AM09",
+    "CUST",
+    "FOCR",
+    "MD07",
+    "MS03",
+    "RR04",
+}};
+
+// In the same order.
+constexpr std::array<std::string_view, reason_codes.size()> reasons{{
+    // translated: the console shows them beside the codes
+    "wrong account number",
+    "the account is closed",
+    "the account is blocked",
+    "not allowed on this account",
+    "it was paid twice",
+    "wrong amount",
+    "the customer asked for it",
+    "the payer's bank recalled it",
+    "the customer has died",
+    "the bank gives no reason",
+    "a regulation demands it",
 }};
 
 const Words* words_of(std::string_view type) {
@@ -65,6 +109,13 @@ std::string as_words(std::string_view type) {
 std::string done_word(const events::Payment& payment) {
     const Words* ours = words_of(type_of(payment));
     return ours ? std::string(ours->done) : as_words(payment.type);
+}
+
+std::span<const std::string_view> usual_reason_codes() { return reason_codes; }
+
+std::string reason_words(std::string_view code) {
+    const auto* found = std::find(reason_codes.begin(), reason_codes.end(), code);
+    return found == reason_codes.end() ? std::string() : std::string(reasons[static_cast<std::size_t>(found - reason_codes.begin())]);
 }
 
 std::string title(std::string_view type) {
