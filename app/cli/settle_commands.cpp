@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// settle agent|fund|cap|positions|close|run: what banks owe each other, and paying it.
+// settle agent|fund|credit|cap|stop|guarantee|repay|positions|close|run: what banks owe each other, and paying it.
 #include <algorithm>
 
 #include "client/settlement_calls.h"
@@ -14,6 +14,7 @@ using client::SettleAction;
 
 struct SettleOptions {
     std::string bank, amount, currency = "EUR", reason;
+    bool cover = false, stop = false;
 };
 
 Json bank_json(const client::BankPosition& bank) {
@@ -24,7 +25,10 @@ Json bank_json(const client::BankPosition& bank) {
             {"may_owe_minor", bank.may_owe_minor},
             {"may_get_minor", bank.may_get_minor},
             {"money_minor", bank.money_minor ? Json(*bank.money_minor) : Json()},
-            {"cap_minor", nullable(bank.cap_minor)}};
+            {"cap_minor", nullable(bank.cap_minor)},
+            {"credit_minor", bank.credit_minor},
+            {"lacks_minor", bank.lacks_minor},
+            {"owes_fund_minor", bank.owes_fund_minor}};
 }
 
 Json window_json(const client::ClearingWindow& window) {
@@ -37,6 +41,7 @@ Json window_json(const client::ClearingWindow& window) {
 Json currency_json(const client::CurrencyPositions& one) {
     return {{"currency", one.currency.code()},
             {"state", one.state},
+            {"guarantee_minor", one.guarantee_minor},
             {"banks", list_of(one.banks, bank_json)},
             {"flows", list_of(one.flows,
                               [](const client::BankFlow& flow) {
@@ -69,6 +74,12 @@ void print_currency(const client::CurrencyPositions& one, const std::string& age
     if (gross != 0) say("{} between banks become {} after netting.\n", money(gross, one.currency), money(net, one.currency));
     for (const auto& window : one.windows)
         if (window.settled_hlc == 0) say("Window {} is due: {}.\n", window.number, money(window.due_minor, one.currency));
+    for (const auto& bank : one.banks) {
+        if (bank.credit_minor > 0) say("{} has a credit line of {}.\n", who(bank), money(bank.credit_minor, one.currency));
+        if (bank.lacks_minor > 0) say("{} lacks {}.\n", who(bank), money(bank.lacks_minor, one.currency));
+        if (bank.owes_fund_minor > 0) say("{} owes the guarantee fund {}.\n", who(bank), money(bank.owes_fund_minor, one.currency));
+    }
+    if (one.guarantee_minor != 0) say("The guarantee fund holds {}.\n", money(one.guarantee_minor, one.currency));
 }
 
 void show_positions(Context& context) {
@@ -86,35 +97,49 @@ void show_positions(Context& context) {
             "what the banks owe each other.\n");
     for (const auto& one : list->currencies) {
         const bool quiet = std::all_of(one.banks.begin(), one.banks.end(), [](const auto& bank) {
-            return bank.owes_minor == 0 && bank.may_owe_minor == 0 && bank.money_minor.value_or(0) == 0;
+            return bank.owes_minor == 0 && bank.may_owe_minor == 0 && bank.money_minor.value_or(0) == 0 && bank.due_minor == 0 &&
+                   bank.owes_fund_minor == 0 && bank.credit_minor == 0 && bank.cap_minor == 0;
         });
-        if (!quiet || list->currencies.size() == 1) print_currency(one, list->agent.name());
+        if (!quiet || one.guarantee_minor != 0 || list->currencies.size() == 1) print_currency(one, list->agent.name());
     }
 }
 
+// In the order in which a treasurer tries it.
 void tell_lacking(const client::SettlementPayment& payment) {
+    const base::Currency currency = payment.amount.currency;
+    const std::string in = currency == base::Currency::of("EUR") ? "" : " --currency " + currency.code();
+    const auto typed = [&](std::int64_t minor) { return base::decimal_text(minor, currency.minor_digits()) + in; };
     for (const auto& bank : payment.lacking) {
-        const std::int64_t lacks = bank.due_minor - bank.money_minor.value_or(0);
-        say("{} has to pay {} and lacks {}. When it has that, it is tried again every 5 minutes, or now:\n  indoubtctl settle fund {} "
-            "{}{}\n"
-            "  indoubtctl settle run\n",
-            who(bank), money(bank.due_minor, payment.amount.currency), money(lacks, payment.amount.currency), bank.bank.name(),
-            base::decimal_text(lacks, payment.amount.currency.minor_digits()),
-            payment.amount.currency == base::Currency::of("EUR") ? "" : " --currency " + payment.amount.currency.code());
+        const std::string name = bank.bank.name();
+        say("{} has to pay {} and lacks {}. It brings in money, or gets a credit line against collateral:\n"
+            "  indoubtctl settle fund {} {}\n  indoubtctl settle credit {} {} --reason COLLATERAL\n"
+            "Meanwhile this keeps it from owing more:\n  indoubtctl settle stop {}{}\n",
+            who(bank), money(bank.due_minor, currency), money(bank.lacks_minor, currency), name, typed(bank.lacks_minor), name,
+            typed(bank.due_minor - bank.money_minor.value_or(0)), name, in);
     }
+    if (payment.lacking.empty()) return;
+    say("It is tried again every 5 minutes, or now by `indoubtctl settle run`. With --cover the guarantee fund pays what is lacking; "
+        "`indoubtctl settle guarantee` brings money into that.\n");
 }
 
 void tell_payment(SettleAction action, const client::SettlementPayment& payment) {
     const std::string sum = money(payment.amount.minor, payment.amount.currency), name = payment.xid.short_text();
     if (payment.outcome == events::Outcome::none) return say("{} is not decided yet: `indoubtctl tx show {}`.\n", sum, name);
     if (payment.outcome == events::Outcome::abort) {
-        say("Nothing moved: {}.\n", payment.text);
+        say("{}: {}.\n", payment.covers ? "The guarantee fund did not pay, and nothing moved" : "Nothing moved", payment.text);
         return tell_lacking(payment);
+    }
+    if (payment.covers) {
+        for (const auto& bank : payment.lacking)
+            say("The guarantee fund has paid {} for {}, which owes it that now.\n", money(bank.lacks_minor, payment.amount.currency),
+                who(bank));
+        return;
     }
     if (action == SettleAction::close_window) say("Window {} is closed, and {} are due.\n", payment.window, sum);
     if (action == SettleAction::settle)
         say("{} are paid, and every window up to {} is settled: `indoubtctl tx show {}`.\n", sum, payment.window, name);
-    if (action == SettleAction::fund) say("{} are there.\n", sum);
+    if (action == SettleAction::fund || action == SettleAction::guarantee) say("{} are there.\n", sum);
+    if (action == SettleAction::repay) say("The guarantee fund has got {} back.\n", sum);
 }
 
 Json payment_json(const client::SettlementPayment& payment) {
@@ -124,6 +149,7 @@ Json payment_json(const client::SettlementPayment& payment) {
             {"currency", payment.amount.currency.code()},
             {"outcome", payment.outcome == events::Outcome::none ? Json() : Json(events::word(payment.outcome))},
             {"text", payment.text},
+            {"covers", payment.covers},
             {"lacking", list_of(payment.lacking, bank_json)}};
 }
 
@@ -137,10 +163,12 @@ void order_settlement(Context& context, const SettleOptions& options, SettleActi
         if (!context.take(bank)) return;
         order.bank = *bank;
     }
-    if (!options.amount.empty()) {
+    order.cover = options.cover;
+    if (!options.amount.empty() || options.stop) {
         const auto currency = base::Currency::parse(options.currency);
         if (!currency) return context.fail(currency.error());
-        auto amount = base::parse_amount(options.amount, *currency);
+        auto amount = options.stop ? base::Result<base::Amount>(base::Amount{client::least_cap_minor, *currency})
+                                   : base::parse_amount(options.amount, *currency);
         if (!context.take(amount)) return;
         order.amount = *amount;
     }
@@ -154,9 +182,15 @@ void order_settlement(Context& context, const SettleOptions& options, SettleActi
     if (action == SettleAction::agent)
         return say("{} keeps the settlement accounts. What banks owe each other is counted from now on: `indoubtctl settle positions`.\n",
                    order.bank.name());
+    if (action == SettleAction::credit)
+        return say("The settlement account of {} may go {} below zero.\n", order.bank.name(),
+                   money(order.amount.minor, order.amount.currency));
+    if (options.stop)
+        return say("{} can be paid, and sends only what it is owed: its cap is {}. `indoubtctl settle cap` gives it another.\n",
+                   order.bank.name(), money(order.amount.minor, order.amount.currency));
     if (action == SettleAction::cap)
         return order.amount.minor == 0
-                   ? say("{} may owe the others any amount.\n", order.bank.name())
+                   ? say("{} may owe the others any amount. To let it owe nothing: `indoubtctl settle stop`.\n", order.bank.name())
                    : say("{} may owe the others {} at most.\n", order.bank.name(), money(order.amount.minor, order.amount.currency));
     if (done->payments.empty() && action == SettleAction::settle)
         return say("Nothing is due. `indoubtctl settle close` closes the window that is open.\n");
@@ -182,16 +216,32 @@ void add_settle_commands(CLI::App& app, Context& context) {
     auto* agent = add("agent", "name the bank where the others keep money to settle with; from then on it is counted what they owe",
                       SettleAction::agent);
     agent->add_option("node", options->bank, "the bank's node")->required()->type_name("NODE");
-    auto* fund = add("fund", "bring money from outside to a bank's settlement account", SettleAction::fund);
-    fund->add_option("node", options->bank, "the bank's node")->required()->type_name("NODE");
-    fund->add_option("amount", options->amount, "how much")->required()->type_name("AMOUNT");
-    fund->add_option("--currency", options->currency, "of the amount (default: EUR)")->type_name("CODE");
-    auto* cap = add("cap", "the most that a bank may owe the others: a payment beyond it is refused", SettleAction::cap);
-    cap->add_option("node", options->bank, "the bank's node")->required()->type_name("NODE");
-    cap->add_option("amount", options->amount, "how much; 0 takes the cap away")->required()->type_name("AMOUNT");
-    cap->add_option("--currency", options->currency, "of the amount (default: EUR)")->type_name("CODE");
+    const auto of_bank = [&](CLI::App* command) {
+        command->add_option("node", options->bank, "the bank's node")->required()->type_name("NODE");
+        return command;
+    };
+    const auto with_amount = [&](CLI::App* command, const char* help) {
+        command->add_option("amount", options->amount, help)->required()->type_name("AMOUNT");
+        command->add_option("--currency", options->currency, "of the amount (default: EUR)")->type_name("CODE");
+    };
+    with_amount(of_bank(add("fund", "bring money from outside to a bank's settlement account", SettleAction::fund)), "how much");
+    auto* credit = of_bank(add("credit", "let a bank's settlement account go below zero, against collateral", SettleAction::credit));
+    with_amount(credit, "how far; 0 takes the credit line away");
+    credit->get_option("--reason")->required()->description("the collateral, for the audit");
+    with_amount(of_bank(add("cap", "the most that a bank may owe the others: a payment beyond it is refused", SettleAction::cap)),
+                "how much; 0 takes the cap away");
+    auto* stop = of_bank(add("stop", "give a bank the least cap: it can be paid, and sends only what it is owed", SettleAction::cap));
+    stop->add_option("--currency", options->currency, "in which (default: EUR)")->type_name("CODE");
+    stop->callback([&context, options] {
+        options->stop = true;
+        order_settlement(context, *options, SettleAction::cap);
+    });
+    with_amount(add("guarantee", "bring money from outside to the fund that pays for a bank which cannot", SettleAction::guarantee),
+                "how much");
+    with_amount(of_bank(add("repay", "pay the guarantee fund back, from a bank's settlement account", SettleAction::repay)), "how much");
     add("close", "close the open window: what is owed now falls due", SettleAction::close_window);
-    add("run", "pay all that is due, at all banks or at none", SettleAction::settle);
+    add("run", "pay all that is due, at all banks or at none", SettleAction::settle)
+        ->add_flag("--cover", options->cover, "the guarantee fund first pays what banks lack, and they owe it that");
 }
 
 }  // namespace indoubt::cli

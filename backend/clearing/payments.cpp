@@ -5,6 +5,8 @@
 #include <cstdlib>
 #include <utility>
 
+#include "clearing/guarantee.h"
+
 namespace indoubt::clearing {
 
 using events::Leg;
@@ -33,6 +35,20 @@ void name_parties(events::Payment& payment) {
         events::Party& party = leg.kind == LegKind::debit ? payment.debtor : payment.creditor;
         if ((leg.kind == LegKind::debit || leg.kind == LegKind::credit) && party.account.empty()) party.account = leg.account;
     }
+}
+
+// `given`: what the fund gives each bank; below zero it gets that back.
+events::Payment with_guarantee(events::Payment payment, const Guarantee& fund, const Positions& given) {
+    std::int64_t sum = 0;
+    for (const auto& [bank, minor] : given) {
+        sum += minor;
+        payment.legs.push_back(by(fund.agent, events::money_account(fund.agent, bank, fund.currency), minor, fund.currency, false));
+        payment.legs.push_back(by(bank, events::mirror_account(fund.agent, bank, fund.currency), -minor, fund.currency, true));
+        payment.legs.push_back(by(bank, fund.debts.at(bank), minor, fund.currency, true));
+    }
+    payment.legs.insert(payment.legs.begin(), by(fund.agent, fund.account, -sum, fund.currency, false));
+    name_parties(payment);
+    return payment;
 }
 
 }  // namespace
@@ -90,6 +106,23 @@ events::Payment fund(NodeId agent, NodeId bank, events::Amount amount, const Out
                     by(bank, outside.at_bank, minor, currency, true)};
     name_parties(payment);
     return payment;
+}
+
+events::Payment pay_in(const Guarantee& fund, std::int64_t minor, const std::string& outside, const std::string& key) {
+    events::Payment payment = between_banks(guarantee_type, key, "GUARANTEE", {minor, fund.currency});
+    payment.legs = {by(fund.agent, outside, -minor, fund.currency, false), by(fund.agent, fund.account, minor, fund.currency, false)};
+    name_parties(payment);
+    return payment;
+}
+
+events::Payment cover(const Guarantee& fund, const Positions& lacking, const std::string& key) {
+    std::string reference = "COVER";  // untranslated: a reference
+    if (lacking.size() == 1) reference += " " + lacking.begin()->first.name();
+    return with_guarantee(between_banks(cover_type, key, reference, {to_pay(lacking), fund.currency}), fund, lacking);
+}
+
+events::Payment repay(const Guarantee& fund, NodeId bank, std::int64_t minor, const std::string& key) {
+    return with_guarantee(between_banks(repayment_type, key, "REPAYMENT " + bank.name(), {minor, fund.currency}), fund, {{bank, -minor}});
 }
 
 }  // namespace indoubt::clearing

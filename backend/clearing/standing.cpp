@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <string>
 
+#include "clearing/guarantee.h"
 #include "events/clearing_leg.h"
 #include "view/damage.h"
+#include "view/own_accounts.h"
 
 namespace indoubt::clearing {
 
@@ -28,6 +30,9 @@ struct UnderWay {
         for (const events::Leg& leg : tx.payment->legs) {
             const view::Branch* branch = tx.branch(leg.node);
             const bool booked = branch && view::posted(*branch);
+            // Until the bank has the fund's money it seems to lack it, and the fund would pay a second time.
+            const bool covers = tx.payment->type == cover_type && leg.kind == events::LegKind::credit;
+            closing = closing || (covers && tx.open() && !booked && (!decided || commits));
             Sums& sums = accounts[{leg.node, leg.account}];
             if (booked != commits) sums.decided += booked ? -leg.signed_minor() : leg.signed_minor();
             if (!decided) (events::takes(leg.kind) ? sums.out : sums.in) += leg.amount.minor;
@@ -60,14 +65,22 @@ void read(const view::View& view, const UnderWay& under_way, Standing& standing)
         const auto row = view.account(node, account);
         return (row ? row->posted_minor : 0) + under_way.of(node, account).decided;
     };
+    const auto own = [&](NodeId node, std::string_view purpose) {
+        const auto row = view.account(node, view::own_account(view, node, purpose, currency));
+        return row ? row->posted_minor - row->held_minor : 0;
+    };
+    standing.guarantee_minor = own(standing.agent, guarantee_purpose);
     standing.banks.clear();
     for (const NodeId bank : banks_of(view)) {
         const std::string clearing = events::clearing_account(bank, currency);
         const auto open = under_way.of(bank, clearing);
         BankStanding one{bank, decided(bank, clearing), decided(standing.agent, events::due_account(standing.agent, bank, currency)),
                          open.in, open.out};
-        if (const auto money = view.account(standing.agent, events::money_account(standing.agent, bank, currency)))
+        if (const auto money = view.account(standing.agent, events::money_account(standing.agent, bank, currency))) {
             one.money_minor = money->posted_minor - money->held_minor;
+            one.credit_minor = -money->floor_minor;
+        }
+        one.owes_fund_minor = own(bank, debt_purpose);
         standing.banks.push_back(one);
     }
 }
@@ -96,8 +109,15 @@ Positions Standing::not_yet_due() const {
 std::vector<NodeId> Standing::short_of_money() const {
     std::vector<NodeId> list;
     for (const BankStanding& one : banks)
-        if (one.due_minor > one.money_minor.value_or(0)) list.push_back(one.bank);
+        if (one.lacks_minor() > 0) list.push_back(one.bank);
     return list;
+}
+
+Positions Standing::lacking() const {
+    Positions positions;
+    for (const BankStanding& one : banks)
+        if (one.lacks_minor() > 0) positions[one.bank] = one.lacks_minor();
+    return positions;
 }
 
 std::vector<NodeId> banks_of(const view::View& view) {

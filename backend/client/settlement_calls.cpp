@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/settlement_calls.h"
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <utility>
@@ -35,6 +36,10 @@ BankPosition position_from(const v1::BankPosition& message) {
     bank.may_get_minor = message.may_get_minor();
     if (message.has_money_minor()) bank.money_minor = message.money_minor();
     bank.cap_minor = message.cap_minor();
+    bank.credit_minor = message.credit_minor();
+    // Counted here, for an older cluster does not say it.
+    bank.lacks_minor = std::max<std::int64_t>(bank.due_minor - std::max<std::int64_t>(message.money_minor() + bank.credit_minor, 0), 0);
+    bank.owes_fund_minor = message.owes_fund_minor();
     return bank;
 }
 
@@ -42,6 +47,7 @@ CurrencyPositions positions_from(const v1::CurrencyPositions& message) {
     CurrencyPositions one;
     one.currency = base::Currency::of(message.currency());
     one.state = message.state();
+    one.guarantee_minor = message.guarantee_minor();
     for (const auto& bank : message.banks()) one.banks.push_back(position_from(bank));
     for (const auto& flow : message.flows()) one.flows.push_back({node_from(flow.from()), node_from(flow.to()), flow.minor()});
     for (const auto& window : message.windows())
@@ -70,6 +76,7 @@ class GrpcSettlement final : public SettlementCalls {
             request.mutable_amount()->set_minor(order.amount.minor);
             request.mutable_amount()->set_currency(order.amount.currency.code());
         }
+        request.set_cover(order.cover);
         request.set_actor(order.actor);
         request.set_reason(order.reason);
         request.set_idempotency_key(order.idempotency_key.empty() ? fresh_settlement_key() : order.idempotency_key);
@@ -83,6 +90,7 @@ class GrpcSettlement final : public SettlementCalls {
             payment.amount = {message.amount().minor(), base::Currency::of(message.amount().currency())};
             payment.outcome = static_cast<events::Outcome>(message.outcome());
             payment.text = message.text();
+            payment.covers = message.covers();
             for (const auto& bank : message.lacking()) payment.lacking.push_back(position_from(bank));
             result.payments.push_back(std::move(payment));
         }

@@ -10,10 +10,12 @@
 #include "clearing/accounts.h"
 #include "clearing/payments.h"
 #include "events/likeness.h"
+#include "operator/account_settings.h"
 #include "operator/act_parts.h"
 #include "operator/convert.h"
 #include "operator/coverage.h"
 #include "operator/own_accounts.h"
+#include "view/account_line.h"
 
 namespace indoubt::operators {
 namespace {
@@ -46,6 +48,26 @@ void tell(const clearing::BankStanding& bank, Currency currency, const view::Vie
     out.set_may_get_minor(bank.may_get_minor);
     if (bank.money_minor) out.set_money_minor(*bank.money_minor);
     if (const auto row = view.account(bank.bank, events::clearing_account(bank.bank, currency))) out.set_cap_minor(row->ceiling_minor);
+    out.set_credit_minor(bank.credit_minor);
+    out.set_lacks_minor(bank.lacks_minor());
+    out.set_owes_fund_minor(bank.owes_fund_minor);
+}
+
+v1::SettlementPayment& tell(const Progress& paid, events::Amount amount, v1::SettleReply& reply) {
+    auto& out = *reply.add_payments();
+    to_message(paid.xid, *out.mutable_xid());
+    out.mutable_amount()->set_minor(amount.minor);
+    out.mutable_amount()->set_currency(amount.currency.code());
+    out.set_outcome(static_cast<v1::Outcome>(paid.outcome));
+    out.set_text(paid.text);
+    return out;
+}
+
+Result<events::Amount> amount_to_move(const v1::SettleRequest& request) {
+    const auto currency = Currency::parse(request.amount().currency());
+    if (!currency) return base::invalid_argument("amount: " + currency.error().message);
+    if (request.amount().minor() <= 0) return base::invalid_argument("amount: it must be above zero");
+    return events::Amount{request.amount().minor(), *currency};
 }
 
 std::string state_of(const clearing::Standing& standing) {
@@ -201,13 +223,7 @@ Result<> SettleDesk::close(const clearing::Standing& standing, const std::string
     const events::Amount amount = payment.amount;
     const Progress closed = pay(std::move(payment), actor);
     if (closed.xid.empty()) return base::Error{closed.code, closed.text};
-    auto& out = *reply.add_payments();
-    to_message(closed.xid, *out.mutable_xid());
-    out.set_window(number);
-    out.mutable_amount()->set_minor(amount.minor);
-    out.mutable_amount()->set_currency(amount.currency.code());
-    out.set_outcome(static_cast<v1::Outcome>(closed.outcome));
-    out.set_text(closed.text);
+    tell(closed, amount, reply).set_window(number);
     return base::Ok{};
 }
 
@@ -221,13 +237,8 @@ Result<> SettleDesk::settle(const clearing::Standing& standing, const std::strin
     const events::Amount amount = payment.amount;
     const Progress paid = pay(std::move(payment), actor);
     if (paid.xid.empty()) return base::Error{paid.code, paid.text};
-    auto& out = *reply.add_payments();
-    to_message(paid.xid, *out.mutable_xid());
+    auto& out = tell(paid, amount, reply);
     out.set_window(closed.back().number);
-    out.mutable_amount()->set_minor(amount.minor);
-    out.mutable_amount()->set_currency(amount.currency.code());
-    out.set_outcome(static_cast<v1::Outcome>(paid.outcome));
-    out.set_text(paid.text);
     if (paid.outcome == events::Outcome::commit) return base::Ok{};
     m_again_at_ns = m_host.now_ns() + again_after_ns;
     if (paid.refusal != events::Refusal::insufficient_funds) return base::Ok{};
@@ -236,7 +247,41 @@ Result<> SettleDesk::settle(const clearing::Standing& standing, const std::strin
     return base::Ok{};
 }
 
-Status SettleDesk::carry_out(Step step, const std::string& actor, v1::SettleReply& reply) {
+Result<clearing::Guarantee> SettleDesk::guarantee(NodeId agent, Currency currency, const std::vector<NodeId>& banks) {
+    const auto account = own_account(m_host, agent, std::string(clearing::guarantee_purpose), currency);
+    if (!account) return account.error();
+    clearing::Guarantee accounts{agent, currency, *account};
+    for (const NodeId bank : banks) {
+        const auto debt = own_account(m_host, bank, std::string(clearing::debt_purpose), currency);
+        if (!debt) return debt.error();
+        accounts.debts[bank] = *debt;
+    }
+    return accounts;
+}
+
+// Whether the fund has enough is for the agent's vote to say.
+Result<bool> SettleDesk::cover_lack(const clearing::Standing& standing, const v1::SettleRequest& request, v1::SettleReply& reply) {
+    const auto lacking = standing.lacking();
+    if (!request.cover() || lacking.empty()) return true;
+    const events::Amount amount{clearing::to_pay(lacking), standing.currency};
+    if (request.has_amount() && request.amount().currency() != amount.currency.code()) return true;
+    if (request.has_amount() && amount.minor > request.amount().minor())
+        return base::failed_precondition("the banks lack " + base::text(amount, true) +
+                                         " by now, and that is more than the guarantee fund was to pay; look again");
+    const auto accounts = guarantee(standing.agent, standing.currency, standing.short_of_money());
+    if (!accounts) return accounts.error();
+    const std::string key = "cover/" + amount.currency.code() + "/" + std::to_string(standing.cut_hlc);
+    const Progress paid = pay(clearing::cover(*accounts, lacking, key), request.actor());
+    if (paid.xid.empty()) return base::Error{paid.code, paid.text};
+    auto& out = tell(paid, amount, reply);
+    out.set_covers(true);
+    const auto view = m_host.hub().with_view([](const view::View& now) { return now; });
+    for (const auto& [bank, minor] : lacking) tell(*standing.bank(bank), standing.currency, view, *out.add_lacking());
+    return paid.outcome == events::Outcome::commit;
+}
+
+Status SettleDesk::carry_out(Step step, const v1::SettleRequest& request, v1::SettleReply& reply) {
+    const std::string& actor = request.actor();
     std::lock_guard turn(m_turn);
     if (step == Step::settle) m_again_at_ns = 0;
     if (!m_host.hub().catch_up())
@@ -252,6 +297,11 @@ Status SettleDesk::carry_out(Step step, const std::string& actor, v1::SettleRepl
         if (standing->apart)
             return to_status(base::failed_precondition("what the banks owe in " + currency.code() +
                                                        " does not sum to zero: records of a bank were lost"));
+        if (const auto covered = step == Step::settle ? cover_lack(*standing, request, reply) : Result<bool>(true); !covered || !*covered) {
+            m_again_at_ns = m_host.now_ns() + again_after_ns;  // without the fund: only a person has that pay
+            if (!covered) return to_status(covered.error());
+            continue;
+        }
         if (auto done = step == Step::close ? close(*standing, actor, reply) : settle(*standing, actor, reply); !done)
             return to_status(done.error());
     }
@@ -262,38 +312,72 @@ Status SettleDesk::carry_out(Step step, const std::string& actor, v1::SettleRepl
 Status SettleDesk::fund(NodeId bank, const v1::SettleRequest& request, v1::SettleReply& reply) {
     const NodeId agent = m_host.hub().with_view(clearing::agent_of);
     if (agent.empty()) return to_status(base::failed_precondition(not_set_up));
-    const auto currency = Currency::parse(request.amount().currency());
-    if (!currency) return to_status(base::invalid_argument("amount: " + currency.error().message));
-    if (request.amount().minor() <= 0) return to_status(base::invalid_argument("amount: it must be above zero"));
-    const events::Amount amount{request.amount().minor(), *currency};
-    const auto at_agent = own_account(m_host, agent, "outside", *currency), at_bank = own_account(m_host, bank, "outside", *currency);
+    const auto amount = amount_to_move(request);
+    if (!amount) return to_status(amount.error());
+    const Currency currency = amount->currency;
+    const auto at_agent = own_account(m_host, agent, "outside", currency), at_bank = own_account(m_host, bank, "outside", currency);
     if (!at_agent || !at_bank) return to_status(at_agent ? at_bank.error() : at_agent.error());
     const Progress paid =
-        pay(clearing::fund(agent, bank, amount, {*at_agent, *at_bank}, "funding/" + request.idempotency_key()), request.actor());
+        pay(clearing::fund(agent, bank, *amount, {*at_agent, *at_bank}, "funding/" + request.idempotency_key()), request.actor());
     if (paid.xid.empty()) return to_status({paid.code, paid.text});
-    auto& out = *reply.add_payments();
-    to_message(paid.xid, *out.mutable_xid());
-    *out.mutable_amount() = request.amount();
-    out.set_outcome(static_cast<v1::Outcome>(paid.outcome));
-    out.set_text(paid.text);
+    tell(paid, *amount, reply);
     return Status::OK;
 }
 
-// The most that its clearing account may hold: the ledger keeps that at each vote.
-Status SettleDesk::cap(NodeId bank, const v1::SettleRequest& request, const events::OperatorNote& by) {
+Status SettleDesk::pay_to_guarantee(NodeId bank, const v1::SettleRequest& request, v1::SettleReply& reply) {
+    const auto amount = amount_to_move(request);
+    if (!amount) return to_status(amount.error());
+    const Currency currency = amount->currency;
+    m_host.hub().catch_up();
+    const auto view = m_host.hub().with_view([](const view::View& now) { return now; });
+    if (clearing::agent_of(view).empty()) return to_status(base::failed_precondition(not_set_up));
+    const auto standing = clearing::standing_of(view, currency);
+    if (!standing) return to_status(base::failed_precondition("nobody has an account in " + currency.code()));
+    if (!bank.empty()) {
+        const events::Amount owed{standing->bank(bank) ? standing->bank(bank)->owes_fund_minor : 0, currency};
+        if (amount->minor > owed.minor)
+            return to_status(base::failed_precondition(bank.name() + " owes the guarantee fund only " + base::text(owed, true)));
+    }
+    const auto accounts = guarantee(standing->agent, currency, bank.empty() ? std::vector<NodeId>() : std::vector{bank});
+    if (!accounts) return to_status(accounts.error());
+    const auto outside = bank.empty() ? own_account(m_host, standing->agent, "outside", currency) : Result<std::string>(std::string());
+    if (!outside) return to_status(outside.error());
+    const std::string key = "guarantee/" + request.idempotency_key();
+    const Progress paid =
+        pay(bank.empty() ? clearing::pay_in(*accounts, amount->minor, *outside, key) : clearing::repay(*accounts, bank, amount->minor, key),
+            request.actor());
+    if (paid.xid.empty()) return to_status({paid.code, paid.text});
+    tell(paid, *amount, reply);
+    return Status::OK;
+}
+
+// A cap is the most that the bank's clearing account may hold, a credit line the floor of its account at the agent. The ledger keeps both
+// at each vote.
+Status SettleDesk::set_bound(NodeId bank, const v1::SettleRequest& request, events::OperatorNote by) {
     const auto currency = Currency::parse(request.amount().currency());
     if (!currency) return to_status(base::invalid_argument("amount: " + currency.error().message));
     if (request.amount().minor() < 0) return to_status(base::invalid_argument("amount: it must not be below zero"));
-    const std::string account = events::clearing_account(bank, *currency);
-    if (!m_host.hub().with_view([&](const view::View& view) { return view.account(bank, account).has_value(); }))
-        return to_status(base::failed_precondition(not_set_up));
+    const NodeId agent = m_host.hub().with_view(clearing::agent_of);
+    if (agent.empty()) return to_status(base::failed_precondition(not_set_up));
+    const bool cap = request.action() == v1::SETTLEMENT_ACTION_CAP;
+    if (!cap && by.reason.empty()) return to_status(base::invalid_argument("reason: name the collateral; the audit keeps it"));
+    const NodeId keeper = cap ? bank : agent;
+    const std::string account = cap ? events::clearing_account(bank, *currency) : events::money_account(agent, bank, *currency);
+    const auto row = m_host.hub().with_view([&](const view::View& view) { return view.account(keeper, account); });
+    if (!row) return to_status(base::not_found("no participant has the account " + account));
     events::AccountSettings settings;
-    settings.ceiling_minor = request.amount().minor();
+    events::AccountLine line = view::line_of(*row);
+    if (cap)
+        settings.ceiling_minor = line.ceiling_minor = request.amount().minor();
+    else
+        settings.floor_minor = line.floor_minor = -request.amount().minor();
+    if (auto fit = fit_together(line); !fit) return to_status(fit.error());
+    by.action = action_of(settings);
     auto first = first_answer();
-    if (auto sent = m_host.set_account(bank, account, settings, by, std::move(first.callback)); !sent) return to_status(sent.error());
+    if (auto sent = m_host.set_account(keeper, account, settings, by, std::move(first.callback)); !sent) return to_status(sent.error());
     if (first.future.wait_for(order_answer_most) != std::future_status::ready)
         return {grpc::StatusCode::DEADLINE_EXCEEDED,
-                "node " + bank.name() + " took the order and has not answered; look again before repeating it"};
+                "node " + keeper.name() + " took the order and has not answered; look again before repeating it"};
     const auto answer = first.future.get();
     m_host.hub().catch_up();
     return answer.code == base::ErrorCode::ok ? Status::OK : to_status({answer.code, answer.text});
@@ -302,16 +386,27 @@ Status SettleDesk::cap(NodeId bank, const v1::SettleRequest& request, const even
 Status SettleDesk::order(const v1::SettleRequest& request, v1::SettleReply& reply) {
     const auto by = note_of(request, "set up settlement");
     if (!by) return to_status(by.error());
-    Status done = to_status(base::invalid_argument("action: one of agent, fund, cap, close window, settle"));
-    if (request.action() == v1::SETTLEMENT_ACTION_CLOSE_WINDOW) done = carry_out(Step::close, request.actor(), reply);
-    if (request.action() == v1::SETTLEMENT_ACTION_SETTLE) done = carry_out(Step::settle, request.actor(), reply);
-    if (request.action() >= v1::SETTLEMENT_ACTION_AGENT && request.action() <= v1::SETTLEMENT_ACTION_CAP) {
-        const auto bank = node_named(request.bank(), "bank");
-        if (!bank) return to_status(bank.error());
-        if (request.action() == v1::SETTLEMENT_ACTION_AGENT) done = make_agent(*bank, *by);
-        if (request.action() == v1::SETTLEMENT_ACTION_FUND) done = fund(*bank, request, reply);
-        if (request.action() == v1::SETTLEMENT_ACTION_CAP) done = cap(*bank, request, *by);
-    }
+    const auto action = request.action();
+    const auto bank = node_named(request.bank(), "bank");
+    Status done;
+    if (!v1::SettlementAction_IsValid(action) || action == v1::SETTLEMENT_ACTION_UNSPECIFIED)
+        done = to_status(base::invalid_argument("action: one of agent, fund, cap, close window, settle, credit, guarantee, repay"));
+    else if (action == v1::SETTLEMENT_ACTION_CLOSE_WINDOW)
+        done = carry_out(Step::close, request, reply);
+    else if (action == v1::SETTLEMENT_ACTION_SETTLE)
+        done = carry_out(Step::settle, request, reply);
+    else if (action == v1::SETTLEMENT_ACTION_GUARANTEE)
+        done = pay_to_guarantee({}, request, reply);
+    else if (!bank)
+        done = to_status(bank.error());
+    else if (action == v1::SETTLEMENT_ACTION_AGENT)
+        done = make_agent(*bank, *by);
+    else if (action == v1::SETTLEMENT_ACTION_FUND)
+        done = fund(*bank, request, reply);
+    else if (action == v1::SETTLEMENT_ACTION_REPAY)
+        done = pay_to_guarantee(*bank, request, reply);
+    else
+        done = set_bound(*bank, request, *by);
     if (done.ok()) cover(m_host, *reply.mutable_coverage());
     return done;
 }
@@ -327,6 +422,7 @@ Status SettleDesk::positions(v1::GetPositionsReply& reply) {
         auto& out = *reply.add_currencies();
         out.set_currency(currency.code());
         out.set_state(state_of(*standing));
+        out.set_guarantee_minor(standing->guarantee_minor);
         for (const auto& bank : standing->banks) tell(bank, currency, view, *out.add_banks());
         const auto closed = windows(agent, currency);
         for (auto window = closed.rbegin(); window != closed.rend(); ++window) {

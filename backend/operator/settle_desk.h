@@ -9,6 +9,7 @@
 #include <mutex>
 #include <thread>
 
+#include "clearing/guarantee.h"
 #include "clearing/windows.h"
 #include "indoubt/v1/settlement.pb.h"
 #include "operator/account_desk.h"
@@ -36,9 +37,13 @@ class SettleDesk {
     grpc::Status make_agent(NodeId agent, const events::OperatorNote& by);
     Result<> open_accounts(NodeId agent, const events::OperatorNote& by);
     grpc::Status fund(NodeId bank, const v1::SettleRequest& request, v1::SettleReply& reply);
-    grpc::Status cap(NodeId bank, const v1::SettleRequest& request, const events::OperatorNote& by);
+    grpc::Status set_bound(NodeId bank, const v1::SettleRequest& request, events::OperatorNote by);        // its cap, or its credit line
+    grpc::Status pay_to_guarantee(NodeId bank, const v1::SettleRequest& request, v1::SettleReply& reply);  // no bank: from outside
+    Result<clearing::Guarantee> guarantee(NodeId agent, Currency currency, const std::vector<NodeId>& banks);  // opens what is missing
+    // False: the fund has not paid, and the reply says why.
+    Result<bool> cover_lack(const clearing::Standing& standing, const v1::SettleRequest& request, v1::SettleReply& reply);
     // Of every currency that has something to be done.
-    grpc::Status carry_out(Step step, const std::string& actor, v1::SettleReply& reply);
+    grpc::Status carry_out(Step step, const v1::SettleRequest& request, v1::SettleReply& reply);
     Result<> close(const clearing::Standing& standing, const std::string& actor, v1::SettleReply& reply);
     Result<> settle(const clearing::Standing& standing, const std::string& actor, v1::SettleReply& reply);
     Progress pay(events::Payment payment, const std::string& actor);

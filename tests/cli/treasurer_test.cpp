@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A bank cannot pay what is due: all that a treasurer can do about it from the command line.
+#include "cli/process.h"
+#include "support/test_main.h"
+
+using namespace indoubt::tests;
+
+class TreasurerTest : public QObject {
+    Q_OBJECT
+    QJsonObject euros() {
+        for (const auto& one : m_daemon->json({"settle", "positions"}).json().value("currencies").toArray())
+            if (one.toObject().value("currency") == "EUR") return one.toObject();
+        return {};
+    }
+    int ofA(const char* key) { return euros().value("banks").toArray().at(0).toObject().value(QLatin1String(key)).toInt(-1); }
+    Answer settle(const QStringList& words) { return m_daemon->json(QStringList{"settle"} + words); }
+    Answer maraPays(const QString& reference) {
+        return m_daemon->json({"submit", "--first", "--reference", reference, "--wait", "applied"});
+    }
+
+  private slots:
+    void init() {
+        m_daemon = std::make_unique<Daemon>();
+        QVERIFY2(m_daemon->up(), qPrintable(m_daemon->problem()));
+        QCOMPARE(settle({"agent", "C"}).code, 0);
+        QCOMPARE(maraPays("INV-1").code, 0);
+        QCOMPARE(settle({"fund", "A", "20.00"}).code, 0);
+        QCOMPARE(settle({"close"}).code, 0);
+    }
+    void cleanup() { m_daemon.reset(); }
+
+    void a_credit_line_counts_as_money() {
+        QCOMPARE(ofA("lacks_minor"), 10'000);
+        QVERIFY(settle({"credit", "A", "60.00"}).code != 0);  // against nothing
+        QCOMPARE(settle({"credit", "A", "60.00", "--reason", "bonds"}).code, 0);
+        QCOMPARE(ofA("lacks_minor"), 4'000);
+        const Answer refused = m_daemon->ctl({"settle", "run"});
+        QVERIFY2(refused.code == 1 && refused.text().contains("lacks 40.00 EUR") && refused.text().contains("settle credit A 100.00"),
+                 refused.text());
+        QCOMPARE(settle({"credit", "A", "100.00", "--reason", "more bonds"}).code, 0);
+        QCOMPARE(euros().value("state").toString(), QString("due"));
+        QCOMPARE(settle({"run"}).code, 0);
+        QCOMPARE(ofA("money_minor"), -10'000);
+        QCOMPARE(ofA("lacks_minor"), 0);
+    }
+
+    void a_bank_that_is_stopped_sends_nothing_and_still_settles() {
+        QCOMPARE(settle({"stop", "A"}).code, 0);
+        const Answer refused = maraPays("INV-2");
+        QVERIFY2(refused.code == 1 && refused.text().contains("may owe other banks"), refused.text());
+        QCOMPARE(settle({"fund", "A", "100.00"}).code, 0);
+        QCOMPARE(settle({"run"}).code, 0);
+        QCOMPARE(maraPays("INV-3").code, 1);
+        QCOMPARE(settle({"cap", "A", "500.00"}).code, 0);
+        QCOMPARE(maraPays("INV-4").code, 0);
+    }
+
+    void nobody_returns_what_banks_have_settled() {
+        const Answer funded = settle({"fund", "A", "100.00"}), settled = settle({"run"});
+        for (const Answer* one : {&funded, &settled}) {
+            const QString xid = one->json().value("payments").toArray().at(0).toObject().value("xid").toString();
+            QVERIFY2(one->code == 0 && !xid.isEmpty(), one->text());
+            const Answer back = m_daemon->ctl({"submit", "--type", "return", "--of", xid, "--amount", "1.00"});
+            QVERIFY2(back.code != 0 && back.text().contains("continue"), back.text());
+        }
+        QCOMPARE(ofA("money_minor"), 0);
+    }
+
+    void the_guarantee_fund_pays_what_is_lacking_and_gets_it_back() {
+        QCOMPARE(settle({"guarantee", "99.99"}).code, 0);
+        const Answer poor = settle({"run", "--cover"});
+        const QJsonArray tried = poor.json().value("payments").toArray();
+        QVERIFY2(poor.code == 1 && tried.size() == 1 && tried.at(0).toObject().value("covers").toBool(), poor.text());
+        QCOMPARE(ofA("owes_fund_minor"), 0);
+
+        QCOMPARE(settle({"guarantee", "400.01"}).code, 0);
+        QCOMPARE(settle({"run"}).code, 1);  // only when somebody says so
+        const Answer covered = settle({"run", "--cover"});
+        QVERIFY2(covered.code == 0 && covered.json().value("payments").toArray().size() == 2, covered.text());
+        QVERIFY(settle({"run", "--cover"}).json().value("payments").toArray().isEmpty());
+        m_daemon->kill();
+        m_daemon->start();
+        QVERIFY2(m_daemon->up(), qPrintable(m_daemon->problem()));
+        QTRY_COMPARE(euros().value("state").toString(), QString("settled"));
+        QTRY_COMPARE(euros().value("guarantee_minor").toInt(), 40'000);
+        QTRY_COMPARE(ofA("owes_fund_minor"), 10'000);
+
+        QCOMPARE(settle({"repay", "A", "100.00"}).code, 1);  // with what?
+        QCOMPARE(settle({"fund", "A", "300.00"}).code, 0);
+        const Answer more = settle({"repay", "A", "100.01"});
+        QVERIFY2(more.code != 0 && more.text().contains("only 100.00 EUR"), more.text());
+        QCOMPARE(settle({"repay", "A", "100.00"}).code, 0);
+        QCOMPARE(ofA("owes_fund_minor"), 0);
+        QCOMPARE(ofA("money_minor"), 20'000);
+        QCOMPARE(euros().value("guarantee_minor").toInt(), 50'000);
+        QCOMPARE(m_daemon->json({"account", "show", "A/at-C"}).json().value("posted_minor").toInt(), -20'000);
+    }
+
+  private:
+    std::unique_ptr<Daemon> m_daemon;
+};
+
+INDOUBT_TEST(TreasurerTest);
+#include "treasurer_test.moc"
