@@ -15,6 +15,7 @@
 #include "events/references.h"
 #include "feed/reasons.h"
 #include "feed/said.h"
+#include "timeline/follow_dialog.h"
 #include "view/damage.h"
 #include "view/foreign.h"
 #include "view/iso_status.h"
@@ -232,6 +233,7 @@ QList<CellRow> referenceRows(const view::Transaction& t, const feed::Session& se
             kind.text == &events::References::reference ? Tone::Reference : kind.text == &events::References::uetr ? Tone::Mono : Tone::Text);
     add(tr("debtor"), qs(p.debtor.name) + QStringLiteral("  ") + feed::accountText(p.debtor.account, session) + (p.debtor.bic.empty() ? QString() : QStringLiteral("  ") + qs(p.debtor.bic)));
     add(tr("creditor"), qs(p.creditor.name) + QStringLiteral("  ") + feed::accountText(p.creditor.account, session) + (p.creditor.bic.empty() ? QString() : QStringLiteral("  ") + qs(p.creditor.bic)));
+    add(tr("reason code"), timeline::reasonCodeText(p.reason_code));
     add(tr("remark"), qs(p.remark));
     add(tr("idempotency key"), qs(p.idempotency_key), Tone::Mono);
     add(tr("made by"), qs(p.by));
@@ -325,7 +327,7 @@ QString accountsLine(const view::View& view, const view::Transaction& t, bool ba
             const QString where = qs(events::mask_account(leg.account)) + (banks ? u' ' + feed::nodeTitle(view, leg.node) : QString());
             if (leg.kind == events::LegKind::fee) parts << tr("fee %1").arg(where);
             else if (leg.kind == events::LegKind::check) parts << tr("check %1").arg(where);
-            else between << where;
+            else if (leg.kind == events::LegKind::debit || leg.kind == events::LegKind::credit) between << where;  // not what banks book for themselves
         }
         parts.prepend(between.join(QStringLiteral(" → ")));
     }

@@ -25,6 +25,7 @@
 #include "feed/said.h"
 #include "theme/metrics.h"
 #include "theme/theme.h"
+#include "timeline/follow_ups.h"
 #include "timeline/state_span.h"
 #include "timeline/timeline_panel.h"
 #include "widgets/cards.h"
@@ -77,6 +78,7 @@ CasePane::CasePane(const feed::Context& context, QWidget* parent) : Surface(pare
     scroll->setFocusPolicy(Qt::NoFocus);
     auto* below = new QWidget(scroll);
     m_below = theme::tight<QVBoxLayout>(below);
+    m_below->addWidget(timeline::FollowUps::ofSelection(context, below));
     m_below->addWidget(makeEvidence());
     m_below->addWidget(makeWhatIf());
     m_waiting = new WaitingPane(context, m_case);
@@ -227,7 +229,7 @@ void CasePane::refresh() {
     // Evidence is as high as its rows and what follows stands right below; the other tabs take all the height there is.
     m_stack->setMinimumHeight(tableHeight(std::max(3, static_cast<int>(evidence.size()))));
     m_stack->setMaximumHeight(tab == Evidence ? m_stack->minimumHeight() : QWIDGETSIZE_MAX);
-    m_below->setStretch(0, tab == Evidence ? 0 : 1);
+    m_below->setStretch(1, tab == Evidence ? 0 : 1);
     m_below->setStretch(m_below->count() - 1, tab == Evidence ? 1 : 0);
     showWhatIf(*transaction);
     m_waiting->showFor(*transaction, now);

@@ -16,6 +16,7 @@
 #include "feed/wording.h"
 #include "pay/account_box.h"
 #include "shell/day_field.h"
+#include "timeline/legs_preview.h"
 #include "types/words.h"
 #include "view/account_choice.h"
 #include "widgets/environment_band.h"
@@ -76,6 +77,19 @@ base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const client:
     return payment;
 }
 
+// With the legs that the service will give it.
+static base::Result<events::Payment> filledIn(events::Payment payment, const PaymentDraft& draft, const client::PaymentType& type) {
+    const auto read = timeline::readType(type);
+    if (!read) return read.error();
+    types::Asked asked;
+    if (type.asks_payer) asked.payer = types::Account{draft.from.node, payment.debtor, base::parts_of(draft.from.account).bank};
+    if (type.asks_payee) asked.payee = types::Account{draft.to.node, payment.creditor, base::parts_of(draft.to.account).bank};
+    asked.payment = std::move(payment);
+    return types::fill(*read, std::move(asked));
+}
+
+constexpr std::size_t transfer_legs = 3;  // with a fee
+
 NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::ProtocolChoice& usual, QWidget* parent, const Accounts& last) : QDialog(parent), m_context(context), m_usual(usual) {
     setObjectName(QStringLiteral("newPayment"));
     const auto* session = context.session;
@@ -111,6 +125,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     m_problem->setWordWrap(true);
     m_problem->setMinimumHeight(32);
     m_sum = new widgets::TextLabel({}, theme::TextRole::Reference, widgets::Ink::Text, this);
+    m_sum->setObjectName(QStringLiteral("newPayment.sum"));
     m_pay = widgets::primaryButton(tr("Pay"), this);
     m_pay->setObjectName(QStringLiteral("newPayment.pay"));
     m_pay->setDefault(true);
@@ -133,6 +148,9 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     form->addRow(tr("Pay o&n"), m_day);
     form->addRow(tr("&Protocol"), m_protocol);
     outer->addLayout(form);
+    auto* legs = new timeline::LegsPreview(context, this);
+    legs->keepRoomFor(transfer_legs);
+    outer->addWidget(legs);
     outer->addWidget(m_sum);
     outer->addWidget(m_problem);
     auto* file = widgets::secondaryButton(tr("From a file..."), this);
@@ -277,7 +295,13 @@ void NewPaymentDialog::showType() {
     m_form->setRowVisible(m_to, !chosen || chosen->asks_payee);
     m_form->setRowVisible(m_fee, !chosen);  // the type says what it costs
     m_form->setRowVisible(m_feeTo, !chosen);
+    std::size_t legs = transfer_legs;
+    if (chosen)
+        if (const auto read = timeline::readType(*chosen)) legs = read->legs.size();
+    findChild<timeline::LegsPreview*>()->keepRoomFor(legs);
     review();
+    layout()->activate();
+    resize(width(), sizeHint().height());
 }
 
 void NewPaymentDialog::review() {
@@ -297,20 +321,28 @@ void NewPaymentDialog::review() {
     read(m_amount, draft.amountMinor, tr("Amount"));
     if (!other) read(m_fee, draft.feeMinor, tr("Fee"));
     base::Result<events::Payment> payment = base::invalid_argument("");
+    events::Payment withLegs;
     if (problem.isEmpty()) {
         if (m_accounts.empty()) problem = tr("There is no account yet: \"Generate traffic\" in Ctrl+K opens some.");
         else if (m_amount->text().trimmed().isEmpty()) problem = tr("Still needed: the amount.");
-        else if (draft.reference.empty()) problem = tr("Still needed: a reference, which finds the payment again.");
         else {
             payment = other ? paymentOf(draft, *other, m_context.feed->newest(), m_key) : paymentOf(draft, m_context.feed->newest(), m_key);
-            if (!payment.ok()) problem = feed::errorText(payment.error());
+            const auto filled = payment.ok() && other ? filledIn(*payment, draft, *other) : payment;
+            if (filled.ok()) withLegs = *filled;
+            if (!filled.ok()) problem = feed::errorText(filled.error());
+            else if (draft.reference.empty()) problem = tr("Still needed: a reference, which finds the payment again.");
         }
     }
+    findChild<timeline::LegsPreview*>()->showLegs(withLegs);
     const auto& currency = draft.from.currency;
     QString sum;  // as it was understood
     if (draft.amountMinor > 0 && !currency.empty()) {
         sum = feed::amountText(draft.amountMinor, currency);
         if (draft.feeMinor > 0) sum = tr("%1 = %2 to the creditor + %3 fee").arg(sum, feed::amountText(draft.amountMinor - draft.feeMinor, currency), feed::amountText(draft.feeMinor, currency));
+    }
+    if (other && !withLegs.legs.empty()) {
+        const std::int64_t fees = timeline::feesOf(withLegs);
+        sum = fees == 0 ? tr("No fees.") : tr("Fees in all: %1.").arg(feed::amountText(fees, withLegs.amount.currency));
     }
     m_sum->setText(sum);
     // Refused for want of money is for the participant to say: the balance here may be a moment old.
@@ -320,7 +352,7 @@ void NewPaymentDialog::review() {
     if (!m_busy) m_pay->setText(draft.day.empty() ? tr("Pay") : tr("Keep until %1").arg(feed::dayShort(draft.day)));
     m_pay->setEnabled(problem.isEmpty() && !m_busy);
     m_pay->setProperty("payment", QVariant());
-    if (payment.ok()) m_pay->setProperty("payment", QVariant::fromValue(std::make_shared<events::Payment>(*payment)));
+    if (payment.ok() && problem.isEmpty()) m_pay->setProperty("payment", QVariant::fromValue(std::make_shared<events::Payment>(*payment)));
 }
 
 void NewPaymentDialog::submit() {

@@ -1,18 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "timeline/follow_ups.h"
 
+#include <QEvent>
 #include <QHBoxLayout>
-#include <QLineEdit>
 #include <QPushButton>
 #include <algorithm>
+#include <utility>
 
-#include "base/written_amount.h"
 #include "feed/may_order.h"
 #include "feed/said.h"
 #include "feed/wording.h"
 #include "theme/metrics.h"
+#include "timeline/follow_dialog.h"
+#include "timeline/legs_preview.h"
 #include "types/words.h"
-#include "widgets/dialog_frame.h"
 #include "widgets/labels.h"
 
 namespace indoubt::console::timeline {
@@ -26,24 +27,24 @@ constexpr std::uint64_t lookedAtMost = 1000;
 
 void clearLine(QHBoxLayout* line) {
     while (auto* item = line->takeAt(0)) {
-        if (item->widget()) item->widget()->deleteLater();
+        if (item->widget()) item->widget()->hide(), item->widget()->deleteLater();
         delete item;
     }
 }
 
-QString doneText(const client::ChainedPayment& one) {
-    const events::Amount& amount = one.payment->amount;
-    return QStringLiteral("%1 %2").arg(feed::said(types::done_word(*one.payment)), feed::amountText(amount.minor, amount.currency));
-}
-
 }  // namespace
 
-FollowUps::FollowUps(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context), m_buttons(new QWidget(parent)) {
+FollowUps::FollowUps(const feed::Context& context, QWidget* parent)
+    : QWidget(parent), m_context(context), m_words(new QWidget(this)), m_buttons(new QWidget(parent)) {
     setObjectName(QStringLiteral("followUps"));
     m_buttons->setObjectName(QStringLiteral("followUpButtons"));
     setFixedHeight(theme::grid::paneHead);
-    m_line = new QHBoxLayout(this);
-    m_line->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 0);
+    auto* whole = new QHBoxLayout(this);
+    whole->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 0);
+    whole->addWidget(m_words, 1);
+    m_words->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);  // a long chain gives way, and widens no pane
+    m_line = new QHBoxLayout(m_words);
+    m_line->setContentsMargins(0, 0, 0, 0);
     m_row = new QHBoxLayout(m_buttons);
     m_row->setContentsMargins(0, 0, 0, 0);
     m_again.setSingleShot(true);
@@ -53,6 +54,31 @@ FollowUps::FollowUps(const feed::Context& context, QWidget* parent) : QWidget(pa
     connect(context.feed, &feed::Feed::connectionChanged, this, &FollowUps::showButtons);
     hide();
 }
+
+FollowUps* FollowUps::ofSelection(const feed::Context& context, QWidget* parent) {
+    auto* line = new FollowUps(context, parent);
+    line->m_alone = true;
+    line->layout()->addWidget(line->m_buttons);
+    parent->installEventFilter(line);
+    connect(context.selection, &feed::Selection::paymentChanged, line, &FollowUps::followSelection);
+    connect(context.feed, &feed::Feed::advanced, line, &FollowUps::followSelection);
+    return line;
+}
+
+bool FollowUps::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == parent() && event->type() == QEvent::Show) followSelection();
+    return QWidget::eventFilter(watched, event);
+}
+
+// While a payment is open the Desk is about ending it.
+void FollowUps::followSelection() {
+    if (!parentWidget()->isVisible()) return;
+    const base::Xid xid = m_context.selection->xid();
+    const auto payment = xid.empty() ? nullptr : m_context.feed->view().find(xid);
+    setPayment(payment && !payment->open() ? payment : nullptr);
+}
+
+void FollowUps::resizeEvent(QResizeEvent*) { fitChain(); }
 
 const client::ChainedPayment* FollowUps::own() const {
     const auto found = std::find_if(m_chain.begin(), m_chain.end(), [this](const auto& one) { return one.xid == m_xid; });
@@ -64,10 +90,9 @@ void FollowUps::setPayment(const view::TransactionPtr& payment) {
     const base::Xid xid = payment ? payment->xid : base::Xid();
     const bool paid = payment && payment->decision == events::Outcome::commit;
     if (xid == m_xid && paid == m_paid) return;
-    const bool other = xid != m_xid && !own();
     m_xid = xid;
     m_paid = paid;
-    if (other) m_chain.clear();
+    if (!own()) m_chain.clear();
     showChain();
     showButtons();
     if (paid || (payment && payment->payment && !payment->payment->follows.empty())) ask();
@@ -109,26 +134,41 @@ void FollowUps::take(const std::vector<client::ChainedPayment>& chain) {
 
 void FollowUps::showChain() {
     clearLine(m_line);
+    m_links.clear();
+    m_more = nullptr;
     std::vector<const client::ChainedPayment*> stands;  // what was aborted has moved nothing
     for (const auto& one : m_chain)
         if (one.outcome != events::Outcome::abort) stands.push_back(&one);
-    setVisible(stands.size() > 1);
-    if (stands.size() < 2) return;
+    // With its buttons it is there before the cluster has answered: else all below it would jump with each payment that is chosen.
+    const bool wanted = stands.size() > 1 || (m_alone && m_paid && m_context.executor->hasClient());
+    setVisible(wanted);
+    setAccessibleName({});
+    if (!wanted || stands.empty()) return;
+    const auto add = [this](const QString& text, theme::TextRole role, widgets::Ink ink) {
+        auto* label = new widgets::TextLabel(text, role, ink, m_words);
+        m_line->addWidget(label);
+        return label;
+    };
     const std::size_t first = stands.size() > shownMost ? stands.size() - shownMost : 0;
-    if (first > 0) m_line->addWidget(new widgets::TextLabel(QStringLiteral("…"), theme::TextRole::Small, widgets::Ink::Muted, this));
+    m_cut = first > 0;
+    m_more = add(QStringLiteral("…"), theme::TextRole::Small, widgets::Ink::Muted);
     QStringList all;
     for (std::size_t i = first; i < stands.size(); ++i) {
         const client::ChainedPayment& one = *stands[i];
-        if (i > 0) m_line->addWidget(new widgets::TextLabel(QStringLiteral("→"), theme::TextRole::Small, widgets::Ink::Muted, this));
-        const QString text = doneText(one);
+        const QString text = doneText(*one.payment);
         all << text;
+        QList<QWidget*> parts;
         if (one.xid == m_xid) {
-            m_line->addWidget(new widgets::TextLabel(text, theme::TextRole::Strong, widgets::Ink::Text, this));
-            continue;
+            parts << add(text, theme::TextRole::Strong, widgets::Ink::Text);
+        } else {
+            auto* link = widgets::linkButton(text, m_words);
+            connect(link, &QPushButton::clicked, this, [this, xid = one.xid] { m_context.selection->selectPayment(xid); });
+            m_line->addWidget(link);
+            parts << link;
         }
-        auto* link = widgets::linkButton(text, this);
-        connect(link, &QPushButton::clicked, this, [this, xid = one.xid] { m_context.selection->selectPayment(xid); });
-        m_line->addWidget(link);
+        if (!one.payment->reason_code.empty()) parts.first()->setToolTip(reasonCodeText(one.payment->reason_code));
+        if (i + 1 < stands.size()) parts << add(QStringLiteral("→"), theme::TextRole::Small, widgets::Ink::Muted);
+        m_links.push_back(parts);
     }
     // What a card has reserved can still be captured: it is no part of what was paid.
     std::int64_t reserved = 0;
@@ -137,10 +177,32 @@ void FollowUps::showChain() {
     const auto amount = [this](std::int64_t minor) { return feed::amountText(minor, m_chain.front().payment->amount.currency); };
     QString left = tr("left %1").arg(amount(client::left_of(m_chain) - reserved));
     if (reserved != 0) left += QStringLiteral(" · ") + tr("reserved %1").arg(amount(reserved));
-    m_line->addSpacing(theme::grid::pad);
-    m_line->addWidget(new widgets::TextLabel(left, theme::TextRole::Strong, widgets::Ink::Text, this));
+    if (stands.size() > 1) {
+        m_line->addSpacing(theme::grid::pad);
+        auto* rest = new widgets::ElidedLabel(left, theme::TextRole::Strong, widgets::Ink::Text, m_words);
+        m_line->addWidget(rest);
+        rest->show();
+        all << left;
+    }
     m_line->addStretch();
-    setAccessibleName(feed::listed(all << left));
+    setAccessibleName(feed::listed(all));
+    m_more->setToolTip(accessibleName());
+    fitChain();
+}
+
+// The oldest links go first. The dots in their place have the whole chain in their tool tip.
+void FollowUps::fitChain() {
+    if (!m_more) return;
+    const int room = width() - 2 * theme::grid::pad - (m_alone ? m_row->sizeHint().width() + layout()->spacing() : 0);
+    m_more->setVisible(m_cut);
+    for (const auto& parts : m_links)
+        for (QWidget* part : parts) part->show();
+    for (const auto& parts : m_links) {
+        m_line->invalidate();
+        if (m_line->sizeHint().width() <= room) return;
+        for (QWidget* part : parts) part->hide();
+        m_more->show();
+    }
 }
 
 void FollowUps::showButtons() {
@@ -158,6 +220,7 @@ void FollowUps::showButtons() {
         }
         m_offered = offered;
         m_buttons->adjustSize();
+        fitChain();
         emit buttonsChanged();
     }
     for (auto* button : m_buttons->findChildren<QPushButton*>()) feed::allow(button, whyNot);
@@ -169,60 +232,22 @@ bool FollowUps::goOn() {
     return true;
 }
 
+// The type is asked for anew: somebody may have loaded other fees since.
 void FollowUps::begin(const std::string& type) {
-    const auto* before = own();
-    if (!before) return;
-    const events::Amount left{before->left_minor, before->payment->amount.currency};
-    const QString name = feed::said(types::title(type)), reference = feed::referenceText(before->payment->refs);
-    auto* dialog = new widgets::DialogFrame(m_context.session->environment(), m_context.session->cluster(),
-                                            QStringLiteral("%1: %2").arg(name, reference), window());
-    dialog->setObjectName(QStringLiteral("followDialog"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->addWords(tr("%1, %2. Of this %3 is left.")
-                         .arg(feed::partiesText(before->payment->debtor, before->payment->creditor), doneText(*before),
-                              feed::amountText(left.minor, left.currency)));
-    dialog->beginRow();
-    auto* amount = dialog->addField(tr("Amount"));
-    amount->setText(qs(base::decimal_text(left.minor, left.currency.minor_digits())));
-    amount->selectAll();
-    auto* code = dialog->addField(tr("Reason code"), false);
-    code->setPlaceholderText(tr("such as AC04"));
-    dialog->endRow();
-    dialog->setSafeButton(tr("Cancel"));
-    dialog->setActButton(name, false);
-    const auto review = [dialog, amount, left] {
-        const auto typed = base::typed_amount(amount->text().trimmed().toStdString(), left.currency);
-        QString why;
-        if (!typed)
-            why = feed::said(typed.error().message);
-        else if (typed->minor <= 0 || typed->minor > left.minor)
-            why = tr("Between nothing and %1").arg(feed::amountText(left.minor, left.currency));
-        dialog->setBlockedWhy(why, why.isEmpty() ? nullptr : amount);
-    };
-    connect(amount, &QLineEdit::textChanged, dialog, review);
-    events::Payment payment;
-    payment.type = type;
-    payment.follows = before->payment->idempotency_key;
-    payment.idempotency_key = before->next_key;  // two presses, or two clerks at once, are one payment
-    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, amount, code, left, payment]() mutable {
-        const auto typed = base::typed_amount(amount->text().trimmed().toStdString(), left.currency);
-        if (!typed) return;
-        payment.amount = *typed;
-        payment.reason_code = code->text().trimmed().toUpper().toStdString();
-        payment.by = m_context.session->actor();
-        dialog->setBusy(true, tr("Paying"));
-        m_context.executor->run(
-            dialog, tr("pay"), [payment](client::OperatorClient& c) { return c.submit(payment, std::nullopt, client::Wait::decided); },
-            [this, dialog](const base::Result<client::SubmitReply>& answer) {
-                dialog->setBusy(false);
-                ask();
-                if (!answer.ok()) return dialog->setBlockedWhy(feed::errorText(answer.error()));
-                if (answer->outcome == events::Outcome::abort) return dialog->setBlockedWhy(feed::said(answer->text));
-                m_context.selection->selectPayment(answer->xid);
-                dialog->accept();
-            });
-    });
-    dialog->open();
+    if (!own() || std::exchange(m_opening, true)) return;
+    m_context.executor->run(
+        this, {}, [](client::OperatorClient& c) { return c.rules().types().list(); },
+        [this, type, before = *own()](const base::Result<std::vector<client::PaymentType>>& known) {
+            m_opening = false;
+            if (!known) return m_context.navigator->say(feed::errorText(known.error()), true);
+            const auto found = std::find_if(known->begin(), known->end(), [&](const auto& one) { return one.name == type; });
+            if (found == known->end()) return ask();  // it is gone, and so its button goes
+            const auto read = readType(*found);
+            if (!read) return m_context.navigator->say(feed::errorText(read.error()), true);
+            auto* dialog = new FollowDialog(m_context, before, *read, window());
+            connect(dialog, &FollowDialog::answered, this, &FollowUps::ask);
+            dialog->open();
+        });
 }
 
 }  // namespace indoubt::console::timeline

@@ -17,6 +17,8 @@ class FollowUps : public QWidget {
     Q_OBJECT
   public:
     FollowUps(const feed::Context& context, QWidget* parent);
+    // For the Desk: it follows the selection while `parent` is in sight, and has its buttons in its own line.
+    static FollowUps* ofSelection(const feed::Context& context, QWidget* parent);
     QWidget* buttons() const { return m_buttons; }  // for the payment's head; whoever shows them takes them over
     void setPayment(const view::TransactionPtr& payment);
     bool goOn();  // as a click on the first button; false: nothing can follow
@@ -24,11 +26,17 @@ class FollowUps : public QWidget {
   signals:
     void buttonsChanged();
 
+  protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void resizeEvent(QResizeEvent*) override;
+
   private:
+    void followSelection();
     void ask();
     void look();  // whether somebody else has continued it meanwhile
     void take(const std::vector<client::ChainedPayment>& chain);
     void showChain();
+    void fitChain();
     void showButtons();
     void begin(const std::string& type);
     const client::ChainedPayment* own() const;
@@ -36,12 +44,17 @@ class FollowUps : public QWidget {
     feed::Context m_context;
     base::Xid m_xid;
     bool m_paid = false;
+    bool m_alone = false;    // nobody has taken its buttons over
+    bool m_opening = false;  // the cluster is asked for the type of a dialog
     std::vector<client::ChainedPayment> m_chain;
     std::vector<std::string> m_offered;
     std::uint64_t m_begun = 0;  // payments of the view that were looked at
     QTimer m_again;
     QHBoxLayout *m_line, *m_row;
-    QWidget* m_buttons;
+    QWidget *m_words, *m_buttons;
+    QWidget* m_more = nullptr;             // stands for the links that have no room
+    std::vector<QList<QWidget*>> m_links;  // oldest first, each with the arrow behind it
+    bool m_cut = false;                    // older ones than these are left out
 };
 
 }  // namespace indoubt::console::timeline

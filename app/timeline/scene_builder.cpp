@@ -4,6 +4,7 @@
 #include <QCoreApplication>
 #include <map>
 
+#include "events/clearing_leg.h"
 #include "feed/said.h"
 #include "feed/wording.h"
 #include "log/facts.h"
@@ -227,8 +228,11 @@ void addSpans(const view::TimelineModel& model, Scene& scene, bool databases) {
     // Several accounts at one bank share the rail: their amounts stand together on it.
     std::vector<SceneSpan> rails;
     for (const view::TimelineLock& lock : model.locks) {
-        const QString amount =
-            lock.amount.currency.empty() || lock.amount.minor == 0 ? QString() : feed::amountText(lock.amount.minor, lock.amount.currency);
+        // The leg that keeps a bank's position is the same money once more.
+        const bool position = events::is_own_name(lock.account) && lock.account.find("/clearing") != std::string::npos;
+        const QString amount = position || lock.amount.currency.empty() || lock.amount.minor == 0
+                                   ? QString()
+                                   : feed::amountText(lock.amount.minor, lock.amount.currency);
         const auto same = std::find_if(rails.begin(), rails.end(), [&](const SceneSpan& rail) {
             return rail.lane == lock.lane && (rail.to < 0 || lock.begin <= rail.to);
         });

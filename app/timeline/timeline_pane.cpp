@@ -14,6 +14,7 @@
 #include "log/event_inspector.h"
 #include "theme/metrics.h"
 #include "timeline/events_model.h"
+#include "timeline/follow_dialog.h"
 #include "timeline/follow_ups.h"
 #include "timeline/payment_head.h"
 #include "timeline/scene_builder.h"
@@ -57,6 +58,7 @@ PaymentHeadText headTextOf(const view::Transaction& tx, const view::TimelineMode
         text.legs = legsText(*payment);
         // What it is for, in the payer's words, where they are few.
         if (const QString remark = qs(payment->remark); !remark.isEmpty() && remark.size() <= 40) text.legs = text.legs.isEmpty() ? remark : QStringLiteral("%1: %2").arg(remark, text.legs);
+        if (const QString why = reasonCodeText(payment->reason_code); !why.isEmpty()) text.legs = text.legs.isEmpty() ? why : QStringLiteral("%1: %2").arg(why, text.legs);
     }
     text.parties = feed::partiesText(tx);
     text.state = feed::stateOf(tx);
