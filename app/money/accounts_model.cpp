@@ -68,7 +68,7 @@ feed::SortKey accountKey(const view::AccountRow& row, int column) {
 }  // namespace
 
 static bool isSpecial(const view::AccountRow& row) {
-    return row.kind != events::AccountKind::current || row.state != events::AccountState::open || row.floor_minor != 0 || row.ceiling_minor != 0 || row.day_limit_minor != 0;
+    return row.kind == events::AccountKind::wallet || row.kind == events::AccountKind::loan || row.state != events::AccountState::open || row.floor_minor != 0 || row.ceiling_minor != 0 || row.day_limit_minor != 0;
 }
 
 static QString availableText(const view::AccountRow& row) {
@@ -80,7 +80,7 @@ QString holderText(const view::AccountRow& row) {
     return row.holder.empty() ? AccountsModel::tr("opening lost") : AccountsModel::tr("%1 (opening lost)").arg(qs(row.holder));
 }
 
-AccountScan scanAccounts(const view::View& view, const QString& words, bool masked, const std::stop_token& stop, const feed::ChosenSort& sort) {
+AccountScan scanAccounts(const view::View& view, const QString& words, bool masked, const std::stop_token& stop, const feed::ChosenSort& sort, Whose whose) {
     QElapsedTimer timer;
     timer.start();
     AccountScan scan;
@@ -93,10 +93,13 @@ AccountScan scanAccounts(const view::View& view, const QString& words, bool mask
         scan.sums.held[row.currency] += row.held_minor;
         scan.sums.off[row.currency] += row.posted_minor - row.opening_minor;
         ++scan.sums.accounts;
-        scan.sums.special = scan.sums.special || isSpecial(row);
+        const bool own = row.kind > events::AccountKind::loan, listed = whose == Whose::All || own == (whose == Whose::Banks);
+        scan.matching.anyOwn = scan.matching.anyOwn || own;
+        scan.sums.special = scan.sums.special || (listed && isSpecial(row));
         if (row.unopened) ++scan.sums.unopened[row.currency];
         const std::string shown = masked ? events::mask_account(view::full_name(row)) : view::full_name(row);
-        const bool all = (!heldOnly || row.held_minor != 0) && (parts.isEmpty() || wanted.fit(row, shown));
+        const bool fits = (!heldOnly || row.held_minor != 0) && (parts.isEmpty() || wanted.fit(row, shown)), all = fits && listed;
+        if (fits) ++(own ? scan.matching.banks : scan.matching.customers);
         if (all && sort) sorting.emplace_back(accountKey(row, sort->column), AccountKey{row.node, row.account});
         else if (all) scan.keys.push_back({row.node, row.account});
         return !stop.stop_requested();
@@ -117,6 +120,12 @@ void AccountsModel::setFilter(const QString& words) {
     m_filter = words.trimmed();
     begin();
     refresh();
+}
+
+void AccountsModel::setWhose(Whose whose) {
+    m_whose = whose;
+    begin();
+    if (m_since.isValid()) refresh();  // else nobody has looked at it yet
 }
 
 void AccountsModel::setSort(const feed::ChosenSort& sort) {
@@ -158,17 +167,17 @@ void AccountsModel::refresh() {
     }
     if (m_since.isValid() && m_since.elapsed() < m_pauseMs) return;
     m_scanning = true;
-    auto look = [view = m_context.feed->view(), words = m_filter, masked = !m_context.session->unmasked(), sort = m_sort](const std::stop_token& stop, const auto& tell) {
-        AccountScan scan = scanAccounts(view, words, masked, stop, sort);
+    auto look = [view = m_context.feed->view(), words = m_filter, masked = !m_context.session->unmasked(), sort = m_sort, whose = m_whose](const std::stop_token& stop, const auto& tell) {
+        AccountScan scan = scanAccounts(view, words, masked, stop, sort, whose);
         if (!stop.stop_requested()) tell(std::move(scan));
     };
     m_scan = m_context.executor->scan<AccountScan>(this, std::move(look), [this](const AccountScan& scan) { take(scan); });
 }
 
 feed::CsvTable AccountsModel::asTable() const {
-    const auto rows = [view = m_context.feed->view(), words = m_filter, look = feed::csvLook(m_context), sort = m_sort](
+    const auto rows = [view = m_context.feed->view(), words = m_filter, look = feed::csvLook(m_context), sort = m_sort, whose = m_whose](
                           client::OperatorClient*, const std::stop_token& stop, const feed::CsvTable::Add& add) -> base::Result<QString> {
-        for (const AccountKey& key : scanAccounts(view, words, look.masked, stop, sort).keys)
+        for (const AccountKey& key : scanAccounts(view, words, look.masked, stop, sort, whose).keys)
             if (const auto row = view.account(key.node, key.account); row && !stop.stop_requested()) add(view::account_cells(*row, look));
         return QString();
     };
@@ -180,6 +189,7 @@ void AccountsModel::take(const AccountScan& scan) {
     m_since.start();
     m_pauseMs = std::max<qint64>(900, scan.tookMs * 20);  // at most a twentieth of a core
     m_sums = scan.sums;
+    m_matching = scan.matching;
     // What was half applied when the console began to watch cannot be told from a loss: it is the zero line. What was forced against a decision can.
     if (!m_based && m_sums.accounts > 0) {
         m_based = true;

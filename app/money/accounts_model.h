@@ -27,15 +27,21 @@ struct Sums {
     bool special = false;  // some have a state or bounds to be told
     std::map<base::Currency, std::size_t> unopened;  // accounts of which nobody knows what they were opened with: their sums say nothing
 };
+enum class Whose { Customers, Banks, All };  // a bank's own: fees, clearing, settlement...
+struct Matching {                            // how many of each the filter finds, whichever are listed
+    std::size_t customers = 0, banks = 0;
+    bool anyOwn = false;  // whatever the filter
+};
 struct AccountScan {
     std::vector<AccountKey> keys;
+    Matching matching;
     Sums sums;
     qint64 tookMs = 0;
 };
 // All words must be found in node, account, holder or currency; `held` alone means: something is on hold.
 QString holderText(const view::AccountRow& row);  // and that its opening is lost, if it is
 // By node and number, or as `sort` says. Stopped: a part.
-AccountScan scanAccounts(const view::View& view, const QString& words, bool masked, const std::stop_token& stop = {}, const feed::ChosenSort& sort = {});
+AccountScan scanAccounts(const view::View& view, const QString& words, bool masked, const std::stop_token& stop = {}, const feed::ChosenSort& sort = {}, Whose whose = Whose::All);
 
 class AccountsModel : public widgets::ColumnsModel<widgets::TextColumn<view::AccountRow>> {
     Q_OBJECT
@@ -44,6 +50,8 @@ class AccountsModel : public widgets::ColumnsModel<widgets::TextColumn<view::Acc
     AccountsModel(const feed::Context& context, QObject* parent);
     ~AccountsModel() override { m_scan.request_stop(); }
     void setFilter(const QString& words);
+    void setWhose(Whose whose);
+    const Matching& matching() const { return m_matching; }
     void setSort(const feed::ChosenSort& sort);
     const feed::ChosenSort& sort() const { return m_sort; }
     void setHeld(bool held);                          // rows keep their places; others wait, unless somebody asks for another filter
@@ -74,6 +82,8 @@ class AccountsModel : public widgets::ColumnsModel<widgets::TextColumn<view::Acc
     Sums m_sums;
     std::map<base::Currency, std::int64_t> m_baseline;
     QString m_filter;
+    Whose m_whose = Whose::All;
+    Matching m_matching;
     feed::ChosenSort m_sort;
     std::stop_source m_scan;
     QElapsedTimer m_since;

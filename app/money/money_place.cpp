@@ -19,6 +19,7 @@
 #include "money/open_account_dialog.h"
 #include "money/positions_page.h"
 #include "money/waits_pane.h"
+#include "money/whose_accounts.h"
 #include "theme/metrics.h"
 #include "widgets/cards.h"
 #include "widgets/data_table.h"
@@ -156,7 +157,11 @@ QWidget* MoneyPlace::makeAccounts() {
     });
 
     m_accountsTable = new widgets::DataTable("accountsTable", tr("Accounts"), m_accounts, this);
+    auto* whose = new WhoseAccounts(m_accounts, m_accountsTable, row);
+    line->insertWidget(1, whose);
+    setTabOrder(m_field, whose);
     m_accountsTable->setStretchMinimum(108);
+    m_accountsTable->setGivingWay({AccountsModel::Settings});  // the chosen account's stand above its history
     m_accountsTable->setColumnHidden(AccountsModel::Currency, true);  // every amount says it
     m_accountsTable->setItemDelegateForColumn(AccountsModel::Node, new widgets::PlateDelegate(m_accountsTable));
     m_accountsTable->setItemDelegateForColumn(AccountsModel::Posted, new widgets::AmountDelegate(m_accountsTable));

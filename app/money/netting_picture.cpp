@@ -60,12 +60,20 @@ void paintArrow(QPainter& painter, const theme::Tokens& tokens, QPointF from, QP
     theme::drawTabular(painter, box, Qt::AlignCenter, amount);
 }
 
+// In a ring that is stretched to fill the room: arrows need their length. The empty id is its middle.
 Places around(const QRectF& room, const std::vector<base::NodeId>& banks) {
-    Places places;
-    const qreal radius = std::min(room.width(), room.height()) / 2 - plate_size;
+    Places places{{base::NodeId(), QPointF()}};
+    QPolygonF all{QPointF()};
     for (std::size_t i = 0; i < banks.size(); ++i) {
         const qreal angle = 2 * std::numbers::pi * static_cast<qreal>(i) / static_cast<qreal>(banks.size()) - std::numbers::pi / 2;
-        places[banks[i]] = room.center() + QPointF(std::cos(angle), std::sin(angle)) * radius;
+        all << (places[banks[i]] = QPointF(std::cos(angle), std::sin(angle)));
+    }
+    const QRectF ring = all.boundingRect();
+    constexpr qreal edge = plate_size + 12;
+    for (auto& [bank, at] : places) {
+        const QPointF off = at - ring.center();
+        at = room.center() + QPointF(off.x() * (room.width() - edge) / std::max(ring.width(), 1.0),
+                                     off.y() * (room.height() - edge) / std::max(ring.height(), 1.0));
     }
     return places;
 }
@@ -92,7 +100,7 @@ QString NettingPicture::headline() const {
     const std::int64_t left = clearing::to_pay(m_scene.owes);
     const QString after = feed::amountText(left, m_scene.currency);
     if (left == 0 && m_scene.flows.empty()) return tr("No bank owes another anything.");
-    if (m_scene.flows.empty()) return tr("%1 are left to be paid.").arg(after);
+    if (m_scene.flows.empty() || clearing::total(m_scene.flows) == left) return tr("%1 are left to be paid.").arg(after);
     return tr("%1 become %2").arg(feed::amountText(clearing::total(m_scene.flows), m_scene.currency), after);
 }
 
@@ -129,9 +137,12 @@ void NettingPicture::paintEvent(QPaintEvent*) {
     for (const auto& [bank, minor] : m_scene.owes)
         if (std::find(banks.begin(), banks.end(), bank) == banks.end()) banks.push_back(bank);
     std::sort(banks.begin(), banks.end());
-    const qreal top = all.top() + 46, half = m_scene.flows.empty() ? 0 : all.width() / 2, caption = 18;
-    const QRectF before(all.left(), top, half - 8, all.bottom() - top - caption),
-        after(all.left() + half, top, all.width() - half, before.height());
+    constexpr qreal caption = 18, largest_side = 360;
+    const qreal top = all.top() + (m_scene.example ? 46 : 32), side = std::min(all.width() / 2, largest_side);
+    const qreal half = m_scene.flows.empty() ? 0 : side, begin = all.center().x() - (half + side) / 2;
+    // Hardly higher than wide: each caption stands right below its picture.
+    const QRectF before(begin, top, half - 8, std::min(all.bottom() - top - caption, std::max(side, 240.0))),
+        after(begin + half, top, side, before.height());
     std::int64_t largest = left;
     for (const auto& flow : m_scene.flows) largest = std::max(largest, flow.minor);
     const auto width = [largest](std::int64_t minor) {
@@ -143,19 +154,20 @@ void NettingPicture::paintEvent(QPaintEvent*) {
         for (const auto& flow : m_scene.flows)
             paintArrow(painter, tokens, places.at(flow.from), places.at(flow.to), width(flow.minor), 13,
                        legible ? number(flow.minor, m_scene.currency) : QString(), 0.4);
-        for (const auto& [bank, at] : places) paintPlate(painter, tokens, at, feed::qs(bank.name()), false);
+        for (const base::NodeId bank : banks) paintPlate(painter, tokens, places.at(bank), feed::qs(bank.name()), false);
         text({before.left(), before.bottom(), before.width(), caption}, Qt::AlignCenter, theme::TextRole::Small, tokens.muted,
              tr("what customers sent"));
     }
     const Places places = around(after, banks);
+    const QPointF centre = places.at(base::NodeId());
     for (const auto& [bank, minor] : m_scene.owes) {
         if (minor == 0) continue;
-        const QPointF at = places.at(bank), centre = after.center();
+        const QPointF at = places.at(bank);
         paintArrow(painter, tokens, minor > 0 ? at : centre, minor > 0 ? centre : at, width(std::abs(minor)), 0,
                    number(std::abs(minor), m_scene.currency), 0.5);
     }
-    for (const auto& [bank, at] : places) paintPlate(painter, tokens, at, feed::qs(bank.name()), false);
-    paintPlate(painter, tokens, after.center(), tr("at %1").arg(feed::qs(m_scene.agent.name())), true);
+    for (const base::NodeId bank : banks) paintPlate(painter, tokens, places.at(bank), feed::qs(bank.name()), false);
+    paintPlate(painter, tokens, centre, tr("at %1").arg(feed::qs(m_scene.agent.name())), true);
     text({after.left(), after.bottom(), after.width(), caption}, Qt::AlignCenter, theme::TextRole::Small, tokens.muted,
          tr("what is left to pay"));
 }

@@ -33,7 +33,7 @@ namespace {
 
 constexpr int bar_column = 2;
 
-PositionsShown count(const view::View& view, base::Currency wanted) {
+PositionsShown count(const view::View& view, base::Currency wanted, std::int64_t now_hlc) {
     PositionsShown shown;
     const auto cleared = clearing::cleared(view);
     shown.currencies.assign(cleared.begin(), cleared.end());
@@ -44,6 +44,7 @@ PositionsShown count(const view::View& view, base::Currency wanted) {
     if (!shown.standing) return shown;
     shown.windows = clearing::windows_of(view, currency);
     shown.flows = clearing::open_flows(view, *shown.standing, shown.windows);
+    shown.steps = stepsOf(view, currency, shown.windows, now_hlc);
     for (const auto& bank : shown.standing->banks)
         if (const auto row = view.account(bank.bank, events::clearing_account(bank.bank, currency)))
             shown.caps[bank.bank] = row->ceiling_minor;
@@ -83,18 +84,25 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     m_state->setObjectName(QStringLiteral("positions.state"));
     m_state->setWordWrap(true);
     m_state->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
-    m_netting = new NettingPicture(this);
+    auto* right = new QWidget(this);
+    auto* pictures = theme::tight<QVBoxLayout>(right);
+    m_netting = new NettingPicture(right);
+    m_steps = new PositionSteps(context.session, right);
+    pictures->addWidget(m_netting, 1);
+    pictures->addWidget(new widgets::PaneHead(tr("Over the day"), right));
+    pictures->addWidget(m_steps, 1);
 
     auto* left = new widgets::Surface(this);
     auto* column = theme::tight<QVBoxLayout>(left);
     column->addWidget(m_state);
-    column->addWidget(m_banksTable, 3);
+    column->addWidget(m_banksTable, 2);
+    column->addWidget(makeBankBar());
     column->addWidget(new widgets::PaneHead(tr("Windows"), left));
     column->addWidget(m_windowsTable, 2);
     auto* both = new QSplitter(Qt::Horizontal, this);
     both->setObjectName(QStringLiteral("positionsSplitter"));
     both->addWidget(left);
-    both->addWidget(m_netting);
+    both->addWidget(right);
     both->setStretchFactor(0, 3);
     both->setStretchFactor(1, 2);
     both->setSizes({850, 490});
@@ -132,27 +140,58 @@ void PositionsPage::makeButtons() {
         connect(button, &QPushButton::clicked, this, act);
         return button;
     };
-    m_fund = add(tr("Bring in money..."), "positions.fund", [this] {
-        if (const auto bank = chosenBank()) m_acts->fund(*m_shown.standing, *bank);
-    });
-    m_cap = add(tr("Cap..."), "positions.cap", [this] {
-        if (const auto bank = chosenBank()) m_acts->cap(*m_shown.standing, *bank, m_shown.caps[*bank]);
-    });
+    m_guarantee = add(tr("Guarantee fund..."), "positions.guarantee", [this] { m_acts->guarantee(*m_shown.standing); });
     m_close = add(tr("Close the window..."), "positions.close", [this] { m_acts->closeWindow(*m_shown.standing); });
     m_settle = add(tr("Settle..."), "positions.settle", [this] { m_acts->settle(*m_shown.standing); });
+}
+
+// What a treasurer can do for one bank, in the order in which it is tried.
+QWidget* PositionsPage::makeBankBar() {
+    auto* bar = new QWidget(this);
+    auto* lines = theme::tight<QVBoxLayout>(bar);
+    m_bankHead = new widgets::PaneHead(tr("Bank"), bar);
+    m_bankWords = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, bar);
+    m_bankWords->setObjectName(QStringLiteral("positions.bank"));
+    m_bankWords->setWordWrap(true);
+    m_bankWords->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
+    auto* row = new QHBoxLayout;
+    row->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, theme::grid::pad);
+    row->setSpacing(8);
+    const auto add = [&](const QString& label, const char* name, auto act) {
+        auto* button = widgets::secondaryButton(label, bar, true);
+        button->setObjectName(QLatin1String(name));
+        row->addWidget(button);
+        connect(button, &QPushButton::clicked, this, [this, act] {
+            if (const auto bank = chosenBank()) act(*m_shown.standing, *bank);
+        });
+        return button;
+    };
+    using Standing = const clearing::Standing&;
+    m_fund = add(tr("Bring in money..."), "positions.fund", [this](Standing now, base::NodeId bank) { m_acts->fund(now, bank); });
+    m_credit = add(tr("Credit line..."), "positions.credit", [this](Standing now, base::NodeId bank) { m_acts->credit(now, bank); });
+    m_cap = add(tr("Cap..."), "positions.cap", [this](Standing now, base::NodeId bank) { m_acts->cap(now, bank, m_shown.caps[bank]); });
+    m_repay = add(tr("Repay the fund..."), "positions.repay", [this](Standing now, base::NodeId bank) { m_acts->repay(now, bank); });
+    row->addStretch();
+    lines->addWidget(m_bankHead);
+    lines->addWidget(m_bankWords);
+    lines->addLayout(row);
+    return bar;
 }
 
 void PositionsPage::makeTables() {
     m_banks = new ListModel({{"node", {}, 32},
                              {"bank", tr("bank"), 150},
-                             {"bar", tr("owes  |  is owed"), -1},
+                             {"bar", tr("owes  |  is owed"), -1, Qt::AlignHCenter},
                              {"position", tr("owes"), 116, Qt::AlignRight},
                              {"is_owed", tr("is owed"), 116, Qt::AlignRight},
                              {"due", tr("due now"), 116, Qt::AlignRight},
-                             {"money", tr("can pay"), 124, Qt::AlignRight}},
+                             {"money", tr("can pay"), 124, Qt::AlignRight},
+                             {"lacks", tr("lacks"), 116, Qt::AlignRight}},
                             this);
     m_banksTable = new widgets::DataTable("positionsTable", tr("What banks owe each other"), m_banks, this);
-    m_banksTable->setStretchMinimum(160);
+    m_banksTable->setStretchMinimum(120);
+    // The words about the chosen bank tell the first, and the bar shows the others.
+    m_banksTable->setGivingWay({m_banksTable->columnOf("money"), m_banksTable->columnOf("is_owed"), m_banksTable->columnOf("position")});
     m_banksTable->setItemDelegateForColumn(0, new widgets::PlateDelegate(m_banksTable));
     m_bars = new PositionBarDelegate(m_banksTable, [this](int row) {
         const Line* line = m_banks->line(row);
@@ -161,7 +200,7 @@ void PositionsPage::makeTables() {
         return PositionBar{bank->owes_minor, bank->may_owe_minor, bank->may_get_minor, m_shown.caps[bank->bank]};
     });
     m_banksTable->setItemDelegateForColumn(bar_column, m_bars);
-    for (const int column : {3, 4, 5, 6}) m_banksTable->setItemDelegateForColumn(column, new widgets::AmountDelegate(m_banksTable));
+    for (const int column : {3, 4, 5, 6, 7}) m_banksTable->setItemDelegateForColumn(column, new widgets::AmountDelegate(m_banksTable));
     connect(m_banksTable, &widgets::DataTable::rowChosen, this, &PositionsPage::showActions);
 
     m_windows = new ListModel({{"number", tr("window"), 110},
@@ -185,7 +224,7 @@ void PositionsPage::refresh() {
     if (m_counting) return;
     m_counting = true;
     m_context.executor->background(
-        this, {}, [view = m_context.feed->view(), wanted = m_wanted] { return count(view, wanted); },
+        this, {}, [view = m_context.feed->view(), wanted = m_wanted, now = m_context.feed->nowHlc()] { return count(view, wanted, now); },
         [this](const PositionsShown& shown) {
             m_counting = false;
             show(shown);
@@ -202,6 +241,7 @@ void PositionsPage::show(PositionsShown shown) {
         NettingScene scene{m_shown.standing->currency, m_shown.standing->agent, m_shown.flows, {}, false};
         for (const auto& bank : m_shown.standing->banks) clearing::add(scene.owes, {{bank.bank, bank.owes_minor}});
         m_netting->setScene(std::move(scene));
+        m_steps->setSteps(m_shown.steps);
     }
     showActions();
 }
@@ -231,16 +271,22 @@ void PositionsPage::showBanks() {
         line.node = bank.bank;
         line.key = qs(bank.bank.name());
         const auto amount = [&](std::int64_t minor) { return minor == 0 ? Cell() : amountCell(minor, standing.currency); };
-        line.cells = {{qs(bank.bank.name())},
+        line.cells = {{qs(bank.bank.name()), Tone::Muted, theme::Glyph::None, qs(bank.bank.name())},
                       {feed::nodeTitle(m_context.feed->view(), bank.bank)},
                       {},
                       amount(std::max<std::int64_t>(bank.owes_minor, 0)),
                       amount(std::max<std::int64_t>(-bank.owes_minor, 0)),
                       amount(bank.due_minor),
-                      bank.money_minor ? amountCell(*bank.money_minor, standing.currency) : Cell{tr("not known"), Tone::Muted}};
+                      bank.money_minor ? amountCell(bank.can_pay_minor(), standing.currency) : Cell{tr("not known"), Tone::Muted},
+                      amount(bank.lacks_minor())};
         lines.push_back(std::move(line));
     }
     m_banks->setLines(std::move(lines));
+    const auto lacking = standing.short_of_money();
+    m_banksTable->setColumnHidden(m_banksTable->columnOf("lacks"), lacking.empty());
+    m_banksTable->setColumnHidden(m_banksTable->columnOf("due"), standing.due().empty());
+    if (!chosenBank() && !standing.banks.empty())  // whoever needs something
+        m_banksTable->selectRow(m_banks->rowWith(qs((lacking.empty() ? standing.banks.front().bank : lacking.front()).name())));
     m_state->setText(m_acts->stateText(standing));
     m_head->setRight(tr("settlement accounts at %1").arg(feed::nodeTitle(m_context.feed->view(), standing.agent)));
 }
@@ -269,19 +315,28 @@ std::optional<base::NodeId> PositionsPage::chosenBank() const {
 void PositionsPage::showActions() {
     const QString why = feed::whyNoOrder(m_context);
     const bool there = m_shown.standing.has_value();
-    for (QPushButton* button : {m_fund, m_cap, m_close, m_settle}) button->setVisible(there);
+    for (QPushButton* button : {m_guarantee, m_close, m_settle}) button->setVisible(there);
     feed::allow(m_begin, why);
     const QString noBank = chosenBank() ? QString() : tr("Choose a bank in the list");
     feed::allow(m_fund, why.isEmpty() ? noBank : why, tr("Money from outside for the settlement account of the chosen bank"));
     feed::allow(m_cap, why.isEmpty() ? noBank : why, tr("The most that the chosen bank may owe the others"));
+    feed::allow(m_credit, why.isEmpty() ? noBank : why, tr("Lets the chosen bank's settlement account go below zero, against collateral"));
+    feed::allow(m_guarantee, why, tr("It pays for a bank that cannot"));
     if (!there) return;
+    const auto* bank = chosenBank() ? m_shown.standing->bank(*chosenBank()) : nullptr;
+    m_bankHead->setRemark(bank ? feed::nodeTitle(m_context.feed->view(), bank->bank) : QString());
+    m_bankWords->setText(bank ? m_acts->bankText(*m_shown.standing, *bank, m_shown.caps[bank->bank]) : noBank);
+    m_steps->setChosen(bank ? bank->bank : base::NodeId(), bank ? m_shown.caps[bank->bank] : 0);
+    feed::allow(m_repay, !why.isEmpty()                      ? why
+                         : bank && bank->owes_fund_minor > 0 ? QString()
+                                                             : tr("This bank owes the guarantee fund nothing"));
     feed::allow(m_close, why.isEmpty() && m_shown.standing->not_yet_due().empty() ? tr("Nothing is owed that is not due already") : why);
     feed::allow(m_settle, why.isEmpty() && m_shown.standing->due().empty() ? tr("Nothing is due: close the window first") : why);
 }
 
 QList<QWidget*> PositionsPage::regions() const {
     if (!m_shown.standing) return {m_begin};
-    return {m_banksTable, m_windowsTable, m_close};
+    return {m_banksTable, m_fund, m_windowsTable, m_guarantee};
 }
 
 }  // namespace indoubt::console::money

@@ -7,6 +7,7 @@
 #include "clearing/windows.h"
 #include "client/settlement_calls.h"
 #include "feed/place.h"
+#include "money/position_steps.h"
 #include "widgets/fwd.h"
 
 class QComboBox;
@@ -27,6 +28,7 @@ struct PositionsShown {
     std::vector<clearing::Flow> flows;
     std::map<base::NodeId, std::int64_t> caps;
     std::vector<base::Currency> currencies;  // that are cleared
+    DaySteps steps;
 };
 
 class PositionsPage : public QWidget {
@@ -40,6 +42,7 @@ class PositionsPage : public QWidget {
   private:
     void makeTables();
     void makeButtons();
+    QWidget* makeBankBar();
     void show(PositionsShown shown);
     void showCurrencies();
     void showBanks();
@@ -57,7 +60,11 @@ class PositionsPage : public QWidget {
     PositionBarDelegate* m_bars;
     NettingPicture *m_netting, *m_example;
     widgets::EmptyState* m_none;
-    QPushButton *m_fund, *m_cap, *m_close, *m_settle, *m_begin;
+    PositionSteps* m_steps;
+    widgets::PaneHead* m_bankHead;
+    widgets::TextLabel* m_bankWords;
+    QPushButton *m_fund, *m_credit, *m_cap, *m_repay;  // for the chosen bank
+    QPushButton *m_guarantee, *m_close, *m_settle, *m_begin;
     PositionsShown m_shown;
     base::Currency m_wanted;
     bool m_counting = false;

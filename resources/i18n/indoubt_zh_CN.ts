@@ -3852,6 +3852,10 @@ The history goes back to %1.</source>
         <source>its log</source>
         <translation>它的日志</translation>
     </message>
+    <message>
+        <source>reason code</source>
+        <translation>原因代码</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AbortDialog</name>
@@ -8538,6 +8542,41 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::money::PositionSteps</name>
+    <message>
+        <source>What each bank owed over the day</source>
+        <translation>各行当日欠款的变化</translation>
+    </message>
+    <message>
+        <source>%1 owed at most %2</source>
+        <translation>%1 最多欠 %2</translation>
+    </message>
+    <message>
+        <source>No payment between banks yet.</source>
+        <translation>尚无跨行支付。</translation>
+    </message>
+    <message>
+        <source>owes %1</source>
+        <translation>欠款 %1</translation>
+    </message>
+    <message>
+        <source>is owed %1</source>
+        <translation>应收 %1</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>自 %1 起</translation>
+    </message>
+    <message>
+        <source>dotted: a window closed</source>
+        <translation>点线：场次关闭</translation>
+    </message>
+    <message>
+        <source>dashed: cap of %1</source>
+        <translation>虚线：%1 的上限</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::money::PositionsPage</name>
     <message>
         <source>Positions</source>
@@ -8663,16 +8702,48 @@ The history goes back to %1.</source>
         <source>Nothing is due: close the window first</source>
         <translation>没有到期款项：请先关闭场次</translation>
     </message>
+    <message>
+        <source>Over the day</source>
+        <translation>当日变化</translation>
+    </message>
+    <message>
+        <source>Guarantee fund...</source>
+        <translation>担保基金...</translation>
+    </message>
+    <message>
+        <source>Bank</source>
+        <translation>银行</translation>
+    </message>
+    <message>
+        <source>Credit line...</source>
+        <translation>信用额度...</translation>
+    </message>
+    <message>
+        <source>Repay the fund...</source>
+        <translation>偿还基金...</translation>
+    </message>
+    <message>
+        <source>lacks</source>
+        <translation>缺口</translation>
+    </message>
+    <message>
+        <source>Lets the chosen bank&apos;s settlement account go below zero, against collateral</source>
+        <translation>凭抵押品允许所选银行的结算账户透支</translation>
+    </message>
+    <message>
+        <source>It pays for a bank that cannot</source>
+        <translation>它为无力支付的银行垫付</translation>
+    </message>
+    <message>
+        <source>This bank owes the guarantee fund nothing</source>
+        <translation>这家银行不欠担保基金</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::SettlementActs</name>
     <message>
         <source>%1 lacks %2</source>
         <translation>%1 缺 %2</translation>
-    </message>
-    <message>
-        <source>%1 are due, and %2. Until that is there nobody is paid: bring in money for it, then settle.</source>
-        <translation>%1 已到期，而%2。资金到位之前谁也收不到款：请先为它调入资金，再结算。</translation>
     </message>
     <message>
         <source>%1 are due, and everybody can pay.</source>
@@ -8733,10 +8804,6 @@ The history goes back to %1.</source>
     <message>
         <source>Cap of %1</source>
         <translation>%1 的上限</translation>
-    </message>
-    <message>
-        <source>A payment by which %1 would owe the others more than this is refused. What it already owes stays. 0 takes the cap away.</source>
-        <translation>若某笔支付使 %1 欠其他银行的金额超过此数，则被拒绝。已有的欠款不变。填 0 取消上限。</translation>
     </message>
     <message>
         <source>Set the cap</source>
@@ -8809,6 +8876,118 @@ The history goes back to %1.</source>
     <message>
         <source>The cap is set.</source>
         <translation>上限已设置。</translation>
+    </message>
+    <message>
+        <source>%1 are due, and %2. Until that is there nobody is paid. Bring in money, give a credit line, or settle with the guarantee fund.</source>
+        <translation>%1 已到期，而 %2。资金到位之前谁也收不到款。请调入资金、给予信用额度，或动用担保基金结算。</translation>
+    </message>
+    <message>
+        <source>%1 owes the guarantee fund %2.</source>
+        <translation>%1 欠担保基金 %2。</translation>
+    </message>
+    <message>
+        <source>The guarantee fund holds %1.</source>
+        <translation>担保基金现有 %1。</translation>
+    </message>
+    <message>
+        <source>%1 may owe the others any amount.</source>
+        <translation>%1 对其他银行的欠款不设上限。</translation>
+    </message>
+    <message>
+        <source>%1 is stopped by the least cap, %2: it can be paid, and sends only what it is owed.</source>
+        <translation>%1 已被最低上限 %2 止付：可以收款，付款不得超过应收金额。</translation>
+    </message>
+    <message>
+        <source>%1 may owe the others %2 at most.</source>
+        <translation>%1 最多可欠其他银行 %2。</translation>
+    </message>
+    <message>
+        <source>Its settlement account stands at %1.</source>
+        <translation>其结算账户余额为 %1。</translation>
+    </message>
+    <message>
+        <source>It has a credit line of %1.</source>
+        <translation>它有 %1 的信用额度。</translation>
+    </message>
+    <message>
+        <source>That is more than it can pay.</source>
+        <translation>这超过了它的支付能力。</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Collateral</source>
+        <translation>抵押品</translation>
+    </message>
+    <message>
+        <source>At most %1</source>
+        <translation>最多 %1</translation>
+    </message>
+    <message>
+        <source>Credit line of %1</source>
+        <translation>%1 的信用额度</translation>
+    </message>
+    <message>
+        <source>%2 lets the settlement account of %1 go so far below zero. Name what %1 has pledged for it; the audit keeps that.</source>
+        <translation>%2 允许 %1 的结算账户透支到这个金额。请写明 %1 为此提供的抵押品；审计会保留这条记录。</translation>
+    </message>
+    <message>
+        <source>Set the credit line</source>
+        <translation>设定信用额度</translation>
+    </message>
+    <message>
+        <source>It then still lacks %1.</source>
+        <translation>届时仍缺 %1。</translation>
+    </message>
+    <message>
+        <source>It can then pay %1.</source>
+        <translation>届时可付 %1。</translation>
+    </message>
+    <message>
+        <source>Bring money into the guarantee fund</source>
+        <translation>向担保基金调入资金</translation>
+    </message>
+    <message>
+        <source>The fund pays for a bank that cannot, if you say so when you settle. That bank then owes it the money. It holds %1 at %2; what you bring comes from outside.</source>
+        <translation>如果你在结算时选择动用，基金就为无力支付的银行垫付，该银行随后欠基金这笔钱。基金在 %2 现有 %1；调入的资金来自外部。</translation>
+    </message>
+    <message>
+        <source>Repay the guarantee fund</source>
+        <translation>偿还担保基金</translation>
+    </message>
+    <message>
+        <source>%1 owes the fund %2. It pays from its settlement account, which can give %3.</source>
+        <translation>%1 欠基金 %2。款项从其结算账户支付，该账户可付 %3。</translation>
+    </message>
+    <message>
+        <source>Repay</source>
+        <translation>偿还</translation>
+    </message>
+    <message>
+        <source>A payment by which %1 would owe the others more than this is refused. What it already owes stays. 0 stops the bank; an empty field takes the cap away.</source>
+        <translation>若某笔支付使 %1 欠其他银行的金额超过此数，则被拒绝。已有的欠款不变。填 0 对该行止付；留空则取消上限。</translation>
+    </message>
+    <message>
+        <source>The guarantee fund pays %1; it holds %2</source>
+        <translation>由担保基金垫付 %1；基金现有 %2</translation>
+    </message>
+    <message>
+        <source>Everybody is paid. Whoever lacked money owes it to the fund.</source>
+        <translation>各行都会收到款。资金不足的银行欠基金这笔钱。</translation>
+    </message>
+    <message>
+        <source>The guarantee fund holds only %1.</source>
+        <translation>担保基金只有 %1。</translation>
+    </message>
+    <message>
+        <source>The guarantee fund has got %1 back.</source>
+        <translation>担保基金已收回 %1。</translation>
+    </message>
+    <message>
+        <source>The credit line is set.</source>
+        <translation>信用额度已设定。</translation>
     </message>
 </context>
 <context>
@@ -8917,6 +9096,53 @@ The history goes back to %1.</source>
     <message>
         <source>behind %1</source>
         <translation>排在 %1 之后</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::WhoseAccounts</name>
+    <message>
+        <source>Customers</source>
+        <translation>客户</translation>
+    </message>
+    <message>
+        <source>Banks</source>
+        <translation>银行</translation>
+    </message>
+    <message>
+        <source>Accounts of customers, or the banks&apos; own</source>
+        <translation>客户账户或银行自有账户</translation>
+    </message>
+    <message>
+        <source>Banks keep accounts of their own for fees, cards, clearing and settlement</source>
+        <translation>银行为手续费、银行卡、清算和结算设有自有账户</translation>
+    </message>
+    <message>
+        <source>Show them</source>
+        <translation>显示这些账户</translation>
+    </message>
+    <message>
+        <source>Customers %1</source>
+        <translation>客户 %1</translation>
+    </message>
+    <message>
+        <source>Banks %1</source>
+        <translation>银行 %1</translation>
+    </message>
+    <message>
+        <source>None of the banks&apos; own accounts matches.</source>
+        <translation>没有匹配的银行自有账户。</translation>
+    </message>
+    <message>
+        <source>No customer&apos;s account matches.</source>
+        <translation>没有匹配的客户账户。</translation>
+    </message>
+    <message>
+        <source>Found among the customers&apos; accounts: %1.</source>
+        <translation>在客户账户中找到 %1 个。</translation>
+    </message>
+    <message>
+        <source>Found among the banks&apos; own accounts: %1.</source>
+        <translation>在银行自有账户中找到 %1 个。</translation>
     </message>
 </context>
 <context>
@@ -10760,6 +10986,14 @@ It is kept in the memory of this window alone.</source>
         <source>T&amp;ype</source>
         <translation>类型(&amp;Y)</translation>
     </message>
+    <message>
+        <source>No fees.</source>
+        <translation>无手续费。</translation>
+    </message>
+    <message>
+        <source>Fees in all: %1.</source>
+        <translation>手续费合计：%1。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::News</name>
@@ -11706,11 +11940,7 @@ It is kept in the memory of this window alone.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::timeline::FollowUps</name>
-    <message>
-        <source>left %1</source>
-        <translation>剩余 %1</translation>
-    </message>
+    <name>indoubt::console::timeline::FollowDialog</name>
     <message>
         <source>%1, %2. Of this %3 is left.</source>
         <translation>%1，%2。其中剩余 %3。</translation>
@@ -11720,20 +11950,36 @@ It is kept in the memory of this window alone.</source>
         <translation>金额</translation>
     </message>
     <message>
-        <source>Reason code</source>
-        <translation>原因代码</translation>
-    </message>
-    <message>
-        <source>such as AC04</source>
-        <translation>例如 AC04</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
     <message>
+        <source>Reason code</source>
+        <translation>原因代码</translation>
+    </message>
+    <message>
+        <source>such as AC04, or a word: closed</source>
+        <translation>如 AC04，或输入词语：销户</translation>
+    </message>
+    <message>
         <source>Between nothing and %1</source>
         <translation>介于零和 %1 之间</translation>
+    </message>
+    <message>
+        <source>No fees.</source>
+        <translation>无手续费。</translation>
+    </message>
+    <message>
+        <source>Fees in all: %1.</source>
+        <translation>手续费合计：%1。</translation>
+    </message>
+    <message>
+        <source>The legs cannot be shown: one of the accounts is not known here.</source>
+        <translation>无法显示分录：这里不知道其中一个账户。</translation>
+    </message>
+    <message>
+        <source>A reason code has four letters or digits, such as AC04.</source>
+        <translation>原因代码由四个字母或数字组成，如 AC04。</translation>
     </message>
     <message>
         <source>Paying</source>
@@ -11743,9 +11989,61 @@ It is kept in the memory of this window alone.</source>
         <source>pay</source>
         <translation>支付</translation>
     </message>
+</context>
+<context>
+    <name>indoubt::console::timeline::FollowUps</name>
+    <message>
+        <source>left %1</source>
+        <translation>剩余 %1</translation>
+    </message>
     <message>
         <source>reserved %1</source>
         <translation>保留 %1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::timeline::LegsPreview</name>
+    <message>
+        <source>who</source>
+        <comment>of a leg</comment>
+        <translation>户名</translation>
+    </message>
+    <message>
+        <source>what</source>
+        <comment>of a leg</comment>
+        <translation>收付</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>Who pays and who gets what</source>
+        <translation>谁付多少，谁收多少</translation>
+    </message>
+    <message>
+        <source>frees</source>
+        <translation>释放</translation>
+    </message>
+    <message>
+        <source>pays</source>
+        <translation>付出</translation>
+    </message>
+    <message>
+        <source>gets as a fee</source>
+        <translation>收取手续费</translation>
+    </message>
+    <message>
+        <source>gets</source>
+        <translation>收到</translation>
+    </message>
+    <message>
+        <source>is only checked</source>
+        <translation>仅作检查</translation>
+    </message>
+    <message>
+        <source>Shown once the amount is right</source>
+        <translation>金额填对后显示</translation>
     </message>
 </context>
 <context>

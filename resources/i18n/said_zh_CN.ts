@@ -7756,7 +7756,6 @@
         <translation>设置结算</translation>
     </message>
     <message>
-        <location filename="../../backend/operator/settle_desk.cpp"/>
         <source>action: one of agent, fund, cap, close window, settle</source>
         <translation>action：agent、fund、cap、close window、settle 之一</translation>
     </message>
@@ -7776,6 +7775,7 @@
         <translation>reason：请说明为什么更改类型；审计会保留</translation>
     </message>
     <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
         <location filename="../../backend/operator/type_desk.cpp"/>
         <source>no participant has the account %1</source>
         <translation>没有参与者有账户 %1</translation>
@@ -7849,6 +7849,31 @@
         <location filename="../../backend/operator/type_desk.cpp"/>
         <source>reason_code: four letters or digits, such as AC04</source>
         <translation>reason_code：四个字母或数字，例如 AC04</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>the banks lack %1 by now, and that is more than the guarantee fund was to pay; look again</source>
+        <translation>各行现在缺 %1，超过了原定由担保基金垫付的金额；请重新查看</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>nobody has an account in %1</source>
+        <translation>没有人持有 %1 账户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>%1 owes the guarantee fund only %2</source>
+        <translation>%1 只欠担保基金 %2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>reason: name the collateral; the audit keeps it</source>
+        <translation>reason：请写明抵押品；审计会保留这条记录</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>action: one of agent, fund, cap, close window, settle, credit, guarantee, repay</source>
+        <translation>action：agent、fund、cap、close window、settle、credit、guarantee、repay 之一</translation>
     </message>
 </context>
 <context>
@@ -10467,6 +10492,11 @@
         <source>wrote down ROLLBACK: %1</source>
         <translation>记下了 ROLLBACK：%1</translation>
     </message>
+    <message>
+        <location filename="../../backend/report/payment.cpp"/>
+        <source>reason code</source>
+        <translation>原因代码</translation>
+    </message>
 </context>
 <context>
     <name>rules</name>
@@ -11321,7 +11351,6 @@
         <translation>已部分请款</translation>
     </message>
     <message>
-        <location filename="../../backend/types/words.cpp"/>
         <source>Release</source>
         <translation>解除预授权</translation>
     </message>
@@ -11425,6 +11454,126 @@
         <location filename="../../backend/types/fill.cpp"/>
         <source>%1: the fees are more than %2</source>
         <translation>%1：手续费超过 %2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Release the money</source>
+        <translation>解除预授权</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Clearing window</source>
+        <translation>清算场次</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>fell due between banks</source>
+        <translation>行间到期</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Settlement between banks</source>
+        <translation>行间结算</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>settled between banks</source>
+        <translation>行间已结算</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Money for settlement</source>
+        <translation>结算资金</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>brought in for settlement</source>
+        <translation>已调入结算资金</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Money for the guarantee fund</source>
+        <translation>担保基金注资</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>brought into the guarantee fund</source>
+        <translation>已调入担保基金</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Cover by the guarantee fund</source>
+        <translation>担保基金垫付</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>paid by the guarantee fund</source>
+        <translation>担保基金已垫付</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>Repayment to the guarantee fund</source>
+        <translation>偿还担保基金</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>repaid to the guarantee fund</source>
+        <translation>已偿还担保基金</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>wrong account number</source>
+        <translation>账号有误</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>the account is closed</source>
+        <translation>账户已销户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>the account is blocked</source>
+        <translation>账户已止付</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>not allowed on this account</source>
+        <translation>此账户不允许该业务</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>it was paid twice</source>
+        <translation>重复支付</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>wrong amount</source>
+        <translation>金额有误</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>the customer asked for it</source>
+        <translation>客户要求退回</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>the payer&apos;s bank recalled it</source>
+        <translation>付款行要求撤销</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>the customer has died</source>
+        <translation>客户已去世</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>the bank gives no reason</source>
+        <translation>银行未说明原因</translation>
+    </message>
+    <message>
+        <location filename="../../backend/types/words.cpp"/>
+        <source>a regulation demands it</source>
+        <translation>监管要求</translation>
     </message>
 </context>
 </TS>
