@@ -5,6 +5,7 @@
 
 #include "checks/account_lines.h"
 #include "checks/checkers.h"
+#include "events/clearing_leg.h"
 
 namespace indoubt::checks {
 
@@ -86,6 +87,9 @@ class BoundsJudge {
         expected[event.xid] += note.amount.minor;
         std::int64_t most = note.balance_minor;
         for (const auto& [xid, minor] : expected) most += minor;
+        // A cap holds against customers' payments. A bank that has spent what it is owed must still be paid.
+        const auto& payment = m_trace.story(event.xid)->payment;
+        if (payment && events::is_of_clearing(*payment)) return;
         if (line.ceiling_minor != 0 && most > line.ceiling_minor) broken(i, note.account, "would rise above its ceiling");
     }
 

@@ -64,7 +64,7 @@ void play(Run& run, World& world, base::Prng& prng, std::uint64_t seed, const Se
     for (const NodeId node : participants) world.open_accounts(node, seed_accounts(node));
     Treasurer treasurer(world, run.coverage);
     const bool counts = clears(seed) && options.lost_disks == 0;
-    if (counts) treasurer.open_accounts();
+    if (counts) treasurer.open_accounts(Treasurer::means_in(seed));
     const bool cards = options.lost_disks == 0 && (has_cards(seed) || options.clerks_ignore_numbers);
     if (cards)
         for (const NodeId node : participants) world.open_accounts(node, card_accounts(node));
@@ -113,7 +113,7 @@ void play(Run& run, World& world, base::Prng& prng, std::uint64_t seed, const Se
     run.context.healed_hlc = epoch_ns + heal_ns;
     run.context.liveness_bound_ns = liveness_bound_ns;
     if (!world.run_until_quiet(heal_ns + liveness_bound_ns)) return;
-    for (int i = 0; counts && i < 4; ++i) {  // what is left is closed and settled, too
+    for (int i = 0; counts && i < 6; ++i) {  // what is left is closed and settled, too
         treasurer.plan(world.now_ns() + 100 * ms);
         if (!world.run_until_quiet(world.now_ns() + liveness_bound_ns)) return;
     }

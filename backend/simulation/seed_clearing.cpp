@@ -3,9 +3,11 @@
 
 #include <algorithm>
 
+#include "clearing/guarantee.h"
 #include "clearing/payments.h"
 #include "clearing/standing.h"
 #include "events/clearing_leg.h"
+#include "view/own_accounts.h"
 
 namespace indoubt::simulation {  // untranslated: the command line says this
 
@@ -13,6 +15,9 @@ namespace {
 
 constexpr base::Currency euro = base::Currency::of("EUR");
 constexpr std::int64_t money_minor = 10'000'000;  // at the agent: enough, mostly
+constexpr std::int64_t tight_money_minor = 1'000, tight_cap_minor = 10'000;
+
+std::string own_name(NodeId node, std::string_view purpose) { return view::own_line(node, purpose, euro, false).account; }
 
 view::View seen_by(const World& world) {
     std::vector<const events::Event*> order;
@@ -30,7 +35,10 @@ bool clears(std::uint64_t seed) {
     return base::mix64(seed ^ 0xc1ea5) % one_life_in == 0;
 }
 
-void Treasurer::open_accounts() {
+Treasurer::Means Treasurer::means_in(std::uint64_t seed) { return base::mix64(seed ^ 0x71647) % 2 == 0 ? Means::tight : Means::ample; }
+
+void Treasurer::open_accounts(Means means) {
+    const bool tight = means == Means::tight;
     using events::AccountKind;
     const NodeId agent = m_world->participants().back();
     for (const NodeId node : m_world->participants()) {
@@ -41,11 +49,14 @@ void Treasurer::open_accounts() {
             lines.push_back(line);
         };
         add(events::clearing_account(node, euro), AccountKind::mirror, 0);
+        if (tight) lines.back().ceiling_minor = tight_cap_minor;
+        if (tight) add(own_name(node, clearing::debt_purpose), AccountKind::own, 0);
+        if (tight && node == agent) add(own_name(node, clearing::guarantee_purpose), AccountKind::own, money_minor);
         add(events::mirror_account(agent, node, euro), AccountKind::mirror, 0);
         for (const NodeId bank : m_world->participants()) {
             if (node != agent) break;
             add(events::due_account(agent, bank, euro), AccountKind::mirror, 0);
-            add(events::money_account(agent, bank, euro), AccountKind::settlement, money_minor);
+            add(events::money_account(agent, bank, euro), AccountKind::settlement, tight ? tight_money_minor : money_minor);
         }
         m_world->open_accounts(node, std::move(lines));
     }
@@ -57,15 +68,28 @@ void Treasurer::plan(std::int64_t at_ns) {
     m_world->scheduler().at(at_ns, [this] { act(); });
 }
 
+void Treasurer::cover(const clearing::Standing& standing) {
+    clearing::Guarantee fund{standing.agent, euro, own_name(standing.agent, clearing::guarantee_purpose)};
+    for (const NodeId bank : standing.short_of_money()) fund.debts[bank] = own_name(bank, clearing::debt_purpose);
+    auto payment =
+        std::make_shared<const events::Payment>(clearing::cover(fund, standing.lacking(), "cover/" + std::to_string(++m_covers)));
+    m_world->submit(counted(std::move(payment)), std::nullopt, [this](const runtime::OutAnswer& answer) {
+        if (answer.outcome == events::Outcome::commit) ++m_coverage->faults["covered"];
+    });
+}
+
 void Treasurer::act() {
     const auto standing = clearing::standing_of(seen_by(*m_world), euro);
     if (!standing || standing->closing || standing->apart) return;
     const auto due = standing->due(), news = standing->not_yet_due();
     const NodeId agent = standing->agent;
-    if (!due.empty() && (news.empty() || m_windows % 2 == 1)) {
+    if (m_was_short && standing->guarantee_minor > 0 && !standing->lacking().empty()) {
+        cover(*standing);
+    } else if (!due.empty() && (news.empty() || m_windows % 2 == 1)) {
         auto payment = std::make_shared<const events::Payment>(clearing::settle(agent, euro, m_last, due));
         m_world->submit(counted(std::move(payment)), std::nullopt, [this](const runtime::OutAnswer& answer) {
             if (answer.outcome == events::Outcome::commit) ++m_coverage->faults["settled"];
+            if (answer.refusal == events::Refusal::insufficient_funds) m_was_short = true;
         });
         ++m_windows;
     } else if (!news.empty()) {

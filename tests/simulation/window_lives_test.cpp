@@ -3,9 +3,11 @@
 // the decision and forgets. Nothing falls due twice, and the checkers go on judging.
 #include <algorithm>
 #include <map>
+#include <tuple>
 
 #include "checks/check.h"
 #include "simulation/scheduler.h"
+#include "simulation/seed.h"
 #include "simulation/seed_clearing.h"
 #include "simulation/seed_payments.h"
 #include "support/test_main.h"
@@ -14,14 +16,16 @@ using namespace indoubt;
 
 namespace {
 
+using Means = simulation::Treasurer::Means;
+
 // Three banks; C is the agent, too.
 class ClearingLife {
   public:
-    ClearingLife() : m_world(three_banks()), m_treasurer(m_world, m_coverage) {
+    explicit ClearingLife(Means means = Means::ample) : m_world(three_banks()), m_treasurer(m_world, m_coverage) {
         for (const base::NodeId node : m_world.nodes()) m_world.start(node);
         pass();
         for (const base::NodeId node : m_world.participants()) m_world.open_accounts(node, simulation::seed_accounts(node));
-        m_treasurer.open_accounts();
+        m_treasurer.open_accounts(means);
         pass();
     }
 
@@ -95,38 +99,67 @@ class WindowLivesTest : public QObject {
 
   private slots:
     void what_is_owed_is_paid_once_wherever_somebody_crashes_data() {
-        QTest::addColumn<bool>("settling");
+        QTest::addColumn<int>("before");  // so often the treasurer has acted
         QTest::addColumn<QString>("node");
         QTest::addColumn<QString>("point");
-        for (const bool settling : {false, true}) {
-            const auto row = [settling](const QString& node, const QString& point) {
-                QTest::newRow(qPrintable((settling ? "settlement, " : "window, ") + point + " at " + node)) << settling << node << point;
-            };
+        // After the window comes a settlement that the agent refuses, for A is short.
+        const std::tuple<int, QString, QStringList> payments[] = {
+            {0, "window", {"C"}}, {2, "cover", {"A", "C"}}, {3, "settlement", {"A", "B", "C"}}};
+        for (const auto& [before, name, banks] : payments) {
             for (const char* point : {"before force COMMIT", "after force COMMIT", "after send PREPARE", "after send COMMIT"})
-                row("T", point);
-            for (const QString& node : settling ? QStringList{"A", "B", "C"} : QStringList{"C"})  // a window has legs at the agent alone
+                QTest::newRow(qPrintable(name + ", " + point + " at T")) << before << "T" << point;
+            for (const QString& bank : banks)
                 for (const char* point : {"before force PREPARED", "after force PREPARED", "after send YES", "before force COMMIT",
                                           "after force COMMIT", "after send ACK"})
-                    row(node, point);
+                    QTest::newRow(qPrintable(name + ", " + point + " at " + bank)) << before << bank << point;
         }
     }
     void what_is_owed_is_paid_once_wherever_somebody_crashes() {
-        QFETCH(bool, settling);
+        QFETCH(int, before);
         QFETCH(QString, node);
         QFETCH(QString, point);
-        ClearingLife life;
+        ClearingLife life(Means::tight);
         life.pay("A", "B", 9'000);
         life.pay("B", "C", 2'000);
-        if (settling) life.treasurer_acts();
+        for (int i = 0; i < before; ++i) life.treasurer_acts();
         life.arm("crash " + point + " at " + node);
         life.treasurer_acts();
         QVERIFY(life.bring_back(node));
-        for (int i = 0; i < 3; ++i) life.treasurer_acts();
+        for (int i = 0; i < 5; ++i) life.treasurer_acts();
 
         const auto judged = life.judged();
         for (const auto& [name, result] : judged) QVERIFY2(result.holds, (name + ": " + result.why).c_str());
-        QCOMPARE(judged.at("Windows").checked, std::uint64_t{2});
-        QCOMPARE(judged.at("Money at the agent").checked, std::uint64_t{1});
+        QCOMPARE(judged.at("Windows").checked, std::uint64_t{2});             // one window, one settlement
+        QCOMPARE(judged.at("Money at the agent").checked, std::uint64_t{2});  // that settlement, and one cover
+    }
+
+    void a_bank_at_its_cap_is_paid_what_it_is_owed() {
+        ClearingLife life(Means::tight);
+        life.pay("A", "B", 900);
+        life.treasurer_acts();
+        life.pay("B", "C", 10'900);
+        life.pay("B", "C", 1);
+        QCOMPARE(life.moved("B/clearing"), std::int64_t{10'000});
+        life.treasurer_acts();
+        QCOMPARE(life.moved("C/for-B"), std::int64_t{900});
+        for (const auto& [name, result] : life.judged()) QVERIFY2(result.holds, (name + ": " + result.why).c_str());
+    }
+
+    void random_lives_reach_caps_and_need_the_guarantee_fund() {
+        simulation::Coverage coverage;
+        int capped = 0;
+        for (std::uint64_t seed = 1; seed <= 400; ++seed) {
+            if (!simulation::clears(seed) || simulation::Treasurer::means_in(seed) != Means::tight) continue;
+            simulation::SeedOptions options;
+            options.keep_trace = true;
+            const auto report = simulation::run_seed(seed, options);
+            QVERIFY2(report.good(), report.failure().c_str());
+            coverage.merge(report.coverage);
+            capped += std::any_of(report.trace.begin(), report.trace.end(), [](const events::Event& event) {
+                return event.note() && event.note()->refusal == events::Refusal::over_cap;
+            });
+        }
+        QVERIFY(capped >= 10 && coverage.faults["covered"] >= 10 && coverage.faults["settled"] >= 10);
     }
 
     void windows_are_judged_again_after_one_was_given_up() {
