@@ -58,6 +58,9 @@ Table causes_table(const Waited& waited, Span span, const Reader& reader) {
     }
     if (waited.causes.size() > table.rows.size())
         table.remarks.push_back("And " + count_text(waited.causes.size() - table.rows.size()) + " more, for which fewer payments waited.");
+    if (waited.for_several == 1) table.remarks.emplace_back("1 payment waited for more than one of these, and counts for each.");
+    if (waited.for_several > 1)
+        table.remarks.push_back(count_text(waited.for_several) + " payments waited for more than one of these, and count for each.");
     if (longer) table.remarks.emplace_back("Some of it began earlier or went on later; only payments of this time are counted.");
     if (table.rows.empty()) table.remarks.emplace_back("Nothing was wrong for more than two seconds, as far as the logs tell.");
     return table;

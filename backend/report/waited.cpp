@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <limits>
 #include <map>
-#include <optional>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -98,21 +97,19 @@ class Search {
         });
     }
 
-    // Several things may have held it up: the first of the stretch, in `causes`, where the breakdowns stand first. `kept`: what else it
-    // waited for.
-    std::optional<std::size_t> held_first(const view::Transaction& payment, std::optional<std::size_t> kept) const {
+    // Each breakdown of the stretch that it waited for, by its place in `causes`, where they stand first.
+    std::vector<std::size_t> held_up_by(const view::Transaction& payment) const {
         const std::int64_t end = payment.begun_hlc + payment.age_ns(m_reader.now_hlc);
-        std::optional<std::size_t> first;
+        std::vector<std::size_t> places;
         m_by_time.each(payment.begun_hlc, end, [&](std::size_t place) {
             const PastCause& one = m_breaks[place];
             // It ended before the mend or within a minute of it, so nothing else held it up.
             const bool made_good = one.until_hlc == 0 || end - one.until_hlc <= made_good_ns;
-            if (one.since_hlc > m_span.until_hlc || (made_good ? end : one.until_hlc) < m_span.from_hlc) return true;
-            if (!waited_for(payment, one, m_reader.now_hlc)) return true;
-            first = place;
-            return false;  // breakdowns are sorted by begin: the first match is the earliest
+            const bool meets = one.since_hlc <= m_span.until_hlc && (made_good ? end : one.until_hlc) >= m_span.from_hlc;
+            if (meets && waited_for(payment, one, m_reader.now_hlc)) places.push_back(place);
+            return true;
         });
-        return kept && (!first || late_since(payment, m_reader.now_hlc) <= m_breaks[*first].since_hlc) ? kept : first;
+        return places;
     }
 
     // Those that had to wait for something that left no mark in the history.
@@ -172,10 +169,11 @@ class Search {
             causes.push_back(std::move(one));
         }
         for (const auto& [xid, payment] : late) {
+            std::vector<std::size_t> places = held_up_by(*payment);
             const auto found = kept.find(xid);
-            const bool by_then = found != kept.end() && causes[found->second].since_hlc <= m_span.until_hlc;
-            if (const auto first = held_first(*payment, by_then ? std::optional(found->second) : std::nullopt))
-                causes[*first].payments.push_back(xid);
+            if (found != kept.end() && causes[found->second].since_hlc <= m_span.until_hlc) places.push_back(found->second);
+            for (const std::size_t place : places) causes[place].payments.push_back(xid);
+            m_waited.for_several += places.size() > 1 ? 1 : 0;
         }
         std::vector<view::TransactionPtr> all;
         for (const auto& [xid, payment] : known) all.push_back(payment);

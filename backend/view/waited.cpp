@@ -10,11 +10,16 @@
 
 namespace indoubt::view {
 
-// A branch that had written down how it ended before that began waited for nothing any more.
-static bool has_part(const Transaction& payment, NodeId node, std::int64_t since_hlc) {
+// Whether the payment needed this node then. It did not where the branch had written down how it ended before that began, or had nothing
+// to hear of a decision that was made without it. Nor did it wait for a node that came back and voted in time.
+static bool has_part(const Transaction& payment, NodeId node, std::int64_t since_hlc, std::int64_t until_hlc) {
     if (node.empty() || payment.xid.coordinator == node) return true;
     const Branch* branch = payment.branch(node);
-    return branch && (branch->decided_hlc == 0 || branch->decided_hlc > since_hlc);
+    if (!branch || (branch->decided_hlc != 0 && branch->decided_hlc <= since_hlc)) return false;
+    const bool needless = branch->prepared_hlc == 0 && (payment.decision == Outcome::abort || branch->phase == BranchPhase::read_only);
+    if (needless && payment.decided_hlc != 0 && payment.decided_hlc <= since_hlc) return false;
+    const bool back = until_hlc != 0 && branch->prepared_hlc >= until_hlc;
+    return !back || branch->prepared_hlc - payment.begun_hlc > stuck_after_ns;
 }
 
 bool had_to_wait(const Transaction& payment, std::int64_t from_hlc, std::int64_t until_hlc, std::int64_t now_hlc) {
@@ -41,8 +46,8 @@ bool waited_for(const Transaction& payment, const Cause& cause, std::int64_t unt
     const std::int64_t took = payment.age_ns(now_hlc);
     if (listed) return payment.open() || payment.begun_hlc == 0 || took > stuck_after_ns;
     const bool meanwhile = payment.begun_hlc + took > cause.since_hlc && (until_hlc == 0 || payment.begun_hlc < until_hlc);
-    return payment.begun_hlc != 0 && took > stuck_after_ns && meanwhile && has_part(payment, cause.node, cause.since_hlc) &&
-           has_part(payment, cause.peer, cause.since_hlc);
+    return payment.begun_hlc != 0 && took > stuck_after_ns && meanwhile && has_part(payment, cause.node, cause.since_hlc, until_hlc) &&
+           has_part(payment, cause.peer, cause.since_hlc, until_hlc);
 }
 
 std::string ended_id(const Cause& cause, std::int64_t until_hlc) { return cause.id() + "." + std::to_string(until_hlc); }

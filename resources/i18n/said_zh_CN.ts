@@ -10497,6 +10497,16 @@
         <source>reason code</source>
         <translation>原因代码</translation>
     </message>
+    <message>
+        <location filename="../../backend/report/incident.cpp"/>
+        <source>1 payment waited for more than one of these, and counts for each.</source>
+        <translation>1 笔支付等待了其中不止一项，在每一项中都计入。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/incident.cpp"/>
+        <source>%1 payments waited for more than one of these, and count for each.</source>
+        <translation>%1 笔支付等待了其中不止一项，在每一项中都计入。</translation>
+    </message>
 </context>
 <context>
     <name>rules</name>
