@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <utility>
 
 #include "cluster/awaited_past.h"
@@ -73,20 +74,25 @@ void Retelling::tell_history() {
                    (!record.xid.empty() &&
                     (all || open.contains(record.xid) || last.contains(record.xid) || awaited.xids.contains(record.xid)));
         };
+        RecordTimes times;
+        auto orders = open_orders(*life, open, orders_read_most, &times);
+        std::map<base::Xid, std::int64_t> dated;  // the last record of each payment: those of one keep their order
         for (const auto& record : recovered.snapshot) {
             if (!wanted(*record, false) || awaited.xids.contains(record->xid)) continue;  // their log records are sent below
-            events::Event event;  // its place in the log is not in the snapshot; it is before everything that is
+            events::Event event;  // a snapshot has no times: what the log cannot date is before everything that it can
             event.node = node->id();
             event.seq = told.size() + 1;
             event.lsn = 1;
             event.hlc = event.at_ns = 1 + static_cast<std::int64_t>(told.size());
+            if (const auto time = times.find({record->xid, record->kind, record->coordinator}); time != times.end())
+                dated[record->xid] = std::max(dated[record->xid], time->second);
+            if (const auto time = dated.find(record->xid); time != dated.end()) event.hlc = event.at_ns = time->second;
             // Account lines are balances as of the snapshot, and nobody knows when that was: no incarnation says so.
             event.kind = record->kind == events::RecordKind::account ? events::EventKind::balance : events::EventKind::append;
             event.xid = record->xid;
             event.payload = record;
             told.push_back(std::move(event));
         }
-        auto orders = open_orders(*life, open);
         std::move(orders.begin(), orders.end(), std::back_inserter(told));
         auto& before = awaited.before[node->id()];
         std::move(before.begin(), before.end(), std::back_inserter(told));
@@ -104,8 +110,11 @@ void Retelling::tell_history() {
             std::erase_if(told, [](const auto& event) { return event.kind == events::EventKind::balance; });
             told.insert(told.begin(), std::make_move_iterator(accounts.begin()), std::make_move_iterator(accounts.end()));
             std::int64_t place = 0;  // what has none in the log is told by its place here
-            for (auto& event : told)
-                if (event.incarnation == 0) event.seq = static_cast<std::uint64_t>(event.hlc = event.at_ns = ++place);
+            for (auto& event : told) {
+                if (event.incarnation != 0) continue;
+                event.seq = static_cast<std::uint64_t>(++place);
+                if (event.xid.empty() || event.hlc <= std::ssize(recovered.snapshot)) event.hlc = event.at_ns = place;
+            }
         }
         source.push(std::move(told));
     }

@@ -5,6 +5,7 @@
 
 #include <chrono>
 
+#include "cluster/left_log.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "view/cause_text.h"
@@ -120,6 +121,62 @@ class PastCausesTest : public QObject {
         QTRY_COMPARE(read(live, wall_now()).mid(0, 4), (QStringList{"T up", "A up", "B up", "C up"}));
         const QStringList now = read(live, wall_now());
         QVERIFY2(now.filter("is cut").isEmpty() && now.filter("suspended").isEmpty(), qPrintable(now.join('\n')));
+    }
+
+    // A snapshot has no times: the outcome was forced in 1970 then, and the payment was more than fifty years old.
+    void what_was_forced_before_a_snapshot_keeps_its_time_data() {
+        QTest::addColumn<bool>("pays_on");
+        QTest::newRow("nothing behind the snapshot") << false;
+        QTest::newRow("payments behind it") << true;
+    }
+    void what_was_forced_before_a_snapshot_keeps_its_time() {
+        QFETCH(bool, pays_on);
+        tests::LiveCluster live;
+        QVERIFY(start(live).ok());
+        QVERIFY(live.client().add_fault("crash after force COMMIT at T", "Ana").ok());
+        QVERIFY(stuck(live, Cause::Kind::node_down).at != 0);
+        const auto now = [&live] {
+            tests::FoldingSink sink;
+            const auto watching = live.client().watch(sink, 0);
+            const std::int64_t asked = wall_now();
+            (void)live.client().clear_faults(std::nullopt, "Ana");
+            (void)QTest::qWaitFor([&] { return sink.view().last_hlc() > asked; }, 2000);
+            return sink.view();
+        };
+        const auto forced = [&now] {
+            for (const Cause& cause : now().causes(wall_now()))
+                if (cause.kind == Cause::Kind::heuristic) return QString::fromStdString(cause.id());
+            return QString();
+        };
+        client::OrderRequest order;
+        order.xid = now().open_transactions().at(0);
+        order.action = client::Action::force_commit;
+        order.branch = NodeId::of("A");
+        order.actor = "Ana";
+        order.reason = order.idempotency_key = "the customer waits";
+        QVERIFY(live.client().order(order).ok());
+        QString before;
+        QTRY_VERIFY(!(before = forced()).isEmpty());
+        const view::View then = now();
+        const std::int64_t begun = then.find(order.xid)->begun_hlc;
+        const events::Leg paying = then.find(order.xid)->payment->legs.front();
+        const std::int64_t balance = then.account(paying.node, paying.name())->posted_minor;
+        const auto shape = live.cluster().shape();
+        live.stop();
+        for (const char* node : {"T", "A", "B", "C"}) tests::take_snapshot(live.path() + "/" + node + ".db", node, shape);
+        QVERIFY(start(live).ok());
+        if (pays_on) {
+            QVERIFY(live.client().submit(tests::story_payment("BEHIND", 1000, 10), std::nullopt, client::Wait::applied).ok());
+            live.stop();
+            QVERIFY(start(live).ok());
+        }
+        QTRY_COMPARE(forced(), before);
+        const view::View view = now();
+        QVERIFY(std::abs(view.find(order.xid)->begun_hlc - begun) < a_while);
+        // Nothing is booked twice for being told at its own time.
+        const auto row = view.account(paying.node, paying.name());
+        QVERIFY(row && row->held_minor == 0);
+        QCOMPARE(row->posted_minor, balance - (pays_on ? 1000 : 0));
     }
 
     void where_nobody_kept_it_the_cause_is_not_known() {
