@@ -43,8 +43,14 @@ QString prospectsText(const batch::Prospects& all) {
 // What the best next step leaves: nothing needs forcing only where an answer will tell how each payment ends.
 QString remarkOn(const batch::Prospects& all) {
     if (all.forced_at_risk) return counted(all.forced_at_risk, Causes::tr("1 was forced, and may turn out to be damage."), Causes::tr("%1 were forced, and may turn out to be damage."));
-    if (all.for_a_person) return counted(all.for_a_person, Causes::tr("1 is undetermined: a person may have to decide it."), Causes::tr("%1 are undetermined: a person may have to decide them."));
-    if (all.undetermined) return counted(all.undetermined, Causes::tr("Until then 1 is undetermined."), Causes::tr("Until then %1 are undetermined."));
+    const auto claimed = [](std::size_t count, std::size_t of) -> QString {
+        if (count == 0) return {};
+        return u' ' + (of == 1 ? Causes::tr("Somebody else has claimed it.") : Causes::tr("Others have claimed %1 of them.").arg(countText(count)));
+    };
+    if (const std::size_t count = all.for_a_person + all.claimed_for_a_person)
+        return counted(count, Causes::tr("1 is undetermined: a person may have to decide it."), Causes::tr("%1 are undetermined: a person may have to decide them.")) + claimed(all.claimed_for_a_person, count);
+    if (const std::size_t count = all.undetermined + all.claimed_undetermined)
+        return counted(count, Causes::tr("Until then 1 is undetermined."), Causes::tr("Until then %1 are undetermined.")) + claimed(all.claimed_undetermined, count);
     return Causes::tr("Nothing needs forcing.");
 }
 
@@ -206,13 +212,19 @@ QString countedText(const std::vector<view::Cause>& causes) {
     return Causes::tr("%1, %2", "payments in all, causes").arg(counted(all, Causes::tr("1 payment in all"), Causes::tr("%1 payments in all")), number);
 }
 
+QString beginText(view::CauseBegin begin, const QString& time) {
+    if (begin == view::CauseBegin::not_known) return Causes::tr("an unknown time", "since");
+    return begin == view::CauseBegin::known ? time : Causes::tr("%1 or earlier", "a time").arg(time);
+}
+
 static CauseWords wordsWith(const view::View& view, const view::Cause& cause, const batch::Prospects& prospects, std::int64_t nowHlc, const Session& session) {
     using Kind = view::Cause::Kind;
     CauseWords words;
     const bool foreign = view::is_foreign(view, cause.node);
     const QString id = foreign ? said(view::program_name(view, cause)) : qs(cause.node.name()), peer = qs(cause.peer.name());
     const std::int64_t from = cause.mended_hlc ? cause.mended_hlc : cause.since_hlc;
-    const QString since = timeText(from, session.zone(), Precision::Seconds);
+    const view::CauseBegin begin = cause.mended_hlc ? view::CauseBegin::known : view.begin_of(cause);
+    const QString since = beginText(begin, timeText(from, session.zone(), Precision::Seconds));
     const std::int64_t age = std::max<std::int64_t>(nowHlc - from, 0);
     words.key = keyOf(cause);
     // It ticks in seconds; after a minute those only take the room of the cause's name.
@@ -220,6 +232,9 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
     words.age = ageText(age < second ? age : age / tick * tick);
     constexpr std::int64_t hour = 3600;
     words.longestAge = ageText((age < hour * second ? hour - 60 : 24 * hour - 60) * second);
+    if (begin == view::CauseBegin::or_earlier)
+        for (QString* text : {&words.age, &words.longestAge}) *text += u'+';
+    if (begin == view::CauseBegin::not_known) words.age = words.longestAge = QStringLiteral("?");
     words.size = view::waited_for_besides(view, cause, nowHlc) ? Causes::tr("nothing waits for it alone")
                  : cause.payments.empty() ? Causes::tr("nothing waits")
                  : cause.kind == Kind::damage && !cause.held_minor.empty() ? Causes::tr("%1, %2 at stake").arg(payments(cause.payments.size()), amountsText(cause.held_minor))
@@ -235,7 +250,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
     const QString read = Causes::tr("%1, at %2", "what an alert rule read, and when").arg(said(cause.said), since);
     QString sentence = cause.kind == Kind::rule ? qs(cause.rule) + QStringLiteral(": ") + read : said(view::text(view, cause));
     if (!sentence.isEmpty() && cause.kind != Kind::rule) sentence[0] = sentence[0].toUpper();  // a rule's name stays as it was typed
-    words.sentence = cause.over() ? Causes::tr("%1, since %2.", "what is over, since when").arg(sentence, since) : Causes::tr("%1 (%2).", "what is wrong, for how long").arg(sentence, words.age);
+    words.sentence = cause.over() ? Causes::tr("%1, since %2.", "what is over, since when").arg(sentence, since) : Causes::tr("%1 (%2).", "what is wrong, for how long").arg(sentence, begin == view::CauseBegin::not_known ? Causes::tr("not known since when") : words.age);
     words.detail = prospectsText(prospects);
     words.remark = remarkOn(prospects);
     const SafeStep heal{Causes::tr("Heal all"), QStringLiteral("fault.clear")};

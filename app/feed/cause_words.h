@@ -56,4 +56,7 @@ Advice adviceOf(const view::View& view, const view::Transaction& transaction, co
 QString adviceWord(const view::View& view, const view::Transaction& transaction, const std::string& actor);
 QString adviceWord(Advice advice);
 
+// When it began, as far as that is known: "12:04:31", "12:04:31 or earlier", "an unknown time".
+QString beginText(view::CauseBegin begin, const QString& time);
+
 }  // namespace indoubt::console::feed

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "feed/cause_filter.h"
+#include "feed/cause_words.h"
 #include "feed/said.h"
 #include "feed/wording.h"
 #include "view/cause_text.h"
@@ -62,6 +63,7 @@ void LastIncident::see(const view::View& view, const std::vector<view::Cause>& c
                 past = m_causes.insert(past, Past());
                 past->cause = cause;
                 past->cause.payments.clear();
+                past->begin = view.begin_of(cause);
             }
             past->id = cause.id();
         }
@@ -185,7 +187,8 @@ QString LastIncident::words(std::int64_t nowHlc, feed::Zone zone) const {
     for (const Past& past : m_causes) names << name(past);
     const auto time = [&](std::int64_t hlc) { return feed::momentText(hlc, nowHlc, zone, feed::Precision::Seconds); };
     const QString form = names.size() == 1 ? tr("Last cause: %1 since %2, until %3.") : tr("Last causes: %1, since %2, until %3.");
-    QStringList said{form.arg(feed::listed(names), time(m_causes.front().cause.since_hlc), time(until()))};
+    QStringList said{
+        form.arg(feed::listed(names), feed::beginText(m_causes.front().begin, time(m_causes.front().cause.since_hlc)), time(until()))};
     const std::size_t waited = m_countedHlc == 0 ? m_listed->size() : m_waited.payments;
     if (waited == 0) return said.front();
     said << tr("%1 waited.").arg(feed::counted(waited, tr("1 payment"), tr("%1 payments")));

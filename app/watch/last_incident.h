@@ -48,7 +48,8 @@ class LastIncident {
   private:
     using Kind = view::Cause::Kind;
     struct Past {
-        view::Cause cause;                         // without its payments
+        view::Cause cause;  // without its payments
+        view::CauseBegin begin = view::CauseBegin::known;
         std::string id;                            // the last one at this place
         bool votes = false;                        // what did not arrive were votes
         bool listed = false;                       // among the causes that are looked at

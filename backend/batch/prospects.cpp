@@ -31,9 +31,14 @@ Prospects prospects_of(const view::View& view, const std::vector<base::Xid>& pay
             case Left::out_of_reach:
                 ++all.out_of_reach;
                 break;
-            case Left::claimed:
+            case Left::claimed: {
                 ++all.claimed;
+                const Judgement theirs = judge(view, *payment, {std::nullopt, payment->claimed_by});
+                if (theirs.forced_at_risk) ++all.forced_at_risk;
+                if (theirs.left == Left::undetermined) ++all.claimed_undetermined;
+                if (theirs.left == Left::undetermined && theirs.for_a_person) ++all.claimed_for_a_person;
                 break;
+            }
             case Left::other:
                 ++all.one_by_one;
                 break;

@@ -18,7 +18,9 @@ struct Prospects {
     std::size_t deliverable = 0;
     // Of the undetermined ones: no answer may ever tell how they end.
     std::size_t for_a_person = 0;
-    std::size_t forced_at_risk = 0;  // whoever comes back may contradict what was forced
+    // Of the claimed ones. A claim changes who acts, and not what is known.
+    std::size_t claimed_undetermined = 0, claimed_for_a_person = 0;
+    std::size_t forced_at_risk = 0;  // claimed or not: whoever comes back may contradict what was forced
 
     // To pass on what is decided is the step that helps most of those for which there is one.
     bool deliver_first() const { return deliverable > 0 && deliverable >= safe_after_one_step + (safe - deliverable); }

@@ -2,6 +2,7 @@
 #include "operator/folded.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -200,8 +201,14 @@ void Folded::pack_old() {
     }
 }
 
-// Of each kind the last one counts: of a node, and of a fault. What a log has lost stays known.
+// Of each kind the last one counts: of a node, and of a fault. What a log has lost stays known, and so does the crash with which a node
+// went down: each start that fails is told as another one.
 void Folded::thin_node_events() {
+    std::map<base::NodeId, const events::Event*> went_down;
+    for (const auto& event : m_node_events) {
+        if (event.kind == events::EventKind::crash) went_down.emplace(event.node, &event);
+        if (event.kind == events::EventKind::restart) went_down.erase(event.node);
+    }
     std::set<std::tuple<base::NodeId, events::EventKind, events::RecordKind, std::uint64_t>> seen;
     std::vector<events::Event> last;
     for (auto event = m_node_events.rbegin(); event != m_node_events.rend(); ++event) {
@@ -210,7 +217,9 @@ void Folded::thin_node_events() {
         const auto kind = record ? record->kind : events::RecordKind::order;
         const bool news =
             seen.emplace(fault ? base::NodeId{} : event->node, event->kind, kind, fault && event->note() ? event->note()->count : 0).second;
-        if (news || kind == events::RecordKind::lost) last.push_back(std::move(*event));
+        const auto down = went_down.find(event->node);
+        if (news || kind == events::RecordKind::lost || (down != went_down.end() && down->second == &*event))
+            last.push_back(std::move(*event));
     }
     std::reverse(last.begin(), last.end());
     m_node_events = std::move(last);

@@ -173,7 +173,7 @@ std::optional<View::State::Reason> View::State::why_in_doubt(Slot slot, const Tr
     if (!tx.stuck(now_hlc)) return std::nullopt;  // one unanswered question is no cause yet
     for (const Branch& branch : tx.branches)
         if (branch.waiting) return Reason{Kind::lock_wait, branch.node, branch.waiting_hlc};
-    if (tx.orphaned) return Reason{Kind::lost_records, tx.xid.coordinator, tx.in_doubt_hlc};
+    if (tx.orphaned) return Reason{Kind::lost_records, tx.xid.coordinator, lost_since(tx) != 0 ? lost_since(tx) : tx.in_doubt_hlc};
     if (const auto healed = mended(tx, now_hlc)) return healed;
     std::int64_t since = tx.in_doubt_hlc;  // while something else kept it nobody could have answered
     for (const Break& one : breaks)

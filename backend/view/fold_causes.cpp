@@ -103,7 +103,7 @@ std::optional<View::State::Reason> View::State::remember_why(Slot slot, std::int
         }
         if (const Spell* known = spell(reason->kind, reason->node, reason->since_hlc)) {
             Spell& same = spells[static_cast<std::size_t>(known - spells.data())];
-            same.again = same.again || reason->since_hlc + stuck_after_ns > same.until_hlc;
+            same.again = same.again || (same.kind != Cause::Kind::lost_records && reason->since_hlc + stuck_after_ns > same.until_hlc);
             same.until_hlc = std::max(same.until_hlc, hlc);
             same.in_time = false;
             if (std::exchange(same.took_ns, 0) != 0) same.kind = reason->kind;  // it is more than slow

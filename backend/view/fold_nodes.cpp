@@ -63,7 +63,7 @@ void View::State::fold_node(const Event& event) {
             break;
         }
         case EventKind::durable: synced(event.node, event.lsn, event.hlc); break;
-        case EventKind::crash: fold_crash(event); break;
+        case EventKind::crash: fold_crash(event, heard_hlc); break;
         case EventKind::restart: fold_restart(event, heard_hlc); break;
         case EventKind::suspend:
             turn(event.node, NodeState::suspended, event.hlc);
@@ -76,6 +76,7 @@ void View::State::fold_node(const Event& event) {
             node_changed(event.node, event.hlc);
             break;
         case EventKind::balance:
+            if (event.seq == 0) told_until_hlc = std::max(told_until_hlc, event.hlc);  // no node made it: it is part of a state that is told
             if (record)
                 for (const auto& line : record->accounts) accounts.set(event.node, line, event.hlc, event.incarnation == 0 ? AccountTable::Line::told : AccountTable::Line::balance);
             break;
@@ -155,8 +156,11 @@ void View::State::synced(NodeId id, std::uint64_t lsn, std::int64_t hlc) {
 
 // What was volatile is gone. Unsynced records stay in the book until the node returns: a sync that was under way may still
 // have landed, and the restart says up to where.
-void View::State::fold_crash(const Event& event) {
+void View::State::fold_crash(const Event& event, std::int64_t heard_hlc) {
+    const bool news = node(event.node).state != NodeState::down;
+    const CauseBegin known = begin_of_crash(event, heard_hlc);
     turn(event.node, NodeState::down, event.hlc);
+    if (news) breaks.back().begin = known;
     node(event.node).leads_term = 0;
     node(event.node).why_down = event.note() ? event.note()->text : std::string();
     const std::size_t index = node_index(event.node);
@@ -197,10 +201,11 @@ void View::State::fold_restart(const Event& event, std::int64_t heard_hlc) {
         // Nor could anybody answer: what waits since then did not wait for an answer all that time.
         const auto slots = open_slots();
         if (std::any_of(slots.begin(), slots.end(), [&](Slot slot) { return transactions.get(slot)->xid.coordinator == event.node; }))
-            begin({Cause::Kind::node_down, event.node, {}, false, 0, {}, heard_hlc, event.hlc});
+            begin({Cause::Kind::node_down, event.node, {}, false, 0, {}, heard_hlc, event.hlc, false, CauseBegin::not_known});
     }
     turn(event.node, NodeState::up, event.hlc);
     books[node_index(event.node)].untold = false;
+    books[node_index(event.node)].started_hlc = event.hlc;
     synced(event.node, event.lsn, event.hlc);
     auto lost = std::exchange(books[node_index(event.node)].unsynced, {});
     while (!lost.empty()) {  // newest first, so that a branch steps back through what it had done

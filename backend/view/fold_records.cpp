@@ -84,6 +84,7 @@ void View::State::lost(NodeId node, const events::Record& record, std::int64_t h
     auto& losses = books[node_index(node)].losses;
     if (!losses) losses = std::make_shared<events::Losses>();
     own(losses).add(std::make_shared<const events::Record>(record));
+    if (!record.spans.empty()) books[node_index(node)].lost_hlcs.push_back(hlc);
     if (parked.lose(node, record, hlc)) ++parked_version;
     const bool group = std::any_of(books.begin(), books.end(), [](const NodeBook& book) { return book.replica != nullptr; });  // it has them all
     if (!record.spans.empty() && shape && shape->coordinator == node && !group) parked_lost_ns = parked_lost_ns == 0 ? std::max<std::int64_t>(record.at_ns, 1) : std::min(parked_lost_ns, record.at_ns);

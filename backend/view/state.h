@@ -27,6 +27,7 @@ struct Break {
     std::string xid = {};                 // and whose messages it takes; empty: everybody's
     std::int64_t since_hlc = 0, mended_hlc = 0;
     bool hurts = false;                   // a payment has been stuck for it
+    CauseBegin begin = CauseBegin::known;           // of since_hlc
     bool lasts() const { return mended_hlc == 0; }
 };
 // What only payments tell of, one after the other: a slow node, a lock. One cause for as long as they follow each other closely.
@@ -70,10 +71,12 @@ struct View::State {
         std::deque<Unsynced> unsynced;
         std::shared_ptr<ReplicaLog> replica;  // copy on write; null: it keeps none
         std::shared_ptr<events::Losses> losses;  // the same; null: its log is whole
+        std::vector<std::int64_t> lost_hlcs;  // each time that it found records to be missing
         bool untold = false;                  // nobody wrote down how it stands (untold.h)
         bool from_log = false;                // it is known from its records alone: not what was sent, held back or waited for
         SlowRun slow, slow_unnamed;           // pace.cpp: for this node alone; and all that it has coordinated
         std::int64_t answered_hlc = 0;        // when the last payment began for which it has given its vote, or has decided
+        std::int64_t started_hlc = 0;         // its last start
     };
     struct Wait {
         Slot slot;
@@ -109,6 +112,7 @@ struct View::State {
     std::vector<Spell> spells;
     std::vector<CausePlace> cause_places;     // each once
     std::int64_t healed_hlc = 0;              // when the last fault ended: what got on since then was not late by itself
+    std::int64_t told_until_hlc = 0;          // up to then it was told a state, without the payments that were over; 0: it has seen all
     CowDeque<FlowBucket, 64> flow;
     std::shared_ptr<const events::ClusterShape> shape;
     std::int64_t last_commit_hlc = 0, flow_since = 0;
@@ -127,7 +131,7 @@ struct View::State {
     // fold_nodes.cpp: node life, accounts, faults, flow
     void fold_node(const events::Event& event);
     void fold_fault(const events::Note& note, std::int64_t hlc);
-    void fold_crash(const events::Event& event);
+    void fold_crash(const events::Event& event, std::int64_t heard_hlc);
     void fold_restart(const events::Event& event, std::int64_t heard_hlc);
     void end_faults(std::int64_t hlc);        // those that began before, and who was slow before
     void synced(NodeId id, std::uint64_t lsn, std::int64_t hlc);
@@ -209,6 +213,10 @@ struct View::State {
     std::optional<Reason> why_open(Slot slot, const Transaction& tx, std::int64_t now_hlc) const;  // the same, where that can be known
     const NodeBook* find_book(NodeId id) const;
     std::optional<Reason> why_forced(const Transaction& tx) const;
+
+    // cause_begin.cpp: what is known of when a cause began
+    std::int64_t lost_since(const Transaction& tx) const;  // when its coordinator found its records to be missing; 0: not known
+    CauseBegin begin_of_crash(const events::Event& crash, std::int64_t heard_hlc) const;  // before it is folded
 
     // derive.cpp: the payment's state from its branches
     void derive(Transaction& tx, Slot slot, std::int64_t hlc);

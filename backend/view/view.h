@@ -152,6 +152,10 @@ std::string_view word(Cause::Kind kind);      // "node-down", "cut-link"
 // How a cause stands at a moment. It lasts also while nothing waits for it and it may come back as the same one.
 enum class Standing : std::uint8_t { not_begun, lasts, over };
 
+// What is known of when a cause began: `since_hlc` is that time; or it had begun by then; or `since_hlc` only tells it from other causes.
+enum class CauseBegin : std::uint8_t { known, or_earlier, not_known };
+std::string_view word(CauseBegin begin);           // "known", "or-earlier", "not-known"
+
 struct Counters { std::uint32_t in_doubt = 0, stuck = 0, blocked = 0, not_delivered = 0, heuristic = 0, damage = 0, past_due = 0, waiting = 0, open = 0; };
 
 class View {
@@ -189,6 +193,7 @@ class View {
     bool waits_for(const Transaction& tx, std::string_view cause, std::int64_t now_hlc) const;
     // Of the cause that is named so, by the same rule as causes(): what that lists lasts.
     Standing standing(std::string_view cause, std::int64_t now_hlc) const;
+    CauseBegin begin_of(const Cause& cause) const;
     Counters counters(std::int64_t now_hlc) const;
     std::int64_t oldest_in_doubt_ns(std::int64_t now_hlc) const;
 

@@ -6,6 +6,7 @@
 #include "console/timeline_scenes.h"
 #include "feed/cause_words.h"
 #include "feed/wording.h"
+#include "operator/folded.h"
 #include "support/test_main.h"
 #include "view/cause_text.h"
 #include "view/script.h"
@@ -35,7 +36,149 @@ Cause causeOf(Cause::Kind kind, const char* node = "B") {
 
 class FeedCauseWordsTest : public QObject {
     Q_OBJECT
+
+    static constexpr std::int64_t a_second = 1'000'000'000;
+
+    // The card of the only cause.
+    static feed::CauseWords cardOf(const std::vector<events::Event>& log, std::int64_t now) {
+        tests::Surroundings all;
+        const view::View view = tests::fold(log);
+        const auto causes = view.causes(now);
+        feed::CauseWords none;
+        none.title = QStringLiteral("%1 causes").arg(causes.size());
+        return causes.size() == 1 ? feed::wordsOf(view, causes.front(), now, *all.session) : none;
+    }
+    static QString clockAt(std::int64_t hlc) { return feed::timeText(hlc, feed::Zone::Local, feed::Precision::Seconds); }
+    // The state that a console is told which comes now.
+    static std::vector<events::Event> toldLate(const std::vector<events::Event>& log) {
+        operators::Folded folded;
+        for (const auto& event : log) folded.fold(events::Event(event));
+        return folded.restate();
+    }
+    static void didNotStart(tests::Script& s, base::NodeId node) {
+        events::Note note;
+        note.text = "it did not start: its disk is full";
+        s.note(events::EventKind::crash, node, {}, note);
+    }
+    // Decided, and B has not heard of it for three seconds.
+    static void missB(tests::Script& s, std::uint64_t number) {
+        const auto payment = s.payment("INV-" + std::to_string(number));
+        s.all_yes(s.xid(number), payment);
+        s.decide_commit(s.xid(number));
+        for (const auto node : {s.A, s.C})
+            s.take_commit(s.xid(number), payment, node, s.send_decision(s.xid(number), node, events::MessageKind::commit));
+        s.wait_ns(3 * a_second);
+    }
+    static void reachB(tests::Script& s, std::uint64_t number) {
+        s.take_commit(s.xid(number), s.payment("INV-" + std::to_string(number)), s.B,
+                      s.send_decision(s.xid(number), s.B, events::MessageKind::commit, true));
+        s.end(s.xid(number));
+    }
+    static void claim(tests::Script& s, std::uint64_t number, const char* actor) {
+        auto order = std::make_shared<events::OperatorNote>();
+        order->actor = actor;
+        order->action = "claim";
+        events::Record record;
+        record.kind = events::RecordKind::order;
+        record.xid = s.xid(number);
+        record.order = std::move(order);
+        s.append(s.A, std::move(record));
+        s.sync(s.A);
+    }
+
   private slots:
+    // A console that was started later, and a look into the far past, dated it by the first payment that they had been told of.
+    void who_comes_late_does_not_claim_to_know_when_it_began() {
+        tests::Script s;
+        const std::int64_t began = s.now;
+        for (std::uint64_t number = 1; number <= 5; ++number) {
+            missB(s, number);
+            reachB(s, number);
+        }
+        const std::int64_t last = s.now;
+        missB(s, 6);
+        QCOMPARE(cardOf(s.log, s.now).title, QStringLiteral("B slow since ") + clockAt(began));
+        std::vector<events::Event> late = toldLate(s.log);
+        const auto card = cardOf(late, s.now);
+        QCOMPARE(card.title, QStringLiteral("Not delivered to B since %1 or earlier").arg(clockAt(last)));
+        QVERIFY2(card.age.endsWith(u'+'), qPrintable(card.age));
+
+        // The next one begins before its eyes.
+        s.log.clear();
+        reachB(s, 6);
+        s.wait_ns(60 * a_second);
+        const std::int64_t again = s.now;
+        missB(s, 7);
+        late.insert(late.end(), s.log.begin(), s.log.end());
+        QCOMPARE(cardOf(late, s.now).title, QStringLiteral("Not delivered to B since ") + clockAt(again));
+    }
+
+    void a_node_is_down_since_it_went_down_however_often_it_did_not_start() {
+        tests::Script s;
+        const std::int64_t began = s.now;
+        s.crash(s.C);
+        for (int i = 0; i < 300; ++i) {  // more than a service keeps for those who come late
+            s.wait_ns(a_second);
+            didNotStart(s, s.C);
+        }
+        QCOMPARE(cardOf(s.log, s.now).title, QStringLiteral("C down since ") + clockAt(began));
+        QCOMPARE(cardOf(toldLate(s.log), s.now).title, QStringLiteral("C down since ") + clockAt(began));
+    }
+
+    // Each start of the cluster gave it a new time.
+    void a_node_that_was_down_before_the_cluster_started_has_no_known_begin() {
+        tests::Script s;
+        std::erase_if(s.log, [&](const events::Event& event) { return event.node == s.C; });
+        didNotStart(s, s.C);
+        QCOMPARE(cardOf(s.log, s.now).title, QStringLiteral("C down since %1 or earlier").arg(clockAt(s.now)));
+    }
+
+    // It was as old as the oldest payment that was still in doubt, and so grew younger while people settled them.
+    void records_are_lost_since_their_node_found_that() {
+        tests::Script s;
+        s.all_yes(s.xid(1), s.payment("INV-1"));
+        s.sync(s.T);
+        s.crash(s.T);
+        s.wait_ns(600 * a_second);
+        s.restart(s.T);
+        events::Record lost;
+        lost.kind = events::RecordKind::lost;
+        lost.spans = {{1, 1}};
+        s.append(s.T, lost);
+        s.sync(s.T);
+        s.wait_ns(40 * a_second);
+        const auto card = cardOf(s.log, s.now);
+        QCOMPARE(card.title, QStringLiteral("Records of T lost"));
+        QCOMPARE(card.age, feed::ageText(40 * a_second));
+    }
+
+    // A snapshot has no times. Where the log cannot tell them, its records are told in their order alone.
+    void what_has_no_time_is_not_dated_1970() {
+        tests::Script s;
+        s.all_yes(s.xid(1), s.payment("INV-1"));
+        for (const auto node : {s.A, s.B, s.C}) s.force(s.xid(1), s.payment("INV-1"), node, events::Outcome::commit);
+        s.decide_commit(s.xid(1));
+        std::int64_t place = 0;
+        for (auto& event : s.log) event.hlc = event.at_ns = ++place;
+        const auto card = cardOf(s.log, s.now);
+        QCOMPARE(card.title, QStringLiteral("Forced outcomes since an unknown time"));
+        QCOMPARE(card.age, QStringLiteral("?"));
+    }
+
+    // "Until then 1 is undetermined" of three, and "Nothing needs forcing" once a colleague had claimed all of them.
+    void what_a_colleague_has_claimed_counts_among_the_undetermined() {
+        tests::Script s;
+        for (const std::uint64_t number : {1, 2, 3}) s.all_yes(s.xid(number), s.payment("INV-" + std::to_string(number)));
+        s.crash(s.T);
+        s.wait_ns(3 * a_second);
+        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then 3 are undetermined."));
+        for (const std::uint64_t number : {1, 2}) claim(s, number, "Ben Roth");
+        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then 3 are undetermined. Others have claimed 2 of them."));
+        QCOMPARE(cardOf(s.log, s.now).detail, QStringLiteral("1 undetermined, 2 claimed"));
+        claim(s, 3, "Cara Lind");
+        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then 3 are undetermined. Others have claimed 3 of them."));
+    }
+
     // "95 payments in all" beside "in doubt > 2 s: 110": the others had been answered just now.
     void a_number_that_counts_more_than_the_causes_says_so() {
         tests::Script s;

@@ -200,9 +200,18 @@ static std::string miscounted(const View& view, const Cause& cause, std::int64_t
     return found == cause.payments.size() ? std::string() : ", and a list finds " + std::to_string(found);
 }
 
+// What broke has its very time. What only payments tell of begins with the first payment that it holds up.
+static bool begins_with(const Cause& cause, const Trouble& trouble) {
+    constexpr std::int64_t slack = 200 * ms;
+    const std::int64_t since = cause.since_hlc - simulation::epoch_ns;
+    const bool told =
+        cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended || cause.kind == Cause::Kind::cut_link;
+    return since >= trouble.from - slack && since <= (told ? trouble.from + slack : trouble.until + aftermath);
+}
+
 // What is found wrong in a life; empty: nothing.
 struct Findings {
-    std::string nobody_broke_it, jumps, left_over, contradicted, misplaced, miscounted;
+    std::string nobody_broke_it, jumps, left_over, contradicted, misplaced, miscounted, misdated;
     std::set<Cause::Kind> seen;
 };
 
@@ -282,11 +291,12 @@ static Findings look_at(std::uint64_t seed) {
                 if (const std::string other = miscounted(view, cause, now_hlc); !other.empty()) note(found.miscounted, cause, other);
             if (const std::string other = contradiction(view, broken, cause); !other.empty()) note(found.contradicted, cause, other);
             if (life.now() >= heal_at + aftermath) note(found.left_over, cause);
-            bool real = false;
+            bool real = false, dated = false;
             for (std::size_t i = 0; i < life.troubles.size(); ++i) {
                 const Trouble& trouble = life.troubles[i];
                 if (life.now() <= trouble.from || life.now() >= trouble.until + aftermath || !means(cause, trouble)) continue;
                 real = true;
+                dated = dated || begins_with(cause, trouble);
                 if (life.now() > trouble.until || cause.kind == Cause::Kind::lock_wait) continue;
                 const std::string id = cause.id(), key = id.substr(0, id.rfind('.')) + " in trouble " + std::to_string(i);
                 now.insert(key);
@@ -296,6 +306,7 @@ static Findings look_at(std::uint64_t seed) {
                 if (turns[key] > 2) note(found.jumps, cause, " comes and goes");
             }
             if (!real && !means_several(cause, life)) note(found.nobody_broke_it, cause);
+            if (real && !dated && cause.kind != Cause::Kind::lock_wait && !means_several(cause, life)) note(found.misdated, cause);
         }
         last = std::move(now);
     });
@@ -322,6 +333,10 @@ class CausesLifeTest : public QObject {
         }
         for (const auto kind : {Cause::Kind::node_down, Cause::Kind::node_suspended, Cause::Kind::cut_link, Cause::Kind::not_delivered})
             QVERIFY2(seen.contains(kind), std::to_string(static_cast<int>(kind)).c_str());
+    }
+
+    void a_cause_is_dated_by_when_it_really_broke() {
+        for (const Findings& life : m_lives) QVERIFY2(life.misdated.empty(), life.misdated.c_str());
     }
 
     void what_is_said_of_one_payment_names_the_cause_that_counts_it() {
