@@ -9,6 +9,7 @@
 
 #include "feed/cause_steps.h"
 #include "theme/metrics.h"
+#include "widgets/aim_guard.h"
 #include "widgets/aimed.h"
 #include "widgets/cards.h"
 #include "widgets/rest_focus.h"
@@ -34,6 +35,7 @@ CausesBox::CausesBox(const feed::Context& context, QWidget* parent) : Surface(pa
         if (m_other.isEmpty()) return list();
         emit chosen(QString(m_other));  // it changes with what is chosen
     });
+    m_aim = new widgets::AimGuard(this, [this](const QString& why) { m_context.navigator->say(why, true); });
     setFixedHeight(usual);
 }
 
@@ -51,6 +53,7 @@ void CausesBox::setChosen(const QString& cause) {
 }
 
 void CausesBox::refresh() {
+    m_aim->beforeChange();
     const std::int64_t now = m_context.feed->nowHlc();
     m_causes = m_context.feed->causes();
     m_nothing->setVisible(m_causes.empty());

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "feed/place.h"
+#include "widgets/aim_guard.h"
 #include "widgets/fwd.h"
 #include "widgets/pane_head.h"
 
@@ -42,6 +43,7 @@ class CausesBox : public widgets::Surface {
     QString m_chosen;
     QString m_whole, m_other;  // keys of the causes that stand in the card and in the line; empty: in neither, or several
     widgets::CountRow* m_others;
+    widgets::AimGuard* m_aim;
     QElapsedTimer m_pressed;  // since a button of the card was pressed; not valid: none was
 };
 

@@ -13,6 +13,7 @@
 #include "theme/metrics.h"
 #include "theme/style.h"
 #include "theme/theme.h"
+#include "widgets/aim_guard.h"
 #include "widgets/aimed.h"
 #include "widgets/cards.h"
 #include "widgets/pane_head.h"
@@ -31,6 +32,7 @@ CausesPane::CausesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_body->setObjectName(QStringLiteral("causesList"));
     m_body->setAccessibleName(tr("Stuck"));
     widgets::letFocusRest(m_body);
+    new widgets::AimGuard(m_body, [this](const QString& why) { m_context.navigator->say(why, true); });
     auto* bodyLayout = theme::tight<QVBoxLayout>(m_body);
     m_empty = new widgets::EmptyState(m_body);
     m_empty->setObjectName(QStringLiteral("nothingStuck"));
@@ -108,6 +110,7 @@ widgets::CountRow* CausesPane::addCounter(theme::Glyph glyph, const QString& wor
 }
 
 void CausesPane::refresh() {
+    m_body->findChild<widgets::AimGuard*>({}, Qt::FindDirectChildrenOnly)->beforeChange();
     const auto& view = m_context.feed->view();
     const std::int64_t now = m_context.feed->nowHlc();
     const auto counters = view.counters(now);

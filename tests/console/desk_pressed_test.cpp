@@ -9,6 +9,7 @@
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSettings>
+#include <QSignalSpy>
 #include <QTimer>
 #include <QtTest>
 #include <algorithm>
@@ -22,6 +23,7 @@
 #include "support/test_main.h"
 #include "theme/theme.h"
 #include "view/script.h"
+#include "watch/causes_pane.h"
 #include "widgets/aimed.h"
 #include "widgets/cards.h"
 #include "widgets/labels.h"
@@ -114,6 +116,57 @@ class DeskPressedTest : public QObject {
         at.goOn();
         QVERIFY(at.speaksOf("node-down.T"));  // a second click does not hit another's button
         QTRY_VERIFY((at.look(), at.speaksOf("node-down.C")));
+    }
+
+    // The pointer lay on "Restart T" for a while, the card of C took that place, and the click restarted C.
+    void a_click_never_gives_another_order_than_the_one_aimed_at_data() {
+        QTest::addColumn<bool>("onWatch");
+        QTest::newRow("Desk") << false;
+        QTest::newRow("Watch") << true;
+    }
+    void a_click_never_gives_another_order_than_the_one_aimed_at() {
+        QFETCH(bool, onWatch);
+        widgets::handRestMs() = 0;  // it has rested for long
+        const auto back = qScopeGuard([] {
+            widgets::handRestMs() = 600'000;
+            QCursor::setPos(-100, -100);
+        });
+        Restarted at;
+        watch::CausesPane pane(at.all.context(), nullptr);
+        pane.resize(340, 600);
+        pane.setVisible(onWatch);
+        at.desk->setVisible(!onWatch);
+        at.look();
+        const auto button = [&](const char* text) -> QPushButton* {
+            for (auto* one : (onWatch ? &pane : at.box)->findChildren<QPushButton*>())
+                if (one->isVisible() && one->text() == QLatin1String(text)) return one;
+            return nullptr;
+        };
+        QVERIFY(button("Restart T"));
+        const QPoint aim = button("Restart T")->mapToGlobal(button("Restart T")->rect().center());
+        QCursor::setPos(aim);
+        QSignalSpy ordered(at.all.navigator.get(), &feed::Navigator::remedyRequested);
+        QSignalSpy said(at.all.navigator.get(), &feed::Navigator::noticeRequested);
+        at.look();
+        QTest::mouseClick(button("Restart T"), Qt::LeftButton);
+        QCOMPARE(ordered.size(), 1);  // it is the one that was aimed at
+        ordered.clear();
+
+        at.goOn();
+        QTest::qWait(700);
+        at.look();
+        QPushButton* other = button("Restart C");
+        QVERIFY(other);
+        const QPoint there = other->mapFromGlobal(aim + QPoint(1, 0));  // a hand shakes
+        QVERIFY(other->rect().contains(there));
+        QTest::mouseClick(other, Qt::LeftButton, {}, there);
+        QTest::mouseDClick(other, Qt::LeftButton, {}, there);
+        QTest::mouseRelease(other, Qt::LeftButton, {}, there);
+        QCOMPARE(ordered.size(), 0);
+        QVERIFY(!said.isEmpty() && said.last().at(0).toString().startsWith(QStringLiteral("Nothing was ordered")));
+        QTest::mouseClick(other, Qt::LeftButton, {}, there);  // now it is meant
+        QCOMPARE(ordered.size(), 1);
+        QCOMPARE(ordered.first().at(0).toString(), QStringLiteral("node.restart.C"));
     }
 
     // B hears no COMMIT, time and again, and C is down. Those that waited for B are settled, and one waits for C.
