@@ -2,6 +2,7 @@
 #include "many_payments.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -107,7 +108,7 @@ void print(const batch::Summary& summary, const std::string& filter) {
     table.print();
     for (const batch::Group& group : summary.groups())
         if (const std::string next = next_command(group, filter); !next.empty())
-            say("Next for {} left out, {}: {}\n", payments_text(group.payments.size()), group.reasons.front().first, next);
+            say("Next for {} left out, {}: {}\n", payments_text(group.payments.size()), reasons_text(group), next);
 }
 
 Json money_json(const events::Sums& money) {
@@ -221,6 +222,18 @@ void print(const Results& results, std::size_t all) {
     say("{}\n", text);
 }
 
+// The summary may have gone from the screen by now, and "47 of 47 done" alone sounds like all of them.
+void print_left_out(const batch::Summary& summary) {
+    std::size_t left = 0;
+    std::vector<std::string> reasons;
+    for (const batch::Group& group : summary.groups()) {
+        if (group.order || group.left == batch::Left::over) continue;
+        left += group.payments.size();
+        for (const auto& [reason, count] : group.reasons) reasons.push_back(reason + " (" + count_text(count) + ")");
+    }
+    if (left > 0) say("{} left out: {}\n", payments_text(left), fmt::format("{}", fmt::join(reasons, "; ")));
+}
+
 }  // namespace
 
 void order_many(Context& context, Action action, const ForMany& options) {
@@ -269,6 +282,7 @@ void order_many(Context& context, Action action, const ForMany& options) {
         return context.print(document);
     }
     print(results, all);
+    print_left_out(*summary);
     if (results.of(End::not_tried) + results.of(End::not_known) > 0)
         context.message("The same command with --key " + intent.key + " goes on, and orders nothing twice.");
 }

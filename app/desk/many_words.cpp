@@ -173,7 +173,7 @@ QList<widgets::CellRow> readWhole(const QList<widgets::CellRow>& rows, int width
 }
 
 QString resultText(const feed::ManyOrders::Results& results, const feed::ManyOrders::LeftOut& leftOut) {
-    const auto& [left, why] = leftOut;
+    const std::size_t left = leftOut.payments;
     if (results.empty() && left == 0) return tr("There was nothing to do.");
     const auto done = static_cast<std::size_t>(
         std::count_if(results.begin(), results.end(), [](const auto& one) { return one.outcome.end == batch::End::done; }));
@@ -189,7 +189,7 @@ QString resultText(const feed::ManyOrders::Results& results, const feed::ManyOrd
     if (committed > 0)
         text += u' ' + feed::counted(committed, tr("1 had ended by itself: committed."), tr("%1 had ended by themselves: committed."));
     if (ended > 0) text += u' ' + feed::counted(ended, tr("1 had ended before."), tr("%1 had ended before."));
-    return left == 0 ? text : text + u' ' + feed::ended(tr("%1 left out: %2").arg(countText(left), feed::said(why)));
+    return left == 0 ? text : text + u' ' + feed::ended(tr("%1 left out: %2").arg(countText(left), leftOut.why()));
 }
 
 QString nothingLeftText(const batch::Summary& summary, const feed::ManyOrders::Results* came, std::size_t older) {

@@ -220,10 +220,10 @@ void QueuesPane::markQueue() {
 
 // A payment of mine is mine until its customer knows how it ended, whatever queue it was in. Of those that nobody has, anybody can call.
 void QueuesPane::showWhose() {
-    const auto toTell = m_toTell->refresh(m_model->whose() == Whose::Mine, !looksFor());
+    const auto toTell = m_toTell->refresh(m_model->whose(), !looksFor());
     const QStringList words = whoseWords();
     for (int i = 0; i < words.size(); ++i) {
-        const int count = m_model->count(Whose(i)) + (Whose(i) == Whose::Mine ? toTell.mine : toTell.free);
+        const int count = m_model->count(Whose(i)) + (Whose(i) == Whose::All ? toTell.all : Whose(i) == Whose::Mine ? toTell.mine : toTell.free);
         m_whose->setLabel(i, count ? QStringLiteral("%1 %2").arg(words[i], feed::countText(static_cast<std::uint64_t>(count))) : words[i]);
     }
 }

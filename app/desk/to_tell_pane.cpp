@@ -55,7 +55,7 @@ ToTellPane::ToTellPane(const feed::Context& context, QWidget* parent)
     hide();
 }
 
-ToTellPane::Counts ToTellPane::refresh(bool mine, bool shown) {
+ToTellPane::Counts ToTellPane::refresh(Whose whose, bool shown) {
     const auto& view = m_context.feed->view();
     Counts counts;
     std::vector<view::TransactionPtr> listed;
@@ -63,9 +63,10 @@ ToTellPane::Counts ToTellPane::refresh(bool mine, bool shown) {
         auto payment = view.find(xid);
         if (!payment || standsInMine(*payment)) continue;  // a queue has it
         const bool isMine = payment->claimed_by == m_context.session->actor(), isFree = payment->claimed_by.empty();
+        ++counts.all;
         counts.mine += isMine ? 1 : 0;
         counts.free += isFree ? 1 : 0;
-        if (mine ? isMine : isFree) listed.push_back(std::move(payment));
+        if (whose == Whose::All || (whose == Whose::Mine ? isMine : isFree)) listed.push_back(std::move(payment));
     }
     // Who has waited longest comes first, and those below keep their places.
     std::sort(listed.begin(), listed.end(), [](const auto& a, const auto& b) { return a->ended_hlc < b->ended_hlc; });
@@ -74,9 +75,10 @@ ToTellPane::Counts ToTellPane::refresh(bool mine, bool shown) {
     for (const auto& payment : listed) {
         m_xids.push_back(payment->xid);
         const auto& amount = payment->payment->amount;
+        widgets::Cell reference = cells::text(feed::referenceText(*payment), widgets::Tone::Reference);
+        if (whose == Whose::All) reference.tail = feed::qs(payment->claimed_by);
         rows << widgets::CellRow{
-            {cells::text(feed::stateWord(*payment), widgets::Tone::Muted),
-             cells::text(feed::referenceText(*payment), widgets::Tone::Reference), cells::money(amount.minor, amount.currency)},
+            {cells::text(feed::stateWord(*payment), widgets::Tone::Muted), reference, cells::money(amount.minor, amount.currency)},
             widgets::RowTint::None,
             feed::qs(payment->xid.text())};
     }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Below the queue: payments that are over, and whose customers still wait for word. Where only one's own are listed, one's own; elsewhere
-// those that nobody has claimed, for whoever can call. They leave with a note that says what the customer was told, or with the claim of
-// whoever has told them nothing before. It hides where there are none. GUI thread.
+// Below the queue: payments that are over, and whose customers still wait for word. The switch above the queue says whose: all, each with
+// whoever has claimed it, one's own, or those that nobody has. They leave with a note that says what the customer was told, or with the
+// claim of whoever has told them nothing before. It hides where there are none. GUI thread.
 #pragma once
 #include <vector>
 
+#include "desk/queue_model.h"
 #include "feed/place.h"
 #include "widgets/fwd.h"
 #include "widgets/pane_head.h"
@@ -18,9 +19,9 @@ class ToTellPane : public widgets::Pane {
   public:
     ToTellPane(const feed::Context& context, QWidget* parent);
     struct Counts {
-        int mine = 0, free = 0;
+        int all = 0, mine = 0, free = 0;
     };
-    Counts refresh(bool mine, bool shown);  // how many there are, also while they are not shown
+    Counts refresh(Whose whose, bool shown);  // how many there are, also while they are not shown
 
   signals:
     void allChosen(const std::vector<indoubt::base::Xid>& payments);  // to be looked at together

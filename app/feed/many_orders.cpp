@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "feed/many_orders.h"
 
+#include <algorithm>
 #include <utility>
+
+#include "feed/said.h"
+#include "feed/wording.h"
 
 namespace indoubt::console::feed {
 
@@ -17,6 +21,33 @@ batch::Summary summaryOf(const view::View& view, const std::vector<base::Xid>& p
         }
     }
     return summary;
+}
+
+void ManyOrders::LeftOut::add(const std::string& reason, std::size_t count) {
+    payments += count;
+    const auto known = std::find_if(reasons.begin(), reasons.end(), [&](const auto& one) { return one.first == reason; });
+    if (known == reasons.end())
+        reasons.emplace_back(reason, count);
+    else
+        known->second += count;
+}
+
+QString ManyOrders::LeftOut::why() const {
+    constexpr qsizetype named_most = 5;  // a notice has few lines
+    if (reasons.size() == 1) return said(reasons.front().first);
+    const auto with = [](const QString& reason, std::size_t count) {
+        return ManyOrders::tr("%1 (%2)", "a reason, for how many").arg(reason, countText(count));
+    };
+    QStringList all;
+    std::size_t others = 0;
+    for (const auto& [reason, count] : reasons) {
+        if (all.size() < named_most)
+            all << with(said(reason), count);
+        else
+            others += count;
+    }
+    if (others > 0) all << with(ManyOrders::tr("other reasons"), others);
+    return all.join(ManyOrders::tr("; ", "between reasons"));
 }
 
 ManyOrders::ManyOrders(const Context& context, QObject* parent) : QObject(parent), m_context(context), m_executor(context.executor) {
@@ -47,14 +78,12 @@ void ManyOrders::start(const QString& what, const batch::Wanted& wanted, std::ve
     m_results.clear();
     m_all = 0;
     m_leftOut = {};
-    for (const auto& group : groups) {
-        if (group.order) {
-            m_all += group.payments.size();
-        } else if (group.left != batch::Left::over) {
-            if (m_leftOut.payments == 0) m_leftOut.why = group.reasons.front().first;
-            m_leftOut.payments += group.payments.size();
-        }
-    }
+    for (const auto& group : groups)
+        if (group.order) m_all += group.payments.size();
+    for (const bool claimed : {true, false})  // first those of which somebody can be asked
+        for (const auto& group : groups)
+            if (!group.order && group.left != batch::Left::over && (group.left == batch::Left::claimed) == claimed)
+                for (const auto& [reason, count] : group.reasons) m_leftOut.add(reason, count);
     m_look.start();
     m_context.executor->addOrders(m_all);
     const auto work = std::make_shared<const std::vector<batch::Group>>(std::move(groups));

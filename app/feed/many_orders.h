@@ -7,6 +7,8 @@
 #include <QTimer>
 #include <atomic>
 #include <memory>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "batch/run.h"
@@ -29,7 +31,9 @@ class ManyOrders : public QObject {
     // Of those that were asked for: nobody is to take them for done. What is over needs no order, and does not count.
     struct LeftOut {
         std::size_t payments = 0;
-        std::string why;  // of the first
+        std::vector<std::pair<std::string, std::size_t>> reasons;  // and for how many each holds
+        void add(const std::string& reason, std::size_t count);
+        QString why() const;  // "Ben has claimed it (2); T is down (1)"
     };
 
     explicit ManyOrders(const Context& context, QObject* parent = nullptr);

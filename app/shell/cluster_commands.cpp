@@ -154,19 +154,15 @@ void ClusterCommands::orderStuck(client::Action action, const QString& ofCause) 
 
 // Who was left out counts too: nobody is to take it for done.
 void ClusterCommands::sayOrdered() {
-    std::size_t done = 0, not_done = m_many.leftOut().payments;
-    std::string why = m_many.leftOut().why;
+    std::size_t done = 0;
+    feed::ManyOrders::LeftOut left = m_many.leftOut();
     for (const auto& [payment, outcome] : m_many.results()) {
-        if (outcome.end == batch::End::done) {
-            ++done;
-            continue;
-        }
-        ++not_done;
-        why = outcome.text;
+        if (outcome.end == batch::End::done) ++done;
+        else left.add(outcome.text.empty() ? std::string(batch::word(outcome.end)) : outcome.text, 1);
     }
     const bool asks = m_ordered == client::Action::retry;
-    if (not_done > 0)
-        m_context.navigator->say((asks ? tr("Asked for %1; %2 not possible: %3") : tr("Delivered for %1; %2 not possible: %3")).arg(feed::countText(done), feed::countText(not_done), feed::said(why)), true);
+    if (left.payments > 0)
+        m_context.navigator->say((asks ? tr("Asked for %1; %2 not possible: %3") : tr("Delivered for %1; %2 not possible: %3")).arg(feed::countText(done), feed::countText(left.payments), left.why()), true);
     else if (asks)
         m_context.navigator->say(feed::counted(done, tr("Asked again for 1 payment."), tr("Asked again for %1 payments.")));
     else

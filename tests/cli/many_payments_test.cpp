@@ -55,6 +55,26 @@ class ManyPaymentsTest : public QObject {
     }
 
   private slots:
+    // The last line said "2 of 2 payments done", and the hint gave all three to Ben.
+    void whoever_is_left_out_is_named_at_the_end_with_number_and_reason() {
+        const Daemon daemon;
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        get_stuck(daemon, 5);
+        const auto rows =
+            daemon.json({"tx", "list", "--filter", still_stuck + " not party:Mara", "--limit", "3"}).json().value("transactions").toArray();
+        for (const int i : {0, 1, 2})
+            QCOMPARE(daemon.ctl({"tx", "claim", rows[i].toObject().value("xid").toString(), "--as", i < 2 ? "ben" : "cara"}).code, 0);
+        for (const char* order : {"retry", "claim", "release", "abort", "refuse", "deliver"}) {
+            const Answer told = daemon.ctl({"tx", order, "--filter", still_stuck, "--yes", "--reason", "T is away"});
+            const QStringList lines = QString(told.out).trimmed().split('\n');
+            const auto names_both = [](const QString& line) {
+                return line.contains("ben has claimed it (2)") && line.contains("cara has claimed it (1)");
+            };
+            QVERIFY2(told.code == 1 && names_both(lines.filter("Next for 3 payments left out").value(0)), told.text());
+            if (told.out.contains(" done")) QVERIFY2(lines.last().contains(" left out: ") && names_both(lines.last()), told.text());
+        }
+    }
+
     void one_summary_settles_what_is_safe_and_names_the_rest() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));

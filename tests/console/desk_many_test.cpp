@@ -100,6 +100,48 @@ class DeskManyTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(stuck(fed), std::size_t(0), 20'000);
     }
 
+    // "3 left out: Ben has claimed it", though Cara had one of them.
+    void each_order_for_many_says_how_many_it_left_out_for_which_reason() {
+        tests::FedCluster fed;
+        QVERIFY(fed.start());
+        QVERIFY(getStuck(fed, 5));
+        const auto payments = fed.feed().newest().open_transactions();
+        for (const std::size_t i : {0, 1, 2}) {
+            client::OrderRequest claim;
+            claim.xid = payments.at(i);
+            claim.action = client::Action::claim;
+            claim.actor = i < 2 ? "Ben" : "Cara";
+            claim.idempotency_key = feed::newKey();
+            QVERIFY(fed.cluster().client().order(claim).ok());
+            QTRY_COMPARE(fed.feed().view().find(claim.xid)->claimed_by, claim.actor);
+        }
+        desk::DeskPlace place(fed.context());
+        place.resize(1368, 828);
+        place.show();
+        place.activate();
+        fed.context().navigator->openCause(feed::keyOf(fed.feed().causes().at(0)));
+        const auto* advice = place.findChild<widgets::TextLabel*>(QStringLiteral("manyAdvice"));
+        QTRY_VERIFY2(advice->text().contains(QStringLiteral("3 are left out")), qPrintable(advice->text()));
+        const auto namesBoth = [](const QString& text) {
+            return text.contains(QStringLiteral("Ben has claimed it (2)")) && text.contains(QStringLiteral("Cara has claimed it (1)"));
+        };
+        const auto* result = place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"));
+        QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("manyClaim")), Qt::LeftButton);
+        QTRY_VERIFY_WITH_TIMEOUT(result->text().contains(QStringLiteral("2 of 5 done. 3 left out")), 20'000);
+        QVERIFY2(namesBoth(result->text()), qPrintable(result->text()));
+
+        // The buttons of a card, on Watch and on the Desk, and the same in Ctrl+K.
+        shell::ClusterCommands commands(fed.context(), nullptr);
+        QSignalSpy said(fed.context().navigator, &feed::Navigator::noticeRequested);
+        for (const char* command : {"cause.retry", "cause.deliver"}) {
+            said.clear();
+            QVERIFY(fed.context().commands->run(QLatin1String(command)));
+            QTRY_VERIFY_WITH_TIMEOUT(!said.isEmpty(), 20'000);
+            const QString text = said.last().at(0).toString();
+            QVERIFY2(text.contains(QStringLiteral("for 2; 3 not possible")) && namesBoth(text), qPrintable(text));
+        }
+    }
+
     void rows_chosen_with_shift_are_shown_together_and_one_row_alone() {
         tests::FedCluster fed;
         QVERIFY(fed.start());

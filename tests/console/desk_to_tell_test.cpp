@@ -14,6 +14,7 @@
 #include "events/told.h"
 #include "support/test_main.h"
 #include "theme/theme.h"
+#include "widgets/cells_model.h"
 #include "widgets/data_table.h"
 #include "widgets/segmented_control.h"
 
@@ -57,7 +58,8 @@ class DeskToTellTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(!fed.feed().newest().find(paid->xid)->open(), 15'000);
         place.activate();
         QTRY_COMPARE(whose->label(1), QStringLiteral("Mine 1"));  // also while all are listed
-        QVERIFY(!ended->isVisible());
+        whose->setCurrentIndex(2);
+        QTRY_VERIFY(!ended->isVisible());
         whose->setCurrentIndex(1);
         QTRY_VERIFY(ended->isVisible());
         QCOMPARE(table->model()->rowCount(), 1);
@@ -71,6 +73,36 @@ class DeskToTellTest : public QObject {
         QTest::mouseClick(told, Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(!ended->isVisible(), 10'000);
         QCOMPARE(whose->label(1), QStringLiteral("Mine"));
+    }
+
+    // Ben had gone home, and his customer stood in no list and in no number of anybody else.
+    void all_has_what_a_colleague_has_yet_to_tell() {
+        QSettings().clear();
+        tests::FedCluster fed;
+        QVERIFY(fed.start());
+        auto& client = fed.cluster().client();
+        const auto paid = client.submit(tests::story_payment("CALL-7"), std::nullopt, client::Wait::applied);
+        QVERIFY(paid.ok());
+        client::OrderRequest claim;
+        claim.xid = paid->xid;
+        claim.action = client::Action::claim;
+        claim.actor = "Ben";
+        claim.idempotency_key = "claim";
+        QVERIFY(client.order(claim).ok());
+        QTRY_COMPARE(fed.feed().view().to_tell().size(), std::size_t{1});
+        desk::DeskPlace place(fed.context());
+        place.resize(1224, 828);
+        place.show();
+        place.activate();
+        auto* whose = place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"));
+        const auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("toTellTable"));
+        QTRY_COMPARE(whose->label(0), QStringLiteral("All 1"));
+        QCOMPARE(whose->label(1), QStringLiteral("Mine"));
+        QCOMPARE(whose->label(2), QStringLiteral("Unclaimed"));
+        QTRY_VERIFY(table->isVisible());
+        QCOMPARE(qobject_cast<widgets::CellsModel*>(table->model())->row(0).cells.at(1).tail, QStringLiteral("Ben"));
+        whose->setCurrentIndex(2);
+        QTRY_VERIFY(!table->isVisible());
     }
 
     // Ana told them to wait for word, and had not claimed the payment: everybody's Desk has it, until somebody has called.
