@@ -55,7 +55,7 @@ FaultsPane::FaultsPane(const feed::Context& context, QWidget* parent) : Surface(
     connect(context.feed, &feed::Feed::timeChanged, this, [this, set] { set->setRemark(m_context.feed->isPast() ? tr("set in this cluster now") : tr("set in this cluster")); });
     m_clear = widgets::secondaryButton(tr("Take away"), set, true);
     m_clear->setObjectName(QStringLiteral("clearFault"));
-    auto* heal = m_heal = widgets::secondaryButton(tr("Heal all"), set, true);
+    auto* heal = m_heal = widgets::secondaryButton(tr("Take away all"), set, true);
     heal->setObjectName(QStringLiteral("healAll"));
     set->addRight(m_clear);
     set->addRight(heal);

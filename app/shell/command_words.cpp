@@ -57,6 +57,7 @@ constexpr CalledSo calledSo[] = {
     {"report.", "print pdf summary 打印 总结"},
     {"watch.rules", "alarm notification mail webhook 通知 邮件 警报"},
     {"rule.new", "alarm notification threshold 通知 阈值 警报"},
+    {"news.list", "hand-over handover notices notifications messages closed earlier 交接 消息"},
     {"log.audit", "history people orders 审计 历史"},
 };
 

@@ -57,7 +57,7 @@ KeysSheet::KeysSheet(bool singleKeys, bool databases, QWidget* parent) : QDialog
     right->addWidget(block(tr("Timeline and lists, while they have focus"), {{tr("j k"), tr("Rows")}, {tr(", ."), tr("Events")}, {tr("w s"), tr("Zoom")}, {tr("a d"), tr("Pan")}, {tr("f"), tr("Fit")},
                                                                             {tr("x"), tr("Axis: folded, order, clock")}, {tr("m"), tr("Mark")}, {tr("Enter"), tr("Open the timeline")}}, this));
     right->addWidget(block(tr("Desk"), {{tr("F6, Enter"), tr("From the list: the next step of this payment")}, {tr("Ctrl+Shift+K"), tr("Claim this payment, release it or take it over; claim all that are chosen")}}, this));
-    if (!databases) right->addWidget(block(tr("Lab"), {{tr("Ctrl+Shift+H"), tr("Heal all")}}, this));
+    if (!databases) right->addWidget(block(tr("Lab"), {{tr("Ctrl+Shift+H"), tr("Take away every fault")}}, this));
     left->addStretch();
     right->addStretch();
     columns->addLayout(left);

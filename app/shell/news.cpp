@@ -8,6 +8,7 @@
 #include <algorithm>
 
 #include "feed/wording.h"
+#include "shell/news_list.h"
 #include "shell/taken_over.h"
 #include "widgets/alert_bar.h"
 
@@ -15,7 +16,7 @@ namespace indoubt::console::shell {
 
 namespace {
 
-constexpr std::size_t lines_most = 2, kept_most = 1000;
+constexpr std::size_t lines_most = 2, kept_most = 1000, read_most = 100;
 constexpr int letters_most = 240;  // of a line: the payment has the whole remark
 constexpr const char* openKey = "Ctrl+Shift+N";
 
@@ -38,6 +39,23 @@ std::vector<base::Xid> paymentsIn(const QString& texts) {
     return payments;
 }
 
+std::vector<News::Line> linesAt(const QString& key) {
+    std::vector<News::Line> lines;
+    const QStringList kept = QSettings().value(key).toStringList();
+    for (const QString& one : kept)
+        if (auto payments = paymentsIn(one.section(u'\t', 1, 1)); !payments.empty())
+            lines.push_back({one.section(u'\t', 0, 0).toLongLong(), std::move(payments), one.section(u'\t', 2)});
+    return lines;
+}
+
+void keepAt(const QString& key, const std::vector<News::Line>& lines) {
+    QStringList texts;
+    for (const auto& line : lines) texts << QString::number(line.hlc) + u'\t' + textsOf(line.payments).join(u' ') + u'\t' + line.text;
+    QSettings().setValue(key, texts);
+}
+
+QString readKey(const QString& unreadKey) { return QStringLiteral("read/") + unreadKey.section(u'/', 1); }
+
 }  // namespace
 
 News::News(const feed::Context& context, QWidget* host)
@@ -55,13 +73,20 @@ News::News(const feed::Context& context, QWidget* host)
         look();
         if (!m_key.isEmpty()) recall(m_cluster);  // the cluster may be away: nobody reads another one's news meanwhile
     });
-    connect(m_notice, &widgets::Notice::actionTriggered, this, &News::open);
+    connect(m_notice, &widgets::Notice::actionTriggered, this, [this] { open(); });
     connect(m_notice, &widgets::Notice::dismissed, this, &News::close);
     connect(m_escape, &QShortcut::activated, this, &News::close);  // while it is visible
     context.commands->add(
         this, {QStringLiteral("news.open"), tr("Open the payment that the news is about"), tr("taken over, settled, or to be approved"),
                QLatin1String(openKey), theme::Glyph::Bell, [this] { open(); },
                [this] { return unread().empty() && m_awaited.empty() ? tr("there is no news") : QString(); }});
+    context.commands->add(this, {QStringLiteral("news.list"),
+                                 tr("News for you, also what you have closed"),
+                                 tr("hand-overs, take-overs, answers"),
+                                 {},
+                                 theme::Glyph::Bell,
+                                 [this] { list(); },
+                                 [this] { return all().empty() ? tr("there is no news") : QString(); }});
 }
 
 void News::setAwaited(std::vector<Line> lines) {
@@ -92,7 +117,8 @@ std::vector<News::Line> News::unread() const {
 
 void News::read(const Line& line) {
     if (std::find(m_awaited.begin(), m_awaited.end(), line) != m_awaited.end()) m_readOnce.emplace(line.payments.front(), line.hlc);
-    std::erase(m_lines, line);
+    if (std::erase(m_lines, line) > 0 && std::find(m_read.begin(), m_read.end(), line) == m_read.end()) m_read.insert(m_read.begin(), line);
+    if (m_read.size() > read_most) m_read.pop_back();
     keep();
 }
 
@@ -120,19 +146,15 @@ void News::recall(std::uint32_t cluster) {
     }
     m_key = key;
     m_cluster = cluster;
-    m_lines.clear();
-    const QStringList kept = QSettings().value(m_key).toStringList();
-    for (const QString& one : kept)
-        if (auto payments = paymentsIn(one.section(u'\t', 1, 1)); !payments.empty())
-            m_lines.push_back({one.section(u'\t', 0, 0).toLongLong(), std::move(payments), one.section(u'\t', 2)});
+    m_lines = linesAt(m_key);
+    m_read = linesAt(readKey(m_key));
     show();
 }
 
 void News::keep() const {
     if (m_key.isEmpty()) return;
-    QStringList lines;
-    for (const Line& line : m_lines) lines << QString::number(line.hlc) + u'\t' + textsOf(line.payments).join(u' ') + u'\t' + line.text;
-    QSettings().setValue(m_key, lines);
+    keepAt(m_key, m_lines);
+    keepAt(readKey(m_key), m_read);
 }
 
 void News::standIn(QWidget* room) {
@@ -158,6 +180,7 @@ void News::close() {
 }
 
 void News::show() {
+    emit anyChanged(!m_lines.empty() || !m_read.empty() || !m_awaited.empty());
     const std::vector<Line> lines = unread();
     if (lines.empty() || m_closed) return m_notice->hide();
     m_shown = lines.size() <= lines_most ? lines.size() : lines_most - 1;
@@ -178,12 +201,35 @@ void News::open() {
     std::vector<Line> lines = unread();
     if (lines.empty()) lines = m_awaited;  // they have been read, and wait for an answer still
     if (lines.empty()) return;
-    read(lines.front());
     m_closed = false;
+    open(lines.front());
+}
+
+void News::open(const Line& line) {
+    read(line);
     show();
-    if (lines.front().payments.size() > 1) return emit togetherRequested(lines.front().payments);
-    const base::Xid& xid = lines.front().payments.front();
+    if (line.payments.size() > 1) return emit togetherRequested(line.payments);
+    const base::Xid& xid = line.payments.front();
     m_context.navigator->openPayment(m_context.feed->newest().find(xid) ? QStringLiteral("desk") : QStringLiteral("timeline"), xid);
+}
+
+std::vector<News::Line> News::all() const {
+    std::vector<Line> lines = m_awaited;
+    for (const auto* some : {&m_lines, &m_read}) lines.insert(lines.end(), some->begin(), some->end());
+    std::stable_sort(lines.begin(), lines.end(), [](const Line& a, const Line& b) { return a.hlc > b.hlc; });
+    return lines;
+}
+
+void News::list() {
+    const std::vector<Line> lines = all();
+    QStringList texts;
+    for (const Line& line : lines)
+        texts << feed::momentText(line.hlc, m_context.feed->liveHlc(), m_context.session->zone(), feed::Precision::Minutes) +
+                     QStringLiteral("  ") + line.text;
+    auto* dialog = new NewsList(texts, m_notice->window());
+    connect(this, &QObject::destroyed, dialog, &QDialog::reject);
+    connect(dialog, &NewsList::chosen, this, [this, lines](int row) { open(lines[static_cast<std::size_t>(row)]); });
+    dialog->open();
 }
 
 }  // namespace indoubt::console::shell

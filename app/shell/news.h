@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What somebody has to know about a payment, a few lines at the window's foot below every place, until they have read it: a colleague took
 // it over, or what they waited for has ended. It takes no focus, and it is there again after a new start: each person has their own of each
-// cluster, the latest thousand. What waits for their answer stands there for as long as it does so, or until they have read it. GUI thread.
+// cluster, the latest thousand. What waits for their answer stands there for as long as it does so, or until they have read it. The last
+// hundred that they have read are kept, too, and a list shows them. GUI thread.
 #pragma once
 #include <QObject>
 #include <set>
@@ -36,6 +37,7 @@ class News : public QObject {
 
   signals:
     void togetherRequested(const std::vector<indoubt::base::Xid>& payments);
+    void anyChanged(bool any);  // whether the list has something
 
   protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -48,10 +50,14 @@ class News : public QObject {
     void keep() const;
     void show();
     void open();
+    void open(const Line& line);
+    std::vector<Line> all() const;  // read or not, the newest first
+    void list();
 
     feed::Context m_context;
     widgets::Notice* m_notice;
     std::vector<Line> m_lines;                                // that have happened, the newest first
+    std::vector<Line> m_read;                                 // the same, once they are read
     std::vector<Line> m_awaited;                              // that wait for an answer
     std::set<std::pair<base::Xid, std::int64_t>> m_readOnce;  // of those, since the start
     std::size_t m_shown = 0;

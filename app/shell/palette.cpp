@@ -109,7 +109,7 @@ void PaymentProvider::choose(const QString& id) {
     if (!xid.ok()) return;
     // What needs a person wants the Desk; what is settled wants to be looked at.
     const auto t = m_context.feed->view().find(*xid);
-    const bool person = t && (t->stuck(m_context.feed->nowHlc()) || t->state == view::PaymentState::blocked || t->forced_open() || t->damage_open());
+    const bool person = t && (m_atDesk || t->stuck(m_context.feed->nowHlc()) || t->state == view::PaymentState::blocked || t->forced_open() || t->damage_open());
     m_context.navigator->openPayment(person ? QStringLiteral("desk") : QStringLiteral("timeline"), *xid);
 }
 

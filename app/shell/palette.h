@@ -26,6 +26,7 @@ class PaymentProvider : public QObject, public widgets::PaletteProvider {
     QList<widgets::PaletteItem> search(const QString& query) override;
     bool ranked() const override { return true; }
     void choose(const QString& id) override;
+    void setAtDesk(bool atDesk) { m_atDesk = atDesk; }  // whoever searches there stays there
 
   signals:
     void changed();
@@ -40,6 +41,7 @@ class PaymentProvider : public QObject, public widgets::PaletteProvider {
     void begin(const QString& text);
     void take(const Found& found);
     feed::Context m_context;
+    bool m_atDesk = false;
     QString m_wanted;
     std::stop_source m_scan;
     Found m_here;

@@ -12,6 +12,8 @@
 #include "shell/first_run.h"
 #include "shell/keys_sheet.h"
 #include "shell/main_window.h"
+#include "shell/news.h"
+#include "shell/palette.h"
 #include "shell/people_dialog.h"
 #include "shell/place_stack.h"
 #include "shell/time_jump.h"
@@ -32,6 +34,7 @@ constexpr const char* themeNames[] = {"system", "light", "dark"};
 }  // namespace
 
 void MainWindow::addCommands() {
+    connect(m_places, &PlaceStack::currentChangedTo, m_payments.get(), [this](const QString& id) { m_payments->setAtDesk(id == QLatin1String("desk")); });
     auto& commands = m_parts->commands;
     const auto live = [this] { return m_live ? QString() : tr("no cluster"); };
     const auto act = [this, live] { return m_live ? feed::insideSentence(m_parts->session.whyNot(&view::Person::act)) : live(); };
@@ -111,7 +114,7 @@ void MainWindow::addShortcuts() {
     key(QKeySequence(QStringLiteral("Ctrl+Shift+H")), command("fault.clear"));
     key(QKeySequence(QStringLiteral("Ctrl+Shift+N")), [this] {
         if (m_parts->commands.run(QStringLiteral("news.open"))) m_places->goToNextStep();  // of the payment that the news is about
-        else m_parts->navigator.run(QStringLiteral("news.open"));  // it says why not
+        else m_parts->navigator.run(QStringLiteral("news.list"));  // all is read; or it says that there is none
     }, Qt::ApplicationShortcut);
     key(QKeySequence(QStringLiteral("Ctrl+Shift+K")), [this] {
         if (desk::areTogether(context())) return m_parts->navigator.run(QStringLiteral("many.claim"));
@@ -205,6 +208,9 @@ void MainWindow::addPersonMenu() {
         }
     });
     m_band->setPersonMenu(menu);
+    auto* news = m_front->findChild<News*>();  // its bell stands beside the name
+    connect(news, &News::anyChanged, m_band, &widgets::EnvironmentBand::setNewsVisible);
+    connect(m_band, &widgets::EnvironmentBand::newsRequested, news, [this] { m_parts->navigator.run(QStringLiteral("news.list")); });
 }
 
 }  // namespace indoubt::console::shell

@@ -7,6 +7,7 @@
 #include <QPainter>
 #include <QPainterPath>
 #include <QPushButton>
+#include <climits>
 
 #include "theme/fonts.h"
 #include "theme/glyphs.h"
@@ -71,6 +72,8 @@ class SearchButton : public QAbstractButton {
 
 namespace {
 
+constexpr int narrow_band = 900;  // below it the search and the role make room for who does not answer
+
 QFont plateFont() {
     QFont f = theme::font(TextRole::Caps);
     f.setPixelSize(12);
@@ -118,7 +121,25 @@ class PersonButton : public QPushButton {
     }
 
   private:
-    QString roleText() const { return role.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(role); }
+    QString roleText() const { return role.isEmpty() || m_band->width() < narrow_band ? QString() : QStringLiteral(" (%1)").arg(role); }
+    EnvironmentBand* m_band;
+};
+
+class BellButton : public QPushButton {
+  public:
+    explicit BellButton(EnvironmentBand* band) : QPushButton(band), m_band(band) {
+        setObjectName(QStringLiteral("band.news"));
+        theme::setButtonKind(this, theme::ButtonKind::Quiet);
+    }
+
+  protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter p(this);
+        const theme::Tokens& t = theme::tokensOf(this);
+        theme::paintGlyph(p, theme::Glyph::Bell, QRectF(4, 4, 16, 16), t, t.band(m_band->environment()).text);
+    }
+
+  private:
     EnvironmentBand* m_band;
 };
 
@@ -137,12 +158,21 @@ void stripes(QPainter& p, const QRectF& box, const QColor& colour) {
 
 }  // namespace
 
-EnvironmentBand::EnvironmentBand(QWidget* parent) : QWidget(parent), m_search(new SearchButton(this)), m_person(new PersonButton(this)) {
+EnvironmentBand::EnvironmentBand(QWidget* parent) : QWidget(parent), m_search(new SearchButton(this)), m_news(new BellButton(this)), m_person(new PersonButton(this)) {
     setFixedHeight(theme::grid::band);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     connect(m_search, &QAbstractButton::clicked, this, [this] { emit searchRequested({}); });
     connect(m_search, &SearchButton::typed, this, &EnvironmentBand::searchRequested);
+    connect(m_news, &QAbstractButton::clicked, this, &EnvironmentBand::newsRequested);
+    m_news->setAccessibleName(tr("News for you, also what you have closed"));
+    m_news->setToolTip(m_news->accessibleName());
+    m_news->hide();
     m_person->hide();
+}
+
+void EnvironmentBand::setNewsVisible(bool visible) {
+    m_news->setVisible(visible);
+    update();
 }
 
 QString EnvironmentBand::environmentWord(Environment environment) {
@@ -223,11 +253,13 @@ QSize EnvironmentBand::sizeHint() const { return {853, theme::grid::band}; }
 int EnvironmentBand::rightInset() const { return m_environment == Environment::Drill && m_unknown.isEmpty() ? 104 : 8; }
 
 void EnvironmentBand::place() {
-    const int width = std::clamp(this->width() * 440 / 1440, 200, 560);
-    const int x = (this->width() - width) / 2;
+    const bool narrow = this->width() < narrow_band;
+    const int width = narrow ? 200 : std::clamp(this->width() * 440 / 1440, 200, 560);
+    const int x = std::min((this->width() - width) / 2, narrow ? 232 : INT_MAX);
     m_search->setGeometry(x, 4, width, 24);
     const int person = m_person->sizeHint().width();
     m_person->setGeometry(this->width() - person - rightInset(), 4, person, 24);
+    m_news->setGeometry(m_person->x() - 28, 4, 24, 24);
 }
 
 void EnvironmentBand::resizeEvent(QResizeEvent*) { place(); }
@@ -257,7 +289,7 @@ void EnvironmentBand::paintEvent(QPaintEvent*) {
     if (room.width() > 24)
         p.drawText(room, Qt::AlignVCenter | Qt::AlignLeft, QFontMetrics(p.font()).elidedText(m_detail, Qt::ElideRight, room.width()));
 
-    const int right = m_person->isVisibleTo(this) ? m_person->x() - 12 : width() - rightInset() - 4;
+    const int right = m_news->isVisibleTo(this) ? m_news->x() - 8 : m_person->isVisibleTo(this) ? m_person->x() - 12 : width() - rightInset() - 4;
     QRect notice(m_search->geometry().right() + 12, 0, right - m_search->geometry().right() - 12, height() - line);
     p.drawText(notice, Qt::AlignVCenter | Qt::AlignRight, QFontMetrics(p.font()).elidedText(m_notice, Qt::ElideRight, notice.width()));
 }

@@ -597,6 +597,28 @@
         <source>Ended both ways since %1</source>
         <translation>自 %1 起结局相反</translation>
     </message>
+    <message>
+        <source>Somebody else has claimed it.</source>
+        <translation>它已被他人认领。</translation>
+    </message>
+    <message>
+        <source>Others have claimed %1 of them.</source>
+        <translation>其中 %1 笔已被他人认领。</translation>
+    </message>
+    <message>
+        <source>an unknown time</source>
+        <comment>since</comment>
+        <translation>未知时间</translation>
+    </message>
+    <message>
+        <source>%1 or earlier</source>
+        <comment>a time</comment>
+        <translation>%1 或更早</translation>
+    </message>
+    <message>
+        <source>not known since when</source>
+        <translation>起始时间未知</translation>
+    </message>
 </context>
 <context>
     <name>CsvFile</name>
@@ -6099,6 +6121,23 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::feed::ManyOrders</name>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a reason, for how many</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>other reasons</source>
+        <translation>其他原因</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <comment>between reasons</comment>
+        <translation>；</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::feed::OlderPayments</name>
     <message>
         <source>the logs could not be searched: %1</source>
@@ -6527,10 +6566,6 @@ The history goes back to %1.</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>Heal all</source>
-        <translation>全部修复</translation>
-    </message>
-    <message>
         <source>Ctrl+Shift+H: takes every fault away; held messages go on</source>
         <translation>Ctrl+Shift+H：取消所有故障；被扣住的报文继续</translation>
     </message>
@@ -6678,6 +6713,10 @@ The history goes back to %1.</source>
     <message>
         <source>Not known yet: the cluster is asked.</source>
         <translation>尚不可知：正在询问集群。</translation>
+    </message>
+    <message>
+        <source>Take away all</source>
+        <translation>全部取消</translation>
     </message>
 </context>
 <context>
@@ -10168,10 +10207,6 @@ It is kept in the memory of this window alone.</source>
         <translation>Ctrl+Shift+H</translation>
     </message>
     <message>
-        <source>Heal all</source>
-        <translation>全部修复</translation>
-    </message>
-    <message>
         <source>Single letters work while the timeline or a list has focus</source>
         <translation>时间线或列表拥有焦点时，单字母快捷键有效</translation>
     </message>
@@ -10246,6 +10281,10 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>Watch, Desk, Timeline, Log</source>
         <translation>监控、处置台、时间线、日志</translation>
+    </message>
+    <message>
+        <source>Take away every fault</source>
+        <translation>取消所有故障</translation>
     </message>
 </context>
 <context>
@@ -11024,6 +11063,29 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>taken over, settled, or to be approved</source>
         <translation>已被接手、已了结或待批准</translation>
+    </message>
+    <message>
+        <source>News for you, also what you have closed</source>
+        <translation>给你的消息，包括已关闭的</translation>
+    </message>
+    <message>
+        <source>hand-overs, take-overs, answers</source>
+        <translation>交接、接手、答复</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::NewsList</name>
+    <message>
+        <source>News for you</source>
+        <translation>给你的消息</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Show it</source>
+        <translation>查看</translation>
     </message>
 </context>
 <context>
@@ -13788,6 +13850,13 @@ It is kept in the memory of this window alone.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::widgets::AimGuard</name>
+    <message>
+        <source>Nothing was ordered: this button came under the pointer after you had aimed. Click again if you mean it.</source>
+        <translation>未下达任何指令：这个按钮是在你指向之后才移到指针下的。如确需执行，请再点一次。</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::widgets::AlertBar</name>
     <message>
         <source>Acknowledge</source>
@@ -13927,6 +13996,10 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>Person: %1, %2</source>
         <translation>人员：%1，%2</translation>
+    </message>
+    <message>
+        <source>News for you, also what you have closed</source>
+        <translation>给你的消息，包括已关闭的</translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
 // Who loses a payment to a colleague is told at once, wherever they are, and still after lunch.
+#include <QListWidget>
 #include <QPointer>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -174,6 +175,69 @@ class ShellNewsTest : public QObject {
             if (button->accessibleName() == QStringLiteral("Dismiss")) QTest::mouseClick(button, Qt::LeftButton);
         QVERIFY(!news->isVisible());
         QVERIFY(!console.context().commands->run(QStringLiteral("news.open")));
+    }
+
+    void what_was_closed_is_found_again_by_the_bell_and_by_its_name() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(!console.find<QAbstractButton>(QStringLiteral("band.news")));  // there has been none
+        const auto paid = console.client().submit(tests::story_payment("NEWS-5"), std::nullopt, client::Wait::applied);
+        QVERIFY(paid.ok() && console.until(paid->xid, [](const view::Transaction& t) { return !t.open(); }));
+        const QString text = QStringLiteral("Ben Roth has released NEWS-5 and names you: <b>Ana</b> calls her");
+        console.context().navigator->tell(text, paid->xid);
+        QTRY_VERIFY(console.find<Notice>(QStringLiteral("news")));
+        console.keys(Qt::Key_Escape, {});
+        QVERIFY(!console.find<Notice>(QStringLiteral("news")));
+
+        // All parts of the window are built anew, as at a new start.
+        console.window().speak(console::shell::Language::Chinese);
+        console.window().speak(console::shell::Language::English);
+        QVERIFY(console.untilLive());
+        console.go(5);
+        console.context().selection->clear();
+        const auto list = [&] { return console.find<QListWidget>(QStringLiteral("newsList")); };
+        QVERIFY(console.press(QStringLiteral("band.news")));
+        QTRY_VERIFY(list() && list()->count() == 1);
+        QVERIFY2(list()->item(0)->text().endsWith(text), qPrintable(list()->item(0)->text()));
+        QTest::keyClick(list(), Qt::Key_Return);
+        QTRY_VERIFY(!list() && console.find<QWidget>(QStringLiteral("casePane")));
+        QCOMPARE(console.context().selection->xid(), paid->xid);
+
+        console.keys(Qt::Key_N, Qt::ControlModifier | Qt::ShiftModifier);  // nothing is unread
+        QTRY_VERIFY(list());
+        QTest::keyClick(list(), Qt::Key_Escape);
+        QTRY_VERIFY(!list());
+        console.keys(Qt::Key_K, Qt::ControlModifier);
+        QTRY_VERIFY(qobject_cast<QLineEdit*>(QApplication::focusWidget()));
+        QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("hand-over"));
+        QTest::qWait(500);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        QTRY_VERIFY(list());
+        QTest::keyClick(list(), Qt::Key_Escape);
+
+        // It is hers alone.
+        console.context().session->setPerson(QStringLiteral("Cara Lind"), console::feed::Role::Owner);
+        QTRY_VERIFY(!console.find<QAbstractButton>(QStringLiteral("band.news")));
+    }
+
+    // Whoever has a customer on the phone needs the words for them, and those are on the Desk.
+    void a_search_at_the_desk_for_what_is_over_stays_there() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        const auto paid = console.client().submit(tests::story_payment("OVER-7"), std::nullopt, client::Wait::applied);
+        QVERIFY(paid.ok() && console.until(paid->xid, [](const view::Transaction& t) { return !t.open(); }));
+        for (const auto& [from, to] : {std::pair{2, "desk"}, {5, "timeline"}}) {
+            console.go(from);
+            console.context().selection->clear();
+            console.keys(Qt::Key_K, Qt::ControlModifier);
+            QTRY_VERIFY(qobject_cast<QLineEdit*>(QApplication::focusWidget()));
+            QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("OVER-7"));
+            QTest::qWait(500);
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+            QTRY_COMPARE(console.context().selection->xid(), paid->xid);
+            QCOMPARE(console.window().findChild<console::shell::PlaceStack*>()->current(), QLatin1String(to));
+        }
     }
 
     void much_news_takes_two_lines_covers_nothing_and_goes_with_escape() {
