@@ -199,6 +199,8 @@ QWidget* LogPane::buildFilterRow() {
     m_counts = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, row);
     m_counts->setObjectName(QStringLiteral("logCounts"));
     layout->addWidget(m_counts);
+    row->setProperty("hasCounts", true);
+    row->installEventFilter(this);
     connect(m_field, &widgets::FilterField::filterChanged, this, [this](const QString& text) {
         if (text.trimmed() == m_text.trimmed()) return;
         m_text = text;

@@ -247,6 +247,11 @@ bool LogPane::nextOfPayment(int direction) {
 }
 
 bool LogPane::eventFilter(QObject* watched, QEvent* event) {
+    if (event->type() == QEvent::Resize && watched->property("hasCounts").toBool()) {
+        const bool half = width() < 880;  // of a screen: two lines then
+        m_counts->setWordWrap(half);
+        m_counts->setMinimumWidth(half ? 250 : 0);
+    }
     if (watched == m_table && event->type() == QEvent::Resize) {
         // In a small window the words keep their room; the detail below has both of these.
         const bool small = m_table->width() < 1060;

@@ -16,6 +16,7 @@ namespace indoubt::console::log {
 
 LogPlace::LogPlace(const feed::Context& context, QWidget* parent) : Place(context, parent), m_stack(new QStackedWidget(this)) {
     setObjectName(QStringLiteral("logPlace"));
+    setProperty("leastWidth", 620);  // half of a screen
     m_events = new LogPane(context, this);
     m_audit = new AuditPage(context, this);
     auto* head = new widgets::PaneHead(tr("Log"), this);

@@ -83,6 +83,7 @@ Cost costOf(const view::TimelineModel& model) {
 
 TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Place(context, parent) {
     setObjectName(QStringLiteral("timelinePane"));
+    setProperty("leastWidth", 636);  // half of a screen
     m_head = new PaymentHead(this);
     m_invariants = new feed::PaymentInvariants(context, this);
     m_badge = new feed::InvariantsBadge(context, m_invariants, this);
@@ -193,6 +194,7 @@ QWidget* TimelinePane::buildBelow() {
     });
     auto* events = new widgets::Pane(tr("Events"), m_table, this);
     m_tableHead = events->head();
+    events->setMinimumWidth(360);  // in a narrow window the detail gives way
     m_tableHead->setRemark(tr("in causal order"));
 
     m_inspector = new log::EventInspector(false, this);

@@ -291,6 +291,7 @@ void PaymentsPane::showColumns() {
 void PaymentsPane::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     m_field->setFixedWidth(std::clamp(event->size().width() - 680, 320, 560));
+    for (auto* chip : std::as_const(m_chips)) chip->setVisible(event->size().width() >= 880);  // in half of a screen they would cover the field
     m_field->parentWidget()->layout()->activate();
     if (m_empty->isVisible()) showEmpty();
     lookOn();

@@ -31,11 +31,13 @@
 namespace indoubt::console::watch {
 
 namespace {
+constexpr int half_least = 648, charts_from = 900;  // in between the charts give way to causes and nodes
 constexpr int top_height = 300, top_least = 240, causes_width = 320, causes_width_small = 296, map_width = 328, map_width_small = 300;
 }
 
 WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, pay::FileRun* file) : Place(context, parent), m_file(file) {
     setObjectName(QStringLiteral("watchPlace"));
+    setProperty("leastWidth", half_least);
     m_alert = new widgets::AlertBar(this);
     m_alert->setObjectName(QStringLiteral("alertBar"));
     m_alert->setCalm({});
@@ -84,6 +86,7 @@ WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, pay::FileR
     addRules();
     connect(m_pages, &widgets::SegmentedControl::currentChanged, this, [this](int page) {
         m_stack->setCurrentIndex(page);
+        setProperty("leastWidth", page == Payments ? half_least : 0);
         activate();
     });
 
@@ -199,7 +202,7 @@ void WatchPlace::showAlert() {
         told += u' ' + (open.size() == 2 ? tr("Also: %1.").arg(also) : tr("Also: %1, and %2 more.").arg(also, QString::number(open.size() - 2)));
     }
     const QString strong = feed().outOfTouch() ? tr("As of %1: %2").arg(time(now), words.sentence) : feed().isPast() ? tr("Now: %1").arg(words.sentence) : words.sentence;
-    const QString raised = time(alerted->since_hlc);
+    const QString raised = feed::beginText(view.begin_of(*alerted), time(alerted->since_hlc));
     m_alert->setText(strong, told, count == 0 ? tr("raised %1").arg(raised) : tr("one alert for %1, raised %2").arg(feed::counted(count, tr("1 payment"), tr("%1 payments")), raised),
                      words.glyph == theme::Glyph::Crash ? theme::Glyph::Blocked : words.glyph);
 }
@@ -232,7 +235,9 @@ void WatchPlace::resizeEvent(QResizeEvent* event) {
     Place::resizeEvent(event);
     const int width = event->size().width();
     m_cluster->setFixedWidth(width >= 1360 ? map_width : map_width_small);
-    m_causes->setFixedWidth(width >= 1240 ? causes_width : causes_width_small);
+    const bool charts = width >= charts_from;
+    m_flow->setVisible(charts);
+    m_causes->setFixedWidth(!charts ? std::max(causes_width_small, width - map_width_small - 2) : width >= 1240 ? causes_width : causes_width_small);
     m_flow->parentWidget()->layout()->activate();  // now: the next turn of the event loop comes after the picture
 }
 

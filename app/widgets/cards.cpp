@@ -136,6 +136,8 @@ void CauseCard::showBest() {
 QPushButton* CauseCard::addAction(const QString& label, bool primary) {
     QPushButton* button = primary ? primaryButton(label) : secondaryButton(label);
     m_actions->insertWidget(m_actions->count() - 1, button);
+    // Where three are too wide they give up some of their padding. Else the card counts the lines of its words for a width that it has not.
+    button->setMinimumWidth(button->sizeHint().width() - 14);
     button->show();  // counts in the card's height at once, not with the next turn of the event loop
     return button;
 }

@@ -2,6 +2,7 @@
 // The badge: what the checkers say of live payments. Never a false alarm, whatever the cluster goes through and however little of it is
 // traced; a real break by name, and the way to it.
 #include <QLabel>
+#include <QPushButton>
 #include <QSignalSpy>
 #include <QtTest>
 #include <ctime>
@@ -9,6 +10,7 @@
 #include "console/broken_life.h"
 #include "console/desk_cases.h"
 #include "console/feed_support.h"
+#include "console/painted_text.h"
 #include "console/timeline_scenes.h"
 #include "feed/invariants_badge.h"
 #include "feed/invariants_sheet.h"
@@ -171,6 +173,40 @@ class FeedInvariantsTest : public QObject {
         QCOMPARE(opened.size() + log.size(), 1);
         QCOMPARE(context.selection->event(), *all.verdict().summary.first.event);
         if (opened.size() == 1) QCOMPARE(opened.front().at(0).toString(), QStringLiteral("timeline"));
+    }
+
+    void what_is_broken_covers_nothing_in_the_head_of_a_payment_at_any_width() {
+        struct Told : feed::Invariants {
+            explicit Told(std::string_view name) {
+                m_verdict.results.resize(1);
+                m_verdict.payments = 1;
+                m_verdict.summary.broken = 3;
+                m_verdict.summary.first.name = name;
+            }
+        };
+        tests::Surroundings around;
+        for (const auto name : checks::check_names()) {
+            Told told(name);
+            QWidget window;
+            window.resize(1400, 64);
+            timeline::PaymentHead head(&window);
+            auto* badge = new feed::InvariantsBadge(around.context(), &told, &head);
+            head.setInvariants(badge);
+            head.addRight(new QPushButton(QStringLiteral("Report")));
+            head.setText({QStringLiteral("REFUND-1993-31G"), QStringLiteral("12,000.00"), QStringLiteral("EUR"),
+                          QStringLiteral("Mara Lindholm → Velo Atelier"), theme::PaymentState::Blocked, QStringLiteral("1 min 41 s"), 2,
+                          QStringLiteral("120.00 = 119.40 shop + 0.60 fee"), QStringLiteral("7f3a..b6d0"), QStringLiteral("presumed abort")});
+            window.show();
+            for (int width = 560; width <= 1400; width += 24) {  // the narrowest window leaves 584
+                head.resize(width, head.height());
+                const QByteArray at = QByteArray::fromStdString(std::string(name)) + " at " + QByteArray::number(width);
+                QVERIFY2(badge->isVisible() && head.rect().contains(badge->geometry()), at);
+                QVERIFY2(badge->width() >= badge->sizeHint().width(), at);
+                for (const auto* other : head.findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
+                    QVERIFY2(other == badge || !other->isVisible() || !other->geometry().intersects(badge->geometry()), at);
+                QCOMPARE(tests::spoiltTexts(head), QStringList());
+            }
+        }
     }
 
     void the_list_tells_all_of_them() {

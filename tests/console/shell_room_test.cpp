@@ -41,7 +41,8 @@ struct RoomSize {
 constexpr RoomSize roomSizes[] = {
     {"1440 x 900", {1440, 900}},         {"1280 x 720", {1280, 720}},
     {"1280 x 720 at 1.25", {1024, 560}}, {"1440 x 900 at 2 as it opens", {1035, 612}},  // what fitZoom() leaves, without frame and title
-    {"half of 1440 x 900", {720, 860}},  {"1440 x 900 at 2", {720, 430}}};
+    {"half of 1440 x 900", {720, 860}},  {"1440 x 900 at 2", {720, 430}},
+    {"half of 1280 x 720", {640, 680}}};
 
 // Whether a cell is read at a glance, and half of it may mean something else: a state, a time, an age, an amount, a usual reference.
 bool mustBeWhole(const QModelIndex& index) {
@@ -182,6 +183,29 @@ class ShellRoomTest : public QObject {
         console.window().speak(Language::English);
         for (const auto& one : wrong) qWarning("%s", qPrintable(one));  // a single message would be cut off itself
         QCOMPARE(wrong.size(), 0);
+    }
+
+    // A third of each place lay behind the window's edge, with the alert's buttons and what was broken, and the band said "C, T do n...".
+    void half_of_a_screen_has_all_of_watch_timeline_and_log() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        const auto stuck = manyStuck(console);
+        QVERIFY(stuck);
+        console.context().navigator->tell(QStringLiteral("So the band has its bell."), *stuck);
+        console.window().resize(720, 860);
+        for (const char* place : {"watch", "timeline", "log"}) {
+            console.context().navigator->openPayment(QLatin1String(place), *stuck);
+            const auto* room = console.find<QScrollArea>(QStringLiteral("placesRoom"));
+            QTRY_VERIFY2(room->horizontalScrollBar()->maximum() == 0, place);
+        }
+        console.context().navigator->open(QStringLiteral("timeline"));
+        QTRY_VERIFY(console.find<DataTable>(QStringLiteral("timelineEvents"))->width() >= 340);
+        const auto saysWho = [&] {
+            const auto texts = tests::paintedTexts(console.window());
+            return std::any_of(texts.begin(), texts.end(),
+                               [](const auto& one) { return one.text.endsWith(QStringLiteral("do not answer")); });
+        };
+        QTRY_VERIFY(saysWho());
     }
 
     // One row of the queue was left, below causes and queues that were empty.

@@ -189,6 +189,28 @@ class WatchCausesTest : public QObject {
         }
     }
 
+    // Three buttons were wider than the narrow pane, and the card had the height of a wider one.
+    void a_card_with_three_buttons_is_not_crushed_in_a_narrow_window() {
+        Script s = longCause(false);
+        s.note(EventKind::fault_on, s.T, {}, rule("drop COMMIT from T to B always"));
+        s.decide_commit(s.xid(1));
+        for (const auto node : {s.A, s.C})
+            s.take_commit(s.xid(1), s.payment("INV-1"), node, s.send_decision(s.xid(1), node, events::MessageKind::commit));
+        s.crash(s.T);
+        s.suspend(s.C);
+        s.wait_ns(3 * second);
+        for (const int width : {620, 648, 952, 1208}) {
+            const Open watch(s, {width, 788});
+            QTRY_COMPARE(watch.buttons().size(), 3);
+            QTest::qWait(50);
+            for (const auto* words : watch.pane->findChildren<QLabel*>())
+                if (words->isVisible() && words->hasHeightForWidth())
+                    QVERIFY2(words->height() + 1 >= words->heightForWidth(words->width()), qPrintable(words->text()));
+            for (const auto* button : watch.card()->findChildren<QAbstractButton*>())
+                QVERIFY(!button->isVisible() || watch.card()->rect().contains(button->geometry()));
+        }
+    }
+
     // Without a cause no words wrap; the pane is as low as this for a moment whenever another page is in front.
     void a_pane_without_room_or_causes_asks_for_no_negative_height() {
         QTest::failOnWarning(QRegularExpression(QStringLiteral("Negative sizes")));
