@@ -41,7 +41,7 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
     if (cause.over()) return "none: it goes from this list at " + local_time(cause.leaves_hlc);
     if (view::settles_itself(cause.node)) return "none: leave it alone";
     const auto fault = view::fault_behind(view, cause);
-    const std::string heal = fault ? "indoubtctl fault clear (a fault is on: " + fault->rule + ")" : std::string();
+    std::string heal = fault ? "indoubtctl fault clear (a fault is on: " + fault->rule + ")" : std::string();
     const bool away = cause.mended_hlc == 0 && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended);
     if (fault && !away) return heal;
     if (const std::size_t votes = view::still_collected(view, cause); votes > 0) {

@@ -188,9 +188,9 @@ void AdvicePane::addCommands() {
             const auto& view = m_context.feed->view();
             const auto transaction = view.find(m_context.selection->xid());
             if (!transaction) return tr("no payment is selected");
-            if (const QString several = whyNotOne(m_context); !several.isEmpty()) return several;
+            if (QString several = whyNotOne(m_context); !several.isEmpty()) return several;
             if (!transaction->open()) return tr("its outcome is known");
-            if (const QString off = feed::whyNotNow(m_context); !off.isEmpty()) return off;
+            if (QString off = feed::whyNotNow(m_context); !off.isEmpty()) return off;
             return feed::insideSentence(whyNotForce(*transaction, feed::advise(view, *transaction).verdict));
         });
 }
