@@ -35,6 +35,12 @@ std::string besides(const view::View& view, const view::Cause& cause) {
                        fmt::join(others.names, ", "));
 }
 
+std::string begin_text(const view::View& view, const view::Cause& cause) {
+    const view::CauseBegin begin = view.begin_of(cause);
+    if (begin == view::CauseBegin::not_known) return "not known";
+    return local_time(cause.since_hlc) + (begin == view::CauseBegin::or_earlier ? " or earlier" : "");
+}
+
 // What settles all of it without forcing anything.
 std::string remedy(const view::View& view, const view::Cause& cause, const std::string& actor) {
     using Kind = view::Cause::Kind;
@@ -93,6 +99,7 @@ Json alert_json(const view::View& view, const view::Cause& cause, const std::str
             {"rule", cause.rule.empty() ? Json() : Json(cause.rule)},
             {"filter", cause.kind == view::Cause::Kind::rule ? Json(cause.filter) : Json("cause:" + cause.id())},
             {"since", cause.since_hlc},
+            {"begin", std::string(view::word(view.begin_of(cause)))},
             {"mended", nullable(cause.mended_hlc)},
             {"over", cause.over()},
             {"first_due", nullable(cause.first_due_ns)},
@@ -133,7 +140,7 @@ void show_alerts(Context& context) {
                  {"ON HOLD OR AT STAKE", Align::right},
                  {"BEST NEXT STEP", Align::left, 0}});
     for (const auto& cause : causes)
-        table.row({local_time(cause.since_hlc),
+        table.row({begin_text(view, cause),
                    view::text_at_the_door(view, cause) + (cause.over() ? ", since " + local_time(cause.mended_hlc) : ""),
                    count_text(cause.payments.size()), cause.held_minor.empty() ? "-" : amounts(cause.held_minor),
                    remedy(view, cause, context.actor)});
