@@ -28,12 +28,12 @@ Json budget_of(const ExploreFlags& options) {
     const auto& setup = options.explore.setup;
     return {{"participants", setup.participants}, {"faults", setup.faults},         {"crashes", setup.crashes},     {"restarts", setup.restarts},
             {"partitions", options.explore.partitions}, {"max_ballot", setup.max_ballot}, {"detector", options.detector}, {"cooperative", setup.protocol.cooperative},
-            {"read_only", setup.read_only_votes}, {"lying_disks", setup.lying_disks}, {"max_memory_gib", options.memory_gib}, {"exact", options.explore.exact}, {"walks", options.explore.walks.walks}, {"seed", options.explore.walks.seed}};
+            {"read_only", setup.read_only_votes}, {"lying_disks", setup.lying_disks}, {"max_memory_gib", options.memory_gib}, {"exact", options.explore.exact}, {"shortest", options.explore.shortest}, {"walks", options.explore.walks.walks}, {"seed", options.explore.walks.seed}};
 }
 
 // The keys are always there; null: not computed, and `reason` says why.
 Json advisor_json(const simulation::explore::AdvisorReport& advisor) {
-    if (!advisor.computed) return {{"evidence_classes", nullptr}, {"verdicts", nullptr}, {"unsound", nullptr}, {"incomplete", nullptr}, {"reason", advisor.why_not}, {"states", advisor.states}, {"seconds", advisor.seconds}};
+    if (!advisor.computed) return {{"evidence_classes", nullptr}, {"verdicts", nullptr}, {"unsound", nullptr}, {"incomplete", nullptr}, {"reason", advisor.why_not}, {"reduced", advisor.reduced}, {"assumptions", advisor.assumptions}, {"states", advisor.states}, {"seconds", advisor.seconds}};
     Json verdicts = Json::object(), flaws = Json::array();
     for (std::size_t i = 0; i < advisor.verdicts.size(); ++i) {
         std::string name(commit::word(static_cast<commit::Verdict>(i)));
@@ -41,9 +41,9 @@ Json advisor_json(const simulation::explore::AdvisorReport& advisor) {
         verdicts[name] = advisor.verdicts[i];
     }
     for (const auto& flaw : advisor.flaws)
-        flaws.push_back({{"kind", flaw.unsound ? "unsound" : "incomplete"}, {"classes", flaw.classes}, {"evidence", flaw.evidence}, {"verdict", flaw.verdict}, {"but", flaw.says}, {"way", flaw.steps}});
+        flaws.push_back({{"kind", flaw.unsound ? "unsound" : "incomplete"}, {"classes", flaw.classes}, {"evidence", flaw.evidence}, {"verdict", flaw.verdict}, {"but", flaw.says}, {"way", flaw.steps}, {"shortest", !advisor.reduced}});
     return {{"evidence_classes", advisor.evidence_classes}, {"verdicts", verdicts}, {"unsound", advisor.unsound}, {"incomplete", advisor.incomplete}, {"reason", nullptr},
-            {"states", advisor.states}, {"seconds", advisor.seconds}, {"flaws", flaws}};
+            {"reduced", advisor.reduced}, {"assumptions", advisor.assumptions}, {"states", advisor.states}, {"seconds", advisor.seconds}, {"flaws", flaws}};
 }
 
 void print(const simulation::explore::AdvisorReport& advisor) {
@@ -51,9 +51,11 @@ void print(const simulation::explore::AdvisorReport& advisor) {
     say("advisor: {} of what may be known, over {} in {:.1f} s:", counted(advisor.evidence_classes, "way"), counted(advisor.states, "state"), advisor.seconds);
     for (std::size_t i = 0; i < advisor.verdicts.size(); ++i) say("{} {} {}", i == 0 ? "" : ",", count_text(advisor.verdicts[i]), commit::word(static_cast<commit::Verdict>(i)));
     say("\n  {} unsound, {} incomplete\n", count_text(advisor.unsound), count_text(advisor.incomplete));
+    for (const auto& line : advisor.assumptions) say("  assumed: {}\n", line);
     for (const auto& flaw : advisor.flaws) {
         say("  {} ({}): {}\n    the advice is \"{}\", but {}\n", flaw.unsound ? "UNSOUND" : "incomplete", count_text(flaw.classes), flaw.evidence, flaw.verdict, flaw.says);
         for (std::size_t i = 0; flaw.unsound && i < flaw.steps.size(); ++i) say("    {:4}  {}\n", i + 1, flaw.steps[i]);
+        if (flaw.unsound && advisor.reduced) say("    this way may not be the shortest; --exact searches for one that is\n");
     }
 }
 
@@ -99,7 +101,7 @@ void run(Context& context, ExploreFlags options) {
     const auto& walks = found.walks;
     if (context.json) {
         Json violations = Json::array();
-        for (const auto& one : found.violations) violations.push_back({{"invariant", one.invariant}, {"steps", one.steps.size()}, {"way", one.steps}, {"scenario", one.scenario}});
+        for (const auto& one : found.violations) violations.push_back({{"invariant", one.invariant}, {"steps", one.steps.size()}, {"way", one.steps}, {"shortest", one.shortest}, {"scenario", one.scenario}});
         Json blocked = Json::array();
         for (const auto& one : found.blocking) blocked.push_back({{"who", one.who}, {"freed_by", one.freed_by}, {"states", one.states}, {"steps", one.steps}, {"scenario", one.scenario.empty() ? Json() : Json(one.scenario)}});
         return context.print({{"protocol", options.explore.setup.protocol.name},
@@ -116,6 +118,7 @@ void run(Context& context, ExploreFlags options) {
                               {"generated_per_s", static_cast<std::uint64_t>(static_cast<double>(found.report.generated) / std::max(found.report.seconds, 1e-9))},
                               {"memory_bytes", found.report.memory_bytes},
                               {"violations", violations},
+                              {"likely_states", found.likely_states},
                               {"reduced", found.reduced},
                               {"reductions", found.reductions},
                               {"states_without_symmetry", found.states_unrenamed},
@@ -149,6 +152,9 @@ void run(Context& context, ExploreFlags options) {
     for (const auto& one : found.violations) {
         say("\n{} is broken after {}:\n", one.invariant, counted(one.steps.size(), "step"));
         for (std::size_t i = 0; i < one.steps.size(); ++i) say("{:4}  {}\n", i + 1, one.steps[i]);
+        if (one.shortest) say("no way is shorter\n");
+        else if (found.likely_states > 0) say("this way may not be the shortest: it was found among {} along likely ways; --shortest searches on, which can take minutes\n", counted(found.likely_states, "state"));
+        else if (!one.steps.empty()) say("this way may not be the shortest: a random walk found it\n");
     }
 }
 
@@ -159,7 +165,7 @@ void add_explore_command(CLI::App& app, Context& context) {
     auto options = std::make_shared<ExploreFlags>();
     auto& setup = options->explore.setup;
     setup.participants = 2;
-    options->explore.advisor_states_max = 2'000'000;
+    options->explore.advisor_states_max = simulation::explore::advisor_states_default;
     command->add_option("--protocol", setup.protocol.name, "its name; counter-examples too")->type_name("NAME")->capture_default_str();
     command->add_option("--participants", setup.participants, "N, 1 to 6")->type_name("N")->capture_default_str();
     command->add_option("--faults", setup.faults, "F: 2F+1 acceptors or replicas")->type_name("F")->capture_default_str();
@@ -174,13 +180,14 @@ void add_explore_command(CLI::App& app, Context& context) {
     command->add_option("--readers", setup.readers, "with --read-only: so many branches, from the last on")->option_text("K=1");
     command->add_flag("--lying-disks", setup.lying_disks, "outside of the model: a crash may lose what a disk had reported as written");
     command->add_flag("--exact", options->explore.exact, "every state as it is: nothing is taken together (slower, far more states; the verdict is the same)");
+    command->add_flag("--shortest", options->explore.shortest, "do not try likely ways first: search on to a shortest way to a violation, however long that takes");
     command->add_option("--walks", options->explore.walks.walks, "so many random walks after the search, deeper than it may have come; never complete")->type_name("N")->capture_default_str();
     command->add_option("--seed", options->explore.walks.seed, "of the walks")->type_name("N")->capture_default_str();
     command->add_option("--out", options->out, "write the violation there, as a scenario that `simulate` takes")->type_name("FILE");
     command->add_option("--mutant", setup.protocol.name, "a counter-example by its name, in place of --protocol")->type_name("M");
-    command->add_option("--advisor-states", options->explore.advisor_states_max, "check the advisor too, over at most so many states, each as it is; 0: do not")->type_name("N")->capture_default_str();
+    command->add_option("--advisor-states", options->explore.advisor_states_max, "check the advisor too, over at most so many states (2000000 with several managers); 0: do not")->type_name("N")->capture_default_str();
     command->add_option("--max-memory-gib", options->memory_gib, "stop there and say so")->type_name("G")->capture_default_str();
-    command->footer("Exit code 1: a violation was found, or advice that is not safe; the shortest way there is printed.");
+    command->footer("Exit code 1: a violation was found, or advice that is not safe; the way there is printed, and whether it is a shortest one.");
     // A counter-example fails where it has room to: what nobody has chosen is chosen so.
     command->callback([&context, options, command] {
         auto& asked = options->explore.setup;
@@ -191,6 +198,8 @@ void add_explore_command(CLI::App& app, Context& context) {
             if (command->count("--crashes") == 0) asked.crashes = fails.crashes;
             if (command->count("--restarts") == 0) asked.restarts = fails.crashes;
         }
+        // With several managers the advisor's search is exact and does not complete, so it gives up sooner.
+        if (asked.faults > 0 && command->count("--advisor-states") == 0) options->explore.advisor_states_max = 2'000'000;
         run(context, *options);
     });
 }

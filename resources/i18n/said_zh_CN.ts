@@ -8038,6 +8038,21 @@
         <source>account closing</source>
         <translation>账户正在关闭</translation>
     </message>
+    <message>
+        <location filename="../../backend/simulation/explore/run.cpp"/>
+        <source>none: a likely way leads to a violation, and its way is told state by state</source>
+        <translation>无：一条可能的路径通向违反项，其路径逐状态给出</translation>
+    </message>
+    <message>
+        <location filename="../../backend/simulation/explore/run.cpp"/>
+        <source>while a node waits for its disk, nothing overtakes a message that it has sent to itself</source>
+        <translation>节点等待磁盘期间，没有任何输入会超过它发给自己的报文</translation>
+    </message>
+    <message>
+        <location filename="../../backend/simulation/explore/search.cpp"/>
+        <source>a violation was found along a likely way</source>
+        <translation>沿一条可能的路径发现了违反项</translation>
+    </message>
 </context>
 <context>
     <name>transport</name>

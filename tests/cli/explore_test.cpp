@@ -62,6 +62,19 @@ class ExploreTest : public QObject {
         QCOMPARE(violation["way"].toArray().size(), violation["steps"].toInt());
         QVERIFY(!answer.json()["complete"].toBool());
         QVERIFY(violation["scenario"].toString().contains("moves {"));
+        QVERIFY(violation["shortest"].toBool());
+        QCOMPARE(answer.json()["likely_states"].toInt(-1), 0);
+    }
+    // Breadth first this takes 48 million states.
+    void a_way_that_may_not_be_the_shortest_says_so() {
+        const QStringList asked{"explore", "--mutant", "x-quorum-commit-3pc", "--participants", "3", "--crashes", "1", "--max-memory-gib", "0.01"};
+        const Answer answer = m_nobody.json(asked);
+        QVERIFY2(answer.code == 1, answer.text());
+        QVERIFY(!answer.json()["violations"].toArray().first().toObject()["shortest"].toBool(true));
+        QVERIFY(answer.json()["likely_states"].toInt() > 0);
+        QVERIFY(m_nobody.ctl(asked).out.contains("this way may not be the shortest"));
+        const Answer insisted = m_nobody.json(asked + QStringList{"--shortest", "--exact", "--advisor-states", "0"});
+        QVERIFY2(insisted.code == 0 && !insisted.json()["complete"].toBool(true), insisted.text());
     }
     // In the replay a branch that voted YES holds its money as anywhere: no checker finds fault with a protocol that has none.
     void a_way_to_a_blocked_branch_breaks_nothing_when_it_is_taken_again() {

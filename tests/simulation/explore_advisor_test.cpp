@@ -29,7 +29,7 @@ AdvisorReport checked(const Checked& one, const Advisor& advisor = indoubt::comm
     setup.max_ballot = one.ballots;
     setup.accurate_detector = one.protocol == "3pc";
     setup.timeouts = !setup.accurate_detector;  // the smaller search
-    const AdvisorReport report = check_advisor(setup, {}, true, advisor);
+    const AdvisorReport report = check_advisor(setup, {}, {}, advisor);
     qInfo("%s: N=%u F=%u, %u crashes, %u restarts: %llu states, %llu evidence classes in %.1f s: %llu commit, %llu roll back, %llu once fenced, %llu undetermined, %llu settled; %llu unsound, %llu incomplete %s",
           one.protocol.constData(), one.participants, one.faults, one.crashes, one.restarts, static_cast<unsigned long long>(report.states), static_cast<unsigned long long>(report.evidence_classes), report.seconds,
           static_cast<unsigned long long>(report.verdicts[0]), static_cast<unsigned long long>(report.verdicts[1]), static_cast<unsigned long long>(report.verdicts[2]),
@@ -58,8 +58,8 @@ class ExploreAdvisorTest : public QObject {
             QTest::addRow("%s, two participants", protocol) << Checked{protocol, 2, 0, 0, 0};
         }
         for (const char* protocol : {"3pc", "3pc-quorum", "3pc-e3pc"}) QTest::addRow("%s, one participant, a crash", protocol) << Checked{protocol, 1, 0, 1, 1};
-        // A quorum of two, without elections: with one the search passes twelve million states, as quorum 3PC does, whose elections are not
-        // numbered. Undetermined is right where an election would still decide.
+        // A quorum of two, without elections; with them, and a crash: explore_nightly_test.cpp.
+        // Undetermined is right where an election would still decide.
         QTest::addRow("3pc-e3pc, two participants, no election") << Checked{"3pc-e3pc", 2, 0, 0, 0, 1, 8};
         // With one manager. Three are beyond a search of states as they are: tests/commit/advisor_test.cpp holds their rules to examples.
         for (const char* protocol : {"paxos-commit", "paxos-commit-fast", "raft-2pc"}) QTest::addRow("%s, one participant, a crash", protocol) << Checked{protocol, 1, 0, 1, 1};
@@ -93,11 +93,11 @@ class ExploreAdvisorTest : public QObject {
         setup.participants = 2;
         setup.crashes = setup.restarts = 1;
         setup.read_only_votes = true;
-        const AdvisorReport report = check_advisor(setup, {}, true, indoubt::commit::advise);
+        const AdvisorReport report = check_advisor(setup, {}, {}, indoubt::commit::advise);
         QVERIFY2(report.computed, report.why_not.c_str());
         QCOMPARE(report.unsound, std::uint64_t{0});
         // Where its refusal is taken for a proof, it is caught.
-        const AdvisorReport rash = check_advisor(setup, {}, true, [](auto readings, const auto& quorum) {
+        const AdvisorReport rash = check_advisor(setup, {}, {}, [](auto readings, const auto& quorum) {
             for (auto& reading : readings)
                 if (reading.fact == indoubt::commit::Fact::read_only) reading = {reading.node, false, true, reading.reached, indoubt::commit::Fact::refused};
             return indoubt::commit::advise(readings, quorum);

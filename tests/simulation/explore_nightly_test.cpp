@@ -3,6 +3,7 @@
 // The explorations that the normal run has no time for: three participants, and the protocols with several managers or elections with
 // the largest budget that has been seen to complete on 2 cores and 20 GiB; beyond it bounded searches and random walks that say they
 // are not complete. Each prints its figures.
+#include "simulation/explore_advisor_runs.h"
 #include "simulation/explore_runs.h"
 
 using indoubt::tests::Explored;
@@ -37,6 +38,33 @@ class ExploreNightlyTest : public QObject {
         const auto found = run_exploration(one);
         QVERIFY(found.violations.empty());
         QVERIFY2(found.report.complete, found.report.stopped.c_str());
+    }
+
+    void the_advisor_is_proved_for_quorums_of_branches_data() {
+        QTest::addColumn<QByteArray>("protocol");
+        for (const char* protocol : {"3pc-quorum", "3pc-e3pc"}) QTest::newRow(protocol) << QByteArray(protocol);
+    }
+    // Within the bound that `indoubtctl explore` has by default.
+    void the_advisor_is_proved_for_quorums_of_branches() {
+        QFETCH(QByteArray, protocol);
+        Bounds bounds;
+        bounds.states_max = advisor_states_default;
+        const AdvisorReport report = check_advisor(indoubt::tests::watched_setup(protocol, 2, 1, 3), bounds);
+        qInfo("%s: %llu states, %llu evidence classes", protocol.constData(), static_cast<unsigned long long>(report.states), static_cast<unsigned long long>(report.evidence_classes));
+        QVERIFY2(report.computed, report.why_not.c_str());
+        QCOMPARE(report.unsound, std::uint64_t{0});
+        QCOMPARE(report.incomplete, std::uint64_t{0});
+    }
+
+    void the_reduced_proof_of_the_advisor_sees_what_the_exact_one_sees_data() {
+        QTest::addColumn<Explored>("one");
+        for (const char* protocol : {"2pc", "2pc-pc", "paxos-commit", "raft-2pc"}) QTest::addRow("%s, a crash", protocol) << Explored{protocol, 2, 0, 1, 1};
+        QTest::addRow("3pc-e3pc, no election, a crash") << Explored{"3pc-e3pc", 2, 0, 1, 1, 1};
+        QTest::addRow("3pc-quorum, one participant, two crashes") << Explored{"3pc-quorum", 1, 0, 2, 2};
+    }
+    void the_reduced_proof_of_the_advisor_sees_what_the_exact_one_sees() {
+        QFETCH(Explored, one);
+        indoubt::tests::compare_proofs(indoubt::tests::watched_setup(one.protocol, one.participants, one.crashes, one.ballots));
     }
 
     void three_participants_are_interchangeable_data() {

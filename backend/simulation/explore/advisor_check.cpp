@@ -6,7 +6,7 @@
 
 #include "advice/evidence.h"
 #include "simulation/explore/futures.h"
-#include "simulation/explore/sights.h"
+#include "simulation/explore/watched_cluster.h"
 
 namespace indoubt::simulation::explore {  // untranslated: the command line says this
 
@@ -70,10 +70,12 @@ std::string words_of(const Evidence& evidence) {
 
 class Check {
   public:
-    Check(const ClusterSetup& setup, bool memory, const Advisor& advisor) : m_cluster(setup), m_model(m_cluster), m_seen(m_model.words()), m_memory(memory), m_advisor(advisor) {}
+    Check(WatchedCluster& watched, const Advisor& advisor) : m_watched(watched), m_cluster(watched.cluster()), m_model(watched.model()), m_seen(m_model.words()), m_advisor(advisor) {}
 
     AdvisorReport run(const Bounds& bounds, const std::function<bool(const Progress&)>& progress) {
         const Report searched = search(m_model, bounds, m_seen, progress);
+        m_report.reduced = m_watched.reduced();
+        if (m_cluster.setup().patient) m_report.assumptions.push_back("while a node waits for its disk, an input overtakes a message that it has sent to itself only where both change its state");
         m_report.states = searched.states;
         if (!searched.complete) {
             m_report.why_not = searched.violations.empty() ? "its search is not complete: " + searched.stopped : "the protocol breaks " + searched.violations.front().invariant + ": no advice is safe";
@@ -99,11 +101,11 @@ class Check {
             m_model, m_seen,
             [&](const std::uint32_t* state) {
                 std::uint32_t deeds = 0;
-                for (std::uint32_t node = 0; node < m_cluster.nodes(); ++node) deeds |= m_cluster.local(state, node).deeds & (m_cluster.only_reads(node) ? ~aborts : ~0u);
+                for (std::uint32_t node = 0; node < m_cluster.nodes(); ++node) deeds |= m_watched.deeds(state, node) & (m_cluster.only_reads(node) ? ~aborts : ~0u);
                 return static_cast<std::uint8_t>(((deeds & commits) != 0 ? may_commit : 0) | ((deeds & aborts) != 0 ? may_abort : 0));
             },
             [&](std::uint32_t action, std::uint32_t, std::uint32_t to) {
-                if (OrderedModel::is_order(action)) orders.emplace_back(action, to);
+                if (ClusterModel::unpack(action).move == Move::order) orders.emplace_back(action, to);
             });
         for (const auto& [order, after] : orders)
             if ((m_futures[after] & may_commit) != 0) m_weak.try_emplace(order, after);
@@ -111,39 +113,27 @@ class Check {
 
     // What may be seen in each state, put together where the same may be seen of every node.
     std::map<std::vector<std::uint32_t>, Outlook> by_sights() {
-        Sights& sights = *(m_sights = std::make_unique<Sights>(m_cluster.shape(), m_model.xid()));
-        std::map<std::vector<std::uint32_t>, std::uint32_t> numbers;
-        std::vector<const std::vector<std::uint32_t>*> sets;
-        std::vector<std::uint32_t> set_of(m_cluster.local_states(), StateSet::none);
         std::map<std::vector<std::uint32_t>, Outlook> rows, all;
         std::vector<std::uint32_t> row(m_cluster.nodes());
         for (std::uint32_t id = 0; id < m_seen.size(); ++id) {
             const std::uint32_t* state = m_seen.state(id);
-            for (std::uint32_t node = 0; node < m_cluster.nodes(); ++node) {
-                std::uint32_t& set = set_of[state[2 + node]];
-                if (set == StateSet::none) {
-                    const auto [at, fresh] = numbers.try_emplace(sights.of(m_cluster.local(state, node), m_memory), static_cast<std::uint32_t>(sets.size()));
-                    if (fresh) sets.push_back(&at->first);
-                    set = at->second;
-                }
-                row[node] = set;
-            }
+            for (std::uint32_t node = 0; node < m_cluster.nodes(); ++node) row[node] = m_watched.shows(state, node);
             rows[row].join({(m_futures[id] & may_commit) != 0 ? id : StateSet::none, (m_futures[id] & may_abort) != 0 ? id : StateSet::none});
         }
         for (const auto& [sets_seen, outlook] : rows) {
             std::vector<std::size_t> at(sets_seen.size(), 0);
             for (std::size_t node = 0; node < at.size();) {  // every choice of one sight for each node
-                for (std::size_t i = 0; i < at.size(); ++i) row[i] = (*sets[sets_seen[i]])[at[i]];
+                for (std::size_t i = 0; i < at.size(); ++i) row[i] = m_watched.sights_of(sets_seen[i])[at[i]];
                 all[row].join(outlook);
-                for (node = 0; node < at.size() && ++at[node] == sets[sets_seen[node]]->size(); ++node) at[node] = 0;
+                for (node = 0; node < at.size() && ++at[node] == m_watched.sights_of(sets_seen[node]).size(); ++node) at[node] = 0;
             }
         }
         return all;
     }
 
     void evaluate(const std::vector<std::uint32_t>& sights, const Outlook& outlook) {
-        const view::View known = m_sights->together(sights);
-        const auto payment = known.find(m_model.xid());
+        const view::View known = m_watched.together(sights);
+        const auto payment = known.find(m_cluster.xid());
         if (!payment || payment->branches.empty()) return;  // nobody knows that there is one, or who takes part
         Evidence evidence{advice::readings_of(known, *payment), advice::quorum_of(known, *payment)};
         for (auto& keeper : evidence.quorum.keepers)
@@ -156,10 +146,12 @@ class Check {
 
     void judge() {
         m_report.evidence_classes = m_classes.size();
+        for (const auto& [order, after] : m_weak) m_report.weak_orders.push_back(m_cluster.describe(order));
         for (const auto& [key, one] : m_classes) {
             const commit::Advice advice = m_advisor(one.evidence.readings, one.evidence.quorum);
             ++m_report.verdicts[static_cast<std::size_t>(advice.verdict)];
             const Outlook& outlook = one.outlook;
+            m_report.outcomes[key] = (outlook.commit != StateSet::none ? may_commit : 0) | (outlook.abort != StateSet::none ? may_abort : 0);
             const bool one_way = advice.ground == Ground::one_way_left;
             if (advice.verdict == Verdict::safe_to_commit || (one_way && advice.toward == events::Outcome::commit)) {
                 if (outlook.abort != StateSet::none) flaw(true, one, advice, "it may still end in ABORT", outlook.abort);
@@ -180,7 +172,8 @@ class Check {
     std::map<std::uint32_t, std::uint32_t>::const_iterator weak_fence(const commit::Advice& advice) const {
         if (advice.ground != Ground::abort_at_coordinator && advice.ground != Ground::ask_to_refuse) return m_weak.end();
         return std::find_if(m_weak.begin(), m_weak.end(), [&](const auto& entry) {
-            return m_cluster.node(OrderedModel::node_of(entry.first)) == advice.node && OrderedModel::is_abort(entry.first) == (advice.ground == Ground::abort_at_coordinator);
+            const Action order = ClusterModel::unpack(entry.first);
+            return m_cluster.node(order.node) == advice.node && (order.with != 0) == (advice.ground == Ground::abort_at_coordinator);
         });
     }
 
@@ -194,18 +187,17 @@ class Check {
             }
         AdvisorFlaw made{unsound, words_of(one.evidence), verdict, says, {}};
         if (state != StateSet::none)
-            for (const std::uint32_t action : m_seen.path(state)) made.steps.push_back(m_model.describe(action));
+            for (const std::uint32_t action : m_watched.way_to(m_seen, state)) made.steps.push_back(m_cluster.describe(action));
         m_report.flaws.push_back(std::move(made));
     }
 
-    ClusterModel m_cluster;
-    OrderedModel m_model;
+    WatchedCluster& m_watched;
+    const ClusterModel& m_cluster;
+    Model& m_model;
     StateSet m_seen;
-    const bool m_memory;
     const Advisor& m_advisor;
     std::vector<std::uint8_t> m_futures;
     std::map<std::uint32_t, std::uint32_t> m_weak;  // orders that were not enough, and a state after them
-    std::unique_ptr<Sights> m_sights;
     std::map<std::vector<std::uint64_t>, Class> m_classes;
     std::map<std::vector<std::uint64_t>, Outlook> m_durable;  // by what is on disk
     AdvisorReport m_report;
@@ -213,9 +205,12 @@ class Check {
 
 }  // namespace
 
-AdvisorReport check_advisor(const ClusterSetup& setup, const Bounds& bounds, bool memory, const Advisor& advisor, const std::function<bool(const Progress&)>& progress) {
+AdvisorReport check_advisor(const ClusterSetup& setup, const Bounds& bounds, const Proving& how, const Advisor& advisor, const std::function<bool(const Progress&)>& progress) {
     const auto began = std::chrono::steady_clock::now();
-    AdvisorReport report = Check(setup, memory, advisor).run(bounds, progress);
+    WatchedCluster watched(setup, how.memory);
+    AdvisorReport report;
+    if (how.exact || watched.reduce(how.steps_max, how.patient_steps_max, bounds.memory_bytes_max / 2, progress)) report = Check(watched, advisor).run(bounds, progress);
+    else report.why_not = "cancelled";
     report.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
     return report;
 }

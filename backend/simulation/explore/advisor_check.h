@@ -9,9 +9,10 @@
 // Nobody forces an outcome here. "May still happen" is within the budget of the exploration, which therefore has to be complete.
 #pragma once
 #include <array>
+#include <map>
 
 #include "commit/advisor.h"
-#include "simulation/explore/ordered_model.h"
+#include "simulation/explore/cluster_model.h"
 
 namespace indoubt::simulation::explore {
 
@@ -21,22 +22,37 @@ struct AdvisorFlaw {
     bool unsound = false;            // else incomplete
     std::string evidence;            // "T out of reach; A prepared; B refused"
     std::string verdict, says;       // and what contradicts it
-    std::vector<std::string> steps;  // a shortest way to a state that looks so, and goes on against the advice
+    std::vector<std::string> steps;  // a way to a state that looks so, and goes on against the advice; a shortest one unless `reduced`
     std::uint64_t classes = 1;       // with this verdict on this ground
 };
 
 struct AdvisorReport {
     bool computed = false;
     std::string why_not;             // else
-    std::uint64_t states = 0;        // searched for it, each as it is
+    std::uint64_t states = 0;        // searched for it
+    bool reduced = false;            // as watched_cluster.h tells; else each as it is
+    std::vector<std::string> assumptions;  // what this search took for granted beyond the budget
     double seconds = 0;
     std::uint64_t evidence_classes = 0;
     std::array<std::uint64_t, commit::verdict_kinds> verdicts{};  // classes, by Verdict
     std::uint64_t unsound = 0, incomplete = 0;                    // classes
     std::vector<AdvisorFlaw> flaws;  // an example of each kind
+    // What the advice was held against, to compare two searches: for each evidence what may come of it (futures.h), and the orders that a
+    // COMMIT may follow.
+    std::map<std::vector<std::uint64_t>, int> outcomes;
+    std::vector<std::string> weak_orders;
 };
 
-// `memory`: also what was seen of nodes before they were lost, which multiplies the classes.
-AdvisorReport check_advisor(const ClusterSetup& setup, const Bounds& bounds, bool memory = true, const Advisor& advisor = commit::advise, const std::function<bool(const Progress&)>& progress = {});
+// Enough for every protocol with two participants, one manager, a crash and a restart.
+inline constexpr std::uint64_t advisor_states_default = 5'000'000;
+
+struct Proving {
+    bool memory = true;  // also what was seen of nodes before they were lost, which multiplies the classes
+    bool exact = false;  // every state as it is
+    // Cores are stepped so often at most for the reductions: as they are, and then patiently. Where neither is enough the search is exact.
+    std::uint64_t steps_max = 200'000, patient_steps_max = 20'000'000;
+};
+
+AdvisorReport check_advisor(const ClusterSetup& setup, const Bounds& bounds, const Proving& how = {}, const Advisor& advisor = commit::advise, const std::function<bool(const Progress&)>& progress = {});
 
 }  // namespace indoubt::simulation::explore

@@ -3,6 +3,8 @@
 
 #include <map>
 
+#include "simulation/explore/transitions.h"
+
 namespace indoubt::simulation::explore {
 
 namespace {
@@ -10,7 +12,7 @@ namespace {
 class Classifier {
   public:
     Classifier(Model& model, const StateSet& seen, const std::vector<std::string>& nodes, const std::function<Stand(const std::uint32_t*, std::uint32_t)>& stand, const Teller& progress)
-        : m_model(model), m_seen(seen), m_nodes(nodes), m_stand(stand), m_progress(progress), m_next(model.words()), m_free(seen.size(), 0) {}
+        : m_seen(seen), m_nodes(nodes), m_stand(stand), m_progress(progress), m_transitions(model, seen), m_free(seen.size(), 0) {}
 
     Blocked run() {
         Blocked result;
@@ -49,16 +51,19 @@ class Classifier {
     // A state is as free as its successors without crashes and restarts. States found later are mostly nearer to the end: from the back.
     bool pass() {
         bool changed = false;
-        for (std::uint32_t id = m_seen.size(); id-- > 0;) {
-            m_cancelled = !m_progress.tell({m_seen.size(), 0, id, m_seen.memory_bytes(), 0, Stage::blocking});
+        std::vector<std::uint32_t> ids;
+        for (std::uint32_t left = m_seen.size(); left > 0;) {
+            m_cancelled = !m_progress.tell({m_seen.size(), 0, left, m_seen.memory_bytes(), 0, Stage::blocking});
             if (m_cancelled) return false;
-            if (m_free[id] == decides_all) continue;
-            std::uint32_t mask = m_free[id];
-            successors(id, [&](Move move, std::uint32_t, std::uint32_t next) {
-                if (move != Move::crash && move != Move::restart) mask |= m_free[next];
+            for (ids.clear(); left > 0 && ids.size() < Transitions::batch;)
+                if (m_free[--left] != decides_all) ids.push_back(left);
+            m_transitions.each(ids, [&](std::uint32_t id, std::span<const Transition> found) {
+                std::uint32_t mask = m_free[id];
+                for (const auto& [action, next] : found)
+                    if (const Move move = ClusterModel::unpack(action).move; move != Move::crash && move != Move::restart) mask |= m_free[next];
+                changed = changed || mask != m_free[id];
+                m_free[id] = mask;
             });
-            changed = changed || mask != m_free[id];
-            m_free[id] = mask;
         }
         return changed;
     }
@@ -66,32 +71,23 @@ class Classifier {
     std::string freed_by(std::uint32_t id, std::uint32_t who) {
         std::vector<std::uint32_t> frees;
         bool restarts = false;
-        successors(id, [&](Move move, std::uint32_t node, std::uint32_t next) {
-            if (move != Move::restart) return;
-            restarts = true;
-            if ((m_free[next] >> who & 1) != 0) frees.push_back(node);
+        m_transitions.each({id}, [&](std::uint32_t, std::span<const Transition> found) {
+            for (const auto& [packed, next] : found) {
+                const Action action = ClusterModel::unpack(packed);
+                if (action.move != Move::restart) continue;
+                restarts = true;
+                if ((m_free[next] >> who & 1) != 0) frees.push_back(action.node);
+            }
         });
         return freeing_words(frees, restarts, [&](std::uint32_t node) { return m_nodes[node]; });
     }
 
-    template <class Visit>
-    void successors(std::uint32_t id, Visit&& visit) {
-        m_next.clear();
-        m_model.successors(m_seen.state(id), m_next);
-        for (std::size_t i = 0; i < m_next.size(); ++i) {
-            const std::uint32_t next = m_seen.find(m_next.state(i));
-            const Action action = ClusterModel::unpack(m_next.action(i));
-            if (next != StateSet::none) visit(action.move, action.node, next);
-        }
-    }
-
-    Model& m_model;
     const StateSet& m_seen;
     const std::vector<std::string>& m_nodes;
     const std::function<Stand(const std::uint32_t*, std::uint32_t)>& m_stand;
     Patient m_progress;
     bool m_cancelled = false;
-    Successors m_next;
+    Transitions m_transitions;
     std::vector<std::uint32_t> m_free;  // by state: for each node a bit if it is not blocked, and an upper one if the search sees its decision
 };
 

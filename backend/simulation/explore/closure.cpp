@@ -91,7 +91,8 @@ class Closing {
             m_out.own.emplace_back();
             m_out.next.emplace_back();
             m_out.sends.emplace_back();
-            m_local.push_back(local);
+            m_out.local.push_back(local);
+            m_out.marks.push_back(0);
             m_evidence.push_back(evidence);
             m_fresh.push_back(true);
             m_again.push_back(false);
@@ -136,28 +137,30 @@ class Closing {
     void moves(std::uint32_t state) {
         const std::uint32_t node = m_out.node_of[state];
         std::vector<Action> actions;
-        m_model.own_moves(node, m_local[state], actions);
+        m_model.own_moves(node, m_out.local[state], actions);
         std::vector<OwnEdge> edges;
         m_left_out[state].own = false;
         for (const Action& action : actions) {
             EdgeKind kind = EdgeKind::free;
-            switch (m_model.need_of(m_local[state], action)) {
+            switch (m_model.need_of(m_out.local[state], action)) {
                 case ClusterModel::Need::nothing: break;
                 case ClusterModel::Need::crash_left: kind = EdgeKind::sync_lazy; break;
                 case ClusterModel::Need::spends_crash: kind = EdgeKind::crash; break;
                 case ClusterModel::Need::spends_restart: kind = EdgeKind::restart; break;
+                case ClusterModel::Need::spends_order: kind = action.with != 0 ? EdgeKind::abort_order : EdgeKind::refuse_order; break;
             }
             const Spent evidence = after(state, kind);
             if (!possible(evidence)) {
                 m_left_out[state].own = true;
                 continue;
             }
-            ClusterModel::Taken taken = m_model.compute(m_local[state], action);
+            ClusterModel::Taken taken = m_model.compute(m_out.local[state], action);
             ++m_out.steps;
             if (taken.ballot > m_model.setup().max_ballot) {
                 m_out.elects[state] = true;
                 continue;
             }
+            if (action.move == Move::order && taken.next == m_out.local[state]) continue;  // it was turned away
             const std::uint32_t sends = set_of(std::move(taken.sent), evidence);
             const std::uint32_t next = reached(taken.next, node, evidence);
             if (kind != EdgeKind::free || next != state || sends != 0) edges.push_back({kind, next, sends});
@@ -180,7 +183,7 @@ class Closing {
         const std::uint32_t message = m_out.inbox[node][place];
         const Spent evidence = joined(m_evidence[state], m_needs[message]);
         if (!possible(evidence)) return m_left_out[state].places.push_back(place);
-        ClusterModel::Taken taken = m_model.compute(m_local[state], {Move::deliver, node, message});
+        ClusterModel::Taken taken = m_model.compute(m_out.local[state], {Move::deliver, node, message});
         ++m_out.steps;
         if (taken.ballot > m_model.setup().max_ballot) return;
         m_out.sends[state][place] = set_of(std::move(taken.sent), evidence);
@@ -193,7 +196,7 @@ class Closing {
         const std::uint32_t node = m_out.node_of[state];
         if (m_left_out[state].own && possible(after(state, m_out.up[state] ? EdgeKind::crash : EdgeKind::restart))) moves(state);
         const auto say = [&](std::uint32_t next, std::uint32_t sends, const Spent& evidence) {
-            reached(m_local[next], node, evidence);
+            reached(m_out.local[next], node, evidence);
             for (const std::uint32_t message : m_out.sets[sends]) heard_of(message, evidence);
         };
         for (const OwnEdge& edge : std::vector<OwnEdge>(m_out.own[state])) say(edge.next, edge.sends, after(state, edge.kind));
@@ -210,7 +213,6 @@ class Closing {
     Patient m_progress;
     Closure m_out;
     std::unordered_map<std::uint32_t, std::uint32_t> m_states;  // by local state
-    std::vector<std::uint32_t> m_local;
     std::vector<Spent> m_evidence, m_needs;                  // by state; by message: of whoever said it
     std::vector<bool> m_fresh, m_again;
     std::vector<LeftOut> m_left_out;                            // by state: what the budget does not allow, as far as is known

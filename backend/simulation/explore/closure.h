@@ -9,8 +9,8 @@
 
 namespace indoubt::simulation::explore {
 
-// sync_lazy: only where something can crash still. The last two spend what their names say.
-enum class EdgeKind : std::uint8_t { free = 0, sync_lazy = 1, crash = 2, restart = 3 };
+// sync_lazy: only where something can crash still. The others spend what their names say; the last two, the one order of an operator.
+enum class EdgeKind : std::uint8_t { free = 0, sync_lazy = 1, crash = 2, restart = 3, abort_order = 4, refuse_order = 5 };
 
 struct OwnEdge {
     EdgeKind kind;
@@ -26,6 +26,8 @@ struct Closure {
     std::vector<std::uint32_t> initial;            // by node: state, numbered across all nodes from 0
     std::vector<std::uint32_t> initially_sent;     // messages
     std::vector<std::uint32_t> node_of, deeds;     // by state
+    std::vector<std::uint32_t> local;              // by state: as the model numbers it
+    std::vector<std::uint32_t> marks;              // by state, all 0: who wants more told apart than deeds gives them different marks
     std::vector<bool> up;
     std::vector<bool> elects;                      // by state: a time-out would begin a ballot above the largest that is searched
     std::vector<std::vector<OwnEdge>> own;         // by state

@@ -12,9 +12,9 @@
 namespace indoubt::simulation::explore {
 namespace {
 
-constexpr std::uint32_t crash_unit = 1, restart_unit = 16;
+constexpr std::uint32_t crash_unit = 1, restart_unit = 16, order_unit = 256;
 std::uint32_t crashes_left(std::uint32_t budget) { return budget % 16; }
-std::uint32_t restarts_left(std::uint32_t budget) { return budget / 16; }
+std::uint32_t restarts_left(std::uint32_t budget) { return budget / 16 % 16; }
 
 std::string account_of(NodeId node) { return node.name() + "-1"; }
 
@@ -111,7 +111,7 @@ ClusterModel::Taken ClusterModel::number(LocalStep&& step) {
     Taken taken;
     taken.ballot = step.elected;  // what it says to itself crosses no link
     if (step.next.core) taken.ballot = std::max(taken.ballot, step.next.core->leadership().term);  // a candidate has its term before it says so
-    if (m_setup.patient && !m_setup.lying_disks) drop_void(step.next);
+    if (m_setup.patient && !m_setup.lying_disks) drop_void(step.next, m_setup.watched);
     taken.next = local_number(std::move(step.next));
     for (events::Message& message : step.sent) {
         const NodeId to = message.to, from = message.from;
@@ -141,7 +141,10 @@ const ClusterModel::Taken& ClusterModel::take(std::uint32_t local, const Action&
 
 ClusterModel::Taken ClusterModel::compute(std::uint32_t local, const Action& action) {
     const LocalState& from = m_locals[local];
-    if (m_setup.patient && busy(from, action)) return {local, {}, 0};
+    const bool waits = m_setup.patient && busy(from, action);
+    const bool overtakes = waits && talks_to_itself(local);
+    m_spared_overtaking = m_spared_overtaking || overtakes;
+    if (waits && !(overtakes && m_setup.watched)) return {local, {}, 0};
     LocalStep step;
     switch (action.move) {
         case Move::deliver: step = on_message(from, m_messages[action.with]); break;
@@ -151,10 +154,19 @@ ClusterModel::Taken ClusterModel::compute(std::uint32_t local, const Action& act
         case Move::crash: step = action.with > crash_lost ? on_lossy_crash(from, action.with - crash_lost) : on_crash(from, action.with); break;
         case Move::restart: step = introduced(on_restart(from, m_configs[action.node]), action.node); break;
         case Move::suspect: step = on_suspect(from, m_configs[action.with].self); break;
+        case Move::order: step = on_input(from, order_of(action)); break;
     }
+    if (waits && same_machines(from, step.next, m_xid)) return {local, {}, 0};
     Taken taken = number(std::move(step));
     m_wanted_more = m_wanted_more || taken.ballot > m_setup.max_ballot;
     return taken;
+}
+
+// The core does not tell what it holds back. A machine never learns of a sync, so one that a sync changes has heard from its own node.
+bool ClusterModel::talks_to_itself(std::uint32_t local) {
+    const auto [known, fresh] = m_talks.try_emplace(local);
+    if (fresh) known->second = !same_machines(m_locals[local], on_sync(m_locals[local]).next, m_xid);
+    return known->second;
 }
 
 bool ClusterModel::elects(const std::uint32_t* state) {
@@ -273,7 +285,7 @@ LocalStep ClusterModel::introduced(LocalStep&& step, std::uint32_t node) const {
 void ClusterModel::initial(Successors& out) {
     std::uint32_t* state = out.add(0);
     std::uint32_t set = m_sets.number({}, 0);
-    state[1] = m_setup.crashes * crash_unit + m_setup.restarts * restart_unit;
+    state[1] = m_setup.crashes * crash_unit + m_setup.restarts * restart_unit + (m_setup.watched ? order_unit : 0);
     std::vector<std::uint32_t> sent;
     std::vector<LocalStep> steps;
     for (const auto& config : m_configs) steps.push_back(first_start(config, config.participates() ? accounts_of(config.self) : std::vector<events::AccountLine>{}));
@@ -286,6 +298,8 @@ void ClusterModel::initial(Successors& out) {
             runtime::Submit submit;
             submit.payment = payment();
             started = on_input(started.next, submit);
+            for (const Xid& open : started.next.core->open())
+                if (!open.empty()) m_xid = open;
         }
         started = introduced(std::move(started), i);
         started.sent.insert(started.sent.begin(), first.begin(), first.end());
@@ -301,6 +315,7 @@ void ClusterModel::initial(Successors& out) {
 void ClusterModel::move(const std::uint32_t* state, const Action& action, std::uint32_t budget, Successors& out) {
     const Taken& taken = take(state[2 + action.node], action);
     if (taken.ballot > m_setup.max_ballot) return;
+    if (action.move == Move::order && taken.next == state[2 + action.node]) return;  // it was turned away
     const std::uint32_t set = m_setup.accurate_detector ? queue(state, action, taken.sent) : add(state[0], taken.sent);
     std::uint32_t* next = out.add(pack_action(action));
     std::copy(state, state + words(), next);
@@ -309,16 +324,16 @@ void ClusterModel::move(const std::uint32_t* state, const Action& action, std::u
     next[2 + action.node] = taken.next;
 }
 
-bool ClusterModel::ordered(const std::uint32_t* state, std::uint32_t node, const runtime::OperatorOrder& order, std::uint32_t* next) {
-    const LocalState& from = m_locals[state[2 + node]];
-    if (!from.core) return false;
-    const Taken taken = number(on_input(from, order));
-    if (taken.next == state[2 + node]) return false;
-    std::copy(state, state + words(), next);
-    next[0] = m_setup.accurate_detector ? queue(state, {Move::sync, node, 0}, taken.sent) : add(state[0], taken.sent);
-    next[2 + node] = taken.next;
-    return true;
+runtime::OperatorOrder ClusterModel::order_of(const Action& action) const {
+    runtime::OperatorOrder order;
+    order.xid = m_xid;
+    order.kind = action.with != 0 ? commit::OrderKind::abort : commit::OrderKind::refuse;
+    for (std::uint32_t i = 0; i < nodes(); ++i)
+        if (participates(i)) order.enrolled.push_back({node(i), !only_reads(i), 1});
+    return order;
 }
+
+std::uint32_t ClusterModel::crashes_spent(const std::uint32_t* state) const { return m_setup.crashes - crashes_left(state[1]); }
 
 void ClusterModel::deliveries(const std::uint32_t* state, Successors& out) {
     std::uint32_t last_link = UINT32_MAX;
@@ -359,12 +374,15 @@ void ClusterModel::own_moves(std::uint32_t node, std::uint32_t number, std::vect
             if (other != node) out.push_back({Move::suspect, node, other});
     for (std::uint32_t kept = 0; kept <= local.unsynced.size(); ++kept) out.push_back({Move::crash, node, kept});
     if (m_setup.lying_disks && !local.log.empty()) out.push_back({Move::crash, node, crash_lost + 1});
+    if (m_setup.watched && node == 0) out.push_back({Move::order, node, 1});
+    if (m_setup.watched && participates(node)) out.push_back({Move::order, node, 0});
 }
 
 // Where nothing can crash any more the disk's time matters to what waits for it alone: a forced record, or a refusal that others are to be told.
 ClusterModel::Need ClusterModel::need_of(std::uint32_t local, const Action& action) const {
     if (action.move == Move::crash) return Need::spends_crash;
     if (action.move == Move::restart) return Need::spends_restart;
+    if (action.move == Move::order) return Need::spends_order;
     return action.move == Move::sync && !m_locals[local].awaited() ? Need::crash_left : Need::nothing;
 }
 
@@ -382,6 +400,7 @@ void ClusterModel::successors(const std::uint32_t* state, Successors& out) {
                 case Need::crash_left: if (crashes_left(budget) > 0) move(state, action, budget, out); break;
                 case Need::spends_crash: if (crashes_left(budget) > 0) move(state, action, budget - crash_unit, out); break;
                 case Need::spends_restart: if (restarts_left(budget) > 0) move(state, action, budget - restart_unit, out); break;
+                case Need::spends_order: if (budget >= order_unit) move(state, action, budget - order_unit, out); break;
             }
         }
     }
@@ -435,6 +454,7 @@ std::string ClusterModel::describe(std::uint32_t packed) const {
             return name + " crashes, " + std::to_string(action.with) + " unsynced records had reached the disk";
         case Move::restart: return name + " restarts";
         case Move::suspect: return name + " is told that " + node(action.with).name() + " is down";
+        case Move::order: return "an operator orders " + name + (action.with != 0 ? " to abort" : " to refuse");
     }
     return name;
 }

@@ -39,15 +39,20 @@ struct ClusterSetup {
     bool hints = false;
     std::uint64_t max_ballot = 3;    // elections, ballots and terms above it are not begun: complete within that
     // A machine that has forced a record is handed nothing before that is on disk. It could say nothing before, and a crash would take
-    // whatever it had made of it, so nothing is lost: what is under way stays so, and comes after (the tests compare).
+    // whatever it had made of it, so nothing is lost: what is under way stays so, and comes after (the tests compare). But for one thing:
+    // an input no longer overtakes what the node says to itself behind that record. See spared_overtaking().
     bool patient = false;
+    // For the advisor's proof. An operator may give one order of those that the advisor names as a first step: abort at the coordinator,
+    // refuse at a branch. Nobody ever forces an outcome. Logs keep every record that is evidence, also where a later one makes it void.
+    // With `patient`, an input that changes a machine does overtake what the node says to itself.
+    bool watched = false;
     // Outside of what the protocols promise for: a crash may also lose records, newest first, whose sync was reported done.
     bool lying_disks = false;
 };
 
 // What may happen in one step. `with`: deliver: message; timer: place among the armed; vote: Vote; crash: records kept,
-// or crash_lost + durable records lost.
-enum class Move : std::uint8_t { deliver = 0, timer = 1, vote = 2, sync = 3, crash = 4, restart = 5, suspect = 6 };
+// or crash_lost + durable records lost; order: 1 to abort, 0 to refuse.
+enum class Move : std::uint8_t { deliver = 0, timer = 1, vote = 2, sync = 3, crash = 4, restart = 5, suspect = 6, order = 7 };
 inline constexpr std::uint32_t crash_lost = 0x10000;
 struct Action { Move move; std::uint32_t node; std::uint32_t with; };
 std::uint32_t pack_action(const Action& action);
@@ -98,16 +103,19 @@ class ClusterModel final : public Model {
     bool quorum_up(std::uint32_t up) const;                    // a bit for each node: of those who keep the decision (commit/quorum.h)
     bool keeps(std::uint32_t deeds) const { return !m_branches_keep || (deeds & said_read_only) == 0; }  // a branch that only read has left
     bool wanted_more_ballots() const { return m_wanted_more; }  // somebody would have begun one above max_ballot
-    enum class Need : std::uint8_t { nothing, crash_left, spends_crash, spends_restart };
+    bool spared_overtaking() const { return m_spared_overtaking; }  // `patient` has met a node with a message to itself behind a forced record
+    enum class Need : std::uint8_t { nothing, crash_left, spends_crash, spends_restart, spends_order };
     Need need_of(std::uint32_t local, const Action& action) const;
-    // What an operator's order at a node leads to, which no action does; false: it was turned away, or the node is down.
-    bool ordered(const std::uint32_t* state, std::uint32_t node, const runtime::OperatorOrder& order, std::uint32_t* next);
+    std::uint32_t crashes_spent(const std::uint32_t* state) const;
+    const Xid& xid() const { return m_xid; }  // of the payment; known once initial() was asked
     const std::vector<std::uint32_t>& under_way(const std::uint32_t* state) const { return m_sets[state[0]]; }
 
   private:
     // A state: [messages under way, budget left, node 0, node 1 ...]; node 0 coordinates.
     void elect(std::vector<LocalStep>& steps) const;
     LocalStep introduced(LocalStep&& step, std::uint32_t node) const;
+    runtime::OperatorOrder order_of(const Action& action) const;
+    bool talks_to_itself(std::uint32_t local);
     bool busy(const LocalState& local, const Action& action) const;
     void keep_once(std::vector<events::RecordPtr>& records);
     std::uint32_t local_number(LocalState&& state);
@@ -130,7 +138,8 @@ class ClusterModel final : public Model {
     Numbered<LocalState> m_locals;
     std::vector<std::uint32_t> m_deeds;                       // by local state
     Numbered<events::Message> m_messages;
-    bool m_wanted_more = false;
+    bool m_wanted_more = false, m_spared_overtaking = false;
+    std::unordered_map<std::uint32_t, bool> m_talks;          // by local state
     std::vector<std::uint32_t> m_first_sent;
     std::vector<std::uint32_t> m_addressee, m_sender;         // by message: node index
     std::uint32_t m_keepers = 0;                              // who keeps the decision, a bit for each node

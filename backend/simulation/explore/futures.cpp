@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "simulation/explore/futures.h"
 
+#include <algorithm>
+#include <numeric>
+
+#include "simulation/explore/transitions.h"
+
 namespace indoubt::simulation::explore {
 
 std::vector<std::uint8_t> futures_of(Model& model, const StateSet& seen, const std::function<std::uint8_t(const std::uint32_t*)>& decided,
@@ -8,18 +13,19 @@ std::vector<std::uint8_t> futures_of(Model& model, const StateSet& seen, const s
     std::vector<std::uint8_t> futures(seen.size());
     std::vector<std::uint32_t> next;  // of all states, one after the other
     std::vector<std::uint64_t> begin{0};
-    Successors successors(model.words());
-    for (std::uint32_t id = 0; id < seen.size(); ++id) {
-        futures[id] = decided(seen.state(id));
-        successors.clear();
-        model.successors(seen.state(id), successors);
-        for (std::size_t i = 0; i < successors.size(); ++i) {
-            const std::uint32_t to = seen.find(successors.state(i));
-            if (to == StateSet::none) continue;
-            visit(successors.action(i), id, to);
-            if (to != id) next.push_back(to);
-        }
-        begin.push_back(next.size());
+    Transitions transitions(model, seen);
+    std::vector<std::uint32_t> ids;
+    for (std::uint32_t first = 0; first < seen.size(); first += Transitions::batch) {
+        ids.resize(std::min<std::size_t>(Transitions::batch, seen.size() - first));
+        std::iota(ids.begin(), ids.end(), first);
+        transitions.each(ids, [&](std::uint32_t id, std::span<const Transition> found) {
+            futures[id] = decided(seen.state(id));
+            for (const auto& [action, to] : found) {
+                visit(action, id, to);
+                if (to != id) next.push_back(to);
+            }
+            begin.push_back(next.size());
+        });
     }
     // States found later are mostly nearer to the end: from the back, until nothing changes.
     for (bool changed = true; changed;) {

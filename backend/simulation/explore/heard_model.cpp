@@ -27,6 +27,7 @@ HeardModel::HeardModel(ClusterModel& model, Quotient&& quotient, const Reduction
     : m_model(model), m_reductions(reductions), m_q(std::move(quotient)), m_symmetry(reductions.symmetry ? symmetry_of(model, m_q) : Symmetry{}),
       m_budget{model.setup().crashes, model.setup().restarts}, m_in(m_q.messages, 0), m_open(m_q.messages, 0) {
     INDOUBT_CHECK(!model.setup().accurate_detector, "a cluster whose messages are a set");
+    INDOUBT_CHECK(!model.setup().watched, "a budget of crashes and restarts, and no orders");
     INDOUBT_CHECK(m_q.nodes <= 16 && m_q.node_of.size() < 1u << 24, "states that fit their packing");
     intern(m_sets, {});
     member_set({});

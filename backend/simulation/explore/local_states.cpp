@@ -73,6 +73,8 @@ class Stepping {
     LocalStep m_step;
 };
 
+bool is_over(commit::Phase phase) { return phase == commit::Phase::committed || phase == commit::Phase::aborted || phase == commit::Phase::read_only; }
+
 // Does `later` say all that a restart takes from `record`?
 bool makes_void(const events::Record& later, const events::Record& record) {
     if (later.xid != record.xid || later.coordinator != record.coordinator) return false;
@@ -112,6 +114,17 @@ std::uint64_t LocalState::hash() const {
         for (const RecordPtr& record : *records) hasher.add(reinterpret_cast<std::uintptr_t>(record.get()));
     for (const ArmedTimer& timer : armed) hasher.add(base::hash_value(timer.xid)).add(static_cast<std::uint64_t>(timer.kind) * 2 + (timer.coordinator ? 1 : 0));
     return hasher.value();
+}
+
+bool same_machines(const LocalState& before, const LocalState& after, const Xid& xid) {
+    if (!after.core) return false;
+    for (const Xid& of : {xid, Xid{}})
+        for (const bool coordinator : {false, true}) {
+            const commit::Machine *old = before.core->instance(of, coordinator), *now = after.core->instance(of, coordinator);
+            if (now && !(old && old->equals(*now))) return false;
+            if (old && !now && !is_over(old->phase())) return false;
+        }
+    return true;
 }
 
 LocalStep first_start(const runtime::CoreConfig& config, const std::vector<events::AccountLine>& accounts) {
@@ -207,11 +220,12 @@ LocalStep on_restart(const LocalState& from, const runtime::CoreConfig& config) 
     return step.done();
 }
 
-void drop_void(LocalState& state) {
+void drop_void(LocalState& state, bool keeps_evidence) {
     auto& log = state.log;
     const std::size_t before = log.size();
     for (std::size_t i = log.size(); i-- > 0;)
-        if (std::any_of(log.begin() + static_cast<std::ptrdiff_t>(i) + 1, log.end(), [&](const RecordPtr& later) { return makes_void(*later, *log[i]); }))
+        if ((!keeps_evidence || log[i]->kind == RecordKind::elected) &&
+            std::any_of(log.begin() + static_cast<std::ptrdiff_t>(i) + 1, log.end(), [&](const RecordPtr& later) { return makes_void(*later, *log[i]); }))
             log.erase(log.begin() + static_cast<std::ptrdiff_t>(i));
     state.voided += before - log.size();
 }

@@ -79,6 +79,9 @@ struct LocalStep {
     std::uint64_t elected = 0;  // the number of an election that it began, if it names one
 };
 
+// No machine of this payment or of the Raft group is new or has changed. One that was over before may have gone.
+bool same_machines(const LocalState& before, const LocalState& after, const Xid& xid);
+
 // Started for the first time, with an account, everything on disk.
 LocalStep first_start(const runtime::CoreConfig& config, const std::vector<events::AccountLine>& accounts);
 LocalStep on_input(const LocalState& from, const runtime::CoreInput& input);
@@ -93,6 +96,7 @@ LocalStep on_restart(const LocalState& from, const runtime::CoreConfig& config);
 
 // Drops the durable records that later ones make void, so that not everything that ever happened to a node tells its states apart: what a
 // restart reads last is what counts of an acceptor's promises and votes, of elections, terms and lives, and of where a branch stands.
-void drop_void(LocalState& state);
+// `keeps_evidence`: only those of elections, which no operator reads (sights.h).
+void drop_void(LocalState& state, bool keeps_evidence);
 
 }  // namespace indoubt::simulation::explore

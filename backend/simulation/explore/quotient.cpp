@@ -19,9 +19,9 @@ class Refining {
     }
 
     Quotient go() {
-        std::map<std::tuple<std::uint32_t, bool, bool, std::uint32_t>, std::uint32_t> first;
+        std::map<std::tuple<std::uint32_t, bool, bool, std::uint32_t, std::uint32_t>, std::uint32_t> first;
         for (std::uint32_t state = 0; state < m_class.size(); ++state)
-            m_class[state] = first.try_emplace({m_from.node_of[state], m_from.up[state], m_from.elects[state], m_from.deeds[state]}, static_cast<std::uint32_t>(first.size())).first->second;
+            m_class[state] = first.try_emplace({m_from.node_of[state], m_from.up[state], m_from.elects[state], m_from.deeds[state], m_from.marks[state]}, static_cast<std::uint32_t>(first.size())).first->second;
         m_classes = static_cast<std::uint32_t>(first.size());
         m_messages = 1;  // all of them nothing
         for (bool finer = true; finer;) {
@@ -141,6 +141,8 @@ class Refining {
         out.sets = m_sets;
         out.node_of.assign(m_classes, UINT32_MAX);
         out.deeds.resize(m_classes);
+        out.marks.resize(m_classes);
+        out.class_of_state = m_class;
         out.up.resize(m_classes);
         out.elects.resize(m_classes);
         out.deliveries.resize(m_classes);
@@ -151,6 +153,7 @@ class Refining {
             if (out.node_of[it] == UINT32_MAX) {
                 out.node_of[it] = m_from.node_of[state];
                 out.deeds[it] = m_from.deeds[state];
+                out.marks[it] = m_from.marks[state];
                 out.up[it] = m_from.up[state];
                 out.elects[it] = m_from.elects[state];
                 out.deliveries[it] = std::move(deliveries);
@@ -161,7 +164,7 @@ class Refining {
                 continue;
             }
             const bool same = out.node_of[it] == m_from.node_of[state] && out.deeds[it] == m_from.deeds[state] && out.up[it] == m_from.up[state] &&
-                              out.elects[it] == m_from.elects[state] && out.deliveries[it] == deliveries && out.own[it] == own;
+                              out.marks[it] == m_from.marks[state] && out.elects[it] == m_from.elects[state] && out.deliveries[it] == deliveries && out.own[it] == own;
             INDOUBT_CHECK(same, "states of one class do the same");
         }
         out.addressee.resize(out.messages);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The nodes of a closure with all that makes no difference taken away. Two states of a node are one class if no sequence of
-// deliveries and own moves ever tells them apart: same deeds, and the same may be sent. Two messages are one if every state of their
+// deliveries and own moves ever tells them apart: same deeds and marks, and the same may be sent. Two messages are one if every state of their
 // addressee takes them alike, and a message that no state takes any notice of is none at all. This is the coarsest bisimulation of states
 // and messages together, by partition refinement (Kanellakis and Smolka, "CCS expressions, finite state processes, and three problems of
 // equivalence", 1990); it is compositional: a cluster of classes does exactly what the cluster of states does (Graf and Steffen, CAV 1990).
@@ -22,6 +22,8 @@ struct Quotient {
     std::vector<std::uint32_t> initial;            // by node: class, numbered across all nodes
     std::vector<std::uint32_t> initially_sent;
     std::vector<std::uint32_t> node_of, deeds;     // by class
+    std::vector<std::uint32_t> marks;              // by class
+    std::vector<std::uint32_t> class_of_state;     // as the closure numbers them
     std::vector<bool> up, elects;                  // as in the closure
     std::vector<std::vector<ClassEdge>> deliveries, own;  // by class, sorted; without those that change nothing and say nothing
     std::vector<std::uint32_t> addressee;          // by message class

@@ -9,7 +9,7 @@
 namespace indoubt::simulation::explore {
 namespace {
 
-constexpr std::uint32_t one_crash = 1, one_restart = 16;
+constexpr std::uint32_t one_crash = 1, one_restart = 16, one_order = 256;  // as ClusterModel packs its budget
 constexpr std::size_t words_max = 64;
 
 bool has(const std::uint32_t* mask, std::uint32_t bit) { return (mask[bit / 32] >> (bit % 32) & 1) != 0; }
@@ -92,24 +92,24 @@ void ReducedModel::set_klass(std::uint32_t* state, std::uint32_t node, std::uint
     word = (word & ~(0xffffu << shift)) | klass << shift;
 }
 
-// Takes as said what can be said by now, and drops what is dead.
-void ReducedModel::settle(std::uint32_t* state) const {
-    if (m_reductions.said) {
-        for (bool grows = true; grows;) {
-            grows = false;
-            const auto say = [&](const Mask& mask) {
-                for (std::uint32_t word = 0; word < m_mask_words; ++word) {
-                    grows = grows || (mask[word] & ~state[word]) != 0;
-                    state[word] |= mask[word];
-                }
-            };
-            for (std::uint32_t node = 0; node < m_q.nodes; ++node) {
-                const std::uint32_t it = klass(state, node);
-                say(m_unasked[it]);
-                for (const Speech& speech : m_speeches[it])
-                    if (has(state, speech.message)) say(m_set_masks[speech.sends]);
-            }
-        }
+// Adds messages, and returns a bit for each node to which one of them is new.
+std::uint32_t ReducedModel::send(std::uint32_t* state, const Mask& messages) const {
+    std::uint32_t nodes = 0;
+    for (std::uint32_t word = 0; word < m_mask_words; ++word) {
+        for (std::uint32_t fresh = messages[word] & ~state[word]; fresh != 0; fresh &= fresh - 1) nodes |= 1u << m_q.addressee[32 * word + static_cast<std::uint32_t>(__builtin_ctz(fresh))];
+        state[word] |= messages[word];
+    }
+    return nodes;
+}
+
+// Takes as said what can be said by now, and drops what is dead. Only `stirred` nodes, a bit for each, can have something new to say.
+void ReducedModel::settle(std::uint32_t* state, std::uint32_t stirred) const {
+    while (m_reductions.said && stirred != 0) {
+        const std::uint32_t it = klass(state, static_cast<std::uint32_t>(__builtin_ctz(stirred)));
+        stirred &= stirred - 1;
+        stirred |= send(state, m_unasked[it]);
+        for (const Speech& speech : m_speeches[it])
+            if (has(state, speech.message)) stirred |= send(state, m_set_masks[speech.sends]);
     }
     if (!m_reductions.dead_messages) return;
     const auto& live = m_levels[level_of(state[words() - 1])].live;
@@ -155,19 +155,30 @@ void ReducedModel::initial(Successors& out) {
     std::fill(state, state + words(), 0u);
     for (const std::uint32_t message : m_q.initially_sent) put(state, message);
     for (std::uint32_t node = 0; node < m_q.nodes; ++node) set_klass(state, node, m_q.initial[node]);
-    state[words() - 1] = m_model.setup().crashes * one_crash + m_model.setup().restarts * one_restart;
-    settle(state);
+    state[words() - 1] = m_model.setup().crashes * one_crash + m_model.setup().restarts * one_restart + (m_model.setup().watched ? one_order : 0);
+    settle(state, (1u << m_q.nodes) - 1);
     arrange(state);
+}
+
+std::vector<std::uint32_t> ReducedModel::image(const std::uint32_t* exact, const std::function<std::uint32_t(std::uint32_t)>& klass_of) const {
+    std::vector<std::uint32_t> state(words(), 0);
+    for (const std::uint32_t message : m_model.under_way(exact))
+        if (const std::uint32_t it = m_q.class_of_message[message]; it != 0) put(state.data(), it - 1);
+    for (std::uint32_t node = 0; node < m_q.nodes; ++node) set_klass(state.data(), node, klass_of(exact[2 + node]));
+    state.back() = exact[1];
+    settle(state.data(), (1u << m_q.nodes) - 1);
+    arrange(state.data());
+    return state;
 }
 
 void ReducedModel::move(const std::uint32_t* state, std::uint32_t action, std::uint32_t node, const ClassEdge& edge, std::uint32_t budget, Successors& out) const {
     const std::size_t before = out.size();
     std::uint32_t* next = out.add(action);
     std::copy(state, state + words(), next);
-    for (std::uint32_t word = 0; word < m_mask_words; ++word) next[word] |= m_set_masks[edge.sends][word];
+    const std::uint32_t stirred = send(next, m_set_masks[edge.sends]) | 1u << node;
     set_klass(next, node, edge.next);
     next[words() - 1] = budget;
-    settle(next);
+    settle(next, stirred);
     arrange(next);
     if (std::equal(next, next + words(), state)) out.drop(before);
 }
@@ -184,7 +195,12 @@ void ReducedModel::successors(const std::uint32_t* state, Successors& out) {
             const ClassEdge& edge = m_q.own[it][i];
             std::uint32_t left = budget;
             if ((edge.kind == EdgeKind::crash || edge.kind == EdgeKind::sync_lazy) && budget % 16 == 0) continue;
-            if (edge.kind == EdgeKind::restart && budget / 16 == 0) continue;
+            if (edge.kind == EdgeKind::restart && budget / 16 % 16 == 0) continue;
+            if (edge.kind == EdgeKind::abort_order || edge.kind == EdgeKind::refuse_order) {
+                const std::uint32_t order = pack_action({Move::order, node, edge.kind == EdgeKind::abort_order ? 1u : 0u});
+                if (budget >= one_order) move(from.data(), order, node, edge, budget - one_order, out);
+                continue;
+            }
             if (edge.kind == EdgeKind::free && says(edge, it)) continue;
             if (edge.kind == EdgeKind::crash) left -= one_crash;
             if (edge.kind == EdgeKind::restart) left -= one_restart;

@@ -29,6 +29,7 @@ class ReducedModel final : public Model {
     std::size_t words() const override { return m_mask_words + m_local_words + 1; }
     void initial(Successors& out) override;
     void successors(const std::uint32_t* state, Successors& out) override;
+    bool concurrent() const override { return true; }
     std::string violated(const std::uint32_t* state) override;
     std::uint64_t memory_bytes() const override { return m_model.memory_bytes(); }
 
@@ -40,15 +41,18 @@ class ReducedModel final : public Model {
     std::uint32_t deeds(const std::uint32_t* state, std::uint32_t node) const { return m_q.deeds[klass(state, node)]; }
     bool up(const std::uint32_t* state, std::uint32_t node) const { return m_q.up[klass(state, node)]; }
     bool elects(const std::uint32_t* state) const;  // as ClusterModel::elects
+    // What a state of the cluster as it is comes to here. `klass_of`: the class of a local state.
+    std::vector<std::uint32_t> image(const std::uint32_t* exact, const std::function<std::uint32_t(std::uint32_t)>& klass_of) const;
 
   private:
     using Mask = std::vector<std::uint32_t>;
     struct Level { std::vector<Mask> live; };  // by class: messages that can still matter
     struct Speech { std::uint32_t message; std::uint32_t sends; };
 
-    std::uint32_t level_of(std::uint32_t budget) const { return (budget % 16 > 0 ? 1u : 0u) + (budget / 16 > 0 ? 2u : 0u); }
+    std::uint32_t level_of(std::uint32_t budget) const { return (budget % 16 > 0 ? 1u : 0u) + (budget / 16 % 16 > 0 ? 2u : 0u); }
     void find_live(std::uint32_t level);
-    void settle(std::uint32_t* state) const;
+    std::uint32_t send(std::uint32_t* state, const Mask& messages) const;
+    void settle(std::uint32_t* state, std::uint32_t stirred) const;
     void arrange(std::uint32_t* state) const;
     void rename(const std::uint32_t* state, const Renaming& renaming, std::uint32_t* out) const;
     void set_klass(std::uint32_t* state, std::uint32_t node, std::uint32_t klass) const;

@@ -7,6 +7,7 @@
 #include "simulation/explore/blocked_way.h"
 #include "simulation/explore/heard_model.h"
 #include "simulation/explore/judged.h"
+#include "simulation/explore/scout.h"
 
 namespace indoubt::simulation::explore {
 
@@ -56,15 +57,18 @@ void put(Blocked&& blocked, Exploration& result) {
     result.blocking = std::move(blocked.who);
 }
 
-Violation told(ClusterModel& model, const std::string& invariant, const std::vector<std::uint32_t>& way) {  // untranslated: the title of a scenario
-    return {invariant, way_words(model, way), way, scenario_text(model, way, invariant + " is broken")};
-}
-
-void search_exactly(ClusterModel& model, const ExploreOptions& options, Exploration& result, const Teller& progress) {
+void search_exactly(ClusterModel& model, const ExploreOptions& options, const Scout& scout, Exploration& result, const Teller& progress) {
     StateSet seen(model.words());
-    result.report = search(model, options.bounds, seen, progress);
+    Bounds bounds = options.bounds;
+    bounds.known_broken = [&](std::uint64_t states) { return states >= options.near_states_max && scout.finding(); };
+    result.report = search(model, bounds, seen, progress);
     for (const Found& found : result.report.violations) {
         result.violations.push_back(told(model, found.invariant, found.actions));
+        result.violations.back().shortest = result.violations.size() == 1;
+    }
+    if (result.violations.empty() && !result.report.complete && result.report.stopped != "cancelled" && scout.finding()) {
+        result.violations.push_back(scout.finding()->violation);
+        result.likely_states = scout.finding()->states;
     }
     if (!options.classify || !result.report.complete) return;
     put(classify_blocking(model, seen, names_of(model), [&](const std::uint32_t* state, std::uint32_t node) {
@@ -164,6 +168,25 @@ bool search_reduced(ClusterModel& model, const ExploreOptions& options, Explorat
     return false;
 }
 
+// As search_reduced(), but it gives up once a likely way has broken something. How far it had come by then depends on timing, so nothing
+// of it is kept.
+bool search_reduced_beside(const Scout& scout, ClusterModel& model, const ExploreOptions& options, Exploration& result, const Teller& progress) {
+    bool called_off = false;
+    Exploration reduced = result;
+    const bool done = search_reduced(model, options, reduced, [&](const Progress& now) {
+        called_off = called_off || (progress && !progress(now));
+        return !called_off && !scout.has_found();
+    });
+    const bool proved = done && reduced.report.complete && !scout.has_found();
+    const bool exact_anyway = options.exact || options.setup.accurate_detector;
+    if (proved || called_off || exact_anyway || !scout.finding()) {
+        result = std::move(reduced);
+        return done;
+    }
+    result.reductions.push_back("none: a likely way leads to a violation, and its way is told state by state");
+    return false;
+}
+
 void prove_advisor(const ExploreOptions& options, Exploration& result, const std::function<bool(const Progress&)>& progress) {
     Bounds bounds = options.bounds;
     bounds.states_max = options.advisor_states_max;
@@ -171,10 +194,14 @@ void prove_advisor(const ExploreOptions& options, Exploration& result, const std
     else if (options.setup.read_only_votes && options.setup.participants > 1 && options.setup.readers == options.setup.participants) result.advisor.why_not = "every branch only reads: nothing rests on the outcome";
     else if (!result.violations.empty()) result.advisor.why_not = "the protocol breaks " + result.violations.front().invariant + ": no advice is safe";
     else if (result.report.stopped == "cancelled") result.advisor.why_not = "cancelled";
-    else result.advisor = check_advisor(options.setup, bounds, true, commit::advise, progress);
+    else result.advisor = check_advisor(options.setup, bounds, {.exact = !result.reduced}, commit::advise, progress);
 }
 
 }  // namespace
+
+Violation told(ClusterModel& model, const std::string& invariant, const std::vector<std::uint32_t>& way) {  // untranslated: the title of a scenario
+    return {invariant, way_words(model, way), way, scenario_text(model, way, invariant + " is broken")};
+}
 
 base::Result<Exploration> explore(const ExploreOptions& asked, const Teller& progress) {
     if (auto fit = fits(asked); !fit) return fit.error();
@@ -187,15 +214,16 @@ base::Result<Exploration> explore(const ExploreOptions& asked, const Teller& pro
     ClusterSetup setup = options.setup;
     setup.patient = !options.exact && !setup.accurate_detector;
     auto model = std::make_unique<ClusterModel>(setup);
-    if (!search_reduced(*model, options, result, progress)) {
+    if (const Scout scout(options); !search_reduced_beside(scout, *model, options, result, progress)) {
         const std::vector<Found> broken = std::move(result.report.violations);
         setup.patient = false;  // a shortest way may hand something over while the disk is busy
         model = std::make_unique<ClusterModel>(setup);  // what the other has looked at takes its room
-        search_exactly(*model, options, result, progress);
+        search_exactly(*model, options, scout, result, progress);
         if (!broken.empty() && result.violations.empty()) result.violations.push_back({broken.front().invariant, {}, {}, {}});
     }
     if (model->wanted_more_ballots())
         result.assumptions.push_back("no ballot above " + std::to_string(setup.max_ballot) + " is begun: where somebody would go on with one and a quorum is up for it, nobody counts as blocked");
+    if (model->spared_overtaking()) result.assumptions.push_back("while a node waits for its disk, nothing overtakes a message that it has sent to itself");
     if (options.walks.walks > 0 && result.violations.empty() && result.report.stopped != "cancelled") {
         result.walks = walk(*model, options.walks);
         if (!result.walks.invariant.empty()) {

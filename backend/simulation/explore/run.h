@@ -13,6 +13,10 @@ struct ExploreOptions {
     ClusterSetup setup;
     Bounds bounds;
     bool exact = false;        // every state as it is, without the reductions of reduced_model.h
+    // Likely ways are searched beside the complete search, over at most so many states. Where one of them breaks an invariant, the nearest
+    // `near_states_max` states are searched for a shortest way; if it lies beyond them, the likely one is told.
+    std::uint64_t likely_states_max = 200'000, near_states_max = 500'000;
+    bool shortest = false;     // no likely ways: the search goes on to a shortest way, however long that takes
     bool symmetry = true;      // among those
     // Cores are stepped so often at most for what reductions need to know; where that is not enough the search is exact.
     std::uint64_t closure_steps_max = 40'000'000;
@@ -25,14 +29,17 @@ struct ExploreOptions {
 
 struct Violation {
     std::string invariant;
-    std::vector<std::string> steps;  // a shortest way, in words; none: it is known that there is one, and it was not found within the bounds
+    std::vector<std::string> steps;  // a way to it, in words; none: it is known that there is one, and it was not found within the bounds
     std::vector<std::uint32_t> actions;
     std::string scenario;            // that `indoubtctl simulate` takes; empty: the way was not found
+    bool shortest = false;           // no way to any violation is shorter; else that is not known
 };
+Violation told(ClusterModel& model, const std::string& invariant, const std::vector<std::uint32_t>& way);
 
 struct Exploration {
     Report report;
     double seconds = 0;                    // in all: what single nodes can do, the search, who is blocked, walks
+    std::uint64_t likely_states = 0;       // looked at along likely ways, if the violation is told by one of those; else 0
     bool reduced = false;
     std::vector<std::string> reductions;   // what was taken together, or why nothing was, in words
     std::uint64_t states_unrenamed = 0;    // what `report.states` stand for without symmetry; 0: there is none

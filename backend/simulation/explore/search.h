@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Explicit-state search, breadth first: every reachable state of a model once, and for a violation a shortest way to it.
 // A model is anything with states of a fixed number of 32-bit words: the real cores (cluster_model.h), or a specification
-// that checks this search itself (spec_models.h). Single-threaded; `progress` may cancel.
+// that checks this search itself (spec_models.h). It uses two cores, and its results do not depend on their timing.
+// `progress` may cancel, and is called on the thread that searches.
 #pragma once
 #include <chrono>
 #include <cstdint>
@@ -43,7 +44,10 @@ class Model {
     virtual ~Model() = default;
     virtual std::size_t words() const = 0;
     virtual void initial(Successors& out) = 0;
+    // Adds to what `out` holds.
     virtual void successors(const std::uint32_t* state, Successors& out) = 0;
+    // True: two threads may ask for successors at once. Else only the thread that searches calls the model.
+    virtual bool concurrent() const { return false; }
     // The invariant this state breaks; empty: none.
     virtual std::string violated(const std::uint32_t* state) = 0;
     // Memory of the model's own tables, for the bound below.
@@ -54,6 +58,8 @@ struct Bounds {
     std::uint64_t states_max = 400'000'000;
     std::uint64_t memory_bytes_max = 20ull << 30;
     std::size_t violations_max = 1;  // the search ends once so many were found
+    // Asked now and then with the number of states so far. True ends the search: a violation is known, and no nearer one is worth more time.
+    std::function<bool(std::uint64_t)> known_broken = {};
 };
 
 // An exploration may first ask what single nodes could do at all, and what of it makes a difference; then `states` are theirs and

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The states an exploration has seen: exact (no fingerprints, so none is ever missed), each a fixed number of 32-bit words, with
 // the state and action that first led to it. Ids are dense from 0 in order of discovery; a state never goes away.
-// Single-threaded. Memory: 4 * (words + 2) bytes a state, and 6 to 12 for the hash table.
+// One thread writes, or several read. Memory: 4 * (words + 2) bytes a state, and 6 to 12 for the hash table.
 #pragma once
 #include <cstdint>
 #include <memory>
