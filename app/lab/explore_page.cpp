@@ -118,6 +118,8 @@ QWidget* ExplorePage::makeBudget() {
     };
     m_cooperative = check("explore.cooperative", tr("In-doubt branches &ask each other"), false);
     m_readOnly = check("explore.readOnly", tr("The last branch &only reads"), false);
+    m_shortest = check("explore.shortest", tr("Search on to a s&hortest way"), false);
+    m_shortest->setToolTip(tr("Likely ways to a violation are not tried first. That can take minutes."));
     m_classify = check("explore.classify", tr("Say &who is blocked where"), true);
     m_classify->setToolTip(tr("Walks everything again, several times; this part is bounded by what was found and hears no Cancel."));
     lines->addLayout(form);
@@ -191,6 +193,7 @@ ExploreOptions ExplorePage::options() const {
     setup.max_ballot = value(m_ballots);
     setup.read_only_votes = m_readOnly->isChecked();
     setup.accurate_detector = m_detector->currentIndex() == 1;
+    asked.shortest = m_shortest->isChecked();
     asked.classify = asked.ways = m_classify->isChecked();
     // What comes before a reduced search is deaf to Cancel: it is kept short, and left out where a way to a failure is wanted anyway.
     asked.closure_steps_max = 4'000'000;
@@ -314,6 +317,7 @@ void ExplorePage::showResult(const base::Result<Exploration>& answer, bool cance
     QStringList remarks;
     if (!m_found.violations.empty())
         if (const QString rule = feed::invariantRule(m_found.violations.front().invariant); !rule.isEmpty()) remarks << tr("What should hold: %1.").arg(rule);
+    if (m_found.likely_states > 0) remarks << tr("Found among %1 states along likely ways. A shorter way may exist.").arg(feed::countText(m_found.likely_states));
     for (const auto& line : m_found.assumptions) remarks << tr("Assumed: %1").arg(feed::said(line));
     for (const auto& line : m_found.reductions) remarks << tr("Reduced: %1").arg(feed::said(line));
     if (!m_found.classified && m_classify->isChecked() && m_found.violations.empty()) remarks << tr("Who is blocked can be said only once all states are seen.");
@@ -337,7 +341,7 @@ ExplorePage::Finding ExplorePage::chosen() const {
     const auto& broken = m_found.violations;
     const auto& blocked = m_found.blocking;
     const auto at = static_cast<std::size_t>(row);
-    if (at < broken.size()) return {true, tr("%1 breaks %2").arg(m_explored, feed::invariantName(broken[at].invariant)), broken[at].steps, QString::fromStdString(broken[at].scenario)};
+    if (at < broken.size()) return {true, tr("%1 breaks %2").arg(m_explored, feed::invariantName(broken[at].invariant)), broken[at].steps, QString::fromStdString(broken[at].scenario), broken[at].shortest};
     if (at - broken.size() >= blocked.size()) return {};
     const auto& one = blocked[at - broken.size()];
     return {true, tr("%1: %2 is blocked").arg(m_explored, qs(one.who)), one.steps, QString::fromStdString(one.scenario)};
@@ -367,7 +371,7 @@ void ExplorePage::showSteps() {
     m_copy->setEnabled(scenario);
     const QString why = !one.any || scenario ? QString() : one.steps.empty() ? tr("No way there was found near the beginning.") : QString();
     m_replay->setToolTip(why);
-    m_stepsHead->setRemark(why.isEmpty() ? tr("a shortest one, step by step") : why);
+    m_stepsHead->setRemark(!why.isEmpty() ? why : one.shortest ? tr("a shortest one, step by step") : tr("step by step; it may not be the shortest"));
     for (const auto& step : one.steps) rows << CellRow{{{QString::number(rows.size() + 1)}, {feed::said(step)}}};
     m_steps->setRows(rows);
 }

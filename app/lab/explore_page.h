@@ -53,15 +53,16 @@ class ExplorePage : public widgets::Surface {
     struct Finding {                         // a violation, or who is blocked
         bool any = false;
         QString words;
-        std::vector<std::string> steps;      // a shortest way there; none: not found
+        std::vector<std::string> steps;      // a way there; none: not found
         QString scenario;
+        bool shortest = true;                // else a shorter way may exist
     };
     Finding chosen() const;
 
     feed::Context m_context;
     QComboBox *m_choice, *m_detector;
     QSpinBox *m_participants, *m_faults, *m_crashes, *m_restarts, *m_ballots, *m_memory, *m_states;
-    QCheckBox *m_cooperative, *m_readOnly, *m_classify;
+    QCheckBox *m_cooperative, *m_readOnly, *m_shortest, *m_classify;
     QPushButton *m_start, *m_cancel, *m_replay, *m_copy;
     widgets::TextLabel *m_progress, *m_verdict, *m_remarks;
     widgets::PaneHead* m_stepsHead;

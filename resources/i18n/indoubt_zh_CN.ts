@@ -6514,6 +6514,22 @@ The history goes back to %1.</source>
         <source>%1 steps</source>
         <translation>%1 步</translation>
     </message>
+    <message>
+        <source>Search on to a s&amp;hortest way</source>
+        <translation>一直搜索到最短路径(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Likely ways to a violation are not tried first. That can take minutes.</source>
+        <translation>不先尝试可能通向违反项的路径。这可能需要几分钟。</translation>
+    </message>
+    <message>
+        <source>Found among %1 states along likely ways. A shorter way may exist.</source>
+        <translation>沿可能的路径在 %1 个状态中找到。可能存在更短的路径。</translation>
+    </message>
+    <message>
+        <source>step by step; it may not be the shortest</source>
+        <translation>逐步显示；不一定是最短的一条</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::lab::FaultsPane</name>

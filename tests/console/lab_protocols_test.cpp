@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Lab's pages on protocols: diagrams that come from the machines, costs, the selected payment lit, and the explorer at hand.
 #include <QAbstractItemView>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
@@ -9,6 +10,7 @@
 #include <QSpinBox>
 #include <QStyleOptionComboBox>
 #include <QtTest>
+#include <algorithm>
 #include <map>
 
 #include "console/feed_support.h"
@@ -22,6 +24,7 @@
 #include "support/test_main.h"
 #include "timeline/timeline_pane.h"
 #include "widgets/data_table.h"
+#include "widgets/pane_head.h"
 #include "widgets/segmented_control.h"
 
 using namespace indoubt;
@@ -247,6 +250,35 @@ class LabProtocolsTest : public QObject {
         QCOMPARE(QString::number(steps->rowCount()), cell(table("explore.findings"), 0, 2));
         QVERIFY(steps->rowCount() > 3 && steps->rowCount() <= 25);
         QVERIFY(!cell(steps, steps->rowCount() - 1, 1).isEmpty());
+    }
+
+    void a_way_that_may_not_be_the_shortest_says_so() {
+        const auto says = [&](const QString& words) {
+            const auto labels = page()->findChildren<QLabel*>();
+            const auto heads = page()->findChildren<widgets::PaneHead*>();
+            return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) { return label->text().contains(words); }) ||
+                   std::any_of(heads.begin(), heads.end(), [&](const widgets::PaneHead* head) { return head->remark().contains(words); });
+        };
+        auto* states = m_place->findChild<QSpinBox*>(QStringLiteral("explore.states"));
+        auto* shortest = m_place->findChild<QCheckBox*>(QStringLiteral("explore.shortest"));
+        const int before = states->value();
+        states->setValue(30);  // thousand: too few to come there breadth first
+        explore(QStringLiteral("x-quorum-commit-3pc"), 3, 1);
+        QTRY_VERIFY_WITH_TIMEOUT(!page()->running(), 30000);
+        QVERIFY2(verdict().startsWith(QStringLiteral("Broken: ")), qPrintable(verdict()));
+        QVERIFY(says(QStringLiteral("A shorter way may exist")) && says(QStringLiteral("it may not be the shortest")));
+        QVERIFY(m_place->findChild<QPushButton*>(QStringLiteral("explore.replay"))->isEnabled());
+
+        shortest->setChecked(true);
+        explore(QStringLiteral("x-quorum-commit-3pc"), 3, 1);
+        QTRY_VERIFY_WITH_TIMEOUT(!page()->running(), 30000);
+        QVERIFY2(verdict().contains(QStringLiteral("NOT complete: the bound")), qPrintable(verdict()));
+        shortest->setChecked(false);
+        states->setValue(before);
+
+        explore(QStringLiteral("x-majority-2pc"), 3, 0);
+        QTRY_VERIFY_WITH_TIMEOUT(!page()->running(), 30000);
+        QVERIFY(says(QStringLiteral("a shortest one")) && !says(QStringLiteral("A shorter way may exist")));
     }
 
     void a_violation_is_simulated_again_and_opened_in_a_timeline_of_its_own() {
