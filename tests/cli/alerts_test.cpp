@@ -76,6 +76,9 @@ class AlertsTest : public QObject {
         QCOMPARE(sent.code, 0);
         // The cut is an alert at once, and the payment waits for it only after a while.
         QTRY_COMPARE_WITH_TIMEOUT(alerts(daemon).at(0).toObject().value("payments").toArray().size(), 1, 15'000);
+        // The alert stays after the cut only for what is stuck by then.
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.json({"tx", "list", "--filter", "is:stuck age>3s"}).json().value("transactions").toArray().size(),
+                                  1, 15'000);
         QCOMPARE(daemon.ctl({"fault", "clear"}).code, 0);
         Answer told;
         QTRY_VERIFY2_WITH_TIMEOUT(
