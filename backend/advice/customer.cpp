@@ -2,6 +2,7 @@
 #include "advice/customer.h"
 
 #include <algorithm>
+#include <map>
 
 #include "advice/evidence.h"
 #include "view/damage.h"
@@ -85,14 +86,64 @@ std::string not_again() {
     return "Another payment of the same amount to the same payee is not settled yet: please do not pay again until we confirm.";
 }
 
-Sentences settled(const view::View& view, const view::Transaction& t) {
-    if (t.decision == events::Outcome::commit || t.state == view::PaymentState::committed) {
-        const std::string type = t.payment ? t.payment->type : std::string();
-        if (type == "card-authorise") return {"Your card was accepted. The shop takes the money when it delivers."};
-        if (type == "card-release") return {"The shop has given the money back before taking it."};
-        if (type == "refund" || type == "return") return {"The money was sent back."};
-        return {"Your payment went through."};
+// What the payments that continue one have made of it.
+struct Later {
+    std::int64_t taken = 0, back = 0;  // of an authorisation; what went the other way, and stayed there
+    bool released = false;             // an authorisation reserves nothing any more
+};
+
+// A follow-up begins after what it continues is decided, so one walk finds the whole chain.
+Later later_of(const view::View& view, const view::Transaction& t) {
+    Later later;
+    const events::Payment& first = *t.payment;
+    std::map<std::string, bool> went_back{{first.idempotency_key, false}};
+    const std::size_t place = view.index_of(t.xid);
+    for (std::size_t i = place == view::View::npos ? 0 : place + 1; i < view.size(); ++i) {
+        const view::Transaction& other = view.at(i);
+        if (!other.payment || other.payment->follows.empty() || other.decision != events::Outcome::commit) continue;
+        const events::Payment& one = *other.payment;
+        const auto before = went_back.find(one.follows);
+        if (before == went_back.end()) continue;
+        const bool of_card = first.type == "card-authorise" && one.follows == first.idempotency_key;
+        const bool back = !of_card && one.debtor.account == first.creditor.account && one.creditor.account == first.debtor.account;
+        if (of_card && one.type != "card-release") later.taken += one.amount.minor;
+        if (of_card && (one.type == "card-release" || one.type == "card-capture")) later.released = true;
+        if (back != before->second) later.back += back ? one.amount.minor : -one.amount.minor;
+        went_back[one.idempotency_key] = back;
     }
+    return later;
+}
+
+Sentences committed(const view::View& view, const view::Transaction& t) {
+    if (!t.payment) return {"Your payment went through."};
+    const std::string& type = t.payment->type;
+    const Later later = later_of(view, t);
+    const auto money = [&](std::int64_t minor) { return base::text({minor, t.payment->amount.currency}); };
+    const std::int64_t whole = t.payment->amount.minor;
+    if (type == "card-release" || (later.released && later.taken == 0)) return {"The shop has given the money back before taking it."};
+    if (type == "refund" || type == "return") {
+        if (later.back <= 0) return {"The money was sent back."};
+        return {"The money was sent back.", "Of that, " + money(later.back) + " was paid once more."};
+    }
+    const bool card = type == "card-authorise";
+    if (card && later.taken == 0) return {"Your card was accepted. The shop takes the money when it delivers."};
+    if (!card && later.back > 0 && later.back >= whole) return {"Your payment of " + money(whole) + " was sent back in full."};
+    Sentences words;
+    if (card)
+        words.push_back("The shop has taken " + money(later.taken) + " from your card.");
+    else
+        words.emplace_back("Your payment went through.");
+    if (later.back > 0) words.push_back("Of that, " + money(later.back) + " was sent back.");
+    if (!card || later.taken >= whole) return words;
+    if (later.released)
+        words.push_back("The other " + money(whole - later.taken) + " is no longer reserved.");
+    else
+        words.push_back("Another " + money(whole - later.taken) + " is still reserved.");
+    return words;
+}
+
+Sentences settled(const view::View& view, const view::Transaction& t) {
+    if (t.decision == events::Outcome::commit || t.state == view::PaymentState::committed) return committed(view, t);
     if (paid_again(view, t)) return {"Your payment was not carried out.", not_again()};
     return {"Your payment was not carried out. You may pay again."};
 }

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "client/read_state.h"
+#include "client/type_calls.h"
 #include "view/obstacles.h"
 
 namespace indoubt::batch {
@@ -64,9 +65,29 @@ bool has_not_voted(const view::Transaction& payment, base::NodeId node) {
     return payment.open() && branch && branch->vote == events::Vote::none;
 }
 
+// What is said of a payment that was captured, refunded or returned since has to know of that.
+void add_follow_ups(client::OperatorClient& client, std::vector<events::Event>& events) {
+    view::View alone;
+    for (const auto& event : events) alone.fold(event);
+    for (std::size_t i = 0; i < alone.size(); ++i) {
+        const view::Transaction& payment = alone.at(i);
+        if (!payment.payment || payment.decision != events::Outcome::commit) continue;
+        const auto chain = client.rules().types().chain(payment.xid);
+        if (!chain) continue;  // an older cluster knows no types
+        std::vector<std::string> keys{payment.payment->idempotency_key};
+        for (const client::ChainedPayment& one : *chain) {
+            if (one.outcome != events::Outcome::commit || std::find(keys.begin(), keys.end(), one.payment->follows) == keys.end()) continue;
+            keys.push_back(one.payment->idempotency_key);
+            if (alone.find(one.xid)) continue;
+            if (auto more = client.timeline(one.xid, nullptr)) std::move(more->begin(), more->end(), std::back_inserter(events));
+        }
+    }
+}
+
 }  // namespace
 
 view::View known_of(client::OperatorClient& client, std::vector<events::Event> events, const client::ClusterInfo& info) {
+    add_follow_ups(client, events);
     auto beside = client::recent_events(client, beside_most,
                                         [](const events::Event& event) { return event.xid.empty() && event.kind != EventKind::balance; });
     std::move(beside.begin(), beside.end(), std::back_inserter(events));

@@ -13,7 +13,8 @@ namespace indoubt::batch {
 
 inline constexpr std::uint64_t beside_most = 100'000;  // newest events searched for what happened to nodes
 
-// The fold that everybody uses, over these events of a payment (or none), those of the nodes, and how each node is now.
+// The fold that everybody uses, over these events of a payment (or none), those of what continues it, those of the nodes, and how each
+// node is now.
 view::View known_of(client::OperatorClient& client, std::vector<events::Event> events, const client::ClusterInfo& info);
 
 // What keeps these payments waiting: links that are cut, and who is away or was not reached, since when as far as that matters.

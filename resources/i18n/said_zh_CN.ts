@@ -9370,6 +9370,36 @@
         <source>The shop has given the money back before taking it.</source>
         <translation>商店在扣款之前已将款项释放。</translation>
     </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>Of that, %1 was paid once more.</source>
+        <translation>其中 %1 已重新支付。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>Your payment of %1 was sent back in full.</source>
+        <translation>您的 %1 支付已全额退回。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>The shop has taken %1 from your card.</source>
+        <translation>商户已从您的卡中扣款 %1。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>Of that, %1 was sent back.</source>
+        <translation>其中 %1 已退回。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>The other %1 is no longer reserved.</source>
+        <translation>其余 %1 已解除冻结。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>Another %1 is still reserved.</source>
+        <translation>另有 %1 仍被冻结。</translation>
+    </message>
 </context>
 <context>
     <name>batch</name>
