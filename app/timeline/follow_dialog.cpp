@@ -109,8 +109,11 @@ void FollowDialog::review() {
     const auto payment = wanted();
     if (!payment) return setBlockedWhy(feed::said(payment.error().message), m_amount);
     const base::Currency currency = payment->amount.currency;
-    if (payment->amount.minor <= 0 || payment->amount.minor > m_before.left_minor)
-        return setBlockedWhy(tr("Between nothing and %1").arg(feed::amountText(m_before.left_minor, currency)), m_amount);
+    if (payment->amount.minor <= 0) return setBlockedWhy(tr("The amount must be more than nothing."), m_amount);
+    if (payment->amount.minor > m_before.left_minor)
+        return setBlockedWhy(tr("%1 is too much: only %2 is left of this payment.")
+                                 .arg(feed::amountText(payment->amount.minor, currency), feed::amountText(m_before.left_minor, currency)),
+                             m_amount);
     const types::Asked asked{*payment, accountOf(m_before.payment->debtor), accountOf(m_before.payment->creditor),
                              types::Remainder{m_before.payment, m_before.left_minor}};
     if (asked.payer && asked.payee) {

@@ -13,6 +13,7 @@
 #include "theme/metrics.h"
 #include "timeline/follow_dialog.h"
 #include "timeline/legs_preview.h"
+#include "types/type.h"
 #include "types/words.h"
 #include "widgets/labels.h"
 
@@ -30,6 +31,30 @@ void clearLine(QHBoxLayout* line) {
         if (item->widget()) item->widget()->hide(), item->widget()->deleteLater();
         delete item;
     }
+}
+
+using Chain = std::vector<client::ChainedPayment>;
+
+bool staysPaid(const Chain& chain, const client::ChainedPayment& one) { return types::stays_paid(*chain.front().payment, *one.payment); }
+
+bool canFollow(const client::ChainedPayment& one, const std::string& type) {
+    return type.empty() ? !one.types.empty() : std::find(one.types.begin(), one.types.end(), type) != one.types.end();
+}
+
+// Of those that have paid or reserved something that is left: `xid` itself, else the one that it continues, else the newest. An empty
+// type is any.
+const client::ChainedPayment* toContinue(const Chain& chain, const base::Xid& xid, const std::string& type = {}) {
+    const auto own = std::find_if(chain.begin(), chain.end(), [&](const auto& one) { return one.xid == xid; });
+    if (own == chain.end()) return nullptr;
+    const auto fits = [&](const client::ChainedPayment& one) { return staysPaid(chain, one) && canFollow(one, type); };
+    if (fits(*own)) return &*own;
+    const client::ChainedPayment* found = nullptr;
+    for (const auto& one : chain) {
+        if (!fits(one)) continue;
+        if (one.payment->idempotency_key == own->payment->follows) return &one;
+        found = &one;
+    }
+    return found;
 }
 
 }  // namespace
@@ -170,13 +195,7 @@ void FollowUps::showChain() {
         if (i + 1 < stands.size()) parts << add(QStringLiteral("→"), theme::TextRole::Small, widgets::Ink::Muted);
         m_links.push_back(parts);
     }
-    // What a card has reserved can still be captured: it is no part of what was paid.
-    std::int64_t reserved = 0;
-    for (const auto* one : stands)
-        if (one->payment->type == "card-authorise") reserved += one->left_minor;
-    const auto amount = [this](std::int64_t minor) { return feed::amountText(minor, m_chain.front().payment->amount.currency); };
-    QString left = tr("left %1").arg(amount(client::left_of(m_chain) - reserved));
-    if (reserved != 0) left += QStringLiteral(" · ") + tr("reserved %1").arg(amount(reserved));
+    const QString left = leftText();
     if (stands.size() > 1) {
         m_line->addSpacing(theme::grid::pad);
         auto* rest = new widgets::ElidedLabel(left, theme::TextRole::Strong, widgets::Ink::Text, m_words);
@@ -188,6 +207,23 @@ void FollowUps::showChain() {
     setAccessibleName(feed::listed(all));
     m_more->setToolTip(accessibleName());
     fitChain();
+}
+
+QString FollowUps::leftText() const {
+    // What a card has reserved can still be captured: it is no part of what was paid.
+    std::int64_t reserved = 0;
+    for (const auto& one : m_chain)
+        if (one.outcome != events::Outcome::abort && one.payment->type == "card-authorise") reserved += one.left_minor;
+    const auto amount = [this](std::int64_t minor) { return feed::amountText(minor, m_chain.front().payment->amount.currency); };
+    const std::int64_t paid = client::left_of(m_chain) - reserved;
+    QStringList parts;
+    if (paid != 0)
+        parts << (toContinue(m_chain, m_xid, "refund")   ? tr("%1 can still be refunded")
+                  : toContinue(m_chain, m_xid, "return") ? tr("%1 can still be returned")
+                                                         : tr("%1 stays paid"))
+                     .arg(amount(paid));
+    if (reserved != 0) parts << tr("reserved %1").arg(amount(reserved));
+    return parts.isEmpty() ? tr("nothing stays paid") : parts.join(QStringLiteral(" · "));
 }
 
 // The oldest links go first. The dots in their place have the whole chain in their tool tip.
@@ -207,14 +243,26 @@ void FollowUps::fitChain() {
 
 void FollowUps::showButtons() {
     const auto* payment = m_context.feed->isPast() ? nullptr : own();
-    const std::vector<std::string> offered = payment ? payment->types : std::vector<std::string>();
+    const auto* paid = payment && payment->outcome != events::Outcome::abort ? toContinue(m_chain, m_xid) : nullptr;
+    decltype(m_offered) offered;
+    if (paid && paid != payment)
+        for (const std::string& type : paid->types)
+            if (!canFollow(*payment, type)) offered.emplace_back(paid->xid, type);
+    if (payment)
+        for (const std::string& type : payment->types) offered.emplace_back(m_xid, type);
     const QString whyNot = feed::whyNoOrder(m_context);
     if (offered != m_offered) {
         clearLine(m_row);
-        for (const std::string& type : offered) {
-            auto* button = widgets::secondaryButton(feed::said(types::title(type)), m_buttons, true);
-            button->setObjectName(QStringLiteral("follow.") + qs(type));
-            connect(button, &QPushButton::clicked, this, [this, type] { begin(type); });
+        for (const auto& offer : offered) {
+            // Here the customer pays: that must not read like what gives them money.
+            const bool undoes = offer.first == m_xid && offer.second == "return" && payment->payment->type == "refund";
+            const QString words = undoes ? tr("Take this refund back") : feed::said(types::title(offer.second));
+            auto* button = widgets::secondaryButton(words, m_buttons, true);
+            button->setObjectName(QStringLiteral("follow.") + qs(offer.second));
+            connect(button, &QPushButton::clicked, this, [this, offer] {
+                for (const auto& one : m_chain)
+                    if (one.xid == offer.first) return begin(one, offer.second);
+            });
             m_row->addWidget(button);
             button->show();
         }
@@ -226,18 +274,24 @@ void FollowUps::showButtons() {
     for (auto* button : m_buttons->findChildren<QPushButton*>()) feed::allow(button, whyNot);
 }
 
-bool FollowUps::goOn() {
-    if (m_offered.empty()) return false;
-    begin(m_offered.front());
-    return true;
+// The cluster is asked: whoever comes from another place has no chain here yet.
+void FollowUps::goOn(const base::Xid& xid, const std::string& type) {
+    if (const QString why = feed::whyNoOrder(m_context); !why.isEmpty()) return m_context.navigator->say(why, true);
+    m_context.executor->run(
+        this, {}, [xid](client::OperatorClient& c) { return c.rules().types().chain(xid); },
+        [this, xid, type](const base::Result<Chain>& chain) {
+            if (!chain) return m_context.navigator->say(feed::errorText(chain.error()), true);
+            if (const auto* before = toContinue(*chain, xid, type)) return begin(*before, type);
+            m_context.navigator->say(tr("%1: that cannot follow this payment now.").arg(feed::said(types::title(type))));
+        });
 }
 
 // The type is asked for anew: somebody may have loaded other fees since.
-void FollowUps::begin(const std::string& type) {
-    if (!own() || std::exchange(m_opening, true)) return;
+void FollowUps::begin(const client::ChainedPayment& before, const std::string& type) {
+    if (std::exchange(m_opening, true)) return;
     m_context.executor->run(
         this, {}, [](client::OperatorClient& c) { return c.rules().types().list(); },
-        [this, type, before = *own()](const base::Result<std::vector<client::PaymentType>>& known) {
+        [this, type, before](const base::Result<std::vector<client::PaymentType>>& known) {
             m_opening = false;
             if (!known) return m_context.navigator->say(feed::errorText(known.error()), true);
             const auto found = std::find_if(known->begin(), known->end(), [&](const auto& one) { return one.name == type; });

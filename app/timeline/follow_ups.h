@@ -4,6 +4,7 @@
 #pragma once
 #include <QTimer>
 #include <QWidget>
+#include <utility>
 #include <vector>
 
 #include "client/type_calls.h"
@@ -21,7 +22,8 @@ class FollowUps : public QWidget {
     static FollowUps* ofSelection(const feed::Context& context, QWidget* parent);
     QWidget* buttons() const { return m_buttons; }  // for the payment's head; whoever shows them takes them over
     void setPayment(const view::TransactionPtr& payment);
-    bool goOn();  // as a click on the first button; false: nothing can follow
+    // By that type and no other, at whichever payment of its chain has paid something that is left; or it says that there is none.
+    void goOn(const base::Xid& xid, const std::string& type);
 
   signals:
     void buttonsChanged();
@@ -38,7 +40,8 @@ class FollowUps : public QWidget {
     void showChain();
     void fitChain();
     void showButtons();
-    void begin(const std::string& type);
+    void begin(const client::ChainedPayment& before, const std::string& type);
+    QString leftText() const;
     const client::ChainedPayment* own() const;
 
     feed::Context m_context;
@@ -47,8 +50,8 @@ class FollowUps : public QWidget {
     bool m_alone = false;    // nobody has taken its buttons over
     bool m_opening = false;  // the cluster is asked for the type of a dialog
     std::vector<client::ChainedPayment> m_chain;
-    std::vector<std::string> m_offered;
-    std::uint64_t m_begun = 0;  // payments of the view that were looked at
+    std::vector<std::pair<base::Xid, std::string>> m_offered;  // which payment a button continues, and by which type
+    std::uint64_t m_begun = 0;                                 // payments of the view that were looked at
     QTimer m_again;
     QHBoxLayout *m_line, *m_row;
     QWidget *m_words, *m_buttons;

@@ -19,6 +19,7 @@
 #include "timeline/payment_head.h"
 #include "timeline/scene_builder.h"
 #include "timeline/state_span.h"
+#include "types/words.h"
 #include "widgets/data_table.h"
 #include "widgets/labels.h"
 #include "widgets/pane_head.h"
@@ -175,9 +176,10 @@ void TimelinePane::registerCommands() {
     add("copy", tr("Copy the timeline as a picture"), {}, [this] { m_panel->copyPicture(); });
     add("invariants", tr("Invariants: what was judged of this payment"), {}, [this] { m_badge->openSheet(); });
     add("customer", tr("Tell the customer: copy the words"), {}, [this] { tellCustomer(); }, [this] { return whyNoWords(); });
-    add("continue", tr("Continue this payment: capture, refund or return it"), {}, [this] {
-        if (!m_followUps->goOn()) context().navigator->say(tr("Nothing can continue this payment now."));
-    });
+    // One for each type: who asks for a refund must never be led to a return.
+    for (const char* type : {"card-capture", "card-capture-part", "card-release", "refund", "return"})
+        add((std::string("continue.") + type).c_str(), tr("%1: continue this payment").arg(feed::said(types::title(type))), {},
+            [this, type] { m_followUps->goOn(m_pinned ? m_panel->xid() : selection().xid(), type); });
     add("pin", tr("Pin the timeline to this payment, or unpin it"), {}, [this] { setPinned(!m_pinned); });
 }
 

@@ -204,6 +204,7 @@ void DialogFrame::review() {
     QString note = m_why;
     if (note.isEmpty() && !missing.isEmpty() && m_act->isVisibleTo(this))
         note = tr("Still needed: %1").arg(missing.join(QStringLiteral(", ")));
+    m_note->setInk(m_wrong ? Ink::Text : Ink::Muted);  // what is wrong in a field is no aside
     showNote(*this, *m_note, note);
     m_act->setAccessibleDescription(note.isEmpty() && m_dangerous ? tr("Ctrl+Enter does it") : note);
 }

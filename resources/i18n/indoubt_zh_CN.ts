@@ -8597,6 +8597,9 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::money::PositionBarDelegate</name>
+</context>
+<context>
     <name>indoubt::console::money::PositionSteps</name>
     <message>
         <source>What each bank owed over the day</source>
@@ -12040,10 +12043,6 @@ It is kept in the memory of this window alone.</source>
         <translation>如 AC04，或输入词语：销户</translation>
     </message>
     <message>
-        <source>Between nothing and %1</source>
-        <translation>介于零和 %1 之间</translation>
-    </message>
-    <message>
         <source>No fees.</source>
         <translation>无手续费。</translation>
     </message>
@@ -12067,16 +12066,44 @@ It is kept in the memory of this window alone.</source>
         <source>pay</source>
         <translation>支付</translation>
     </message>
+    <message>
+        <source>The amount must be more than nothing.</source>
+        <translation>金额必须大于零。</translation>
+    </message>
+    <message>
+        <source>%1 is too much: only %2 is left of this payment.</source>
+        <translation>%1 太多了：这笔支付只剩 %2。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::timeline::FollowUps</name>
     <message>
-        <source>left %1</source>
-        <translation>剩余 %1</translation>
-    </message>
-    <message>
         <source>reserved %1</source>
         <translation>保留 %1</translation>
+    </message>
+    <message>
+        <source>%1 can still be refunded</source>
+        <translation>还可退款 %1</translation>
+    </message>
+    <message>
+        <source>%1 can still be returned</source>
+        <translation>还可退汇 %1</translation>
+    </message>
+    <message>
+        <source>%1 stays paid</source>
+        <translation>实付 %1</translation>
+    </message>
+    <message>
+        <source>nothing stays paid</source>
+        <translation>实付为零</translation>
+    </message>
+    <message>
+        <source>Take this refund back</source>
+        <translation>收回这笔退款</translation>
+    </message>
+    <message>
+        <source>%1: that cannot follow this payment now.</source>
+        <translation>%1：这笔支付现在不能这样继续。</translation>
     </message>
 </context>
 <context>
@@ -12269,12 +12296,8 @@ It is kept in the memory of this window alone.</source>
         <translation>这是历史，只读</translation>
     </message>
     <message>
-        <source>Continue this payment: capture, refund or return it</source>
-        <translation>继续这笔付款：请款、退款或退回</translation>
-    </message>
-    <message>
-        <source>Nothing can continue this payment now.</source>
-        <translation>现在没有可以继续这笔付款的操作。</translation>
+        <source>%1: continue this payment</source>
+        <translation>%1：继续这笔支付</translation>
     </message>
 </context>
 <context>
@@ -12977,6 +13000,10 @@ It is kept in the memory of this window alone.</source>
         <source>%1 of %2</source>
         <comment>so many of them; payments and their sum</comment>
         <translation>其中 %1 笔；共 %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
