@@ -8,6 +8,7 @@
 #include <QLineEdit>
 
 #include "base/spelling.h"
+#include "feed/said.h"
 #include "feed/wording.h"
 #include "view/account_choice.h"
 
@@ -68,7 +69,8 @@ void AccountBox::addAccounts(const feed::Context& context, const std::vector<vie
     for (const auto& row : accounts)
         addItem(QStringLiteral("%1  %2  %3  %4")
                     .arg(qs(row.node.name()), qs(row.holder), feed::accountText(view::full_name(row), *context.session),
-                         feed::amountText(row.available_minor(), row.currency)),
+                         row.state == events::AccountState::open ? feed::amountText(row.available_minor(), row.currency)
+                                                                 : feed::said(events::word(row.state))),
                 i++);
 }
 

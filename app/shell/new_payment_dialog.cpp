@@ -21,6 +21,7 @@
 #include "view/account_choice.h"
 #include "widgets/environment_band.h"
 #include "widgets/labels.h"
+#include "widgets/typed_text.h"
 
 namespace indoubt::console::shell {
 
@@ -213,6 +214,8 @@ static std::vector<view::AccountRow> accountsForFault(const view::View& view, co
     return found;
 }
 
+static bool isUsableWallet(const view::AccountRow& row) { return row.kind == events::AccountKind::wallet && row.state != events::AccountState::closed; }
+
 void NewPaymentDialog::fillAccounts(const Accounts& last) {
     constexpr std::size_t most = 500;  // more than a person scrolls; the field finds by typing among these
     const auto& view = m_context.feed->newest();
@@ -227,6 +230,8 @@ void NewPaymentDialog::fillAccounts(const Accounts& last) {
     for (const auto& one : last)
         if (placeOf(one) == static_cast<int>(m_accounts.size()))
             if (auto row = view.account(one.first, one.second)) m_accounts.push_back(std::move(*row));
+    if (auto row = view.account(m_context.selection->node(), m_context.selection->account().toStdString()); row && isUsableWallet(*row))
+        if (placeOf(std::pair{row->node, row->account}) == static_cast<int>(m_accounts.size())) m_accounts.push_back(std::move(*row));
     const auto known = [&](const auto& one) {
         const auto at = static_cast<std::size_t>(placeOf(one));
         return at < m_accounts.size() ? m_accounts[at] : view::AccountRow{};
@@ -289,7 +294,49 @@ const client::PaymentType* NewPaymentDialog::type() const {
     return i >= 0 && static_cast<std::size_t>(i) < m_types.size() ? &m_types[static_cast<std::size_t>(i)] : nullptr;
 }
 
+// A withdrawal comes from a wallet, a top-up goes to one. What fits already stays.
+void NewPaymentDialog::proposeWallet() {
+    if (!type() || (type()->name != "withdraw" && type()->name != "top-up")) return;
+    QComboBox *walletBox = m_to, *otherBox = m_from;
+    if (type()->name == "withdraw") std::swap(walletBox, otherBox);
+    const view::AccountRow here = chosen(walletBox), there = chosen(otherBox);
+    const auto same = [](const view::AccountRow& a, const view::AccountRow& b) { return a.node == b.node && a.account == b.account; };
+    const auto chooseBest = [this](QComboBox* box, const auto& worth) {  // 0: it does not fit
+        const auto best = std::max_element(m_accounts.begin(), m_accounts.end(), [&](const auto& a, const auto& b) { return worth(a) < worth(b); });
+        if (best == m_accounts.end() || worth(*best) == 0) return false;
+        box->setCurrentIndex(box->findData(static_cast<int>(best - m_accounts.begin())));
+        return true;
+    };
+    const auto selected = [this](const view::AccountRow& row) { return row.node == m_context.selection->node() && row.account == m_context.selection->account().toStdString(); };
+    if (!chooseBest(walletBox, [&](const view::AccountRow& row) {
+            return !isUsableWallet(row) ? 0 : selected(row) ? 5 : same(row, here) ? 4 : same(row, there) ? 3 : row.state == events::AccountState::open ? 2 : 1;
+        }))
+        return;
+    const view::AccountRow wallet = chosen(walletBox);
+    chooseBest(otherBox, [&](const view::AccountRow& row) {
+        if (row.kind != events::AccountKind::current || row.currency != wallet.currency || row.state != events::AccountState::open) return 0;
+        return row.holder == wallet.holder ? 5 : same(row, there) && same(wallet, here) ? 4 : same(row, here) && same(wallet, there) ? 3 : row.node == wallet.node ? 2 : 1;
+    });
+}
+
+// Refusing is for the participant: what is known here may be a moment old.
+QString NewPaymentDialog::warning(const PaymentDraft& draft) const {
+    using State = events::AccountState;
+    const auto* other = type();
+    const auto stopped = [](const view::AccountRow& row) {
+        return tr("The account of %1 is marked \"%2\": the participant will probably refuse.").arg(qs(row.holder), feed::said(events::word(row.state)));
+    };
+    const auto takesNothing = [](const view::AccountRow& row) { return row.state != State::open && row.state != State::no_payments_out; };
+    if (!m_from->isHidden() && draft.from.state != State::open) return stopped(draft.from);
+    if (!m_to->isHidden() && takesNothing(draft.to)) return stopped(draft.to);
+    if (draft.feeMinor > 0 && takesNothing(draft.fee)) return stopped(draft.fee);
+    if (other && other->name == "withdraw" && draft.from.kind != events::AccountKind::wallet) return tr("A withdrawal comes from a wallet, and this account is none.");
+    if (other && other->name == "top-up" && draft.to.kind != events::AccountKind::wallet) return tr("A top-up goes to a wallet, and this account is none.");
+    return {};
+}
+
 void NewPaymentDialog::showType() {
+    proposeWallet();
     const auto* chosen = type();
     m_form->setRowVisible(m_from, !chosen || chosen->asks_payer);
     m_form->setRowVisible(m_to, !chosen || chosen->asks_payee);
@@ -345,11 +392,14 @@ void NewPaymentDialog::review() {
         sum = fees == 0 ? tr("No fees.") : tr("Fees in all: %1.").arg(feed::amountText(fees, withLegs.amount.currency));
     }
     m_sum->setText(sum);
+    const QString warned = warning(draft);
+    m_problem->setInk(warned.isEmpty() ? widgets::Ink::Muted : widgets::Ink::Text);
+    if (!warned.isEmpty()) m_problem->setText((warned + u' ' + problem).trimmed());
     // Refused for want of money is for the participant to say: the balance here may be a moment old.
-    if (problem.isEmpty() && draft.day.empty() && (!other || other->asks_payer) && events::has_floor(draft.from.kind) && draft.amountMinor > draft.from.available_minor())
+    else if (problem.isEmpty() && draft.day.empty() && (!other || other->asks_payer) && events::has_floor(draft.from.kind) && draft.amountMinor > draft.from.available_minor())
         m_problem->setText(tr("%1 has %2 available: the participant will probably refuse.").arg(qs(draft.from.holder), feed::amountText(draft.from.available_minor(), currency)));
     else m_problem->setText(problem);
-    if (!m_busy) m_pay->setText(draft.day.empty() ? tr("Pay") : tr("Keep until %1").arg(feed::dayShort(draft.day)));
+    if (!m_busy) m_pay->setText(!draft.day.empty() ? tr("Keep until %1").arg(feed::dayShort(draft.day)) : other ? widgets::buttonText(feed::said(types::title(other->name))) : tr("Pay"));
     m_pay->setEnabled(problem.isEmpty() && !m_busy);
     m_pay->setProperty("payment", QVariant());
     if (payment.ok() && problem.isEmpty()) m_pay->setProperty("payment", QVariant::fromValue(std::make_shared<events::Payment>(*payment)));

@@ -55,6 +55,8 @@ class NewPaymentDialog : public QDialog {
     void fillProtocols();
     void askTypes();
     void showType();
+    void proposeWallet();
+    QString warning(const PaymentDraft& draft) const;  // of accounts that will not take part
     const client::PaymentType* type() const;  // null: a transfer, with the legs that are chosen here
     void review();
     void submit();

@@ -11052,6 +11052,18 @@ It is kept in the memory of this window alone.</source>
         <source>Fees in all: %1.</source>
         <translation>手续费合计：%1。</translation>
     </message>
+    <message>
+        <source>The account of %1 is marked &quot;%2&quot;: the participant will probably refuse.</source>
+        <translation>%1 的账户状态为“%2”：参与者很可能会拒绝。</translation>
+    </message>
+    <message>
+        <source>A withdrawal comes from a wallet, and this account is none.</source>
+        <translation>提现须从钱包转出，而此账户不是钱包。</translation>
+    </message>
+    <message>
+        <source>A top-up goes to a wallet, and this account is none.</source>
+        <translation>充值须转入钱包，而此账户不是钱包。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::News</name>
