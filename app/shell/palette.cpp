@@ -4,8 +4,11 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "feed/said.h"
 #include "feed/wording.h"
 #include "shell/command_words.h"
+#include "types/type.h"
+#include "types/words.h"
 #include "view/search.h"
 
 namespace indoubt::console::shell {
@@ -31,6 +34,7 @@ widgets::PaletteItem PaymentProvider::itemOf(const view::Transaction& t) const {
     item.detail = QStringLiteral("%1  %2  %3  %4  %5")
                       .arg(t.payment ? feed::amountText(t.payment->amount.minor, t.payment->amount.currency) : QString(), feed::partiesText(t), feed::stateWord(t),
                            t.begun_hlc ? feed::timeText(t.begun_hlc, m_context.session->zone(), feed::Precision::Seconds) : QString(), feed::qs(t.xid.short_text()));
+    if (t.payment && types::type_of(*t.payment) != types::transfer) item.detail.prepend(feed::said(types::title(t.payment->type)) + QStringLiteral("  "));
     item.glyph = theme::stateGlyph(feed::stateOf(t));
     return item;
 }

@@ -4,6 +4,8 @@
 #include "feed/cause_words.h"
 #include "feed/said.h"
 #include "feed/wording.h"
+#include "types/type.h"
+#include "types/words.h"
 
 namespace indoubt::console::watch {
 
@@ -65,7 +67,11 @@ PaymentsModel::Columns PaymentsModel::describe() {
     const auto state = [](const Cell& cell) { return feed::stateWord(cell.payment); };
     const auto age = [](const Cell& cell) { return cell.payment.begun_hlc ? feed::ageText(cell.payment.age_ns(cell.now)) : QString(); };
     const auto reference = [](const Cell& cell) { return feed::referenceText(cell.payment); };
-    const auto parties = [](const Cell& cell) { return feed::partiesText(cell.payment); };
+    const auto parties = [](const Cell& cell) {  // the payments of a chain share their reference
+        const auto& payment = cell.payment.payment;
+        if (!payment || types::type_of(*payment) == types::transfer) return feed::partiesText(cell.payment);
+        return tr("%1: %2").arg(feed::said(types::title(payment->type)), feed::partiesText(cell.payment));
+    };
     const auto last = [](const Cell& cell) {
         return cell.byCause ? feed::adviceWord(cell.context.feed->view(), cell.payment, cell.context.session->actor())
                             : feed::said(cell.payment.last_event);
