@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "feed/said.h"
 #include "feed/wording.h"
 #include "money/account_bar.h"
 #include "view/account_choice.h"
@@ -58,7 +59,7 @@ feed::SortKey accountKey(const view::AccountRow& row, int column) {
         case M::Holder: return {view::lower(row.holder), 0, row.holder.empty()};
         case M::Posted: return amount(row.posted_minor);
         case M::Held: return amount(row.held_minor);
-        case M::Available: return amount(row.available_minor());
+        case M::Available: return amount(row.state == events::AccountState::open ? row.available_minor() : 0);
         case M::Settings: return {settingsText(row).toStdString(), 0, settingsText(row).isEmpty()};
         case M::Changed: return {{}, row.changed_hlc, row.changed_hlc == 0};
         default: return {row.currency.code(), 0, false};
@@ -71,7 +72,13 @@ static bool isSpecial(const view::AccountRow& row) {
     return row.kind == events::AccountKind::wallet || row.kind == events::AccountKind::loan || row.state != events::AccountState::open || row.floor_minor != 0 || row.ceiling_minor != 0 || row.day_limit_minor != 0;
 }
 
+static theme::Glyph stateSign(const view::AccountRow& row) {
+    return row.state == events::AccountState::open ? theme::Glyph::None : row.state == events::AccountState::closed ? theme::Glyph::Aborted : theme::Glyph::Lock;
+}
+
+// Nothing is available of an account that pays nobody: its state stands there.
 static QString availableText(const view::AccountRow& row) {
+    if (row.state != events::AccountState::open) return feed::said(events::word(row.state));
     return events::has_floor(row.kind) ? feed::amountText(row.available_minor(), row.currency) : AccountsModel::tr("any amount");
 }
 
@@ -126,6 +133,10 @@ void AccountsModel::setWhose(Whose whose) {
     m_whose = whose;
     begin();
     if (m_since.isValid()) refresh();  // else nobody has looked at it yet
+}
+
+void AccountsModel::setNarrow(bool narrow) {
+    if (std::exchange(m_narrow, narrow) != narrow) repaint();
 }
 
 void AccountsModel::setSort(const feed::ChosenSort& sort) {
@@ -238,12 +249,15 @@ AccountsModel::Columns AccountsModel::describe() const {
     constexpr auto left = Qt::AlignLeft, right = Qt::AlignRight;
     const auto node = [this](const Row& row) { return feed::nodeTitle(m_context.feed->view(), row.node); };
     const auto account = [this](const Row& row) { return feed::accountText(view::full_name(row), *m_context.session); };
+    const auto holder = [this](const Row& row) {
+        return m_narrow && row.state != events::AccountState::open ? feed::listed({availableText(row), holderText(row)}) : holderText(row);
+    };
     const auto changed = [this](const Row& row) {
         return row.changed_hlc ? feed::timeText(row.changed_hlc, m_context.session->zone(), feed::Precision::Seconds) : QString();
     };
     return {{{"node", {}, 36, left, Tone::Muted}, node},
             {{"account", tr("account"), 178, left, Tone::Mono}, account},
-            {{"holder", tr("holder"), -1, left, Tone::Reference}, holderText},
+            {{"holder", tr("holder"), -1, left, Tone::Reference}, holder},
             {{"currency", tr("currency"), 0, left, Tone::Muted}, [](const Row& row) { return qs(row.currency.code()); }},
             {{"posted", tr("posted"), 143, right}, [](const Row& row) { return feed::amountText(row.posted_minor, row.currency); }},
             {{"held", tr("on hold"), 104, right}, [](const Row& row) { return feed::amountText(row.held_minor, row.currency); }},
@@ -267,14 +281,17 @@ QVariant AccountsModel::data(const QModelIndex& index, int role) const {
     const int column = index.column();
     switch (role) {
         case Qt::DisplayRole: return m_columns[column].text(*row);
-        case Qt::TextAlignmentRole: return widgets::alignment(m_columns[column]);
+        case Qt::TextAlignmentRole:
+            if (column == Available && row->state != events::AccountState::open) return int(Qt::AlignLeft | Qt::AlignVCenter);  // beside its sign
+            return widgets::alignment(m_columns[column]);
         case widgets::PlateRole: return column == Node ? QVariant(qs(row->node.name())) : QVariant();
+        case widgets::GlyphRole: return column == (m_narrow ? Holder : Available) ? QVariant(int(stateSign(*row))) : QVariant();
         case widgets::ToneRole: return int(m_columns[column].tone);
         case widgets::AmountRole: {
             const auto amount = [&](std::int64_t minor) { return QVariant::fromValue(feed::amountOf({minor, row->currency})); };
             if (column == Posted) return amount(row->posted_minor);
             if (column == Held) return amount(row->held_minor);
-            if (column == Available) return events::has_floor(row->kind) ? amount(row->available_minor()) : QVariant();
+            if (column == Available) return events::has_floor(row->kind) && row->state == events::AccountState::open ? amount(row->available_minor()) : QVariant();
             return {};
         }
         default: return {};

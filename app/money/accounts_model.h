@@ -51,6 +51,7 @@ class AccountsModel : public widgets::ColumnsModel<widgets::TextColumn<view::Acc
     ~AccountsModel() override { m_scan.request_stop(); }
     void setFilter(const QString& words);
     void setWhose(Whose whose);
+    void setNarrow(bool narrow);                      // without the column "available" a state stands before the holder
     const Matching& matching() const { return m_matching; }
     void setSort(const feed::ChosenSort& sort);
     const feed::ChosenSort& sort() const { return m_sort; }
@@ -89,7 +90,7 @@ class AccountsModel : public widgets::ColumnsModel<widgets::TextColumn<view::Acc
     QElapsedTimer m_since;
     qint64 m_pauseMs = 0;
     std::int64_t m_moment = 0;
-    bool m_scanning = false, m_again = false, m_based = false, m_held = false, m_asked = false;
+    bool m_scanning = false, m_again = false, m_based = false, m_held = false, m_asked = false, m_narrow = false;
 };
 
 }  // namespace indoubt::console::money

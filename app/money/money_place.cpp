@@ -289,6 +289,7 @@ void MoneyPlace::resizeEvent(QResizeEvent* event) {
     m_accountsTable->setColumnHidden(AccountsModel::Changed, !wide);  // a name is read before a time is
     const bool small = width < 1060;
     m_accountsTable->setColumnHidden(AccountsModel::Available, width < 1190);  // posted less what is on hold
+    m_accounts->setNarrow(width < 1190);
     showSettingsColumn();
     m_accountsTable->setWidths({{"held", narrow ? 96 : 104}});
     m_sumsTable->setWidths(small ? Widths{{"held", 112}, {"under_way", 112}, {"difference", -1}, {"remark", 0}} : Widths());
