@@ -4,6 +4,7 @@
 #include <QCheckBox>
 #include <QHBoxLayout>
 #include <QPushButton>
+#include <QVBoxLayout>
 
 #include "feed/may_order.h"
 #include "feed/said.h"
@@ -39,12 +40,16 @@ AccountBar::AccountBar(const feed::Context& context, QWidget* parent) : QWidget(
     m_close->setObjectName(QStringLiteral("account.close"));
     connect(m_change, &QPushButton::clicked, this, &AccountBar::change);
     connect(m_close, &QPushButton::clicked, this, &AccountBar::close);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(theme::grid::pad, 4, theme::grid::pad, 4);
+    auto* row = new QHBoxLayout;
     row->addWidget(m_alone);
-    row->addWidget(m_words, 1);
+    row->addStretch();
     row->addWidget(m_change);
     row->addWidget(m_close);
+    auto* lines = new QVBoxLayout(this);
+    lines->setContentsMargins(theme::grid::pad, 4, theme::grid::pad, 4);
+    lines->setSpacing(4);
+    lines->addLayout(row);
+    lines->addWidget(m_words);
     hide();
 }
 
@@ -61,6 +66,7 @@ void AccountBar::showAgain() {
     m_alone->setChecked(m_row->alone);
     const QString words = settingsText(*m_row);
     m_words->setText(words);
+    m_words->setVisible(!words.isEmpty());
     feed::allow(m_alone, off,
                 tr("Each debit waits until the one before is decided. Else it waits only where the money on hold makes the difference."));
     feed::allow(m_change,

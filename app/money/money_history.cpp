@@ -35,16 +35,25 @@ Line changeLine(const view::GivenOrder& change, const feed::Context& context) {
                    {},
                    {},
                    change.hlc},
-                  {feed::listed(words), Tone::Muted},
+                  {feed::listed(words), Tone::Muted, theme::Glyph::None, {}, qs(change.actor)},
                   {qs(change.actor), Tone::Muted},
                   {},
                   {}};
     return line;
 }
 
+// A change has no amount and no balance: its words take their room.
+void spanChanges(widgets::DataTable* table, const ListModel* model) {
+    table->clearSpans();
+    for (int row = 0; row < model->rowCount(); ++row)
+        if (const Line* line = model->line(row); line->xid.empty() && line->tint != widgets::RowTint::Sum)
+            table->setSpan(row, 1, 1, model->columnCount() - 1);
+}
+
 }  // namespace
 
 void MoneyPlace::goOnBelow() {
+    connect(m_historyModel, &QAbstractItemModel::modelReset, this, [this] { spanChanges(m_historyTable, m_historyModel); });
     m_bookings = new Bookings(context(), this);
     connect(m_bookings, &Bookings::changed, this, [this] {
         if (isVisible()) showHistory();
@@ -148,6 +157,7 @@ void MoneyPlace::showHistory() {
     auto* bar = m_historyTable->verticalScrollBar();
     const int at = bar->value();
     m_historyModel->setLines(std::move(lines));
+    spanChanges(m_historyTable, m_historyModel);  // as many lines as before are no reset
     if (at > 0 && bar->value() != at) {
         m_historyTable->doItemsLayout();  // or the bar ends where the shorter list did
         bar->setValue(at);
