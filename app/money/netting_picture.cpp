@@ -52,8 +52,12 @@ void paintArrow(QPainter& painter, const theme::Tokens& tokens, QPointF from, QP
     painter.drawPolygon(QPolygonF({tip, neck + side * (width / 2 + 3.5), neck - side * (width / 2 + 3.5)}));
     if (amount.isEmpty()) return;
     painter.setFont(theme::font(theme::TextRole::AxisStrong));
-    const QPointF at = path.pointAtPercent(label);
+    QPointF at = path.pointAtPercent(label);
     const qreal wide = theme::tabularWidth(painter.font(), amount) + 6;
+    if (bend != 0) {  // it keeps to its side: the way back lies on the other
+        const qreal reach = wide / 2 * std::abs(side.x()) + 8 * std::abs(side.y());
+        at += side * std::max(0.0, reach - QPointF::dotProduct(at - from, side) - 2);
+    }
     const QRectF box(at.x() - wide / 2, at.y() - 8, wide, 16);
     painter.fillRect(box, tokens.surface);
     painter.setPen(tokens.text);

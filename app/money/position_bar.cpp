@@ -4,6 +4,7 @@
 #include <QPainter>
 #include <algorithm>
 
+#include "theme/fonts.h"
 #include "theme/metrics.h"
 
 namespace indoubt::console::money {
@@ -32,8 +33,17 @@ void PositionBarDelegate::paintCell(QPainter& painter, const QRect& cell, const 
     };
     if (bar.mayOwe > 0 && bar.owes >= 0) hatch(-width(bar.owes + bar.mayOwe), end);
     if (bar.mayGet > 0 && bar.owes <= 0) hatch(end, width(-bar.owes + bar.mayGet));
-    if (bar.cap != 0 && bar.cap <= m_longest)
-        painter.fillRect(QRectF(zero - width(bar.cap) - 1, line.top() - 3, 2, bar_height + 6), tokens.text);
+    if (bar.cap != 0 && bar.cap <= m_longest) {
+        const qreal tick = zero - width(bar.cap), taken = zero - width(std::max<std::int64_t>(bar.owes, 0) + bar.mayOwe);
+        painter.fillRect(QRectF(tick - 1, line.top() - 3, 2, bar_height + 6), tokens.text);
+        // Its name stands on the side of it that is free; else beyond the zero line, where a bank that owes has no bar.
+        const QString name = tr("cap");
+        painter.setFont(theme::font(theme::TextRole::Axis));
+        painter.setPen(tokens.muted);
+        const qreal wide = theme::tabularWidth(painter.font(), name) + 6, edge = std::min(tick, taken);
+        const qreal left = taken - tick >= wide ? tick : edge - wide >= cell.left() - theme::grid::cellPad ? edge - wide : zero;
+        theme::drawTabular(painter, QRectF(left, cell.top(), wide, cell.height()), Qt::AlignCenter, name);
+    }
     painter.fillRect(QRectF(zero, cell.top(), 1, cell.height()), tokens.muted);
     painter.restore();
 }

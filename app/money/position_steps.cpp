@@ -34,6 +34,12 @@ std::vector<DaySteps::Step> thinnedSteps(const std::vector<view::Posting>& posti
     return steps;
 }
 
+// Six banks differ by ink and pattern. Dashes alone are the cap's, and dots those of a closed window.
+QPen stepsPen(std::ptrdiff_t place, const theme::Tokens& tokens) {
+    const Qt::PenStyle style = place % 3 == 1 ? Qt::SolidLine : place % 3 == 2 ? Qt::DashDotLine : Qt::DashDotDotLine;
+    return {place % 2 == 0 ? tokens.text : tokens.muted, 1, style};
+}
+
 }  // namespace
 
 DaySteps stepsOf(const view::View& view, base::Currency currency, const std::vector<clearing::Window>& windows, std::int64_t now_hlc) {
@@ -141,7 +147,8 @@ void PositionSteps::paintEvent(QPaintEvent*) {
                 path.lineTo(x(step.hlc), y(step.owes_minor));
             }
             path.lineTo(plot.right(), path.currentPosition().y());
-            painter.strokePath(path, QPen(chosen ? tokens.active : tokens.muted, chosen ? 2 : 1));
+            const auto place = std::distance(m_steps.banks.begin(), m_steps.banks.find(bank));
+            painter.strokePath(path, chosen ? QPen(tokens.active, 2) : stepsPen(place, tokens));
             ends.emplace_back(path.currentPosition().y(), bank);
         }
     // Names of banks that end at one height stand below each other.

@@ -180,18 +180,16 @@ QWidget* PositionsPage::makeBankBar() {
 
 void PositionsPage::makeTables() {
     m_banks = new ListModel({{"node", {}, 32},
-                             {"bank", tr("bank"), 150},
+                             {"bank", tr("bank"), 130},
                              {"bar", tr("owes  |  is owed"), -1, Qt::AlignHCenter},
-                             {"position", tr("owes"), 116, Qt::AlignRight},
-                             {"is_owed", tr("is owed"), 116, Qt::AlignRight},
-                             {"due", tr("due now"), 116, Qt::AlignRight},
-                             {"money", tr("can pay"), 124, Qt::AlignRight},
-                             {"lacks", tr("lacks"), 116, Qt::AlignRight}},
+                             {"position", tr("owes"), 108, Qt::AlignRight},
+                             {"is_owed", tr("is owed"), 108, Qt::AlignRight},
+                             {"due", tr("due now"), 132, Qt::AlignRight},
+                             {"money", tr("can pay"), 108, Qt::AlignRight},
+                             {"lacks", tr("lacks"), 108, Qt::AlignRight}},
                             this);
     m_banksTable = new widgets::DataTable("positionsTable", tr("What banks owe each other"), m_banks, this);
     m_banksTable->setStretchMinimum(120);
-    // The words about the chosen bank tell the first, and the bar shows the others.
-    m_banksTable->setGivingWay({m_banksTable->columnOf("money"), m_banksTable->columnOf("is_owed"), m_banksTable->columnOf("position")});
     m_banksTable->setItemDelegateForColumn(0, new widgets::PlateDelegate(m_banksTable));
     m_bars = new PositionBarDelegate(m_banksTable, [this](int row) {
         const Line* line = m_banks->line(row);
@@ -200,7 +198,7 @@ void PositionsPage::makeTables() {
         return PositionBar{bank->owes_minor, bank->may_owe_minor, bank->may_get_minor, m_shown.caps[bank->bank]};
     });
     m_banksTable->setItemDelegateForColumn(bar_column, m_bars);
-    for (const int column : {3, 4, 5, 6, 7}) m_banksTable->setItemDelegateForColumn(column, new widgets::AmountDelegate(m_banksTable));
+    for (const int column : {3, 4, 6, 7}) m_banksTable->setItemDelegateForColumn(column, new widgets::AmountDelegate(m_banksTable));
     connect(m_banksTable, &widgets::DataTable::rowChosen, this, &PositionsPage::showActions);
 
     m_windows = new ListModel({{"number", tr("window"), 110},
@@ -265,18 +263,20 @@ void PositionsPage::showBanks() {
     for (const auto& [bank, cap] : m_shown.caps)
         if (cap <= 3 * longest) longest = std::max(longest, cap);  // one that is far away would make every bar a dot
     m_bars->setLongest(longest);
+    m_banksTable->viewport()->update();  // a bar changes with the scale, also where its row does not
     std::vector<Line> lines;
     for (const auto& bank : standing.banks) {
         Line line;
         line.node = bank.bank;
         line.key = qs(bank.bank.name());
         const auto amount = [&](std::int64_t minor) { return minor == 0 ? Cell() : amountCell(minor, standing.currency); };
+        const QString due = feed::amountText(std::abs(bank.due_minor), standing.currency);
         line.cells = {{qs(bank.bank.name()), Tone::Muted, theme::Glyph::None, qs(bank.bank.name())},
                       {feed::nodeTitle(m_context.feed->view(), bank.bank)},
                       {},
                       amount(std::max<std::int64_t>(bank.owes_minor, 0)),
                       amount(std::max<std::int64_t>(-bank.owes_minor, 0)),
-                      amount(bank.due_minor),
+                      bank.due_minor == 0 ? Cell() : Cell{(bank.due_minor > 0 ? tr("pays %1") : tr("gets %1")).arg(due)},
                       bank.money_minor ? amountCell(bank.can_pay_minor(), standing.currency) : Cell{tr("not known"), Tone::Muted},
                       amount(bank.lacks_minor())};
         lines.push_back(std::move(line));
@@ -285,6 +285,8 @@ void PositionsPage::showBanks() {
     const auto lacking = standing.short_of_money();
     m_banksTable->setColumnHidden(m_banksTable->columnOf("lacks"), lacking.empty());
     m_banksTable->setColumnHidden(m_banksTable->columnOf("due"), standing.due().empty());
+    // The words above tell the first, and the bar shows the others. Said anew, for the room has changed with those two columns.
+    m_banksTable->setGivingWay({m_banksTable->columnOf("lacks"), m_banksTable->columnOf("is_owed"), m_banksTable->columnOf("position")});
     if (!chosenBank() && !standing.banks.empty())  // whoever needs something
         m_banksTable->selectRow(m_banks->rowWith(qs((lacking.empty() ? standing.banks.front().bank : lacking.front()).name())));
     m_state->setText(m_acts->stateText(standing));

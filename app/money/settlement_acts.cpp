@@ -38,6 +38,10 @@ QString SettlementActs::stateText(const clearing::Standing& standing) const {
     else
         words << tr("All is settled.");
     for (const auto& bank : standing.banks)
+        if (bank.money_minor && bank.owes_minor > std::max(bank.due_minor, bank.can_pay_minor()))
+            words << tr("If the window closed now, %1 would be short of %2.")
+                         .arg(title(bank.bank), amount(bank.owes_minor - bank.can_pay_minor()));
+    for (const auto& bank : standing.banks)
         if (bank.owes_fund_minor > 0) words << tr("%1 owes the guarantee fund %2.").arg(title(bank.bank), amount(bank.owes_fund_minor));
     if (standing.guarantee_minor != 0 || !lacking.empty())
         words << tr("The guarantee fund holds %1.").arg(amount(standing.guarantee_minor));

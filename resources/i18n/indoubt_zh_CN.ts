@@ -8598,6 +8598,10 @@ The history goes back to %1.</source>
 </context>
 <context>
     <name>indoubt::console::money::PositionBarDelegate</name>
+    <message>
+        <source>cap</source>
+        <translation>上限</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::PositionSteps</name>
@@ -8795,6 +8799,14 @@ The history goes back to %1.</source>
     <message>
         <source>This bank owes the guarantee fund nothing</source>
         <translation>这家银行不欠担保基金</translation>
+    </message>
+    <message>
+        <source>pays %1</source>
+        <translation>应付 %1</translation>
+    </message>
+    <message>
+        <source>gets %1</source>
+        <translation>应收 %1</translation>
     </message>
 </context>
 <context>
@@ -9046,6 +9058,10 @@ The history goes back to %1.</source>
     <message>
         <source>The credit line is set.</source>
         <translation>信用额度已设定。</translation>
+    </message>
+    <message>
+        <source>If the window closed now, %1 would be short of %2.</source>
+        <translation>若窗口现在关闭，%1 将缺 %2。</translation>
     </message>
 </context>
 <context>
