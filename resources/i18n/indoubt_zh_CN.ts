@@ -9061,7 +9061,7 @@ The history goes back to %1.</source>
     </message>
     <message>
         <source>If the window closed now, %1 would be short of %2.</source>
-        <translation>若窗口现在关闭，%1 将缺 %2。</translation>
+        <translation>若场次现在关闭，%1 将缺 %2。</translation>
     </message>
 </context>
 <context>
