@@ -33,6 +33,7 @@ class MomentStream : public AnswerStream<v1::ReadMomentReply> {
         if (!moment) return Finish(to_status(moment.error()));
         const auto put = [this](const std::vector<events::Event>& list, v1::EventBatch* (v1::ReadMomentReply::*where)()) {
             std::vector<const events::Event*> pointers;
+            pointers.reserve(list.size());
             for (const auto& event : list) pointers.push_back(&event);
             for (const auto& batch : make_batches(0, pointers)) {
                 v1::EventBatch& out = *(m_replies.emplace_back().*where)();
