@@ -28,6 +28,14 @@ view::View seen_by(const World& world) {
     return view;
 }
 
+// A node that starts tells nothing until its new life is on disk, and may have found a decision meanwhile. The hub of a live cluster holds
+// back all later events for so long; a trace does not.
+bool has_heard_of_all_starts(const view::View& view, const World& world) {
+    return std::all_of(world.nodes().begin(), world.nodes().end(), [&](NodeId node) {
+        return !world.up(node) || (view.node(node) && view.node(node)->incarnation == world.core(node)->incarnation());
+    });
+}
+
 }  // namespace
 
 bool clears(std::uint64_t seed) {
@@ -79,7 +87,9 @@ void Treasurer::cover(const clearing::Standing& standing) {
 }
 
 void Treasurer::act() {
-    const auto standing = clearing::standing_of(seen_by(*m_world), euro);
+    const view::View view = seen_by(*m_world);
+    if (!has_heard_of_all_starts(view, *m_world)) return;
+    const auto standing = clearing::standing_of(view, euro);
     if (!standing || standing->closing || standing->apart) return;
     const auto due = standing->due(), news = standing->not_yet_due();
     const NodeId agent = standing->agent;

@@ -162,6 +162,11 @@ class WindowLivesTest : public QObject {
         QVERIFY(capped >= 10 && coverage.faults["covered"] >= 10 && coverage.faults["settled"] >= 10);
     }
 
+    void no_window_is_cut_while_a_coordinator_has_not_told_what_it_found() {
+        const auto report = simulation::run_seed(1060467, {});
+        QVERIFY2(report.good(), report.failure().c_str());
+    }
+
     void windows_are_judged_again_after_one_was_given_up() {
         ClearingLife life;
         life.pay("A", "B", 9'000);
