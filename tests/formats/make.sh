@@ -11,8 +11,9 @@ trap 'echo "line $LINENO: $BASH_COMMAND" >&2; tail -5 "$work/said" >&2' ERR
 
 cluster() {  # NAME OPTION...: starts it
   data=$work/$1; shift
+  rm -f "$data.ready"  # of its last start
   "$programs/indoubtd" --data "$data" --hidden --log-level warn "$@" >"$data.ready" & pid=$!
-  within "its start" grep -q ready "$data.ready"
+  within "its start" grep -qs ready "$data.ready"
 }
 ctl() { "$programs/indoubtctl" --connect "unix:$data/run/operator.sock" --token-file "$data/token" "$@" >>"$work/said" 2>&1; }
 within() { local what=$1 i; shift; for ((i = 0; i < 200; i++)); do if "$@"; then return 0; fi; sleep 0.1; done; echo "never came: $what" >&2; tail -20 "$work/said" >&2; exit 1; }
@@ -124,4 +125,21 @@ stop TERM
 rm "$data/B.db"
 cluster waiting --accept-loss B --reason "for the record"
 within "what the other logs tell" paid SECOND
+stop TERM; keep
+
+# What came with version 5: people, rules, hand-over, and a forced outcome that takes two.
+cluster people
+as() { "$programs/indoubtctl" --connect "unix:$data/run/operator.sock" --token-file "$work/$1.token" "${@:2}" >>"$work/said" 2>&1; }
+pay FIRST
+ctl person add 'Ana Ruiz' --may act --token-file "$work/ana.token"
+ctl person add 'Ben Roth' --may act,approve --token-file "$work/ben.token"
+ctl person second 100EUR
+ctl rule add 'many refusals' --when 'refused>20%'
+ctl fault add crash before force COMMIT at T
+meanwhile TWO-PEOPLE; within "the end of T" down T
+as ana tx claim TWO-PEOPLE
+as ana tx note TWO-PEOPLE --told "we are looking into it"
+as ana tx resolve TWO-PEOPLE --rollback --branch A --reason "for the record" || true  # it waits for Ben
+as ben tx approve TWO-PEOPLE
+ctl node restart T; within "its end" stands TWO-PEOPLE aborted
 stop TERM; keep

@@ -56,8 +56,10 @@ QString difference(const QJsonArray& before, const QJsonArray& now, const QStrin
     return now.size() == before.size() ? QString() : QString("%1 rows were %2").arg(now.size()).arg(before.size());
 }
 
-// T went down before the BEGIN of this payment was on disk. Versions of then did not find it.
-bool found_since(const QJsonObject& row) { return row.value("refs").toObject().value("reference") == "UNHARMED"; }
+// T went down before the BEGIN of this payment was on disk. Versions before 5 did not find it.
+bool found_since(const QString& version, const QJsonObject& row) {
+    return version.toInt() < 5 && row.value("refs").toObject().value("reference") == "UNHARMED";
+}
 
 }  // namespace
 
@@ -103,7 +105,8 @@ class OlderDataTest : public QObject {
             "END",           "HEURISTIC ROLLBACK", "DAMAGE",  "FORGET",   "ORDER",    "FINISHED",  "KEYS",         "COUNTERS",
             "PRE-COMMITTED", "PRE-ABORTED",        "ELECTED", "ACCEPTED", "PROMISED", "RAFT-TERM", "RAFT-ENTRIES", "RAFT-SNAPSHOT"};
         QTest::newRow("3") << "3" << kinds;
-        QTest::newRow("4") << "4" << kinds + QStringList{"ACCOUNT-SET", "LOST", "PARKED", "PARKED-OVER"};
+        for (const char* version : {"4", "5"})
+            QTest::newRow(version) << version << kinds + QStringList{"ACCOUNT-SET", "LOST", "PARKED", "PARKED-OVER"};
     }
     void every_kind_of_record_is_there() {
         QFETCH(QString, version);
@@ -133,7 +136,8 @@ class OlderDataTest : public QObject {
         const auto listed = [&] {
             QJsonArray rows;
             for (const auto& row : daemon.json({"tx", "list", "--limit", "100000"}).json().value("transactions").toArray())
-                if (!row.toObject().value("reason").toString().contains("its idempotency key belongs to ") && !found_since(row.toObject()))
+                if (!row.toObject().value("reason").toString().contains("its idempotency key belongs to ") &&
+                    !found_since(version, row.toObject()))
                     rows << row;
             return rows;
         };
@@ -148,7 +152,7 @@ class OlderDataTest : public QObject {
             QCOMPARE(row.toObject().value("alone"), QJsonValue(false));  // to wait for every debit before it is a choice
 
         for (const auto& row : daemon.json({"tx", "list", "--limit", "100000"}).json().value("transactions").toArray())
-            QVERIFY2(!row.toObject().contains("by"), "nobody had noted who made it");
+            QVERIFY2(version.toInt() >= 5 || !row.toObject().contains("by"), "nobody had noted who made it");
 
         // The same order again is the same payment; a new one is paid.
         for (const auto& one : payments) {
@@ -203,6 +207,19 @@ class OlderDataTest : public QObject {
         QTRY_COMPARE(balance(mara), before - 8'000 + 2'000);
         QTRY_COMPARE(balance("A/clearing"), 0);
         QVERIFY(balance("C/for-A") > 40'000 && balance("C/for-A") < 50'000);
+    }
+
+    void people_their_rules_and_their_orders_are_still_there() {
+        Daemon daemon;
+        daemon.stop();
+        QVERIFY(QDir(daemon.data()).removeRecursively());
+        QVERIFY(QDir().rename(unpack_cluster("5", "people", daemon.file({})), daemon.data()));
+        daemon.start();
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        const auto says = [&](const QStringList& command, const char* text) { return daemon.ctl(command).out.contains(text); };
+        QVERIFY(says({"person", "list"}, "Ben Roth") && says({"person", "list"}, "100.00 EUR"));
+        QVERIFY(says({"rule", "list"}, "many refusals"));
+        QTRY_VERIFY(says({"audit"}, "told the customer: we are looking") && says({"audit"}, "Ben Roth"));
     }
 
     // A start needs no record before the snapshot. But the first one of this version reads them all, for what they have paid.
