@@ -127,12 +127,19 @@ std::vector<NodeId> banks_of(const view::View& view) {
     return banks;
 }
 
+// A customer's account may have such a name, too.
+static bool keeps_for_itself(const view::View& view, NodeId bank, const std::string& account) {
+    const auto row = view.account(bank, account);
+    return row && row->kind != events::AccountKind::current && row->kind != events::AccountKind::wallet &&
+           row->kind != events::AccountKind::loan;
+}
+
 std::set<Currency> cleared(const view::View& view) {
     std::set<Currency> currencies;
     const auto banks = banks_of(view);
     for (const auto& [currency, sum] : view.sums())
         if (std::any_of(banks.begin(), banks.end(),
-                        [&, c = currency](NodeId bank) { return view.account(bank, events::clearing_account(bank, c)).has_value(); }))
+                        [&, c = currency](NodeId bank) { return keeps_for_itself(view, bank, events::clearing_account(bank, c)); }))
             currencies.insert(currency);
     return currencies;
 }
@@ -140,7 +147,7 @@ std::set<Currency> cleared(const view::View& view) {
 NodeId agent_of(const view::View& view) {
     for (const auto& [currency, sum] : view.sums())
         for (const NodeId bank : banks_of(view))
-            if (view.account(bank, events::due_account(bank, bank, currency))) return bank;
+            if (keeps_for_itself(view, bank, events::due_account(bank, bank, currency))) return bank;
     return {};
 }
 

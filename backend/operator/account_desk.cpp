@@ -8,6 +8,7 @@
 #include "events/order_record.h"
 #include "ledger/wording.h"
 #include "operator/act_parts.h"
+#include "operator/client_legs.h"
 #include "operator/convert.h"
 
 namespace indoubt::operators {
@@ -164,22 +165,28 @@ Result<> AccountDesk::pass_on(events::PaymentPtr payment, std::optional<events::
     return base::Ok{};
 }
 
-Result<> AccountDesk::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
+Result<> AccountDesk::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
+                             LegsBy by) {
+    const auto judge = [&](const events::Payment& named) {
+        return by == LegsBy::client ? client_may_pay(m_host, named) : Result<>(base::Ok{});
+    };
     const bool settled =
         std::all_of(payment->legs.begin(), payment->legs.end(), [&](const events::Leg& leg) { return is_settled(leg, *payment); });
     if (settled) {
         if (auto fits = pays_no_account_of_its_own(*payment); !fits) return fits;
+        if (auto may = judge(*payment); !may) return may;
         return pass_on(std::move(payment), std::move(protocol), std::move(progress));
     }
     const auto& shape = m_host.facts().shape;
     auto named = m_host.hub().with_view([&](const view::View& view) { return name_accounts(view, shape, payment); });
     if (!named) return named.error();
+    if (auto may = judge(*named->payment); !may) return may;
     if (named->unowned.empty()) return pass_on(std::move(named->payment), std::move(protocol), std::move(progress));
-    const bool queued = m_worker.run([this, payment, unowned = std::move(named->unowned), protocol = std::move(protocol), progress] {
+    const bool queued = m_worker.run([this, payment, by, unowned = std::move(named->unowned), protocol = std::move(protocol), progress] {
         Result<> done = base::Ok{};
         for (const auto& [account, bank] : unowned)
             if (done) done = settle_bank(m_host, account, bank);
-        if (done) done = submit(payment, protocol, progress);
+        if (done) done = submit(payment, protocol, progress, by);
         if (done) return;
         Progress failed;
         failed.stage = Progress::Stage::failed;

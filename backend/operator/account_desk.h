@@ -16,8 +16,11 @@ namespace indoubt::operators {
 class AccountDesk {
   public:
     explicit AccountDesk(Host& host) : m_host(host), m_cleared(host) {}
+    // Who has made the legs. A client's are judged (client_legs.h), once it is known which accounts they mean.
+    enum class LegsBy : std::uint8_t { client, service };
     // As Host::submit. Any thread; never waits.
-    Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
+    Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
+                    LegsBy by = LegsBy::client);
     void stop() { m_worker.stop(); }
     Cleared& cleared() { return m_cleared; }
 

@@ -2,6 +2,7 @@
 #include "operator/own_accounts.h"
 
 #include "operator/act_parts.h"
+#include "operator/client_legs.h"
 
 namespace indoubt::operators {
 
@@ -16,6 +17,13 @@ Result<std::string> own_account(Host& host, NodeId node, const std::string& purp
     note.reason = "an account of the bank itself, for the first payment that needs it";
     base::Error refused;
     for (const bool further : {false, true}) {  // the participant refuses a name that it keeps in another currency
+        const std::string wanted = view::own_line(node, purpose, currency, further).account;
+        host.hub().catch_up();
+        if (const auto row = host.hub().with_view([&](const view::View& view) { return view.account(node, wanted); });
+            row && !is_of_bank(row->kind)) {
+            refused = base::failed_precondition("the bank needs the name " + wanted + " for itself, and a customer's account has it");
+            continue;
+        }
         auto first = first_answer();
         if (auto sent = host.open_accounts(node, {view::own_line(node, purpose, currency, further)}, note, std::move(first.callback));
             !sent)
@@ -26,7 +34,7 @@ Result<std::string> own_account(Host& host, NodeId node, const std::string& purp
         const auto answer = first.future.get();
         host.hub().catch_up();
         if (std::string name = known(); !name.empty()) return name;
-        if (answer.code == base::ErrorCode::ok) return view::own_line(node, purpose, currency, further).account;  // the view is late
+        if (answer.code == base::ErrorCode::ok) return wanted;  // the view is late
         refused = {answer.code, answer.text};
         if (refused.code != base::ErrorCode::failed_precondition) break;
     }

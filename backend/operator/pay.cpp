@@ -99,8 +99,7 @@ class SubmitCall : public grpc::ServerUnaryReactor {
             types.submit(**payment, protocol, told);
             return;
         }
-        auto accepted = TypeDesk::may_be_paid(**payment);
-        if (accepted) accepted = accounts.submit(std::move(payment).value(), protocol, told);
+        const auto accepted = accounts.submit(std::move(payment).value(), protocol, told);
         if (!accepted) m_shared->finish(to_status(accepted.error()));
     }
     void OnCancel() override { m_shared->finish({grpc::StatusCode::CANCELLED, "the caller gave up; the payment goes its way"}); }
@@ -167,7 +166,6 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
             if (events::comes_from_file(*payment)) rows.push_back(file_row(payment, std::move(protocol), m_request.allow_duplicates(), std::move(answer)));
             else if (const auto withdrawn = m_files.withdrawn_before(*payment)) answer(*withdrawn);
             else if (TypeDesk::wants_legs(*payment)) m_types.submit(*payment, std::move(protocol), std::move(answer));
-            else if (auto may = TypeDesk::may_be_paid(*payment); !may) refuse(item.id(), may.error());
             else if (auto accepted = m_accounts.submit(std::move(payment), std::move(protocol), std::move(answer)); !accepted) refuse(item.id(), accepted.error());
         }
         if (!rows.empty()) m_files.pay(import(), std::move(rows));

@@ -12,6 +12,7 @@
 #include "events/likeness.h"
 #include "operator/account_settings.h"
 #include "operator/act_parts.h"
+#include "operator/client_legs.h"
 #include "operator/convert.h"
 #include "operator/coverage.h"
 #include "operator/own_accounts.h"
@@ -68,6 +69,19 @@ Result<events::Amount> amount_to_move(const v1::SettleRequest& request) {
     if (!currency) return base::invalid_argument("amount: " + currency.error().message);
     if (request.amount().minor() <= 0) return base::invalid_argument("amount: it must be above zero");
     return events::Amount{request.amount().minor(), *currency};
+}
+
+// Settlement finds its accounts by their names.
+Result<> names_are_free(const view::View& view, NodeId agent) {
+    for (const NodeId bank : clearing::banks_of(view))
+        for (const auto& [currency, sum] : view.sums())
+            for (const auto& [node, name] :
+                 {std::pair(bank, events::clearing_account(bank, currency)), std::pair(bank, events::mirror_account(agent, bank, currency)),
+                  std::pair(agent, events::due_account(agent, bank, currency)),
+                  std::pair(agent, events::money_account(agent, bank, currency))})
+                if (const auto row = view.account(node, name); row && !is_of_bank(row->kind))
+                    return base::failed_precondition("the bank needs the name " + name + " for itself, and a customer's account has it");
+    return base::Ok{};
 }
 
 std::string state_of(const clearing::Standing& standing) {
@@ -163,6 +177,8 @@ Status SettleDesk::make_agent(NodeId agent, const events::OperatorNote& by) {
             base::failed_precondition("the banks keep their settlement accounts at " + now.name() + " already, and money lies there"));
     if (!m_host.facts().shape.participates(agent))
         return to_status(base::invalid_argument("bank: " + agent.name() + " keeps no accounts; name one of the participants"));
+    if (auto free = m_host.hub().with_view([&](const view::View& view) { return names_are_free(view, agent); }); !free)
+        return to_status(free.error());
     if (auto opened = open_accounts(agent, by); !opened) return to_status(opened.error());
     return Status::OK;
 }
@@ -176,14 +192,16 @@ Progress SettleDesk::pay(events::Payment payment, const std::string& actor) {
     };
     auto shared = std::make_shared<Shared>();
     payment.by = actor;
-    const auto sent =
-        m_accounts.submit(std::make_shared<const events::Payment>(std::move(payment)), {}, [shared](const Progress& progress) {
+    const auto sent = m_accounts.submit(
+        std::make_shared<const events::Payment>(std::move(payment)), {},
+        [shared](const Progress& progress) {
             std::lock_guard lock(shared->mutex);
             if (shared->over) return;
             shared->last = progress;
             shared->over = progress.stage == Progress::Stage::applied || progress.stage == Progress::Stage::failed;
             shared->changed.notify_all();
-        });
+        },
+        AccountDesk::LegsBy::service);
     Progress failed;
     failed.stage = Progress::Stage::failed;
     if (!sent) {

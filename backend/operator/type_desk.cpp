@@ -6,12 +6,13 @@
 
 #include "base/account_number.h"
 #include "base/nearest.h"
-#include "events/clearing_leg.h"
 #include "operator/act_parts.h"
+#include "operator/client_legs.h"
 #include "operator/own_accounts.h"
 #include "operator/written_down.h"
 #include "security/files.h"
 #include "storage/directory_files.h"
+#include "types/bank_books.h"
 #include "view/account_choice.h"
 
 namespace indoubt::operators {
@@ -65,17 +66,9 @@ bool is_repeated(const events::Payment& asked, const events::Payment& known) {
            (asked.refs.reference.empty() || asked.refs.reference == known.refs.reference);
 }
 
-base::Error bank_pays(const std::string& account) {
-    return base::invalid_argument(account + " is the bank's own account: only payment types and settlement take from it");
-}
+constexpr auto by_type = AccountDesk::LegsBy::service;
 
 }  // namespace
-
-Result<> TypeDesk::may_be_paid(const events::Payment& payment) {
-    for (const events::Leg& leg : payment.legs)
-        if (events::takes(leg.kind) && events::is_own_name(leg.account)) return bank_pays(leg.account);
-    return base::Ok{};
-}
 
 TypeDesk::TypeDesk(Host& host, AccountDesk& accounts)
     : m_host(host),
@@ -160,7 +153,7 @@ Result<> TypeDesk::begin(events::Payment payment, std::optional<events::Protocol
         payment_with_key(m_host, payment.idempotency_key);  // where a log is away, the key itself keeps it from being paid twice
     if (known && *known && (*known)->whole_payment && outcome_of(**known) != events::Outcome::abort &&
         is_repeated(payment, *(*known)->payment))
-        return m_accounts.submit((*known)->payment, std::move(protocol), progress);
+        return m_accounts.submit((*known)->payment, std::move(protocol), progress, by_type);
     const auto types = book();
     if (!types) return types.error();
     const types::Type* type = types->find(payment.type);
@@ -171,16 +164,17 @@ Result<> TypeDesk::begin(events::Payment payment, std::optional<events::Protocol
         if (party.account.empty()) return base::invalid_argument(std::string(field) + ": empty; " + type->name + " needs it");
         auto account = m_host.hub().with_view([&](const view::View& view) { return account_at(view, {}, party, field); });
         if (!account) return account.error();
-        if (&party == &payment.debtor && events::is_own_name(account->party.account)) return bank_pays(account->party.account);
+        const auto kind = &party == &payment.debtor ? events::LegKind::debit : events::LegKind::credit;
+        if (auto may = client_may_book(m_host, {account->node, kind, account->party.account, {}, account->bank}); !may) return may;
         into = std::move(account).value();
         return base::Ok{};
     };
     if (auto payer = person(type->asks_payer(), payment.debtor, "payment.debtor.account", asked.payer); !payer) return payer;
     if (auto payee = person(type->asks_payee(), payment.creditor, "payment.creditor.account", asked.payee); !payee) return payee;
     asked.payment = std::move(payment);
-    auto filled = types::fill(*type, std::move(asked));
+    const auto filled = types::fill(*type, asked);
     if (!filled) return filled.error();
-    return pay(std::move(filled).value(), std::move(protocol), progress);
+    return pay(*filled, *type, std::move(asked), std::move(protocol), progress);
 }
 
 Result<> TypeDesk::go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
@@ -192,7 +186,7 @@ Result<> TypeDesk::go_on(events::Payment payment, std::optional<events::Protocol
     if (!follow_ups) return follow_ups.error();
     for (const auto& one : *follow_ups) {
         if (one->payment->idempotency_key != payment.idempotency_key || outcome_of(*one) == events::Outcome::abort) continue;
-        if (is_repeated(payment, *one->payment)) return m_accounts.submit(one->payment, std::move(protocol), progress);
+        if (is_repeated(payment, *one->payment)) return m_accounts.submit(one->payment, std::move(protocol), progress, by_type);
         return base::failed_precondition(
             "somebody has continued this payment at the same moment; look at what is left of it, and try again");
     }
@@ -228,7 +222,7 @@ Result<> TypeDesk::go_on(events::Payment payment, std::optional<events::Protocol
     }
     asked.payment = std::move(payment);
     asked.left = link.left;
-    auto filled = types::fill(*type, std::move(asked));
+    const auto filled = types::fill(*type, asked);
     if (!filled) return filled.error();
 
     // The next one is counted once this has begun.
@@ -238,22 +232,33 @@ Result<> TypeDesk::go_on(events::Payment payment, std::optional<events::Protocol
         progress(one);
         if (first->exchange(false)) taken->set_value();
     };
-    if (auto sent = pay(std::move(filled).value(), std::move(protocol), told); !sent) return sent;
+    if (auto sent = pay(*filled, *type, std::move(asked), std::move(protocol), told); !sent) return sent;
     begun.wait_for(taken_most);
     return base::Ok{};
 }
 
-Result<> TypeDesk::pay(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
-    for (events::Leg& leg : payment.legs) {
-        const std::string bank = types::own_account(leg.node, "");
-        if (!leg.account.starts_with(bank)) continue;
-        auto own = own_account(m_host, leg.node, leg.account.substr(bank.size()), leg.amount.currency);
+Result<> TypeDesk::pay(const events::Payment& payment, types::Type type, types::Asked asked, std::optional<events::ProtocolChoice> protocol,
+                       const ProgressCallback& progress) {
+    using Of = types::Place::Of;
+    for (types::LegRule& rule : type.legs) {
+        types::Place& place = rule.place;
+        if (place.own.empty()) continue;
+        const NodeId bank = place.of == Of::named ? place.node : (place.of == Of::payer_bank ? asked.payer : asked.payee)->node;
+        const std::string name = types::own_account(bank, place.own);
+        if (std::none_of(payment.legs.begin(), payment.legs.end(), [&](const events::Leg& leg) { return leg.account == name; })) continue;
+        const auto own = own_account(m_host, bank, place.own, payment.amount.currency);
         if (!own) return own.error();
-        for (events::Party* party : {&payment.debtor, &payment.creditor})
-            if (party->account == leg.account) party->account = *own;
-        leg.account = std::move(own).value();
+        place.own = types::purpose_of(bank, *own);
+        // What lies there is other people's, but for what the continued payment has put in.
+        if (!events::takes(rule.kind) || !types::is_for_authorisations(place.own)) continue;
+        const auto reserves = [&](const events::Leg& leg) { return events::gives(leg.kind) && leg.node == bank && leg.account == *own; };
+        if (!asked.left || std::none_of(asked.left->payment->legs.begin(), asked.left->payment->legs.end(), reserves))
+            return base::failed_precondition(type.name + " takes from " + *own +
+                                             ", and continues no payment that has reserved money there");
     }
-    return m_accounts.submit(std::make_shared<const events::Payment>(std::move(payment)), std::move(protocol), progress);
+    auto filled = types::fill(type, std::move(asked));
+    if (!filled) return filled.error();
+    return m_accounts.submit(std::make_shared<const events::Payment>(std::move(filled).value()), std::move(protocol), progress, by_type);
 }
 
 }  // namespace indoubt::operators

@@ -20,8 +20,6 @@ class TypeDesk {
     TypeDesk(Host& host, AccountDesk& accounts);
     void stop();
 
-    // Errors: legs that a client names take from a bank's own account.
-    static Result<> may_be_paid(const events::Payment& payment);
     static bool wants_legs(const events::Payment& payment) { return payment.legs.empty() && !payment.type.empty(); }
     // As Host::submit, but every answer comes by the callback.
     void submit(events::Payment payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
@@ -36,7 +34,9 @@ class TypeDesk {
   private:
     Result<> begin(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
     Result<> go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
-    Result<> pay(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
+    // `payment`: what that type makes of what is asked. Opens the accounts of banks that it needs.
+    Result<> pay(const events::Payment& payment, types::Type type, types::Asked asked, std::optional<events::ProtocolChoice> protocol,
+                 const ProgressCallback& progress);
     Result<types::Book> read();  // m_mutex
 
     Host& m_host;

@@ -12,6 +12,7 @@
 #include "base/spelling.h"
 #include "base/utf8.h"
 #include "base/written_amount.h"
+#include "types/bank_books.h"
 
 namespace indoubt::types {  // untranslated: the command line reads the file, and says this
 
@@ -102,6 +103,8 @@ base::Result<Place> read_place(const std::string& word) {
     const std::string own = word.substr(slash + 1);
     if (own.empty() || own.find('/') != own.npos || own.size() > name_bytes_max)
         return invalid_argument(quoted(word) + " names no account of a bank; write one such as payer.bank/fees");
+    if (is_for_settlement(own))
+        return invalid_argument(quoted(word) + " is an account that only settlement books on; write one such as payer.bank/fees");
     if (at_bank) return Place{person->second, {}, own};
     if (person != people.end())
         return invalid_argument(quoted(word) + " has an account, and no accounts of its own: write " + whose + ".bank/" + own);
@@ -203,6 +206,8 @@ base::Result<Type> read_type(const std::string& line) {
     type.name = type_name(name);
     if (!is_name(type.name) || type.name == any_type || type.name == "after")
         return invalid_argument(quoted(name) + " is no name for a type; use letters, digits and hyphens, at most 35 bytes");
+    if (is_settlement_type(type.name))
+        return invalid_argument(quoted(name) + " is a type of settlement between banks; choose another name");
     std::string legs = line.substr(name_to);
     const auto first = split(legs, " :");
     if (!first.empty() && base::spelled(first.front()) == "after") {

@@ -3,6 +3,11 @@
 
 namespace indoubt::view {
 
+// A customer may have chosen such a name before the bank needed it.
+static bool is_of_customer(events::AccountKind kind) {
+    return kind == events::AccountKind::current || kind == events::AccountKind::wallet || kind == events::AccountKind::loan;
+}
+
 events::AccountKind own_kind(std::string_view purpose) {
     if (purpose == "outside") return events::AccountKind::outside;
     if (purpose.starts_with("at-")) return events::AccountKind::mirror;
@@ -22,7 +27,7 @@ events::AccountLine own_line(NodeId node, std::string_view purpose, Currency cur
 std::string own_account(const View& view, NodeId node, std::string_view purpose, Currency currency) {
     for (const bool further : {false, true}) {
         std::string name = own_line(node, purpose, currency, further).account;
-        if (const auto row = view.account(node, name); row && row->currency == currency) return name;
+        if (const auto row = view.account(node, name); row && row->currency == currency && !is_of_customer(row->kind)) return name;
     }
     return {};
 }
