@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
 
 #include "operator/past.h"
 
@@ -15,21 +16,39 @@ constexpr std::size_t chained_at_once = 256, links_most = 1000;
 
 bool aborted(const view::Transaction& payment) { return outcome_of(payment) == events::Outcome::abort; }
 
-// Payments with a text that begins or is so, which only the logs still know. `whole`: the text is all of it.
-Result<std::vector<view::TransactionPtr>> in_the_logs(Host& host, const std::string& text, bool whole, std::int64_t from_ns) {
-    const events::SearchTerms terms{
-        .op = events::SearchTerms::Op::text, .text = events::search_key(text), .from_start = true, .to_end = whole};
+events::SearchTerms text_terms(const std::string& text, bool whole) {
+    return {.op = events::SearchTerms::Op::text, .text = events::search_key(text), .from_start = true, .to_end = whole};
+}
+
+// The view as it stands now. It is read before the logs: what leaves it meanwhile is still in this copy.
+view::View view_by_now(Host& host) {
+    return host.hub().with_view([](const view::View& now) { return now; });
+}
+
+// What began since this process did is in the view, until that is full: up to when the logs have to be searched whole.
+std::int64_t view_begins_ns(const view::View& view, std::int64_t from_ns) {
+    if (view.dropped() == 0) return from_ns;
+    for (std::size_t i = 0; i < view.size(); ++i)
+        if (const auto& one = view.at(i); !one.open() && one.heuristic == events::Heuristic::none) return std::max(from_ns, one.begun_hlc);
+    return std::max(from_ns, view.last_hlc());
+}
+
+using PaymentFits = std::function<bool(const events::Payment&)>;
+
+// Payments that fit, of those that the terms find and `seen` does not have.
+Result<std::vector<view::TransactionPtr>> in_the_logs(Host& host, const view::View& seen, const events::SearchTerms& terms,
+                                                      const PaymentFits& fits, std::int64_t from_ns) {
     std::vector<view::TransactionPtr> found;
     const auto until = std::chrono::steady_clock::now() + chain_most;
     for (Xid below;;) {
         const auto next = host.search_past(terms, below, chained_at_once, [&] { return std::chrono::steady_clock::now() >= until; });
-        // What began since this process did is in the view.
         if (!next.complete || (next.indexed_hlc != 0 && next.indexed_hlc < from_ns)) return not_all_asked(host);
         for (const Xid& xid : next.xids) {
-            if (host.hub().with_view([&](const view::View& view) { return view.index_of(xid) != view::View::npos; })) continue;
-            auto past = past_transaction(host, xid, false);
-            if (!past.transaction || !past.transaction->payment) return not_all_asked(host);
-            found.push_back(std::move(past.transaction));
+            if (seen.index_of(xid) != view::View::npos) continue;
+            auto one = host.hub().with_view([&](const view::View& view) { return view.find(xid); });  // it may have begun since
+            if (!one || !one->payment) one = past_transaction(host, xid, false).transaction;
+            if (!one || !one->payment) return not_all_asked(host);
+            if (!one->repeats_another() && fits(*one->payment)) found.push_back(std::move(one));
         }
         below = next.more_below;
         if (below.empty()) return found;
@@ -37,15 +56,11 @@ Result<std::vector<view::TransactionPtr>> in_the_logs(Host& host, const std::str
     }
 }
 
-template <class Fits>
-std::vector<view::TransactionPtr> in_the_view(Host& host, const Fits& fits) {
-    return host.hub().with_view([&](const view::View& view) {
-        std::vector<view::TransactionPtr> found;
-        for (std::size_t i = 0; i < view.size(); ++i)
-            if (const auto& one = view.at(i); one.payment && !one.repeats_another() && fits(*one.payment))
-                found.push_back(view.find(one.xid));
-        return found;
-    });
+std::vector<view::TransactionPtr> in_the_view(const view::View& view, const PaymentFits& fits) {
+    std::vector<view::TransactionPtr> found;
+    for (std::size_t i = 0; i < view.size(); ++i)
+        if (const auto& one = view.at(i); one.payment && !one.repeats_another() && fits(*one.payment)) found.push_back(view.find(one.xid));
+    return found;
 }
 
 Result<view::TransactionPtr> payment_by_xid(Host& host, const Xid& xid) {
@@ -72,12 +87,12 @@ events::Outcome outcome_of(const view::Transaction& payment) {
 
 Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key) {
     const auto has_key = [&](const events::Payment& payment) { return payment.idempotency_key == key; };
-    auto found = in_the_view(host, has_key);
+    const view::View seen = view_by_now(host);
+    auto found = in_the_view(seen, has_key);
     if (std::all_of(found.begin(), found.end(), [](const auto& one) { return aborted(*one); })) {
-        const auto older = in_the_logs(host, key, true, 0);
+        const auto older = in_the_logs(host, seen, text_terms(key, true), has_key, 0);
         if (!older) return older.error();
-        for (const auto& one : *older)
-            if (has_key(*one->payment)) found.push_back(one);
+        found.insert(found.end(), older->begin(), older->end());
     }
     if (found.empty()) return view::TransactionPtr();
     const auto paid = std::find_if(found.begin(), found.end(), [](const auto& one) { return !aborted(*one); });
@@ -86,10 +101,10 @@ Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key
 
 Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const std::string& key, std::int64_t from_ns) {
     const auto follows = [&](const events::Payment& payment) { return payment.follows == key; };
-    auto older = in_the_logs(host, types::follow_up_beginning(key), false, from_ns);
+    const view::View seen = view_by_now(host);
+    auto older = in_the_logs(host, seen, text_terms(types::follow_up_beginning(key), false), follows, view_begins_ns(seen, from_ns));
     if (!older) return older;
-    std::erase_if(*older, [&](const auto& one) { return !follows(*one->payment); });
-    for (auto& one : in_the_view(host, follows)) older->push_back(std::move(one));  // after the logs: what left it meanwhile is in them
+    for (auto& one : in_the_view(seen, follows)) older->push_back(std::move(one));
     std::stable_sort(older->begin(), older->end(), [](const auto& a, const auto& b) { return a->begun_hlc < b->begun_hlc; });
     return older;
 }
