@@ -77,6 +77,10 @@ Result<ClosePlan> plan_to_close(OperatorClient& client, const std::string& accou
     const view::AccountRow& closing = plan.account;
     const std::string name = "account " + view::full_name(closing);
     if (closing.state == AccountState::closed) return base::failed_precondition(name + " is closed already");
+    using Kind = events::AccountKind;
+    if (closing.kind != Kind::current && closing.kind != Kind::wallet && closing.kind != Kind::loan)
+        return base::failed_precondition(closing.account +
+                                         " is the bank's own account, and is never closed: payments and settlement need it");
     if (closing.posted_minor < 0)
         return base::failed_precondition(name + " is " + base::text({-closing.posted_minor, closing.currency}) +
                                          " below zero; that has to be paid back before it is closed");

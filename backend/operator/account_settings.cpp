@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operator/account_settings.h"
 
+#include <algorithm>
 #include <cstdlib>
 
 #include "base/account_number.h"
 #include "base/limits.h"
 #include "base/utf8.h"
+#include "operator/chain.h"
+#include "operator/client_legs.h"
+#include "types/bank_books.h"
 #include "view/account_choice.h"
 #include "view/account_line.h"
 
@@ -13,6 +17,15 @@ namespace indoubt::operators {
 namespace {
 
 constexpr std::int64_t bound_most = std::int64_t{1} << 60;
+constexpr std::size_t authorisations_named = 10;
+
+Result<> kind_allows(events::AccountKind kind, const std::string& name, const std::string& aliases, std::int64_t floor_minor) {
+    if (is_of_bank(kind) && !aliases.empty())
+        return base::failed_precondition("aliases: " + name + " is the bank's own account, and has no other name");
+    if (kind == events::AccountKind::wallet && floor_minor < 0)
+        return base::failed_precondition("floor_minor: " + name + " is a wallet, and has no credit line; a current account can have one");
+    return base::Ok{};
+}
 
 }  // namespace
 
@@ -76,6 +89,36 @@ Result<> fit_together(const events::AccountLine& line) {
         if (base::looks_like_iban(alias))
             return base::invalid_argument("aliases: " + std::string(alias) + " looks like an IBAN, and would be taken for that account");
     return base::Ok{};
+}
+
+Result<> fits_its_kind(NodeId node, const events::AccountLine& line) {
+    if (is_of_bank(line.kind) && types::purpose_of(node, line.account).empty())
+        return base::invalid_argument("kind: it is one of a bank's own accounts, whose names begin with " + node.name() + "/");
+    return kind_allows(line.kind, line.account, line.aliases, line.floor_minor);
+}
+
+Result<> fits_its_kind(const view::AccountRow& row, const events::AccountSettings& settings) {
+    if (is_of_bank(row.kind) && closes(settings))
+        return base::failed_precondition(row.account + " is the bank's own account, and is never closed: payments and settlement need it");
+    return kind_allows(row.kind, row.account, settings.aliases.value_or(""), settings.floor_minor.value_or(0));
+}
+
+Result<> has_nothing_authorised(Host& host, const view::AccountRow& row, std::int64_t from_ns) {
+    const auto open = open_authorisations(host, row, from_ns);
+    if (!open) return open.error();
+    if (open->empty()) return base::Ok{};
+    std::string all;
+    for (std::size_t i = 0; i < std::min(open->size(), authorisations_named); ++i) {
+        const types::Remainder& left = (*open)[i].left;
+        if (i > 0) all += ", ";
+        all += events::best_reference(*left.payment) + " (" + base::text({left.left_minor, row.currency}, true) + ")";
+    }
+    if (open->size() > authorisations_named) all += ", ...";
+    if (row.state == events::AccountState::closing)
+        return base::failed_precondition("account " + view::full_name(row) + " has open authorisations: " + all +
+                                         "; unfreeze it, capture or release them, then close it");
+    return base::failed_precondition("account " + view::full_name(row) + " has open authorisations: " + all +
+                                     "; capture or release them, then close it");
 }
 
 Result<> are_free(const view::View& view, NodeId node, const std::string& name, const std::string& aliases) {

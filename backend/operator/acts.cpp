@@ -70,6 +70,7 @@ static Result<> fit_to_open(Host& host, NodeId node, std::vector<events::Account
             line.bank.clear();  // it says its bank itself
             if (auto one = is_nowhere_else(view, node, line.account); !one) return base::Error{one.error().code, "lines[" + std::to_string(i) + "].account: " + one.error().message};
         }
+        if (auto fits = fits_its_kind(node, line); !fits) return base::Error{fits.error().code, "lines[" + std::to_string(i) + "]." + fits.error().message};
         if (auto free = are_free(view, node, line.name(), line.aliases); !free) return base::Error{free.error().code, "lines[" + std::to_string(i) + "]." + free.error().message};
         const std::string fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : "";
         // Importers of every version leave an account out that the state forbids, and pay the rest of their file.
@@ -114,7 +115,7 @@ static Result<> may_be_at(const view::View& view, const view::AccountRow& row, c
     return base::Ok{};
 }
 
-Status set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAccountReply& reply) {
+Status set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAccountReply& reply, std::int64_t from_ns) {
     const auto asked = settings_from(request);
     if (!asked) return to_status(asked.error());
     const events::AccountSettings& settings = *asked;
@@ -128,6 +129,9 @@ Status set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAcco
     auto row = now(request.node());
     if (!row) return to_status(row.error());
     if (auto fits = fit_together(events::with_settings(view::line_of(*row), settings)); !fits) return to_status(fits.error());
+    if (auto fits = fits_its_kind(*row, settings); !fits) return to_status(fits.error());
+    if (closes(settings))
+        if (auto none = has_nothing_authorised(host, *row, from_ns); !none) return to_status(none.error());
     if (settings.aliases)
         if (auto free = host.hub().with_view([&](const view::View& view) { return are_free(view, row->node, row->account, *settings.aliases); }); !free) return to_status(free.error());
     if (settings.bank)

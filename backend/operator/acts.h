@@ -10,7 +10,8 @@
 namespace indoubt::operators {
 
 grpc::Status open_accounts(Host& host, const v1::OpenAccountsRequest& request, v1::OpenAccountsReply& reply);
-grpc::Status set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAccountReply& reply);
+// `from_ns`: when this process began.
+grpc::Status set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAccountReply& reply, std::int64_t from_ns = 0);
 grpc::Status control_node(Host& host, const v1::ControlNodeRequest& request, v1::ControlNodeReply& reply);
 grpc::Status add_fault(Host& host, const v1::AddFaultRequest& request, v1::AddFaultReply& reply);
 grpc::Status clear_faults(Host& host, const v1::ClearFaultsRequest& request, v1::ClearFaultsReply& reply);

@@ -5,7 +5,10 @@
 #include <chrono>
 #include <functional>
 
+#include "base/account_number.h"
 #include "operator/past.h"
+#include "types/bank_books.h"
+#include "view/own_accounts.h"
 
 namespace indoubt::operators {
 
@@ -114,6 +117,39 @@ ChainLink with_rest(view::TransactionPtr payment, const std::vector<view::Transa
     for (const auto& one : follow_ups) all.push_back({one->xid, one->payment, outcome_of(*one)});
     auto left = types::remainder_of(payment->payment, all);
     return {std::move(payment), std::move(left)};
+}
+
+Result<std::vector<ChainLink>> open_authorisations(Host& host, const view::AccountRow& payer, std::int64_t from_ns) {
+    const view::View seen = view_by_now(host);
+    const auto reserved_at = [&](NodeId bank) { return view::own_account(seen, bank, "reserved", payer.currency); };
+    const auto authorises = [&](const events::Payment& payment) {
+        bool pays = false, reserves = false;
+        for (const events::Leg& leg : payment.legs) {
+            pays = pays || (events::takes(leg.kind) && leg.node == payer.node && leg.name() == payer.account);
+            reserves = reserves || (events::gives(leg.kind) && types::is_reserved(leg) && leg.account == reserved_at(leg.node));
+        }
+        return pays && reserves;
+    };
+    auto found = in_the_view(seen, authorises);
+    for (const view::NodeRow& bank : seen.nodes()) {
+        const auto reserved = seen.account(bank.node, reserved_at(bank.node));
+        if (!reserved || reserved->posted_minor == 0) continue;  // of nobody, so no log has to be asked
+        const events::SearchTerms terms{
+            .op = events::SearchTerms::Op::all_of,
+            .parts = {text_terms(base::parts_of(payer.account).number, true), text_terms(reserved->account, true)}};
+        const auto older = in_the_logs(host, seen, terms, authorises, view_begins_ns(seen, from_ns));
+        if (!older) return older.error();
+        found.insert(found.end(), older->begin(), older->end());
+    }
+    std::vector<ChainLink> open;
+    for (const auto& one : found) {
+        if (aborted(*one)) continue;
+        auto follow_ups = follow_ups_of(host, one->payment->idempotency_key, from_ns);
+        if (!follow_ups) return follow_ups.error();
+        std::erase_if(*follow_ups, [](const auto& next) { return outcome_of(*next) != events::Outcome::commit; });
+        if (ChainLink link = with_rest(one, *follow_ups); link.left.left_minor > 0) open.push_back(std::move(link));
+    }
+    return open;
 }
 
 Result<std::vector<ChainLink>> chain_of(Host& host, const Xid& xid, std::int64_t from_ns) {

@@ -25,6 +25,10 @@ Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key
 Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const std::string& key, std::int64_t from_ns);
 ChainLink with_rest(view::TransactionPtr payment, const std::vector<view::TransactionPtr>& follow_ups);
 
+// Authorisations of that account's holder for which a bank keeps money, or may soon. `left`: only what was paid has taken from it.
+// `from_ns` and errors as above.
+Result<std::vector<ChainLink>> open_authorisations(Host& host, const view::AccountRow& payer, std::int64_t from_ns);
+
 // The whole chain that this payment is part of, each behind the one that it continues.
 Result<std::vector<ChainLink>> chain_of(Host& host, const Xid& xid, std::int64_t from_ns);
 

@@ -238,7 +238,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return once(m_accounts, "accounts", context, request, reply, open_accounts);
     }
     ServerUnaryReactor* SetAccount(CallbackServerContext* context, const v1::SetAccountRequest* request, v1::SetAccountReply* reply) override {
-        return once(m_orders, "account", context, request, reply, set_account);
+        return once(m_orders, "account", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return set_account(host, asked, answer, m_types.started_ns()); });
     }
     ServerUnaryReactor* Order(CallbackServerContext* context, const v1::OrderRequest* request, v1::OrderReply* reply) override {
         return once(m_orders, "order", context, request, reply, order);
