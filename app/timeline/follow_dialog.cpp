@@ -10,6 +10,7 @@
 #include "feed/said.h"
 #include "feed/wording.h"
 #include "timeline/legs_preview.h"
+#include "types/asked_for.h"
 #include "types/words.h"
 #include "view/account_choice.h"
 #include "widgets/labels.h"
@@ -29,6 +30,10 @@ QString reasonCodeText(const std::string& code) {
     return words.empty() ? qs(code) : feed::listed({qs(code), feed::said(words)});
 }
 
+static std::int64_t leftFor(const types::Type& type, const client::ChainedPayment& before) {
+    return types::left_for(type, {before.payment, before.left_minor});
+}
+
 FollowDialog::FollowDialog(const feed::Context& context, client::ChainedPayment before, types::Type type, QWidget* parent)
     : DialogFrame(context.session->environment(), context.session->cluster(),
                   QStringLiteral("%1: %2").arg(feed::said(types::title(type.name)), feed::referenceText(before.payment->refs)), parent),
@@ -41,12 +46,12 @@ FollowDialog::FollowDialog(const feed::Context& context, client::ChainedPayment 
     const events::Payment& first = *m_before.payment;
     addWords(tr("%1, %2. Of this %3 is left.")
                  .arg(feed::partiesText(first.debtor, first.creditor), doneText(first),
-                      feed::amountText(m_before.left_minor, first.amount.currency)));
+                      feed::amountText(leftFor(m_type, m_before), first.amount.currency)));
     beginRow();
     if (m_type.asks_amount()) {
         m_amount = addField(tr("Amount"));
         m_amount->setObjectName(QStringLiteral("follow.amount"));
-        m_amount->setText(qs(base::decimal_text(m_before.left_minor, first.amount.currency.minor_digits())));
+        m_amount->setText(qs(base::decimal_text(leftFor(m_type, m_before), first.amount.currency.minor_digits())));
         m_amount->selectAll();
     }
     if (m_type.goes_back()) addCode();
@@ -82,7 +87,7 @@ base::Result<events::Payment> FollowDialog::wanted() const {
     payment.type = m_type.name;
     payment.follows = m_before.payment->idempotency_key;
     payment.idempotency_key = m_before.next_key;  // two presses, or two clerks at once, are one payment
-    payment.amount = {m_before.left_minor, m_before.payment->amount.currency};
+    payment.amount = {leftFor(m_type, m_before), m_before.payment->amount.currency};
     payment.by = m_context.session->actor();
     if (m_amount) {
         const auto typed = base::typed_amount(m_amount->text().trimmed().toStdString(), payment.amount.currency);
@@ -110,10 +115,11 @@ void FollowDialog::review() {
     if (!payment) return setBlockedWhy(feed::said(payment.error().message), m_amount);
     const base::Currency currency = payment->amount.currency;
     if (payment->amount.minor <= 0) return setBlockedWhy(tr("The amount must be more than nothing."), m_amount);
-    if (payment->amount.minor > m_before.left_minor)
-        return setBlockedWhy(tr("%1 is too much: only %2 is left of this payment.")
-                                 .arg(feed::amountText(payment->amount.minor, currency), feed::amountText(m_before.left_minor, currency)),
-                             m_amount);
+    if (payment->amount.minor > leftFor(m_type, m_before))
+        return setBlockedWhy(
+            tr("%1 is too much: only %2 is left of this payment.")
+                .arg(feed::amountText(payment->amount.minor, currency), feed::amountText(leftFor(m_type, m_before), currency)),
+            m_amount);
     const types::Asked asked{*payment, accountOf(m_before.payment->debtor), accountOf(m_before.payment->creditor),
                              types::Remainder{m_before.payment, m_before.left_minor}};
     if (asked.payer && asked.payee) {

@@ -6,12 +6,14 @@
 
 #include "base/account_number.h"
 #include "base/nearest.h"
+#include "events/likeness.h"
 #include "operator/act_parts.h"
 #include "operator/client_legs.h"
 #include "operator/own_accounts.h"
 #include "operator/written_down.h"
 #include "security/files.h"
 #include "storage/directory_files.h"
+#include "types/asked_for.h"
 #include "types/bank_books.h"
 #include "view/account_choice.h"
 
@@ -60,10 +62,30 @@ Result<types::Account> account_of(const view::View& view, const events::Payment&
 }
 
 // Asked for again, under the key that it has: its legs are as they were then, whatever has become of the type and of what was left.
-bool is_repeated(const events::Payment& asked, const events::Payment& known) {
-    const bool same_amount = asked.amount.minor == 0 || asked.amount == known.amount;
-    return asked.type == known.type && asked.follows == known.follows && same_amount &&
-           (asked.refs.reference.empty() || asked.refs.reference == known.refs.reference);
+bool is_repeated(const types::Type& type, const events::Payment& asked, const view::Transaction& made,
+                 const std::optional<types::Remainder>& then) {
+    const events::Payment& known = *made.payment;
+    const auto day = events::day_of(asked.execution_date);  // one that a person makes on its very day keeps none
+    const bool same_day =
+        asked.execution_date == known.execution_date || (known.execution_date.empty() && day && *day <= events::day_of_ns(made.begun_hlc));
+    return asked.type == known.type && asked.follows == known.follows && same_day && asked.reason_code == known.reason_code &&
+           (asked.refs.reference.empty() || asked.refs.reference == known.refs.reference) &&
+           types::was_asked_with(type, asked.amount, known, then);
+}
+
+// By whatever name it is called.
+bool is_party_of(const view::View& view, const events::Party& asked, const events::Payment& known, const events::Party& party) {
+    const auto account = account_at(view, {}, asked, "");
+    if (!account) return asked.account == party.account;  // its bank is away
+    const auto then = types::account_in(known, party);
+    return account->party.account == party.account && (!then || (then->node == account->node && then->bank == account->bank));
+}
+
+// What was left before the follow-up with that key.
+types::Remainder left_before(const view::TransactionPtr& continued, std::vector<view::TransactionPtr> follow_ups, const std::string& key) {
+    const auto number = [&](const std::string& of) { return types::follow_up_number(of, continued->payment->idempotency_key); };
+    std::erase_if(follow_ups, [&](const auto& one) { return number(one->payment->idempotency_key) >= number(key); });
+    return with_rest(continued, follow_ups).left;
 }
 
 constexpr auto by_type = AccountDesk::LegsBy::service;
@@ -149,15 +171,23 @@ void TypeDesk::submit(events::Payment payment, std::optional<events::ProtocolCho
 
 Result<> TypeDesk::begin(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
     m_host.hub().catch_up();
-    const auto known =
-        payment_with_key(m_host, payment.idempotency_key);  // where a log is away, the key itself keeps it from being paid twice
-    if (known && *known && (*known)->whole_payment && outcome_of(**known) != events::Outcome::abort &&
-        is_repeated(payment, *(*known)->payment))
-        return m_accounts.submit((*known)->payment, std::move(protocol), progress, by_type);
     const auto types = book();
     if (!types) return types.error();
     const types::Type* type = types->find(payment.type);
     if (!type) return base::failed_precondition("the payment types have just changed; try again");
+    const auto known =
+        payment_with_key(m_host, payment.idempotency_key);  // where a log is away, the key itself keeps it from being paid twice
+    if (known && *known && (*known)->whole_payment && outcome_of(**known) != events::Outcome::abort) {
+        const events::Payment& made = *(*known)->payment;
+        const bool same_parties = m_host.hub().with_view([&](const view::View& view) {
+            return (!type->asks_payer() || is_party_of(view, payment.debtor, made, made.debtor)) &&
+                   (!type->asks_payee() || is_party_of(view, payment.creditor, made, made.creditor));
+        });
+        if (same_parties && is_repeated(*type, payment, **known, std::nullopt))
+            return m_accounts.submit((*known)->payment, std::move(protocol), progress, by_type);
+        return base::invalid_argument("idempotency_key: \"" + payment.idempotency_key + "\" was used for another payment, " +
+                                      (*known)->xid.short_text() + "; nothing was paid now. Use a new key, or send the payment as it was");
+    }
     types::Asked asked;
     const auto person = [&](bool wanted, const events::Party& party, const char* field, std::optional<types::Account>& into) -> Result<> {
         if (!wanted) return base::Ok{};
@@ -184,9 +214,14 @@ Result<> TypeDesk::go_on(events::Payment payment, std::optional<events::Protocol
     if (!*before) return base::not_found("follows: no payment has the idempotency key \"" + payment.follows + "\"");
     const auto follow_ups = follow_ups_of(m_host, payment.follows, m_started_ns);
     if (!follow_ups) return follow_ups.error();
+    const auto types = book();
+    if (!types) return types.error();
+    const types::Type* type = types->find(payment.type);
+    if (!type) return base::failed_precondition("the payment types have just changed; try again");
     for (const auto& one : *follow_ups) {
         if (one->payment->idempotency_key != payment.idempotency_key || outcome_of(*one) == events::Outcome::abort) continue;
-        if (is_repeated(payment, *one->payment)) return m_accounts.submit(one->payment, std::move(protocol), progress, by_type);
+        if (is_repeated(*type, payment, *one, left_before(*before, *follow_ups, payment.idempotency_key)))
+            return m_accounts.submit(one->payment, std::move(protocol), progress, by_type);
         return base::failed_precondition(
             "somebody has continued this payment at the same moment; look at what is left of it, and try again");
     }
@@ -195,10 +230,6 @@ Result<> TypeDesk::go_on(events::Payment payment, std::optional<events::Protocol
     if (!number || *number > link.left.next)
         return base::invalid_argument("payment.idempotency_key: the next payment that continues this one has the key \"" +
                                       link.left.next_key() + "\"");
-    const auto types = book();
-    if (!types) return types.error();
-    const types::Type* type = types->find(payment.type);
-    if (!type) return base::failed_precondition("the payment types have just changed; try again");
     const events::Payment& continued = *(*before)->payment;
     if (!types::continues(*type, continued))
         return base::failed_precondition(type->name + " cannot continue a payment of the type " + std::string(types::type_of(continued)));
@@ -207,12 +238,6 @@ Result<> TypeDesk::go_on(events::Payment payment, std::optional<events::Protocol
                                              ? "the payment that it continues was not paid"
                                              : "the payment that it continues is not decided yet");
     if (payment.amount.currency.empty()) payment.amount.currency = continued.amount.currency;
-    const events::Amount wanted =
-        payment.amount.minor == 0 ? events::Amount{link.left.left_minor, payment.amount.currency} : payment.amount;
-    if (std::string why = types::beyond_rest(link.left, wanted); !why.empty()) {
-        refuse(progress, events::Refusal::beyond_rest, std::move(why));
-        return base::Ok{};
-    }
     if (payment.refs.reference.empty()) payment.refs.reference = continued.refs.reference;
     types::Asked asked;
     for (const auto& [party, into] : {std::pair(&continued.debtor, &asked.payer), std::pair(&continued.creditor, &asked.payee)}) {
@@ -223,6 +248,10 @@ Result<> TypeDesk::go_on(events::Payment payment, std::optional<events::Protocol
     asked.payment = std::move(payment);
     asked.left = link.left;
     const auto filled = types::fill(*type, asked);
+    if (!filled && filled.error().code == base::ErrorCode::failed_precondition) {
+        refuse(progress, events::Refusal::beyond_rest, filled.error().message);
+        return base::Ok{};
+    }
     if (!filled) return filled.error();
 
     // The next one is counted once this has begun.

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "types/asked_for.h"
+
 namespace indoubt::types {
 
 namespace {
@@ -63,14 +65,15 @@ base::Result<events::Payment> fill(const Type& type, Asked asked) {
     if (type.begins() && type.asks_payee() && !asked.payee) return invalid_argument(type.name + ": say who is paid");
     std::int64_t left = 0;
     if (asked.left) {
+        asked.left->left_minor = left_for(type, *asked.left);
         const events::Amount whole = asked.left->payment->amount;
         if (payment.amount.minor == 0) payment.amount = {asked.left->left_minor, whole.currency};
         if (payment.amount.currency != whole.currency)
             return invalid_argument("the payment that it continues was made in " + whole.currency.code() + ", not in " +
                                     payment.amount.currency.code());
+        if (std::string why = beyond_rest(*asked.left, payment.amount); !why.empty()) return base::failed_precondition(std::move(why));
         if (!type.asks_amount() && payment.amount.minor != asked.left->left_minor)
             return invalid_argument(type.name + " takes all that is left: leave out the amount");
-        if (std::string why = beyond_rest(*asked.left, payment.amount); !why.empty()) return base::failed_precondition(std::move(why));
         left = type.asks_amount() ? asked.left->left_minor - payment.amount.minor : asked.left->left_minor;
         payment.follows = asked.left->payment->idempotency_key;
     }
@@ -104,6 +107,9 @@ base::Result<events::Payment> fill(const Type& type, Asked asked) {
     for (const events::Leg& leg : payment.legs)
         if (leg.kind == LegKind::debit && !base::add_minor(payment.amount.minor, leg.amount.minor))
             return invalid_argument("the amount is too large");
+    if (asked.left)  // its debits may take more than was asked for
+        if (std::string why = beyond_rest(*asked.left, {taken_by(payment, payment.amount.currency), payment.amount.currency}); !why.empty())
+            return base::failed_precondition(std::move(why));
     name_parties(payment, type, asked);
     if (auto valid = events::validate(payment); !valid) return valid.error();
     return payment;

@@ -5,7 +5,7 @@
 #include <iterator>
 
 #include "base/spelling.h"
-#include "events/clearing_leg.h"
+#include "types/bank_books.h"
 
 namespace indoubt::types {
 
@@ -25,9 +25,11 @@ bool paid_its_payee(const events::Payment& payment) {
     });
 }
 
-// A window, a settlement, money for one. Each has legs at the banks' own books that a return would leave as they are.
-bool is_among_banks(const events::Payment& payment) {
-    return events::is_own_name(payment.debtor.account) && events::is_own_name(payment.creditor.account);
+// Cash, a fee, a window, a settlement: a return would take from the bank's own books.
+bool paid_a_bank(const events::Payment& payment) {
+    return std::any_of(payment.legs.begin(), payment.legs.end(), [&](const events::Leg& leg) {
+        return leg.account == payment.creditor.account && !purpose_of(leg.node, leg.account).empty();
+    });
 }
 
 }  // namespace
@@ -76,7 +78,7 @@ bool stays_paid(const events::Payment& first, const events::Payment& one) {
 bool continues(const Type& type, const events::Payment& payment) {
     const std::string_view before = type_of(payment);
     return std::any_of(type.after.begin(), type.after.end(), [&](const std::string& one) {
-        return one == before || (one == any_type && before != type.name && paid_its_payee(payment) && !is_among_banks(payment));
+        return one == before || (one == any_type && before != type.name && paid_its_payee(payment) && !paid_a_bank(payment));
     });
 }
 
