@@ -27,6 +27,8 @@ Result<> client_may_book(Host& host, const events::Leg& leg) {
 Result<> client_may_pay(Host& host, const events::Payment& payment) {
     if (types::is_settlement_type(payment.type))
         return base::invalid_argument("payment.type: only settlement makes payments of the type " + payment.type + "; leave out the type");
+    if (types::pays_a_wallet(payment.type) || types::takes_from_a_wallet(payment.type))
+        return base::invalid_argument("payment.legs: leave them out; the type " + payment.type + " makes its own");
     for (const events::Leg& leg : payment.legs)
         if (auto may = client_may_book(host, leg); !may) return may;
     return base::Ok{};

@@ -88,6 +88,28 @@ types::Remainder left_before(const view::TransactionPtr& continued, std::vector<
     return with_rest(continued, follow_ups).left;
 }
 
+// Why the type is not allowed on these accounts; empty: it is.
+std::string wants_a_wallet(const view::View& view, const types::Type& type, const types::Asked& asked) {
+    const auto is_none = [&](const std::optional<types::Account>& account) {
+        const auto row = account ? view.account(account->node, events::account_name(account->party.account, account->bank)) : std::nullopt;
+        return row && row->kind != events::AccountKind::wallet;
+    };
+    if (types::pays_a_wallet(type.name) && is_none(asked.payee))
+        return "a top-up goes to a wallet, and account " + asked.payee->party.account + " is none; make a transfer";
+    if (types::takes_from_a_wallet(type.name) && is_none(asked.payer))
+        return "a withdrawal comes from a wallet, and account " + asked.payer->party.account + " is none; make a transfer";
+    return {};
+}
+
+// The built-in types give the card scheme's fee to C. Where there is no such participant, the last one stands for the scheme.
+void name_the_scheme(types::Type& type, const events::ClusterShape& shape) {
+    for (types::LegRule& rule : type.legs) {
+        if (rule.place.of != types::Place::Of::named || shape.participates(rule.place.node)) continue;
+        for (const auto& member : shape.members)
+            if (shape.participates(member.node)) rule.place.node = member.node;
+    }
+}
+
 constexpr auto by_type = AccountDesk::LegsBy::service;
 
 }  // namespace
@@ -119,7 +141,10 @@ Result<types::Book> TypeDesk::book() {
     std::lock_guard lock(m_mutex);
     const auto loaded = read();
     if (!loaded) return loaded.error();
-    return types::with_built_in(*loaded);
+    types::Book all = types::with_built_in(*loaded);
+    for (types::Type& type : all.types)
+        if (!loaded->find(type.name)) name_the_scheme(type, m_host.facts().shape);
+    return all;
 }
 
 bool TypeDesk::is_loaded(std::string_view type) {
@@ -201,6 +226,11 @@ Result<> TypeDesk::begin(events::Payment payment, std::optional<events::Protocol
     };
     if (auto payer = person(type->asks_payer(), payment.debtor, "payment.debtor.account", asked.payer); !payer) return payer;
     if (auto payee = person(type->asks_payee(), payment.creditor, "payment.creditor.account", asked.payee); !payee) return payee;
+    if (std::string why = m_host.hub().with_view([&](const view::View& view) { return wants_a_wallet(view, *type, asked); });
+        !why.empty()) {
+        refuse(progress, events::Refusal::type_not_allowed, std::move(why));
+        return base::Ok{};
+    }
     asked.payment = std::move(payment);
     const auto filled = types::fill(*type, asked);
     if (!filled) return filled.error();

@@ -20,6 +20,10 @@ bool is_usual_purpose(std::string_view purpose);
 // Of a window, a settlement, money for one, or the guarantee fund.
 bool is_settlement_type(std::string_view type);
 
+// A top-up goes to a wallet, and a withdrawal comes from one.
+inline bool pays_a_wallet(std::string_view type) { return type == "top-up"; }
+inline bool takes_from_a_wallet(std::string_view type) { return type == "withdraw"; }
+
 // The leg is on a bank's account for money of open authorisations.
 inline bool is_reserved(const events::Leg& leg) { return is_for_authorisations(purpose_of(leg.node, leg.account)); }
 
