@@ -13,7 +13,7 @@ namespace {
 using client::SettleAction;
 
 struct SettleOptions {
-    std::string bank, amount, currency = "EUR", reason;
+    std::string bank, amount, currency = "EUR", reason, key;
     bool cover = false, stop = false;
 };
 
@@ -158,6 +158,7 @@ void order_settlement(Context& context, const SettleOptions& options, SettleActi
     order.action = action;
     order.actor = context.actor;
     order.reason = options.reason;
+    order.idempotency_key = options.key;
     if (!options.bank.empty()) {
         auto bank = base::NodeId::parse(options.bank);
         if (!context.take(bank)) return;
@@ -224,7 +225,11 @@ void add_settle_commands(CLI::App& app, Context& context) {
         command->add_option("amount", options->amount, help)->required()->type_name("AMOUNT");
         command->add_option("--currency", options->currency, "of the amount (default: EUR)")->type_name("CODE");
     };
-    with_amount(of_bank(add("fund", "bring money from outside to a bank's settlement account", SettleAction::fund)), "how much");
+    const auto paying = [&](CLI::App* command) {
+        with_amount(command, "how much");
+        command->add_option("--key", options->key, "idempotency key: the same key never pays twice (default: a new one)");
+    };
+    paying(of_bank(add("fund", "bring money from outside to a bank's settlement account", SettleAction::fund)));
     auto* credit = of_bank(add("credit", "let a bank's settlement account go below zero, against collateral", SettleAction::credit));
     with_amount(credit, "how far; 0 takes the credit line away");
     credit->get_option("--reason")->required()->description("the collateral, for the audit");
@@ -236,9 +241,8 @@ void add_settle_commands(CLI::App& app, Context& context) {
         options->stop = true;
         order_settlement(context, *options, SettleAction::cap);
     });
-    with_amount(add("guarantee", "bring money from outside to the fund that pays for a bank which cannot", SettleAction::guarantee),
-                "how much");
-    with_amount(of_bank(add("repay", "pay the guarantee fund back, from a bank's settlement account", SettleAction::repay)), "how much");
+    paying(add("guarantee", "bring money from outside to the fund that pays for a bank which cannot", SettleAction::guarantee));
+    paying(of_bank(add("repay", "pay the guarantee fund back, from a bank's settlement account", SettleAction::repay)));
     add("close", "close the open window: what is owed now falls due", SettleAction::close_window);
     add("run", "pay all that is due, at all banks or at none", SettleAction::settle)
         ->add_flag("--cover", options->cover, "the guarantee fund first pays what banks lack, and they owe it that");

@@ -7,6 +7,8 @@
 #include "base/written_amount.h"
 #include "client/type_calls.h"
 #include "render.h"
+#include "types/asked_for.h"
+#include "types/file.h"
 #include "types/type.h"
 #include "types/words.h"
 
@@ -18,12 +20,39 @@ bool may_follow(const client::ChainedPayment& one, const std::string& type) {
     return std::find(one.types.begin(), one.types.end(), type) != one.types.end();
 }
 
+// The payment that this key continues, with what was left of it when that key was the next: whoever asks again asks for the same.
+std::optional<client::ChainedPayment> continued_under(const std::vector<client::ChainedPayment>& chain, const std::string& key) {
+    for (client::ChainedPayment one : chain) {
+        const std::string& own = one.payment->idempotency_key;
+        const auto number = types::follow_up_number(key, own);
+        if (!number || one.outcome == events::Outcome::abort) continue;
+        for (const auto& later : chain)
+            if (later.outcome != events::Outcome::abort && types::follow_up_number(later.payment->idempotency_key, own) >= number)
+                one.left_minor += types::taken_by(*later.payment, one.payment->amount.currency);
+        return one;
+    }
+    return std::nullopt;
+}
+
+// All that a follow-up of this type may take.
+base::Result<std::int64_t> all_for(client::OperatorClient& client, const std::string& name, const client::ChainedPayment& before) {
+    const auto listed = client.rules().types().list();
+    if (!listed) return listed.error();
+    std::string lines;
+    for (const auto& one : *listed) lines += one.line + "\n";
+    const auto book = types::read_types(lines);
+    const types::Type* type = book ? book->find(name) : nullptr;
+    return std::max<std::int64_t>(type ? types::left_for(*type, {before.payment, before.left_minor}) : before.left_minor, 0);
+}
+
 // The payment of the chain that can be continued so. Several captures can each be refunded: then somebody has to say which.
-base::Result<client::ChainedPayment> continued_by(client::OperatorClient& client, const std::string& type, const std::string& of) {
+base::Result<client::ChainedPayment> continued_by(client::OperatorClient& client, const std::string& type, const std::string& of,
+                                                  const std::string& key) {
     const auto xid = client.resolve_reference(of);
     if (!xid) return xid.error();
     const auto chain = client.rules().types().chain(*xid);
     if (!chain) return chain.error();
+    if (auto named = continued_under(*chain, key)) return std::move(*named);
     std::vector<client::ChainedPayment> fit;
     for (const auto& one : *chain) {
         if (!may_follow(one, type)) continue;
@@ -53,7 +82,7 @@ base::Result<> complete_typed(client::OperatorClient& client, const TypedOptions
     if (!options.of.empty()) {
         if (!payment.debtor.account.empty() || !payment.creditor.account.empty())
             return base::invalid_argument("--of: who pays whom stands in the payment that is continued; leave out --from and --to");
-        auto found = continued_by(client, payment.type, options.of);
+        auto found = continued_by(client, payment.type, options.of, payment.idempotency_key);
         if (!found) return found.error();
         before = std::move(found).value();
         payment.follows = before->payment->idempotency_key;
@@ -69,7 +98,9 @@ base::Result<> complete_typed(client::OperatorClient& client, const TypedOptions
     if (!currency) return base::invalid_argument("--currency: " + currency.error().message);
     if (options.amount.empty()) {
         if (!before) return base::invalid_argument("--amount: say how much, such as 120.00");
-        payment.amount = {before->left_minor, *currency};
+        const auto all = all_for(client, payment.type, *before);
+        if (!all) return all.error();
+        payment.amount = {*all, *currency};
     } else {
         const auto amount = base::typed_amount(options.amount, *currency);
         if (!amount) return base::invalid_argument("--amount: " + amount.error().message);
@@ -109,6 +140,7 @@ void add_chain(client::OperatorClient& client, const base::Xid& xid, Json& docum
              {"outcome", one.outcome == events::Outcome::none ? Json() : Json(std::string(events::word(one.outcome)))}});
     }
     document["left_minor"] = own->left_minor;
+    document["next_key"] = own->next_key;
     document["next_types"] = own->types;
 }
 

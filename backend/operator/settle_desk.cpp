@@ -4,6 +4,7 @@
 #include <pthread.h>
 
 #include <algorithm>
+#include <atomic>
 #include <ctime>
 #include <limits>
 
@@ -12,6 +13,7 @@
 #include "events/likeness.h"
 #include "operator/account_settings.h"
 #include "operator/act_parts.h"
+#include "operator/chain.h"
 #include "operator/client_legs.h"
 #include "operator/convert.h"
 #include "operator/coverage.h"
@@ -69,6 +71,14 @@ Result<events::Amount> amount_to_move(const v1::SettleRequest& request) {
     if (!currency) return base::invalid_argument("amount: " + currency.error().message);
     if (request.amount().minor() <= 0) return base::invalid_argument("amount: it must be above zero");
     return events::Amount{request.amount().minor(), *currency};
+}
+
+// Of the payment that an order makes. An order without a key is a new one each time.
+Result<std::string> key_of_order(const std::string& kind, const v1::SettleRequest& request, std::int64_t now_ns) {
+    static std::atomic<std::uint64_t> count{0};
+    if (request.idempotency_key().empty()) return kind + std::to_string(now_ns) + "/" + std::to_string(++count);
+    if (auto fit = fits("idempotency_key", request.idempotency_key(), base::limits::text_bytes_max - kind.size()); !fit) return fit.error();
+    return kind + request.idempotency_key();
 }
 
 // Settlement finds its accounts by their names.
@@ -333,10 +343,11 @@ Status SettleDesk::fund(NodeId bank, const v1::SettleRequest& request, v1::Settl
     const auto amount = amount_to_move(request);
     if (!amount) return to_status(amount.error());
     const Currency currency = amount->currency;
+    const auto key = key_of_order("funding/", request, m_host.now_ns());
+    if (!key) return to_status(key.error());
     const auto at_agent = own_account(m_host, agent, "outside", currency), at_bank = own_account(m_host, bank, "outside", currency);
     if (!at_agent || !at_bank) return to_status(at_agent ? at_bank.error() : at_agent.error());
-    const Progress paid =
-        pay(clearing::fund(agent, bank, *amount, {*at_agent, *at_bank}, "funding/" + request.idempotency_key()), request.actor());
+    const Progress paid = pay(clearing::fund(agent, bank, *amount, {*at_agent, *at_bank}, *key), request.actor());
     if (paid.xid.empty()) return to_status({paid.code, paid.text});
     tell(paid, *amount, reply);
     return Status::OK;
@@ -351,19 +362,24 @@ Status SettleDesk::pay_to_guarantee(NodeId bank, const v1::SettleRequest& reques
     if (clearing::agent_of(view).empty()) return to_status(base::failed_precondition(not_set_up));
     const auto standing = clearing::standing_of(view, currency);
     if (!standing) return to_status(base::failed_precondition("nobody has an account in " + currency.code()));
+    const auto key = key_of_order("guarantee/", request, m_host.now_ns());
+    if (!key) return to_status(key.error());
     if (!bank.empty()) {
+        const auto paid_before = [&] {  // then it owes less by now, and hears the first answer all the same
+            const auto known = payment_with_key(m_host, *key);
+            return known && *known && outcome_of(**known) != events::Outcome::abort;
+        };
         const events::Amount owed{standing->bank(bank) ? standing->bank(bank)->owes_fund_minor : 0, currency};
-        if (amount->minor > owed.minor)
+        if (amount->minor > owed.minor && !paid_before())
             return to_status(base::failed_precondition(bank.name() + " owes the guarantee fund only " + base::text(owed, true)));
     }
     const auto accounts = guarantee(standing->agent, currency, bank.empty() ? std::vector<NodeId>() : std::vector{bank});
     if (!accounts) return to_status(accounts.error());
     const auto outside = bank.empty() ? own_account(m_host, standing->agent, "outside", currency) : Result<std::string>(std::string());
     if (!outside) return to_status(outside.error());
-    const std::string key = "guarantee/" + request.idempotency_key();
-    const Progress paid =
-        pay(bank.empty() ? clearing::pay_in(*accounts, amount->minor, *outside, key) : clearing::repay(*accounts, bank, amount->minor, key),
-            request.actor());
+    const Progress paid = pay(
+        bank.empty() ? clearing::pay_in(*accounts, amount->minor, *outside, *key) : clearing::repay(*accounts, bank, amount->minor, *key),
+        request.actor());
     if (paid.xid.empty()) return to_status({paid.code, paid.text});
     tell(paid, *amount, reply);
     return Status::OK;
