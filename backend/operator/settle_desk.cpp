@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "operator/settle_desk.h"
 
-#include <pthread.h>
-
 #include <algorithm>
 #include <atomic>
-#include <ctime>
 #include <limits>
 
 #include "clearing/accounts.h"
@@ -27,20 +24,9 @@ using base::Currency;
 using grpc::Status;
 using namespace std::chrono_literals;
 
-constexpr int closes_at[] = {10 * 60, 14 * 60, 18 * 60};  // minutes of the day, as clocks say here
-constexpr auto looks_for_due_every = 5s;
-constexpr std::int64_t again_after_ns = 5 * 60'000'000'000;
 constexpr auto payment_most = 60s;
 constexpr int windows_a_day = 99;
 constexpr std::size_t windows_told = 20;
-
-const char* const not_set_up = "nobody has set up settlement; `settle agent` names the bank where the others keep money for it";
-
-int minute_of_day(std::int64_t now_ns) {
-    const auto at = static_cast<std::time_t>(now_ns / 1'000'000'000);
-    std::tm local{};
-    return ::localtime_r(&at, &local) ? local.tm_hour * 60 + local.tm_min : 0;
-}
 
 void tell(const clearing::BankStanding& bank, Currency currency, const view::View& view, v1::BankPosition& out) {
     out.set_bank(bank.bank.name());
@@ -100,50 +86,6 @@ std::string state_of(const clearing::Standing& standing) {
 }
 
 }  // namespace
-
-SettleDesk::SettleDesk(Host& host, AccountDesk& accounts) : m_host(host), m_accounts(accounts), m_minute(minute_of_day(host.now_ns())) {
-    m_thread = std::thread([this] {
-        pthread_setname_np(pthread_self(), "settlement");
-        run();
-    });
-}
-
-SettleDesk::~SettleDesk() { stop(); }
-
-void SettleDesk::stop() {
-    {
-        std::lock_guard lock(m_mutex);
-        m_stopping = true;
-    }
-    m_changed.notify_all();
-    if (m_thread.joinable()) m_thread.join();
-}
-
-void SettleDesk::run() {
-    for (std::unique_lock lock(m_mutex); !m_changed.wait_for(lock, looks_for_due_every, [this] { return m_stopping; });) {
-        lock.unlock();
-        if (!m_host.hub().with_view(clearing::agent_of).empty()) by_itself();
-        lock.lock();
-    }
-}
-
-// A window that nobody closed while this program was away is closed with the next one.
-void SettleDesk::by_itself() {
-    open_missing();
-    const int minute = minute_of_day(m_host.now_ns()), before = static_cast<int>(std::exchange(m_minute, minute));
-    v1::SettleReply nobody_reads;
-    if (std::any_of(std::begin(closes_at), std::end(closes_at), [&](int at) { return before < at && at <= minute; })) {
-        (void)carry_out(Step::close, {}, nobody_reads);
-        (void)carry_out(Step::settle, {}, nobody_reads);
-        return;
-    }
-    std::int64_t again_at = 0;
-    {
-        std::lock_guard turn(m_turn);
-        again_at = m_again_at_ns;
-    }
-    if (again_at != 0 && m_host.now_ns() >= again_at) (void)carry_out(Step::settle, {}, nobody_reads);
-}
 
 // Of a bank that was down, or in a currency that is new here.
 void SettleDesk::open_missing() {
@@ -268,7 +210,6 @@ Result<> SettleDesk::settle(const clearing::Standing& standing, const std::strin
     auto& out = tell(paid, amount, reply);
     out.set_window(closed.back().number);
     if (paid.outcome == events::Outcome::commit) return base::Ok{};
-    m_again_at_ns = m_host.now_ns() + again_after_ns;
     if (paid.refusal != events::Refusal::insufficient_funds) return base::Ok{};
     const auto view = m_host.hub().with_view([](const view::View& now) { return now; });
     for (const NodeId bank : standing.short_of_money()) tell(*standing.bank(bank), standing.currency, view, *out.add_lacking());
@@ -308,38 +249,9 @@ Result<bool> SettleDesk::cover_lack(const clearing::Standing& standing, const v1
     return paid.outcome == events::Outcome::commit;
 }
 
-Status SettleDesk::carry_out(Step step, const v1::SettleRequest& request, v1::SettleReply& reply) {
-    const std::string& actor = request.actor();
-    std::lock_guard turn(m_turn);
-    if (step == Step::settle) m_again_at_ns = 0;
-    if (!m_host.hub().catch_up())
-        return to_status(base::unavailable("the cluster is busy, and what is owed is not known up to now; try again"));
-    const auto view = m_host.hub().with_view([](const view::View& now) { return now; });
-    if (clearing::agent_of(view).empty()) return to_status(base::failed_precondition(not_set_up));
-    for (const Currency currency : clearing::cleared(view)) {
-        const auto standing = clearing::standing_of(view, currency);
-        if (!standing) continue;
-        if (standing->closing)
-            return to_status(base::unavailable("a window or a settlement in " + currency.code() +
-                                               " is under way, and nobody has decided it yet; try again"));
-        if (standing->apart)
-            return to_status(base::failed_precondition("what the banks owe in " + currency.code() +
-                                                       " does not sum to zero: records of a bank were lost"));
-        if (const auto covered = step == Step::settle ? cover_lack(*standing, request, reply) : Result<bool>(true); !covered || !*covered) {
-            m_again_at_ns = m_host.now_ns() + again_after_ns;  // without the fund: only a person has that pay
-            if (!covered) return to_status(covered.error());
-            continue;
-        }
-        if (auto done = step == Step::close ? close(*standing, actor, reply) : settle(*standing, actor, reply); !done)
-            return to_status(done.error());
-    }
-    m_host.hub().catch_up();
-    return Status::OK;
-}
-
 Status SettleDesk::fund(NodeId bank, const v1::SettleRequest& request, v1::SettleReply& reply) {
     const NodeId agent = m_host.hub().with_view(clearing::agent_of);
-    if (agent.empty()) return to_status(base::failed_precondition(not_set_up));
+    if (agent.empty()) return to_status(not_set_up());
     const auto amount = amount_to_move(request);
     if (!amount) return to_status(amount.error());
     const Currency currency = amount->currency;
@@ -359,7 +271,7 @@ Status SettleDesk::pay_to_guarantee(NodeId bank, const v1::SettleRequest& reques
     const Currency currency = amount->currency;
     m_host.hub().catch_up();
     const auto view = m_host.hub().with_view([](const view::View& now) { return now; });
-    if (clearing::agent_of(view).empty()) return to_status(base::failed_precondition(not_set_up));
+    if (clearing::agent_of(view).empty()) return to_status(not_set_up());
     const auto standing = clearing::standing_of(view, currency);
     if (!standing) return to_status(base::failed_precondition("nobody has an account in " + currency.code()));
     const auto key = key_of_order("guarantee/", request, m_host.now_ns());
@@ -392,7 +304,7 @@ Status SettleDesk::set_bound(NodeId bank, const v1::SettleRequest& request, even
     if (!currency) return to_status(base::invalid_argument("amount: " + currency.error().message));
     if (request.amount().minor() < 0) return to_status(base::invalid_argument("amount: it must not be below zero"));
     const NodeId agent = m_host.hub().with_view(clearing::agent_of);
-    if (agent.empty()) return to_status(base::failed_precondition(not_set_up));
+    if (agent.empty()) return to_status(not_set_up());
     const bool cap = request.action() == v1::SETTLEMENT_ACTION_CAP;
     if (!cap && by.reason.empty()) return to_status(base::invalid_argument("reason: name the collateral; the audit keeps it"));
     const NodeId keeper = cap ? bank : agent;

@@ -7,6 +7,8 @@
 
 #include <condition_variable>
 #include <mutex>
+#include <optional>
+#include <set>
 #include <thread>
 
 #include "clearing/guarantee.h"
@@ -31,6 +33,8 @@ class SettleDesk {
     using Currency = base::Currency;
     enum class Step : std::uint8_t { close, settle };
 
+    static base::Error not_set_up();
+
     void run();
     void by_itself();
     void open_missing();
@@ -42,8 +46,11 @@ class SettleDesk {
     Result<clearing::Guarantee> guarantee(NodeId agent, Currency currency, const std::vector<NodeId>& banks);  // opens what is missing
     // False: the fund has not paid, and the reply says why.
     Result<bool> cover_lack(const clearing::Standing& standing, const v1::SettleRequest& request, v1::SettleReply& reply);
-    // Of every currency that has something to be done.
+    // Of every currency that has something to be done. What goes wrong in one holds up no other; the first error is told.
     grpc::Status carry_out(Step step, const v1::SettleRequest& request, v1::SettleReply& reply);
+    Result<view::View> view_to_act_on();
+    Result<> carry_out_in(const view::View& view, Currency currency, Step step, const v1::SettleRequest& request, v1::SettleReply& reply);
+    void close_by_itself(bool first_try);
     Result<> close(const clearing::Standing& standing, const std::string& actor, v1::SettleReply& reply);
     Result<> settle(const clearing::Standing& standing, const std::string& actor, v1::SettleReply& reply);
     Progress pay(events::Payment payment, const std::string& actor);
@@ -56,8 +63,11 @@ class SettleDesk {
     std::condition_variable m_changed;
     bool m_stopping = false;
     std::thread m_thread;
-    std::int64_t m_minute = 0;       // of the day, when m_thread looked last; its own
-    std::int64_t m_again_at_ns = 0;  // what a bank could not pay is tried again; 0: nothing is. m_turn
+    std::int64_t m_minute = 0;  // of the day, when m_thread looked last; its own
+    // The currencies whose window is still to be closed by itself, and when that is tried again. m_turn
+    std::set<Currency> m_unclosed;
+    std::int64_t m_close_at_ns = 0;
+    std::int64_t m_again_at_ns;  // what may still be due is tried again, also after a start; 0: nothing is. m_turn
 };
 
 }  // namespace indoubt::operators
