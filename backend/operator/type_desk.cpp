@@ -301,7 +301,11 @@ Result<> TypeDesk::pay(const events::Payment& payment, types::Type type, types::
     using Of = types::Place::Of;
     for (types::LegRule& rule : type.legs) {
         types::Place& place = rule.place;
-        if (place.own.empty()) continue;
+        if (place.own.empty()) {  // the payment that is continued may name any account as its payer or payee
+            const types::Account& named = *(place.of == Of::payer ? asked.payer : asked.payee);
+            if (auto may = client_may_book(m_host, {named.node, rule.kind, named.party.account, {}, named.bank}); !may) return may;
+            continue;
+        }
         const NodeId bank = place.of == Of::named ? place.node : (place.of == Of::payer_bank ? asked.payer : asked.payee)->node;
         const std::string name = types::own_account(bank, place.own);
         if (std::none_of(payment.legs.begin(), payment.legs.end(), [&](const events::Leg& leg) { return leg.account == name; })) continue;

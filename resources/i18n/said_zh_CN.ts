@@ -2683,6 +2683,7 @@
         <translation>payment：请用幂等键或参考号指明它</translation>
     </message>
     <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
         <location filename="../../backend/runtime/core.cpp"/>
         <source>idempotency_key: &quot;%L1&quot; was used for another payment, %2; nothing was paid now. Use a new key, or send the payment as it was</source>
         <translation>idempotency_key：“%L1”已用于另一笔支付 %2；这次没有付款。请换一个新的键，或按原样发送该支付</translation>
@@ -6309,6 +6310,12 @@
         <source>the account %1 cannot be opened: %2</source>
         <translation>无法开立账户 %1：%2</translation>
     </message>
+    <message>
+        <location filename="../../backend/client/close_account.cpp"/>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>%1 is the bank&apos;s own account, and is never closed: payments and settlement need it</source>
+        <translation>%1 是银行自己的账户，永不销户：支付和结算都需要它</translation>
+    </message>
 </context>
 <context>
     <name>cluster</name>
@@ -7696,7 +7703,7 @@
         <translation>银行自己的账户，用于第一笔需要它的付款</translation>
     </message>
     <message>
-        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <location filename="../../backend/operator/settle_desk_turns.cpp"/>
         <source>nobody has set up settlement; `settle agent` names the bank where the others keep money for it</source>
         <translation>还没有人设置结算；`settle agent` 指定其他银行存放结算资金的银行</translation>
     </message>
@@ -7726,17 +7733,17 @@
         <translation>节点 %1 的日志没有说明哪个场次到期；请重试</translation>
     </message>
     <message>
-        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <location filename="../../backend/operator/settle_desk_turns.cpp"/>
         <source>the cluster is busy, and what is owed is not known up to now; try again</source>
         <translation>集群繁忙，目前的欠款尚不清楚；请重试</translation>
     </message>
     <message>
-        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <location filename="../../backend/operator/settle_desk_turns.cpp"/>
         <source>a window or a settlement in %1 is under way, and nobody has decided it yet; try again</source>
         <translation>%1 的一个场次或结算正在进行，尚未决定；请重试</translation>
     </message>
     <message>
-        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <location filename="../../backend/operator/settle_desk_turns.cpp"/>
         <source>what the banks owe in %1 does not sum to zero: records of a bank were lost</source>
         <translation>各行以 %1 计的欠款之和不为零：某银行的记录已丢失</translation>
     </message>
@@ -7841,7 +7848,7 @@
         <translation>它接续的支付尚未决定</translation>
     </message>
     <message>
-        <location filename="../../backend/operator/type_desk.cpp"/>
+        <location filename="../../backend/operator/client_legs.cpp"/>
         <source>%1 is the bank&apos;s own account: only payment types and settlement take from it</source>
         <translation>%1 是银行自己的账户：只有付款类型和结算才会从中取款</translation>
     </message>
@@ -7874,6 +7881,77 @@
         <location filename="../../backend/operator/settle_desk.cpp"/>
         <source>action: one of agent, fund, cap, close window, settle, credit, guarantee, repay</source>
         <translation>action：agent、fund、cap、close window、settle、credit、guarantee、repay 之一</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>aliases: %1 is the bank&apos;s own account, and has no other name</source>
+        <translation>aliases：%1 是银行自己的账户，不能有别名</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>floor_minor: %1 is a wallet, and has no credit line; a current account can have one</source>
+        <translation>floor_minor：%1 是钱包，没有信用额度；活期账户才可以有</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>account %1 has open authorisations: %2; unfreeze it, capture or release them, then close it</source>
+        <translation>账户 %1 还有未了结的预授权：%2；请先恢复该账户，完成扣款或释放，再销户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>account %1 has open authorisations: %2; capture or release them, then close it</source>
+        <translation>账户 %1 还有未了结的预授权：%2；请先完成扣款或释放，再销户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/client_legs.cpp"/>
+        <source>%1 is the bank&apos;s own account: only settlement books on it; name a customer&apos;s account</source>
+        <translation>%1 是银行自己的账户：只有结算才在其上记账；请指定客户的账户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/client_legs.cpp"/>
+        <source>%1 is the bank&apos;s own account: only authorisations pay into it; name a customer&apos;s account</source>
+        <translation>%1 是银行自己的账户：只有预授权才向其付款；请指定客户的账户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/client_legs.cpp"/>
+        <source>payment.type: only settlement makes payments of the type %1; leave out the type</source>
+        <translation>payment.type：只有结算才发起 %1 类型的支付；请去掉类型</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/client_legs.cpp"/>
+        <source>payment.legs: leave them out; the type %1 makes its own</source>
+        <translation>payment.legs：请去掉分录；类型 %1 会自行生成</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/own_accounts.cpp"/>
+        <location filename="../../backend/operator/settle_desk.cpp"/>
+        <source>the bank needs the name %1 for itself, and a customer&apos;s account has it</source>
+        <translation>银行自己需要名称 %1，但它已被客户的账户占用</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk_turns.cpp"/>
+        <source>put off closing the window in %1</source>
+        <translation>推迟关闭 %1 的清算窗口</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/settle_desk_turns.cpp"/>
+        <source>%1. That has not held up the rest: look at the positions</source>
+        <translation>%1。其余部分未受影响：请查看头寸</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>a top-up goes to a wallet, and account %1 is none; make a transfer</source>
+        <translation>充值只能充入钱包，而账户 %1 不是钱包；请改用转账</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>a withdrawal comes from a wallet, and account %1 is none; make a transfer</source>
+        <translation>提现只能从钱包提出，而账户 %1 不是钱包；请改用转账</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>%1 takes from %2, and continues no payment that has reserved money there</source>
+        <translation>%1 要从 %2 扣款，但它并未接续任何在那里预留了资金的支付</translation>
     </message>
 </context>
 <context>
