@@ -7895,12 +7895,12 @@
     <message>
         <location filename="../../backend/operator/account_settings.cpp"/>
         <source>account %1 has open authorisations: %2; unfreeze it, capture or release them, then close it</source>
-        <translation>账户 %1 还有未了结的预授权：%2；请先恢复该账户，完成扣款或释放，再销户</translation>
+        <translation>账户 %1 还有未了结的预授权：%2；请先恢复该账户，请款或释放，再销户</translation>
     </message>
     <message>
         <location filename="../../backend/operator/account_settings.cpp"/>
         <source>account %1 has open authorisations: %2; capture or release them, then close it</source>
-        <translation>账户 %1 还有未了结的预授权：%2；请先完成扣款或释放，再销户</translation>
+        <translation>账户 %1 还有未了结的预授权：%2；请先进行请款或释放，再销户</translation>
     </message>
     <message>
         <location filename="../../backend/operator/client_legs.cpp"/>
@@ -7931,7 +7931,7 @@
     <message>
         <location filename="../../backend/operator/settle_desk_turns.cpp"/>
         <source>put off closing the window in %1</source>
-        <translation>推迟关闭 %1 的清算窗口</translation>
+        <translation>推迟关闭 %1 的场次</translation>
     </message>
     <message>
         <location filename="../../backend/operator/settle_desk_turns.cpp"/>

@@ -66,6 +66,57 @@ class TreasurerTest : public QObject {
         QCOMPARE(ofA("money_minor"), 0);
     }
 
+    void an_order_with_a_key_pays_once_also_after_a_restart() {
+        QCOMPARE(settle({"guarantee", "100.00", "--key", "g-1"}).code, 0);
+        QCOMPARE(settle({"run", "--cover"}).code, 0);
+        for (int round = 0; round < 2; ++round) {
+            for (const QStringList& words : {QStringList{"guarantee", "100.00", "--key", "g-1"},
+                                             {"fund", "A", "130.00", "--key", "f-1"},
+                                             {"repay", "A", "100.00", "--key", "r-1"}}) {
+                const Answer answer = settle(words);
+                QVERIFY2(answer.code == 0, answer.text());
+            }
+            QCOMPARE(ofA("money_minor"), 3'000);
+            QCOMPARE(euros().value("guarantee_minor").toInt(), 10'000);
+            m_daemon->stop();
+            m_daemon->start();
+            QVERIFY2(m_daemon->up(), qPrintable(m_daemon->problem()));
+        }
+    }
+
+    void a_script_repeats_a_return_with_the_key_that_it_was_told() {
+        const QString key = m_daemon->json({"tx", "show", "INV-1"}).json().value("next_key").toString();
+        QVERIFY(key.endsWith("/after/1"));
+        const QStringList words{"submit", "--type", "return", "--of", "INV-1", "--key", key, "--wait", "applied"};
+        const Answer first = m_daemon->json(words), again = m_daemon->json(words);
+        QVERIFY2(first.code == 0 && again.code == 0, first.text() + again.text());
+        QCOMPARE(again.json().value("xid"), first.json().value("xid"));
+        QCOMPARE(m_daemon->json({"tx", "show", "INV-1"}).json().value("left_minor").toInt(), 60);  // the fee stays
+    }
+
+    void no_row_of_a_file_makes_money() {
+        const auto outside = [&] { return m_daemon->json({"account", "show", "C/outside"}).json().value("posted_minor").toInt(); };
+        QCOMPARE(outside(), -2'000);
+        const Answer answer = m_daemon->ctl({"import", m_daemon->write("gift.csv",
+                                                                       "end_to_end_id,debtor_account,creditor_account,amount,currency\n"
+                                                                       "GIFT-1,C/outside,DE37900000010000471108,1000000.00,EUR\n")});
+        QVERIFY2(answer.code != 0 && answer.text().contains("own account"), answer.text());
+        QCOMPARE(outside(), -2'000);
+    }
+
+    void types_are_listed_as_they_are_loaded() {
+        const std::string wages = "wages debit payer amount; fee payer.bank/fees 0.25EUR; credit payee rest\n";
+        const Answer before = m_daemon->ctl({"type", "list"});
+        QVERIFY2(before.out.contains("card-capture after card-authorise:") && !before.out.contains("wages"), before.text());
+        const Answer wrong = m_daemon->ctl(
+            {"type", "load", m_daemon->write("odd.txt", wages + "odd debit payer amount; credit C/due-B rest"), "--reason", "a try"});
+        QVERIFY2(wrong.code != 0 && wrong.err.contains("line 2"), wrong.text());
+        QCOMPARE(m_daemon->ctl({"type", "list"}).out, before.out);
+        QCOMPARE(m_daemon->ctl({"type", "load", m_daemon->write("types.txt", wages), "--reason", "wages have a fee"}).code, 0);
+        QCOMPARE(m_daemon->ctl({"type", "list"}).out, before.out + QString::fromStdString(wages));
+        QVERIFY(m_daemon->json({"type", "list"}).json().value("types").toArray().last().toObject().value("loaded").toBool());
+    }
+
     void the_guarantee_fund_pays_what_is_lacking_and_gets_it_back() {
         QCOMPARE(settle({"guarantee", "99.99"}).code, 0);
         const Answer poor = settle({"run", "--cover"});

@@ -6,6 +6,7 @@
 #include <QScrollBar>
 
 #include "client/settlement_calls.h"
+#include "client/type_calls.h"
 #include "console/story_support.h"
 #include "desk/case_facts.h"
 #include "support/live_cluster.h"
@@ -90,6 +91,17 @@ class WorkingDayTest : public QObject {
         QTRY_COMPARE(cutTexts(m_console->window()), QStringList());
     }
 
+    void a_type_of_ones_own_that_continues_another_is_a_button() {
+        const std::string line = "goodwill after transfer: debit payee amount; credit payer amount";
+        QVERIFY(m_console->client().rules().types().load(line, {"ana", "shops asked for it", "types-1"}).ok());
+        m_console->context().navigator->openPayment("timeline", paid("INV-1"));
+        QVERIFY(opens("follow.goodwill", "followDialog"));
+        QCOMPARE(m_console->find<QAbstractButton>("follow.goodwill")->text(), QString("Goodwill"));
+        QVERIFY(m_console->type("follow.amount", "5.00"));
+        QVERIFY(acts("followDialog"));
+        QTRY_VERIFY2(chain().contains("goodwill 5.00 EUR"), qPrintable(chain()));
+    }
+
     void a_return_says_why() {
         m_console->context().navigator->openPayment("timeline", paid("INV-1"));
         QVERIFY(opens("follow.return", "followDialog"));
@@ -98,7 +110,7 @@ class WorkingDayTest : public QObject {
         m_console->find<QLineEdit>("follow.code")->setText("AC04, the account is closed");  // as the list offers it
         if (auto* list = QApplication::activePopupWidget()) list->hide();
         QVERIFY(acts("followDialog"));
-        QTRY_VERIFY2(chain().contains("returned 120.00 EUR (AC04)"), qPrintable(chain()));
+        QTRY_VERIFY2(chain().contains("returned 119.40 EUR (AC04)"), qPrintable(chain()));
         m_console->context().navigator->open("desk");
         const auto tabs = m_console->find<QWidget>("casePane")->findChildren<console::widgets::SegmentedControl*>();
         for (auto* one : tabs)

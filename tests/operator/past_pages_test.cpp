@@ -10,6 +10,7 @@
 
 #include "client/convert.h"
 #include "client/rule_calls.h"
+#include "operator/chain.h"
 #include "operator/fake_service.h"
 #include "operator/queries.h"
 #include "support/test_main.h"
@@ -114,6 +115,31 @@ class PastPagesTest : public QObject {
         QVERIFY(fed);
         QCOMPARE(host.hub().with_view([](const view::View& view) { return view.dropped(); }), std::uint64_t{5});
         QCOMPARE(counters_of(reply), (std::vector<std::uint64_t>{5, 4, 3, 2, 1}));
+    }
+
+    void a_follow_up_that_leaves_memory_while_a_log_is_read_is_counted() {
+        struct BusyHost : FakeHost {
+            using FakeHost::FakeHost;
+            Past past_payment(const base::Xid& xid, bool wait) override {
+                if (!std::exchange(fed, true)) feed(tests::committed(3, "NEW"));
+                return FakeHost::past_payment(xid, wait);
+            }
+            bool fed = false;
+        } host(keeps(1));
+        for (std::uint64_t i = 1; i <= 2; ++i) {
+            auto refund = tests::committed(i, "INV/after/" + std::to_string(i));
+            auto begin = std::make_shared<events::Record>(*refund.front().record());
+            auto payment = std::make_shared<events::Payment>(*begin->payment);
+            payment->follows = "INV";
+            begin->payment = payment;
+            refund.front().payload = events::RecordPtr(begin);
+            host.feed(refund);
+            keep(host, refund, host.now_ns());
+        }
+        const auto found = operators::follow_ups_of(host, "INV", 0);
+        QCOMPARE(host.hub().with_view([](const view::View& view) { return view.dropped(); }), std::uint64_t{2});
+        QVERIFY(found.ok());
+        QCOMPARE(found->size(), std::size_t{2});
     }
 
     void what_leaves_memory_between_two_pages_is_told_once() {
