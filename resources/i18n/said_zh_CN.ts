@@ -7951,7 +7951,7 @@
     <message>
         <location filename="../../backend/operator/type_desk.cpp"/>
         <source>%1 takes from %2, and continues no payment that has reserved money there</source>
-        <translation>%1 要从 %2 扣款，但它并未接续任何在那里预留了资金的支付</translation>
+        <translation>%1 要从 %2 扣款，但它并未接续任何在那里冻结了资金的支付</translation>
     </message>
 </context>
 <context>
