@@ -7,6 +7,7 @@
 #include <chrono>
 
 #include "base/overloaded.h"
+#include "base/turn.h"
 #include "commit/machine.h"
 #include "runtime/amends.h"
 #include "runtime/paid_reader.h"
@@ -135,8 +136,9 @@ void Life::run() {
         const auto deadline = next ? HostClock::at_cluster_ns(*next) : std::chrono::steady_clock::now() + idle_most;
         if (!m_mailbox.take(batch, deadline)) break;
         if (m_driver->announced()) m_settings.sampler.hub().busy();
+        base::Turn turn;
         for (auto& input : batch) {
-            if (m_pause_wanted.load(std::memory_order_relaxed)) stand_still();
+            if (m_pause_wanted.load(std::memory_order_relaxed)) stand_still(turn);
             if (m_ending.load(std::memory_order_relaxed)) break;
             lives = std::visit(base::Overloaded{
                                    [&](runtime::DriverInput& driven) { return process(std::move(driven)); },
@@ -153,6 +155,7 @@ void Life::run() {
             if (due && *due <= m_settings.clock.cluster_ns()) lives = m_driver->fire_timers();
             (void)m_settings.sampler.take_submitted();  // of a payment whose day has come: nobody waits for its XID
         }
+        turn.end();
         // What a step released before a fault struck has left the node; what an order or the disk cut off has not.
         if (!m_ending.load()) m_network->flush();
         m_settings.sampler.flush();
@@ -202,13 +205,14 @@ bool Life::process(runtime::DriverInput&& input) {
     return m_driver->handle(std::move(input));
 }
 
-void Life::stand_still() {
+void Life::stand_still(base::Turn& turn) {
     std::string suspended, resumed;
     {
         std::lock_guard lock(m_state_mutex);
         suspended = m_suspend_why;
     }
     m_driver->handle(runtime::Suspension{true, std::move(suspended)});
+    turn.end();
     m_network->flush();
     m_settings.sampler.flush();
     m_settings.sampler.hub().idle();
@@ -275,7 +279,10 @@ base::Result<> Life::submit(events::PaymentPtr payment, std::optional<events::Pr
     submit.request = request;
     submit.payment = std::move(payment);
     submit.protocol = std::move(protocol);
-    if (m_mailbox.push_unbounded(Input(runtime::DriverInput(std::move(submit))))) return base::Ok{};
+    if (m_mailbox.push_quietly(Input(runtime::DriverInput(std::move(submit))))) {
+        base::Turn::at_end(this, [self = shared_from_this()] { self->m_mailbox.wake(); });  // payments that came together begin together
+        return base::Ok{};
+    }
     m_requests.remove(request);
     return gone();
 }

@@ -15,6 +15,7 @@
 #include <string>
 #include <thread>
 
+#include "base/turn.h"
 #include "cluster/clock.h"
 #include "cluster/log_shape.h"
 #include "cluster/requests.h"
@@ -48,7 +49,7 @@ struct LifeFigures {
     storage::LogStats log;
 };
 
-class Life : private transport::Receiver, private ports::Network {
+class Life : public std::enable_shared_from_this<Life>, private transport::Receiver, private ports::Network {
   public:
     // Opens the log and reads it; no record is written. `recovered` stays readable until go(). Errors: the log's; FAILED_PRECONDITION:
     // it is another node's.
@@ -116,7 +117,7 @@ class Life : private transport::Receiver, private ports::Network {
     void run();
     bool process(runtime::DriverInput&& input);
     void tell_crash(const std::string& why);
-    void stand_still();
+    void stand_still(base::Turn& turn);
     void publish_figures();
     base::Error gone() const;
 

@@ -6,6 +6,7 @@
 #include <memory>
 #include <mutex>
 
+#include "base/turn.h"
 #include "operator/convert.h"
 #include "operator/reactors.h"
 
@@ -158,6 +159,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
             if (auto payment = take(item)) m_file.push_back(file_row(payment, {}, false, answer_to(item)));
         if (m_request.compare_ends()) m_files.compare(import(), std::exchange(m_file, {}));
         std::vector<FileRow> rows;
+        base::Turn turn;
         for (const auto& item : m_request.items()) {
             auto payment = take(item);
             if (!payment) continue;
@@ -168,6 +170,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
             else if (TypeDesk::wants_legs(*payment)) m_types.submit(*payment, std::move(protocol), std::move(answer));
             else if (auto accepted = m_accounts.submit(std::move(payment), std::move(protocol), std::move(answer)); !accepted) refuse(item.id(), accepted.error());
         }
+        turn.end();
         if (!rows.empty()) m_files.pay(import(), std::move(rows));
         StartRead(&m_request);
     }
@@ -179,7 +182,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
     }
 
   private:
-    struct Shared {
+    struct Shared : std::enable_shared_from_this<Shared> {
         std::mutex mutex;
         PayStream* reactor = nullptr;  // null: finished
         v1::PayReply queued, writing;
@@ -187,11 +190,16 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
         std::size_t open = 0;
 
         void answer(v1::PayResult&& result, bool last) {
-            std::lock_guard lock(mutex);
-            if (last) --open;
-            if (!reactor) return;
-            *queued.add_results() = std::move(result);
-            write();
+            {
+                std::lock_guard lock(mutex);
+                if (last) --open;
+                if (!reactor) return;
+                *queued.add_results() = std::move(result);
+            }
+            base::Turn::at_end(this, [self = shared_from_this()] {  // the answers of one turn of the node leave in one reply
+                std::lock_guard lock(self->mutex);
+                if (self->reactor) self->write();
+            });
         }
         void written(bool ok) {
             std::lock_guard lock(mutex);

@@ -48,6 +48,16 @@ class Mailbox {
         wake(lock);
         return true;
     }
+    // As push_unbounded, but a loop that sleeps goes on sleeping: the caller has more to come, and calls wake() after the last.
+    bool push_quietly(Input input) {
+        std::lock_guard lock(m_mutex);
+        if (!m_closed) m_items.push_back(std::move(input));
+        return !m_closed;
+    }
+    void wake() {
+        std::unique_lock lock(m_mutex);
+        wake(lock);
+    }
     bool full() const {
         std::lock_guard lock(m_mutex);
         return m_items.size() >= m_bound;

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 
+#include "base/turn.h"
 #include "storage/examine.h"
 #include "storage/log_copy.h"
 #include "storage/recovery.h"
@@ -188,7 +189,7 @@ void SqliteLog::Writer::start() {
 }
 
 void SqliteLog::Writer::append(const ports::AppendPtr& event, bool forced) {
-    std::lock_guard lock(m_mutex);
+    std::unique_lock lock(m_mutex);
     if (m_stop != Stop::none || m_stats.failed) return;
     INDOUBT_CHECK(event->lsn == m_stats.appended_lsn + 1 && event->record() != nullptr, "records are appended in the order of their lsn, without a gap");
     m_stats.appended_lsn = event->lsn;
@@ -196,7 +197,8 @@ void SqliteLog::Writer::append(const ports::AppendPtr& event, bool forced) {
     const bool wake = m_queue.empty() || (forced && !m_forced_queued);
     m_queue.push_back(event);
     m_forced_queued = m_forced_queued || forced;
-    if (wake) m_wake.notify_one();
+    lock.unlock();
+    if (wake) base::Turn::at_end(this, [this] { m_wake.notify_one(); });  // one sync for all records of the node's turn
 }
 
 void SqliteLog::Writer::snapshot(std::uint64_t lsn, std::vector<events::RecordPtr> records) {
