@@ -21,8 +21,8 @@ constexpr int stop_streams_ms = 200, stop_streams_most_ms = 5000;
 
 Life::Life(LifeSettings settings) : m_settings(std::move(settings)), m_name(m_settings.core.self.name()) {}
 
-base::Result<std::unique_ptr<Life>> Life::open(LifeSettings settings) {
-    std::unique_ptr<Life> self(new Life(std::move(settings)));
+base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings) {
+    std::shared_ptr<Life> self(new Life(std::move(settings)));
     Life* life = self.get();
     storage::LogOptions options;
     options.node = life->m_name;

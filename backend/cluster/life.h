@@ -53,7 +53,7 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
   public:
     // Opens the log and reads it; no record is written. `recovered` stays readable until go(). Errors: the log's; FAILED_PRECONDITION:
     // it is another node's.
-    static base::Result<std::unique_ptr<Life>> open(LifeSettings settings);
+    static base::Result<std::shared_ptr<Life>> open(LifeSettings settings);
     ~Life() override;
     const LogShape& log_shape() const { return m_shape; }
     // Of the cluster that this log belongs to; nothing: it is new.

@@ -69,7 +69,7 @@ class Node {
     NodeLinks m_links;
     Sampler m_sampler;
     mutable std::mutex m_mutex;
-    std::unique_ptr<Life> m_opening;                                   // control thread
+    std::shared_ptr<Life> m_opening;                                   // control thread
     std::shared_ptr<Life> m_life;
     std::string m_address, m_problem;
     std::optional<base::Error> m_broken;                               // what ended the last life

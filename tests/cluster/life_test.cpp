@@ -20,8 +20,8 @@ class OneLife {
     OneLife() : hub([this] { return clock.host_ns(); }), sampler(hub.add_source(), cluster::TraceLevel::all, [](const base::Xid&) {}) { hub.start(); }
     std::string path(const char* name) const { return (directory.path() + "/" + name).toStdString(); }
     // On a disk of `disk`, whose writes fail once the log is open.
-    base::Result<std::unique_ptr<cluster::Life>> open_on(std::shared_ptr<storage::VfsShim> disk) { return open({}, "sandbox", std::move(disk)); }
-    base::Result<std::unique_ptr<cluster::Life>> open(std::string listen = {}, const std::string& environment = "sandbox", std::shared_ptr<storage::VfsShim> failing = nullptr) {
+    base::Result<std::shared_ptr<cluster::Life>> open_on(std::shared_ptr<storage::VfsShim> disk) { return open({}, "sandbox", std::move(disk)); }
+    base::Result<std::shared_ptr<cluster::Life>> open(std::string listen = {}, const std::string& environment = "sandbox", std::shared_ptr<storage::VfsShim> failing = nullptr) {
         cluster::ClusterOptions options;
         options.environment = environment;
         cluster::LifeSettings settings{{}, path("A.db"), listen.empty() ? "unix:" + path("A.sock") : std::move(listen), std::string(64, 'a'), failing, clock, sampler, faults, {}, {}, {}};
