@@ -61,7 +61,8 @@ Result<types::Account> account_of(const view::View& view, const events::Payment&
     return account_at(view, {}, party, "follows");
 }
 
-// Asked for again, under the key that it has: its legs are as they were then, whatever has become of the type and of what was left.
+// Asked for again, under the key that it has: its legs stay as they were then. Where a type adds a fee on top and that fee has
+// changed since, the amount that was asked for is not recognised.
 bool is_repeated(const types::Type& type, const events::Payment& asked, const view::Transaction& made,
                  const std::optional<types::Remainder>& then) {
     const events::Payment& known = *made.payment;
@@ -211,7 +212,8 @@ Result<> TypeDesk::begin(events::Payment payment, std::optional<events::Protocol
         if (same_parties && is_repeated(*type, payment, **known, std::nullopt))
             return m_accounts.submit((*known)->payment, std::move(protocol), progress, by_type);
         return base::invalid_argument("idempotency_key: \"" + payment.idempotency_key + "\" was used for another payment, " +
-                                      (*known)->xid.short_text() + "; nothing was paid now. Use a new key, or send the payment as it was");
+                                      (*known)->xid.short_text() +
+                                      "; nothing was paid now. Look at that one before you pay again under a new key");
     }
     types::Asked asked;
     const auto person = [&](bool wanted, const events::Party& party, const char* field, std::optional<types::Account>& into) -> Result<> {
@@ -238,6 +240,9 @@ Result<> TypeDesk::begin(events::Payment payment, std::optional<events::Protocol
 }
 
 Result<> TypeDesk::go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+    // One that waits for its day has not begun, so nobody would count it, and the rest could be taken twice.
+    if (const auto day = events::day_of(payment.execution_date); day && *day > m_host.today())
+        return base::invalid_argument("execution_date: a payment that continues another one is made at once; leave out the date");
     m_host.hub().catch_up();
     const auto before = payment_with_key(m_host, payment.follows);
     if (!before) return before.error();

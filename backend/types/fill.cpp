@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/check.h"
 #include "types/asked_for.h"
 
 namespace indoubt::types {
@@ -45,10 +46,15 @@ void name_parties(events::Payment& payment, const Type& type, const Asked& asked
 std::string own_account(base::NodeId bank, const std::string& own) { return bank.name() + "/" + own; }
 
 std::optional<Account> account_in(const events::Payment& payment, const events::Party& party) {
-    const auto leg =
-        std::find_if(payment.legs.begin(), payment.legs.end(), [&](const events::Leg& one) { return one.account == party.account; });
-    if (leg == payment.legs.end()) return std::nullopt;
-    return Account{leg->node, party, leg->bank};
+    const bool debtor = &party == &payment.debtor;
+    INDOUBT_CHECK(debtor || &party == &payment.creditor, "the party is the payment's own");
+    // Two banks may have the same number. Then the debtor's is the one that pays, and the creditor's the last of the others.
+    const bool alike = payment.debtor.account == payment.creditor.account;
+    std::optional<Account> found;
+    for (const events::Leg& leg : payment.legs)
+        if (leg.account == party.account && (alike ? events::takes(leg.kind) == debtor : !found))
+            found = Account{leg.node, party, leg.bank};
+    return found;
 }
 
 std::string beyond_rest(const Remainder& left, events::Amount amount) {

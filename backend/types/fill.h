@@ -24,7 +24,7 @@ struct Asked {
 // Errors: INVALID_ARGUMENT names what is missing, or does not fit.
 base::Result<events::Payment> fill(const Type& type, Asked asked);
 
-// Of somebody who took part in a payment: where that had the account. Nothing: none of its legs names it.
+// Where a payment had the account of `party`, which is that payment's own `debtor` or `creditor` and no copy. Nothing: no leg names it.
 std::optional<Account> account_in(const events::Payment& payment, const events::Party& party);
 
 // Why this is more than is left; empty: it is not.

@@ -2683,7 +2683,6 @@
         <translation>payment：请用幂等键或参考号指明它</translation>
     </message>
     <message>
-        <location filename="../../backend/operator/type_desk.cpp"/>
         <location filename="../../backend/runtime/core.cpp"/>
         <source>idempotency_key: &quot;%L1&quot; was used for another payment, %2; nothing was paid now. Use a new key, or send the payment as it was</source>
         <translation>idempotency_key：“%L1”已用于另一笔支付 %2；这次没有付款。请换一个新的键，或按原样发送该支付</translation>
@@ -7952,6 +7951,16 @@
         <location filename="../../backend/operator/type_desk.cpp"/>
         <source>%1 takes from %2, and continues no payment that has reserved money there</source>
         <translation>%1 要从 %2 扣款，但它并未接续任何在那里冻结了资金的支付</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>idempotency_key: &quot;%L1&quot; was used for another payment, %2; nothing was paid now. Look at that one before you pay again under a new key</source>
+        <translation>idempotency_key：“%L1”已用于另一笔支付 %2；这次没有付款。用新的键再次付款之前，请先查看那一笔</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>execution_date: a payment that continues another one is made at once; leave out the date</source>
+        <translation>execution_date：后续支付会立即执行；请去掉日期</translation>
     </message>
 </context>
 <context>

@@ -182,6 +182,35 @@ class UnfitPaymentsTest : public QObject {
         QVERIFY(told(reply) == "paid" && reply->duplicate);
     }
 
+    void one_number_at_two_banks_is_two_parties_also_for_what_follows() {
+        for (const auto& [node, bank] : {std::pair(a, "HAFBDEHH"), std::pair(b, "LACBLULL")}) {
+            events::AccountLine line{"1234", "Noor", eur, 10'000};
+            line.bank = bank;
+            QCOMPARE(error(m_live->client().open_accounts(node, {line}, "ana")), "done");
+        }
+        auto card = typed("card-authorise", "1234", "1234", 5'000);
+        card.debtor.bic = "HAFBDEHH";
+        card.creditor.bic = "LACBLULL";
+        QCOMPARE(told(send(card)), "paid");
+        const auto again = send(card);
+        QVERIFY2(told(again) == "paid" && again->duplicate, qPrintable(told(again)));
+        const auto capture = after(card, 1, "card-capture", 4'000);
+        QCOMPARE(told(send(capture)), "paid");
+        QCOMPARE(told(send(after(capture, 1, "refund", 1'000))), "paid");
+        const auto rows = m_live->client().accounts("1234", 10);
+        QVERIFY(rows && rows->accounts.size() == 2);
+        for (const auto& row : rows->accounts) QCOMPARE(row.posted_minor, row.node == a ? 7'000 : 12'960);
+    }
+
+    void no_follow_up_waits_for_a_day() {
+        const auto first = typed("transfer", mara, shop, 100);
+        QCOMPARE(told(send(first)), "paid");
+        auto later = after(first, 1, "return", 100);
+        later.reason_code = "AC04";
+        later.execution_date = "2099-01-01";
+        QVERIFY2(told(send(later)).contains("made at once"), qPrintable(told(send(later))));
+    }
+
     void a_follow_up_with_a_surcharge_stays_within_the_rest() {
         QCOMPARE(load("sur after transfer: debit payee amount; debit payee 10%; credit payer rest"), "done");
         const auto first = typed("transfer", mara, shop, 5'000);
