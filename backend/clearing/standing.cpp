@@ -30,8 +30,9 @@ struct UnderWay {
         for (const events::Leg& leg : tx.payment->legs) {
             const view::Branch* branch = tx.branch(leg.node);
             const bool booked = branch && view::posted(*branch);
-            // Until the bank has the fund's money it seems to lack it, and the fund would pay a second time.
-            const bool covers = tx.payment->type == cover_type && leg.kind == events::LegKind::credit;
+            // Until the bank has the money that comes to its settlement account it seems to lack it, and the fund would pay for nothing.
+            const bool covers =
+                (tx.payment->type == cover_type || tx.payment->type == events::funding_type) && leg.kind == events::LegKind::credit;
             closing = closing || (covers && tx.open() && !booked && (!decided || commits));
             Sums& sums = accounts[{leg.node, leg.account}];
             if (booked != commits) sums.decided += booked ? -leg.signed_minor() : leg.signed_minor();

@@ -137,6 +137,7 @@ grpc::Status SettleDesk::carry_out(Step step, const v1::SettleRequest& request, 
     for (const Currency currency : clearing::cleared(*view))
         if (auto done = carry_out_in(*view, currency, step, request, reply); !done && !failed) failed = done.error();
     m_host.hub().catch_up();
+    if (step == Step::close && !failed && !first_unpaid(reply)) m_unclosed.clear();  // a person has done what was put off
     if (failed && reply.payments_size() > 0)
         return to_status({failed->code, failed->message + ". That has not held up the rest: look at the positions"});
     if (failed) return to_status(*failed);
