@@ -214,7 +214,7 @@ base::Result<Exploration> explore(const ExploreOptions& asked, const Teller& pro
     ClusterSetup setup = options.setup;
     setup.patient = !options.exact && !setup.accurate_detector;
     auto model = std::make_unique<ClusterModel>(setup);
-    if (const Scout scout(options); !search_reduced_beside(scout, *model, options, result, progress)) {
+    if (Scout scout(options); !search_reduced_beside(scout, *model, options, result, progress)) {
         const std::vector<Found> broken = std::move(result.report.violations);
         setup.patient = false;  // a shortest way may hand something over while the disk is busy
         model = std::make_unique<ClusterModel>(setup);  // what the other has looked at takes its room
