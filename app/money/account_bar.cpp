@@ -63,6 +63,7 @@ void AccountBar::showAgain() {
     if (!m_row) return;
     const QString off = feed::whyNoOrder(m_context);
     const bool closed = m_row->state == events::AccountState::closed;
+    const bool ofABank = m_row->kind > events::AccountKind::loan;
     m_alone->setChecked(m_row->alone);
     const QString words = settingsText(*m_row);
     m_words->setText(words);
@@ -77,6 +78,7 @@ void AccountBar::showAgain() {
     feed::allow(m_close,
                 !off.isEmpty() ? off
                 : closed       ? tr("It is closed for good")
+                : ofABank      ? tr("A bank's own account is never closed")
                                : QString(),
                 tr("What is left goes to another account"));
 }

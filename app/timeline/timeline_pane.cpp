@@ -177,9 +177,12 @@ void TimelinePane::registerCommands() {
     add("invariants", tr("Invariants: what was judged of this payment"), {}, [this] { m_badge->openSheet(); });
     add("customer", tr("Tell the customer: copy the words"), {}, [this] { tellCustomer(); }, [this] { return whyNoWords(); });
     // One for each type: who asks for a refund must never be led to a return.
-    for (const char* type : {"card-capture", "card-capture-part", "card-release", "refund", "return"})
-        add((std::string("continue.") + type).c_str(), tr("%1: continue this payment").arg(feed::said(types::title(type))), {},
-            [this, type] { m_followUps->goOn(m_pinned ? m_panel->xid() : selection().xid(), type); });
+    for (const auto& [name, words] : {std::pair("card-capture", tr("Capture: continue this payment")),
+                                      std::pair("card-capture-part", tr("Capture a part: continue this payment")),
+                                      std::pair("card-release", tr("Release the money: continue this payment")),
+                                      std::pair("refund", tr("Refund: continue this payment")), std::pair("return", tr("Return: continue this payment"))})
+        add((std::string("continue.") + name).c_str(), words, {},
+            [this, type = name] { m_followUps->goOn(m_pinned ? m_panel->xid() : selection().xid(), type); });
     add("pin", tr("Pin the timeline to this payment, or unpin it"), {}, [this] { setPinned(!m_pinned); });
 }
 

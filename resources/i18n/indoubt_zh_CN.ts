@@ -7795,6 +7795,10 @@ The history goes back to %1.</source>
         <source>%1: debits wait only where money is short.</source>
         <translation>%1：借记仅在资金不足时等待。</translation>
     </message>
+    <message>
+        <source>A bank&apos;s own account is never closed</source>
+        <translation>银行自己的账户不会销户</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::AccountsModel</name>
@@ -12324,8 +12328,24 @@ It is kept in the memory of this window alone.</source>
         <translation>这是历史，只读</translation>
     </message>
     <message>
-        <source>%1: continue this payment</source>
-        <translation>%1：继续这笔支付</translation>
+        <source>Capture: continue this payment</source>
+        <translation>请款：继续这笔支付</translation>
+    </message>
+    <message>
+        <source>Capture a part: continue this payment</source>
+        <translation>部分请款：继续这笔支付</translation>
+    </message>
+    <message>
+        <source>Release the money: continue this payment</source>
+        <translation>解除预授权：继续这笔支付</translation>
+    </message>
+    <message>
+        <source>Refund: continue this payment</source>
+        <translation>退款：继续这笔支付</translation>
+    </message>
+    <message>
+        <source>Return: continue this payment</source>
+        <translation>退汇：继续这笔支付</translation>
     </message>
 </context>
 <context>
