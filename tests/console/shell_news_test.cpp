@@ -210,8 +210,13 @@ class ShellNewsTest : public QObject {
         console.keys(Qt::Key_K, Qt::ControlModifier);
         QTRY_VERIFY(qobject_cast<QLineEdit*>(QApplication::focusWidget()));
         QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("hand-over"));
-        QTest::qWait(500);
-        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
+        const auto* found = console.find<QListView>(QStringLiteral("palette.list"));
+        const auto reached = [&] {
+            if (found->currentIndex().data().toString().startsWith(QStringLiteral("News for you"))) return true;
+            QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
+            return false;
+        };
+        QTRY_VERIFY(found && reached());
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
         QTRY_VERIFY(list());
         QTest::keyClick(list(), Qt::Key_Escape);

@@ -125,7 +125,7 @@ class WorkingWordsTest : public QObject {
     }
 
     void the_customer_hears_what_happened_later() {
-        const base::Xid transfer = paid("INV-1"), card = paid("CARD-1", "card-authorise");
+        const base::Xid transfer = paid("INV-1", "transfer"), card = paid("CARD-1", "card-authorise");
         QVERIFY(!followed(transfer, "return", 2'000).empty());
         QCOMPARE(toCustomer(transfer), QString("Your payment went through. Of that, 20.00 EUR was sent back."));
         QVERIFY(!followed(transfer, "return", 10'000).empty());

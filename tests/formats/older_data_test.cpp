@@ -219,7 +219,7 @@ class OlderDataTest : public QObject {
         const auto says = [&](const QStringList& command, const char* text) { return daemon.ctl(command).out.contains(text); };
         QVERIFY(says({"person", "list"}, "Ben Roth") && says({"person", "list"}, "100.00 EUR"));
         QVERIFY(says({"rule", "list"}, "many refusals"));
-        QTRY_VERIFY(says({"audit"}, "told the customer: we are looking") && says({"audit"}, "Ben Roth"));
+        QTRY_VERIFY(says({"audit", "--json"}, "we are looking into it") && says({"audit", "--json"}, "Ben Roth"));
     }
 
     // A start needs no record before the snapshot. But the first one of this version reads them all, for what they have paid.

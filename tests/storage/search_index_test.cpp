@@ -163,7 +163,8 @@ class SearchIndexTest : public QObject {
 
     static bool spoil_newest_part(const std::string& index) {
         sqlite3* db = nullptr;
-        const bool good = sqlite3_open(index.c_str(), &db) == SQLITE_OK &&
+        // The index's own thread may be writing.
+        const bool good = sqlite3_open(index.c_str(), &db) == SQLITE_OK && sqlite3_busy_timeout(db, 20'000) == SQLITE_OK &&
                           sqlite3_exec(db, "UPDATE part SET xids = x'00' WHERE number = (SELECT max(number) FROM part)", nullptr, nullptr,
                                        nullptr) == SQLITE_OK;
         return sqlite3_close(db) == SQLITE_OK && good;
