@@ -167,7 +167,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
             auto answer = answer_to(item);
             if (events::comes_from_file(*payment)) rows.push_back(file_row(payment, std::move(protocol), m_request.allow_duplicates(), std::move(answer)));
             else if (const auto withdrawn = m_files.withdrawn_before(*payment)) answer(*withdrawn);
-            else if (TypeDesk::wants_legs(*payment)) m_types.submit(*payment, std::move(protocol), std::move(answer));
+            else if (TypeDesk::wants_legs(*payment)) m_types.submit(*payment, std::move(protocol), answer);
             else if (auto accepted = m_accounts.submit(std::move(payment), std::move(protocol), std::move(answer)); !accepted) refuse(item.id(), accepted.error());
         }
         turn.end();

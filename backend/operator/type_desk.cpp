@@ -167,7 +167,7 @@ Result<> TypeDesk::load(const std::string& text, events::OperatorNote by) {
     return base::Ok{};
 }
 
-void TypeDesk::submit(events::Payment payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
+void TypeDesk::submit(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
     const auto types = book();
     if (!types) return turn_away(progress, types.error());
     const types::Type* type = types->find(payment.type);

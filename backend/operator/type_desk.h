@@ -22,7 +22,7 @@ class TypeDesk {
 
     static bool wants_legs(const events::Payment& payment) { return payment.legs.empty() && !payment.type.empty(); }
     // As Host::submit, but every answer comes by the callback.
-    void submit(events::Payment payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress);
+    void submit(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
 
     // Built-in ones, and those that were loaded. DATA_LOSS: the file of the data directory cannot be read.
     Result<types::Book> book();

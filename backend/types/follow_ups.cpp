@@ -51,12 +51,13 @@ std::int64_t taken_by(const events::Payment& follow_up, base::Currency currency)
 
 // An aborted one took nothing, and keeps its number: whoever has not heard of the next one yet shall not use its key again.
 Remainder remainder_of(events::PaymentPtr payment, std::span<const FollowUp> follow_ups) {
-    Remainder left{payment, payment->amount.minor, 1};
+    Remainder left{{}, payment->amount.minor, 1};
     for (const FollowUp& one : follow_ups) {
         if (!one.payment || one.payment->follows != payment->idempotency_key) continue;
         left.next = std::max(left.next, follow_up_number(one.payment->idempotency_key, payment->idempotency_key).value_or(0) + 1);
         if (one.outcome != events::Outcome::abort) left.left_minor -= taken_by(*one.payment, payment->amount.currency);
     }
+    left.payment = std::move(payment);
     return left;
 }
 

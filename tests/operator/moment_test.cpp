@@ -128,6 +128,7 @@ QString wrong_somewhere(LogHost& host, const Keyframes& keyframes, std::uint64_t
     std::mt19937_64 random(seed);
     const auto& all = host.records_of_all;
     std::vector<std::size_t> places;
+    places.reserve(moments_each);
     for (int i = 0; i < moments_each; ++i) places.push_back(random() % all.size());
     std::sort(places.begin(), places.begin() + 2 * moments_each / 3);  // a report asks for them in their order
     operators::LastFold last;

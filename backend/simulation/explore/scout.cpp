@@ -20,7 +20,7 @@ Scout::Scout(const ExploreOptions& options) {
     m_finding = std::async(std::launch::async, [this, setup = options.setup, bounds] { return look(setup, bounds); });
 }
 
-std::optional<Scout::Finding> Scout::look(ClusterSetup setup, Bounds bounds) {
+std::optional<Scout::Finding> Scout::look(ClusterSetup setup, const Bounds& bounds) {
     pthread_setname_np(pthread_self(), "explore-likely");
     setup.patient = !setup.accurate_detector;
     ClusterModel model(setup);

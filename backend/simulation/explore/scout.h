@@ -27,7 +27,7 @@ class Scout {
     const std::optional<Finding>& finding() const { return m_finding.get(); }
 
   private:
-    std::optional<Finding> look(ClusterSetup setup, Bounds bounds);
+    std::optional<Finding> look(ClusterSetup setup, const Bounds& bounds);
 
     std::atomic<bool> m_called_off = false, m_has_found = false;
     std::shared_future<std::optional<Finding>> m_finding;  // last: its destructor waits for the thread, which uses the others
