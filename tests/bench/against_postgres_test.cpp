@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=900 serial
 // Committed payments over three participants, beside three PostgreSQL servers that commit the same payment in two phases: by turns, in the
-// same minutes, on the same disk, so that the ratio holds where a figure alone would not. Wanted: 2.5 times as many with 32 clients at no
-// more than half the p99; with one client a p50 of at most 2.5 times theirs. Prints figures; fails only where money or counts are wrong.
+// same minutes, on the same disk, so that the ratio holds where a figure alone would not. README.md beside this has the figures. It prints
+// them, and fails only where money or counts are wrong.
 #include <fmt/format.h>
 
 #include "bench/postgres_servers.h"
@@ -49,7 +49,7 @@ class AgainstPostgresTest : public QObject {
 
         for (int round = 1; round <= 3; ++round) {
             fmt::print("round {}\n", round);
-            for (const int clients : {32, 1}) {
+            for (const int clients : {1, 32, 64}) {
                 QByteArray problem;
                 const TransferLoad ours = indoubt_transfers(user, clients, 5, problem);
                 QVERIFY2(problem.isEmpty(), problem);
