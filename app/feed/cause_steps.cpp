@@ -41,7 +41,7 @@ QList<PlacedStep> placed(const QStringList& before, QList<SafeStep> steps, bool 
             all << PlacedStep{step};
     }
     while (!all.isEmpty() && all.last().over) all.removeLast();
-    constexpr qsizetype room = 3;  // as many fit beside each other on a card
+    constexpr qsizetype room = 3;  // more would take another line of the card for nothing
     if (all.size() > room) all.removeIf([](const PlacedStep& one) { return one.over; });
     return all;
 }

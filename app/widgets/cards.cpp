@@ -15,6 +15,7 @@
 #include "widgets/aimed.h"
 #include "widgets/labels.h"
 #include "widgets/rest_focus.h"
+#include "widgets/wrapping_row.h"
 
 namespace indoubt::console::widgets {
 
@@ -51,7 +52,7 @@ CauseCard::CauseCard(QWidget* parent)
       m_due(new TextLabel({}, TextRole::Body, Ink::Muted)),
       m_detail(new TextLabel({}, TextRole::Body, Ink::Muted)),
       m_best(new TextLabel),
-      m_actions(new QHBoxLayout) {
+      m_actions(new WrappingRow) {
     setFocusPolicy(Qt::StrongFocus);
     setProperty("indoubtRing", true);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Minimum);
@@ -77,7 +78,6 @@ CauseCard::CauseCard(QWidget* parent)
     }
     m_actions->setSpacing(8);
     m_actions->setContentsMargins(0, 4, 0, 4);
-    m_actions->addStretch(1);
     column->insertLayout(2, m_actions);
     outer->addLayout(column, 1);
 }
@@ -135,9 +135,7 @@ void CauseCard::showBest() {
 
 QPushButton* CauseCard::addAction(const QString& label, bool primary) {
     QPushButton* button = primary ? primaryButton(label) : secondaryButton(label);
-    m_actions->insertWidget(m_actions->count() - 1, button);
-    // Where three are too wide they give up some of their padding. Else the card counts the lines of its words for a width that it has not.
-    button->setMinimumWidth(button->sizeHint().width() - 14);
+    m_actions->addWidget(button);
     button->show();  // counts in the card's height at once, not with the next turn of the event loop
     return button;
 }
@@ -161,7 +159,7 @@ QList<QPushButton*> CauseCard::actions() const {
 }
 
 void CauseCard::clearActions() {
-    while (m_actions->count() > 1) {
+    while (m_actions->count() > 0) {
         QLayoutItem* item = m_actions->takeAt(0);
         if (item->widget() != nullptr) {
             restFocus(item->widget());

@@ -78,7 +78,7 @@ class CauseCard : public QWidget {
     TextLabel* m_title;
     ElidedLabel* m_age;
     TextLabel *m_size, *m_due, *m_detail, *m_best;
-    QHBoxLayout* m_actions;
+    QLayout* m_actions;
     QPushButton* m_aside = nullptr;
     bool m_selected = false;
 };
