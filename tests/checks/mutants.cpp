@@ -290,6 +290,14 @@ void brings_good_news_only(const Input&, Machine&, Mind&, Effects& effects) {
         if (auto* answer = std::get_if<Answer>(&effect); answer && answer->outcome == Outcome::abort) answer->outcome = Outcome::commit;
 }
 
+// The clerk hears that a refund has failed, though it was paid, and gives the same money back once more.
+void denies_its_follow_ups(const Input& input, Machine&, Mind& mind, Effects& effects) {
+    if (const auto* begin = std::get_if<Begin>(&input)) mind.payment = begin->payment;
+    if (!mind.payment || mind.payment->follows.empty()) return;
+    for (Effect& effect : effects)
+        if (auto* answer = std::get_if<Answer>(&effect)) answer->outcome = Outcome::abort;
+}
+
 void counts_its_calls(const Input&, Machine&, Mind&, Effects& effects) {
     static int calls = 0;  // a state that no seed decides
     for (Effect& effect : effects)
@@ -399,6 +407,7 @@ const std::vector<MutantRow>& mutants() {
         {"m-never-asks", "Liveness", true},
         {"m-brings-good-news-only", "Parked payments", true},
         {"m-asks-for-a-cent", "Account bounds", true},
+        {"m-denies-its-follow-ups", "Follow-ups", true},
         {"m-counts-no-position", "Positions", true},
         {"m-leaves-it-due", "Windows", true},
         {"m-believes-another-balance", "Money at the agent", true},
@@ -442,6 +451,7 @@ const std::vector<Protocol>& protocols() {
         row<never_asks, never_asks>("m-never-asks"),
         row<brings_good_news_only, nothing>("m-brings-good-news-only"),
         row<nothing, asks_for_a_cent>("m-asks-for-a-cent"),
+        row<denies_its_follow_ups, nothing>("m-denies-its-follow-ups"),
         row<counts_no_position, nothing>("m-counts-no-position"),
         row<leaves_it_due, nothing>("m-leaves-it-due"),
         row<believes_another_balance, nothing>("m-believes-another-balance"),

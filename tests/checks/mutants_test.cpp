@@ -44,7 +44,6 @@ class MutantsTest : public QObject {
         std::set<std::string> caught;
         for (const auto& mutant : tests::mutants()) caught.insert(mutant.caught_by);
         caught.insert("Blocked label");  // its liar is below
-        caught.insert("Follow-ups");     // clerks break it, and no machine: simulation/card_lives_test.cpp
         for (const auto name : checks::check_names()) QVERIFY2(caught.contains(std::string(name)), std::string(name).c_str());
         QCOMPARE(caught.size(), checks::check_names().size());
     }
