@@ -300,7 +300,7 @@ void add_account_commands(CLI::App& app, Context& context) {
     auto options = std::make_shared<AccountOptions>();
 
     auto* all = account->add_subcommand("list", "every account with its balance and what is on hold; the sums, where all are listed");
-    all->add_option("--filter", options->filter, "words of the number, the holder, the node or the currency; a number in any spelling; state:frozen, kind:wallet")->type_name("TEXT");
+    all->add_option("--filter", options->filter, "words of the number, the holder, the node or the currency; a number in any spelling; state:frozen, kind:wallet, node:B amount>100")->type_name("TEXT");
     all->add_option("--limit", options->limit, "at most so many rows")->capture_default_str()->check(CLI::Range(1, 100'000));
     auto* csv = all->add_flag("--csv", options->csv, "for spreadsheets; all that match, unless --limit is given");
     all->callback([&context, options, all] {

@@ -13,7 +13,7 @@ namespace {
 using client::SettleAction;
 
 struct SettleOptions {
-    std::string bank, amount, currency = "EUR", reason, key;
+    std::string bank, amount, currency = "EUR", reason, key, filter;
     bool cover = false, stop = false;
 };
 
@@ -54,7 +54,7 @@ std::string who(const client::BankPosition& bank) { return bank.title.empty() ? 
 
 std::string amount_if(std::int64_t minor, base::Currency currency) { return minor == 0 ? "" : money(minor, currency); }
 
-void print_currency(const client::CurrencyPositions& one, const std::string& agent) {
+void print_currency(const client::CurrencyPositions& one, const std::string& agent, bool all_banks) {
     Table table({{"BANK", Align::left, 30},
                  {"OWES", Align::right},
                  {"IS OWED", Align::right},
@@ -71,7 +71,7 @@ void print_currency(const client::CurrencyPositions& one, const std::string& age
     std::int64_t gross = 0, net = 0;
     for (const auto& flow : one.flows) gross += flow.minor;
     for (const auto& bank : one.banks) net += std::max<std::int64_t>(bank.owes_minor, 0);
-    if (gross != 0) say("{} between banks become {} after netting.\n", money(gross, one.currency), money(net, one.currency));
+    if (gross != 0 && all_banks) say("{} between banks become {} after netting.\n", money(gross, one.currency), money(net, one.currency));
     for (const auto& window : one.windows)
         if (window.settled_hlc == 0) say("Window {} is due: {}.\n", window.number, money(window.due_minor, one.currency));
     for (const auto& bank : one.banks) {
@@ -82,10 +82,10 @@ void print_currency(const client::CurrencyPositions& one, const std::string& age
     if (one.guarantee_minor != 0) say("The guarantee fund holds {}.\n", money(one.guarantee_minor, one.currency));
 }
 
-void show_positions(Context& context) {
+void show_positions(Context& context, const std::string& filter) {
     auto* client = context.client();
     if (!client) return;
-    auto list = client::settlement(*client).positions();
+    auto list = client::settlement(*client).positions_of(filter);
     if (!context.take(list)) return;
     if (context.json)
         return context.print(with_coverage(
@@ -95,12 +95,14 @@ void show_positions(Context& context) {
         return say(
             "Nobody has set up settlement. `indoubtctl settle agent C` has C keep an account for each bank; from then on it is counted "
             "what the banks owe each other.\n");
+    if (list->currencies.empty()) say("No bank fits this filter.\n");
     for (const auto& one : list->currencies) {
         const bool quiet = std::all_of(one.banks.begin(), one.banks.end(), [](const auto& bank) {
             return bank.owes_minor == 0 && bank.may_owe_minor == 0 && bank.money_minor.value_or(0) == 0 && bank.due_minor == 0 &&
                    bank.owes_fund_minor == 0 && bank.credit_minor == 0 && bank.cap_minor == 0;
         });
-        if (!quiet || one.guarantee_minor != 0 || list->currencies.size() == 1) print_currency(one, list->agent.name());
+        if (!quiet || one.guarantee_minor != 0 || list->currencies.size() == 1 || !filter.empty())
+            print_currency(one, list->agent.name(), filter.empty());
     }
 }
 
@@ -211,9 +213,10 @@ void add_settle_commands(CLI::App& app, Context& context) {
         command->callback([&context, options, action] { order_settlement(context, *options, action); });
         return command;
     };
-    settle->add_subcommand("positions", "what each bank owes the others or is owed, before and after netting")->callback([&context] {
-        show_positions(context);
-    });
+    auto* positions = settle->add_subcommand("positions", "what each bank owes the others or is owed, before and after netting");
+    positions->add_option("--filter", options->filter, "for example: currency:EUR amount>1000; is:stuck finds who cannot pay")
+        ->type_name("EXPR");
+    positions->callback([&context, options] { show_positions(context, options->filter); });
     auto* agent = add("agent", "name the bank where the others keep money to settle with; from then on it is counted what they owe",
                       SettleAction::agent);
     agent->add_option("node", options->bank, "the bank's node")->required()->type_name("NODE");

@@ -27,10 +27,10 @@ void print_types(Context& context, const std::vector<client::PaymentType>& types
     for (const auto& type : types) say("{}\n", type.line);  // as `type load` reads it
 }
 
-void list_types(Context& context) {
+void list_types(Context& context, const std::string& filter) {
     auto* client = context.client();
     if (!client) return;
-    auto types = client->rules().types().list();
+    auto types = client->rules().types().fitting(filter);
     if (context.take(types)) print_types(context, *types);
 }
 
@@ -52,7 +52,10 @@ void load_types(Context& context, const std::string& path, const std::string& re
 void add_type_commands(CLI::App& app, Context& context) {
     auto* type = app.add_subcommand("type", "kinds of payments, as lines of legs: list them, load your own");
     type->require_subcommand(1);
-    type->add_subcommand("list", "all of them, as a file has them")->callback([&context] { list_types(context); });
+    auto* list = type->add_subcommand("list", "all of them, as a file has them");
+    auto filter = std::make_shared<std::string>();
+    list->add_option("--filter", *filter, "for example: type:card-*, follows:card-authorise, account:fees")->type_name("EXPR");
+    list->callback([&context, filter] { list_types(context, *filter); });
     auto* load = type->add_subcommand("load", "types from a text file, beside those that there are; one with a known name takes its place");
     auto path = std::make_shared<std::string>(), reason = std::make_shared<std::string>();
     load->add_option("file", *path, "one type a line, as `type list` prints them; it replaces the file that was loaded before")

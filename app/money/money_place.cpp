@@ -134,7 +134,7 @@ QWidget* MoneyPlace::makeAccounts() {
     m_field = new widgets::FilterField(this);
     m_field->setObjectName(QStringLiteral("accountsFilter"));
     m_field->setAccessibleName(tr("Filter accounts"));
-    m_field->setFieldHint(tr("node, account, holder, currency; held"));
+    m_field->setFieldHint(tr("node, account, holder, currency; held; amount>100"));
     m_field->setKeyHintText(QStringLiteral("Ctrl F"));
     connect(m_field, &widgets::FilterField::filterChanged, m_accounts, &AccountsModel::setFilter);
     auto* row = new QWidget(this);
@@ -401,7 +401,7 @@ void MoneyPlace::showSums() {
 }
 
 bool MoneyPlace::focusFilter() {
-    if (m_pages->currentIndex() == Positions) return false;
+    if (m_pages->currentIndex() == Positions) return m_positions->focusFilter();
     if (m_pages->currentIndex() == Parked) {
         m_parked->focusFilter();
         return true;

@@ -10,8 +10,10 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "clearing/bank_filter.h"
 #include "events/clearing_leg.h"
 #include "feed/may_order.h"
+#include "feed/said.h"
 #include "feed/wording.h"
 #include "money/list_model.h"
 #include "money/netting_picture.h"
@@ -21,6 +23,7 @@
 #include "widgets/cards.h"
 #include "widgets/data_table.h"
 #include "widgets/delegates.h"
+#include "widgets/filter_field.h"
 #include "widgets/labels.h"
 #include "widgets/pane_head.h"
 
@@ -50,6 +53,17 @@ PositionsShown count(const view::View& view, base::Currency wanted, std::int64_t
             shown.caps[bank.bank] = row->ceiling_minor;
     return shown;
 }
+
+// The field says what is wrong with a filter. It completes nothing: what completion offers is about payments.
+class PositionsLanguage : public widgets::FilterLanguage {
+  public:
+    widgets::FilterVerdict check(const QString& text) const override {
+        const auto filter = view::RowFilter::parse(text.toStdString(), view::RowsOf::positions);
+        if (filter) return {};
+        return {false, 0, static_cast<int>(text.size()), feed::said(filter.error().message), {}, {}};
+    }
+    widgets::CompletionList complete(const QString&, int) const override { return {}; }
+};
 
 NettingScene exampleScene() {
     constexpr auto a = base::NodeId::of("A"), b = base::NodeId::of("B"), c = base::NodeId::of("C");
@@ -95,6 +109,7 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     auto* left = new widgets::Surface(this);
     auto* column = theme::tight<QVBoxLayout>(left);
     column->addWidget(m_state);
+    column->addWidget(makeFilterRow());
     column->addWidget(m_banksTable, 2);
     column->addWidget(makeBankBar());
     column->addWidget(new widgets::PaneHead(tr("Windows"), left));
@@ -130,6 +145,35 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
     outer->addWidget(m_stack, 1);
     connect(m_acts, &SettlementActs::done, this, &PositionsPage::refresh);
     showActions();
+}
+
+QWidget* PositionsPage::makeFilterRow() {
+    static const PositionsLanguage language;
+    m_field = new widgets::FilterField(this);
+    m_field->setObjectName(QStringLiteral("positionsFilter"));
+    m_field->setAccessibleName(tr("Filter banks"));
+    m_field->setLanguage(&language);
+    m_field->setResults([this] { return m_banksTable; });
+    m_field->setFieldHint(QStringLiteral("node: party: amount> is:open is:stuck"));
+    m_field->setKeyHintText(QStringLiteral("Ctrl F"));
+    connect(m_field, &widgets::FilterField::filterChanged, this, [this](const QString& text) {
+        if (auto filter = view::RowFilter::parse(text.toStdString(), view::RowsOf::positions)) m_filter = std::move(*filter);
+        if (m_shown.standing) showBanks();
+        showActions();
+    });
+    auto* row = new QWidget(this);
+    row->setFixedHeight(theme::grid::filterRow - 1);  // and the rule below it
+    auto* line = new QHBoxLayout(row);
+    line->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 0);
+    line->addWidget(m_field);
+    return row;
+}
+
+bool PositionsPage::focusFilter() {
+    if (!m_shown.standing) return false;
+    m_field->setFocus(Qt::ShortcutFocusReason);
+    m_field->selectAll();
+    return true;
 }
 
 void PositionsPage::makeButtons() {
@@ -266,6 +310,7 @@ void PositionsPage::showBanks() {
     m_banksTable->viewport()->update();  // a bar changes with the scale, also where its row does not
     std::vector<Line> lines;
     for (const auto& bank : standing.banks) {
+        if (!clearing::bank_fits(m_filter, bank, standing.currency, m_context.feed->view())) continue;
         Line line;
         line.node = bank.bank;
         line.key = qs(bank.bank.name());
@@ -281,14 +326,15 @@ void PositionsPage::showBanks() {
                       amount(bank.lacks_minor())};
         lines.push_back(std::move(line));
     }
+    m_field->setCountText(lines.size() == standing.banks.size() ? QString() : tr("%1 of %2").arg(lines.size()).arg(standing.banks.size()));
     m_banks->setLines(std::move(lines));
     const auto lacking = standing.short_of_money();
     m_banksTable->setColumnHidden(m_banksTable->columnOf("lacks"), lacking.empty());
     m_banksTable->setColumnHidden(m_banksTable->columnOf("due"), standing.due().empty());
     // The words above tell the first, and the bar shows the others. Said anew, for the room has changed with those two columns.
     m_banksTable->setGivingWay({m_banksTable->columnOf("lacks"), m_banksTable->columnOf("is_owed"), m_banksTable->columnOf("position")});
-    if (!chosenBank() && !standing.banks.empty())  // whoever needs something
-        m_banksTable->selectRow(m_banks->rowWith(qs((lacking.empty() ? standing.banks.front().bank : lacking.front()).name())));
+    if (!chosenBank())  // whoever needs something
+        m_banksTable->selectRow(lacking.empty() ? 0 : std::max(0, m_banks->rowWith(qs(lacking.front().name()))));
     m_state->setText(m_acts->stateText(standing));
     m_head->setRight(tr("settlement accounts at %1").arg(feed::nodeTitle(m_context.feed->view(), standing.agent)));
 }

@@ -8,6 +8,7 @@
 #include "client/settlement_calls.h"
 #include "feed/place.h"
 #include "money/position_steps.h"
+#include "view/row_filter.h"
 #include "widgets/fwd.h"
 
 class QComboBox;
@@ -36,10 +37,12 @@ class PositionsPage : public QWidget {
   public:
     PositionsPage(const feed::Context& context, QWidget* parent);
     void refresh();
+    bool focusFilter();  // false: there is no list yet
     QList<QWidget*> regions() const;
     const PositionsShown& shown() const { return m_shown; }
 
   private:
+    QWidget* makeFilterRow();
     void makeTables();
     void makeButtons();
     QWidget* makeBankBar();
@@ -53,6 +56,8 @@ class PositionsPage : public QWidget {
     SettlementActs* m_acts;
     widgets::PaneHead* m_head;
     QComboBox* m_currency;
+    widgets::FilterField* m_field;
+    view::RowFilter m_filter;  // of the list of banks; the pictures show all
     QStackedWidget* m_stack;
     widgets::TextLabel* m_state;
     ListModel *m_banks, *m_windows;

@@ -59,9 +59,11 @@ class GrpcSettlement final : public SettlementCalls {
   public:
     explicit GrpcSettlement(std::shared_ptr<Target> target) : m_target(std::move(target)) {}
 
-    Result<PositionList> positions() override {
+    Result<PositionList> positions_of(const std::string& filter) override {
+        v1::GetPositionsRequest request;
+        request.set_filter(filter);
         v1::GetPositionsReply reply;
-        if (auto done = m_target->call(&Stub::GetPositions, v1::GetPositionsRequest(), reply, positions_most); !done) return done.error();
+        if (auto done = m_target->call(&Stub::GetPositions, request, reply, positions_most); !done) return done.error();
         PositionList list;
         list.agent = node_from(reply.agent());
         for (const auto& one : reply.currencies()) list.currencies.push_back(positions_from(one));
@@ -104,7 +106,7 @@ class GrpcSettlement final : public SettlementCalls {
 
 class NoSettlement final : public SettlementCalls {
   public:
-    Result<PositionList> positions() override { return none(); }
+    Result<PositionList> positions_of(const std::string&) override { return none(); }
     Result<SettleResult> settle(const SettleOrder&) override { return none(); }
 
   private:

@@ -73,7 +73,8 @@ struct SettleResult {
 class SettlementCalls {
   public:
     virtual ~SettlementCalls() = default;
-    virtual Result<PositionList> positions() = 0;
+    Result<PositionList> positions() { return positions_of({}); }
+    virtual Result<PositionList> positions_of(const std::string& filter) = 0;  // of the banks that fit
     virtual Result<SettleResult> settle(const SettleOrder& order) = 0;
 };
 // A simulation has none: it says so at every call.

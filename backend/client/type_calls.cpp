@@ -22,9 +22,11 @@ class GrpcTypes final : public TypeCalls {
   public:
     explicit GrpcTypes(std::shared_ptr<Target> target) : m_target(std::move(target)) {}
 
-    Result<std::vector<PaymentType>> list() override {
+    Result<std::vector<PaymentType>> fitting(const std::string& filter) override {
+        v1::ListTypesRequest request;
+        request.set_filter(filter);
         v1::ListTypesReply reply;
-        if (auto done = m_target->call(&Stub::ListTypes, v1::ListTypesRequest(), reply, type_question_most); !done) return done.error();
+        if (auto done = m_target->call(&Stub::ListTypes, request, reply, type_question_most); !done) return done.error();
         return types_of(reply);
     }
     Result<std::vector<PaymentType>> load(const std::string& text, const By& by) override {
@@ -77,7 +79,7 @@ class GrpcTypes final : public TypeCalls {
 
 class NoTypes final : public TypeCalls {
   public:
-    Result<std::vector<PaymentType>> list() override { return none(); }
+    Result<std::vector<PaymentType>> fitting(const std::string&) override { return none(); }
     Result<std::vector<PaymentType>> load(const std::string&, const By&) override { return none(); }
     Result<std::vector<ChainedPayment>> chain(const Xid&) override { return none(); }
 

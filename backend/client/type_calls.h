@@ -31,7 +31,8 @@ std::int64_t left_of(const std::vector<ChainedPayment>& chain);
 class TypeCalls {
   public:
     virtual ~TypeCalls() = default;
-    virtual Result<std::vector<PaymentType>> list() = 0;
+    Result<std::vector<PaymentType>> list() { return fitting({}); }
+    virtual Result<std::vector<PaymentType>> fitting(const std::string& filter) = 0;
     virtual Result<std::vector<PaymentType>> load(const std::string& text, const By& by) = 0;  // all that there are then
     // The chain that this payment is part of, each behind the one that it continues.
     virtual Result<std::vector<ChainedPayment>> chain(const Xid& xid) = 0;

@@ -230,6 +230,7 @@ Status list_accounts(Host& host, const v1::ListAccountsRequest& request, v1::Lis
     if (request.numbers_size() > 0) return list_accounts_of(host, request, reply);
     const std::size_t limit = bounded(request.limit(), list_most);
     const view::AccountWords words(request.filter());
+    if (!words.problem().empty()) return to_status(base::invalid_argument(words.problem()));
     PageToken token(request.page_token());
     NodeId node;
     if (!request.page_token().empty()) {

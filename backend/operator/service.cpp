@@ -209,10 +209,10 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     }
 
     ServerUnaryReactor* GetPositions(CallbackServerContext* context, const v1::GetPositionsRequest* request, v1::GetPositionsReply* reply) override {
-        return on(m_queries, context, request, [this, reply] { return m_settlement.positions(*reply); });
+        return on(m_queries, context, request, [this, request, reply] { return m_settlement.positions(*request, *reply); });
     }
     ServerUnaryReactor* ListTypes(CallbackServerContext* context, const v1::ListTypesRequest* request, v1::ListTypesReply* reply) override {
-        return on(m_queries, context, request, [this, reply] { return list_types(m_host, m_types, *reply); });
+        return on(m_queries, context, request, [this, request, reply] { return list_types(m_host, m_types, *request, *reply); });
     }
     ServerUnaryReactor* GetFollowUps(CallbackServerContext* context, const v1::GetFollowUpsRequest* request, v1::GetFollowUpsReply* reply) override {
         return on(m_payments, context, request, [this, request, reply] { return get_follow_ups(m_host, m_types, *request, *reply); });

@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "clearing/accounts.h"
+#include "clearing/bank_filter.h"
 #include "clearing/payments.h"
 #include "events/likeness.h"
 #include "operator/account_settings.h"
@@ -357,7 +358,9 @@ Status SettleDesk::order(const v1::SettleRequest& request, v1::SettleReply& repl
     return done;
 }
 
-Status SettleDesk::positions(v1::GetPositionsReply& reply) {
+Status SettleDesk::positions(const v1::GetPositionsRequest& request, v1::GetPositionsReply& reply) {
+    const auto filter = view::RowFilter::parse(request.filter(), view::RowsOf::positions);
+    if (!filter) return to_status(filter.error());
     m_host.hub().catch_up();
     const auto view = m_host.hub().with_view([](const view::View& now) { return now; });
     const NodeId agent = clearing::agent_of(view);
@@ -365,11 +368,16 @@ Status SettleDesk::positions(v1::GetPositionsReply& reply) {
     for (const Currency currency : clearing::cleared(view)) {
         const auto standing = clearing::standing_of(view, currency);
         if (!standing) continue;
+        std::set<NodeId> fitting;
+        for (const auto& bank : standing->banks)
+            if (clearing::bank_fits(*filter, bank, currency, view)) fitting.insert(bank.bank);
+        if (fitting.empty()) continue;
         auto& out = *reply.add_currencies();
         out.set_currency(currency.code());
         out.set_state(state_of(*standing));
         out.set_guarantee_minor(standing->guarantee_minor);
-        for (const auto& bank : standing->banks) tell(bank, currency, view, *out.add_banks());
+        for (const auto& bank : standing->banks)
+            if (fitting.contains(bank.bank)) tell(bank, currency, view, *out.add_banks());
         const auto closed = windows(agent, currency);
         for (auto window = closed.rbegin(); window != closed.rend(); ++window) {
             if (static_cast<std::size_t>(out.windows_size()) == windows_told) break;
@@ -380,6 +388,7 @@ Status SettleDesk::positions(v1::GetPositionsReply& reply) {
             told.set_settled_hlc(window->settled_hlc);
         }
         for (const auto& flow : clearing::open_flows(view, *standing, closed)) {
+            if (!fitting.contains(flow.from) && !fitting.contains(flow.to)) continue;
             auto& told = *out.add_flows();
             told.set_from(flow.from.name());
             told.set_to(flow.to.name());

@@ -26,7 +26,7 @@ class SettleDesk {
     SettleDesk& operator=(const SettleDesk&) = delete;
     void stop();
 
-    grpc::Status positions(v1::GetPositionsReply& reply);
+    grpc::Status positions(const v1::GetPositionsRequest& request, v1::GetPositionsReply& reply);
     grpc::Status order(const v1::SettleRequest& request, v1::SettleReply& reply);
 
   private:

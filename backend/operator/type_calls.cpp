@@ -5,17 +5,24 @@
 #include "operator/convert.h"
 #include "operator/coverage.h"
 #include "types/asked_for.h"
+#include "view/row_filter.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
 
 namespace {
 
+bool type_fits(const view::RowFilter& filter, const types::Type& type) {
+    const std::string legs = types::written({"", {}, type.legs});
+    return filter.matches({.type = type.name, .accounts = {legs}, .follows = {type.after.begin(), type.after.end()}});
+}
+
 template <class Reply>
-grpc::Status tell_types(Host& host, TypeDesk& desk, Reply& reply) {
+grpc::Status tell_types(Host& host, TypeDesk& desk, Reply& reply, const view::RowFilter& filter = {}) {
     const auto book = desk.book();
     if (!book) return to_status(book.error());
     for (const types::Type& type : book->types) {
+        if (!type_fits(filter, type)) continue;
         auto& out = *reply.add_types();
         out.set_name(type.name);
         out.set_line(types::written(type));
@@ -31,7 +38,10 @@ grpc::Status tell_types(Host& host, TypeDesk& desk, Reply& reply) {
 
 }  // namespace
 
-grpc::Status list_types(Host& host, TypeDesk& desk, v1::ListTypesReply& reply) { return tell_types(host, desk, reply); }
+grpc::Status list_types(Host& host, TypeDesk& desk, const v1::ListTypesRequest& request, v1::ListTypesReply& reply) {
+    const auto filter = view::RowFilter::parse(request.filter(), view::RowsOf::types);
+    return filter ? tell_types(host, desk, reply, *filter) : to_status(filter.error());
+}
 
 grpc::Status load_types(Host& host, TypeDesk& desk, const v1::LoadTypesRequest& request, v1::LoadTypesReply& reply) {
     auto by = note_of(request, {});

@@ -8,7 +8,7 @@
 
 namespace indoubt::operators {
 
-grpc::Status list_types(Host& host, TypeDesk& desk, v1::ListTypesReply& reply);
+grpc::Status list_types(Host& host, TypeDesk& desk, const v1::ListTypesRequest& request, v1::ListTypesReply& reply);
 grpc::Status load_types(Host& host, TypeDesk& desk, const v1::LoadTypesRequest& request, v1::LoadTypesReply& reply);
 grpc::Status get_follow_ups(Host& host, TypeDesk& desk, const v1::GetFollowUpsRequest& request, v1::GetFollowUpsReply& reply);
 

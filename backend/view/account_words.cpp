@@ -55,20 +55,36 @@ bool AccountWords::Choice::fits(const AccountRow& row) const {
 
 AccountWords::AccountWords(std::string_view typed) : m_number(account_key(typed)) {
     const std::string plain = base::plain_text(typed);
+    std::string rest;
     for (std::size_t from = 0; from < plain.size();) {
         const std::size_t to = std::min(plain.find(' ', from), plain.size());
         const std::string_view word = std::string_view(plain).substr(from, to - from);
-        if (const auto choice = choice_of(word))
+        if (const auto choice = choice_of(word)) {
             m_choices.push_back(*choice);
-        else if (!word.empty())
+        } else if (!word.empty()) {
             m_words.emplace_back(word);
+            rest.append(word).push_back(' ');
+        }
         from = to + 1;
     }
+    if (!RowFilter::names_a_field(rest, RowsOf::accounts)) return;
+    if (auto terms = RowFilter::parse(rest, RowsOf::accounts))
+        m_terms = std::move(*terms);
+    else
+        m_problem = terms.error().message;
 }
 
 bool AccountWords::fit(const AccountRow& row, std::string_view shown) const {
     for (const Choice& choice : m_choices)
         if (!choice.fits(row)) return false;
+    if (!m_problem.empty()) return false;
+    if (m_terms)
+        return m_terms->matches({.node = row.node,
+                                 .party = row.holder,
+                                 .accounts = {shown, row.aliases},
+                                 .currency = row.currency,
+                                 .amount_minor = row.posted_minor,
+                                 .held_minor = row.held_minor});
     const std::string node = row.node.name(), currency = row.currency.code();
     const bool all = std::all_of(m_words.begin(), m_words.end(), [&](const Needle& word) {
         const char first = word.text().front();

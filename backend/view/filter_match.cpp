@@ -136,6 +136,9 @@ bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& conte
 
 }  // namespace
 
+bool filter_text_matches(const FilterValue& value, std::string_view text) { return text_matches(value, text); }
+bool filter_amount_matches(const FilterNode& term, std::int64_t minor, Currency currency) { return amount_matches(term, minor, currency); }
+
 bool term_matches(const FilterNode& term, const Transaction& tx, const FilterContext& context) {
     static const std::string nothing;
     const events::Payment* payment = tx.payment.get();

@@ -168,6 +168,8 @@ std::pair<std::string_view, std::optional<std::string_view>> filter_range(std::s
 // False: `error` says what is wrong with this value.
 bool read_filter_value(const FilterFieldInfo& field, Compare compare, const FilterPiece& piece, FilterValue& value, std::string& error);
 
+bool filter_text_matches(const FilterValue& value, std::string_view text);
+bool filter_amount_matches(const FilterNode& term, std::int64_t minor, Currency currency);
 // A term that asks about a payment; `tx` may be any.
 bool term_matches(const FilterNode& term, const Transaction& tx, const FilterContext& context);
 // An instant or time of day against `at_ns`.

@@ -8054,10 +8054,6 @@ The history goes back to %1.</source>
         <translation>筛选账户</translation>
     </message>
     <message>
-        <source>node, account, holder, currency; held</source>
-        <translation>节点、账号、户名、币种；held</translation>
-    </message>
-    <message>
         <source>currency</source>
         <translation>币种</translation>
     </message>
@@ -8341,6 +8337,10 @@ The history goes back to %1.</source>
     <message>
         <source>for a customer, or a wallet</source>
         <translation>为客户开户，或开立钱包</translation>
+    </message>
+    <message>
+        <source>node, account, holder, currency; held; amount&gt;100</source>
+        <translation>节点、账户、户名、币种；held；amount&gt;100</translation>
     </message>
 </context>
 <context>
@@ -8811,6 +8811,14 @@ The history goes back to %1.</source>
     <message>
         <source>gets %1</source>
         <translation>应收 %1</translation>
+    </message>
+    <message>
+        <source>Filter banks</source>
+        <translation>筛选银行</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
     </message>
 </context>
 <context>

@@ -8991,6 +8991,21 @@
         <source>the payment that it continues, by its idempotency key; *: any</source>
         <translation>它接续的支付，按幂等键；*：任意</translation>
     </message>
+    <message>
+        <location filename="../../backend/view/row_filter.cpp"/>
+        <source>accounts are filtered by words and by node, account, party, currency, amount, held, state and kind</source>
+        <translation>账户可按文字以及 node、account、party、currency、amount、held、state 和 kind 筛选</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/row_filter.cpp"/>
+        <source>positions are filtered by words and by node, party, currency, amount, is:open and is:stuck</source>
+        <translation>头寸可按文字以及 node、party、currency、amount、is:open 和 is:stuck 筛选</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/row_filter.cpp"/>
+        <source>types are filtered by words and by type, follows and account</source>
+        <translation>类型可按文字以及 type、follows 和 account 筛选</translation>
+    </message>
 </context>
 <context>
     <name>advice</name>

@@ -44,6 +44,37 @@ class TreasurerTest : public QObject {
         QCOMPARE(ofA("lacks_minor"), 0);
     }
 
+    void positions_take_the_language_of_all_lists() {
+        const auto banks = [this](const QString& filter) {
+            QString all;
+            for (const auto& one : settle({"positions", "--filter", filter}).json().value("currencies").toArray())
+                for (const auto& bank : one.toObject().value("banks").toArray()) all += bank.toObject().value("bank").toString();
+            return all;
+        };
+        QCOMPARE(banks("currency:EUR"), QString("ABC"));
+        QCOMPARE(banks("is:stuck"), QString("A"));
+        QCOMPARE(banks("amount>100 -node:A"), QString("B"));
+        QCOMPARE(banks("is:open (party:lac or hafenbank)"), QString("AB"));
+        QCOMPARE(banks("amount>500"), QString());
+        QVERIFY(m_daemon->ctl({"settle", "positions", "--filter", "amount>500"}).text().contains("No bank fits"));
+        const Answer refused = m_daemon->ctl({"settle", "positions", "--filter", "vote:no"});
+        QVERIFY2(refused.code != 0 && refused.text().contains("positions are filtered by"), refused.text());
+    }
+
+    void types_and_accounts_take_it_too() {
+        const auto listed = [this](const QString& what, const QString& filter, const char* key) {
+            QStringList all;
+            for (const auto& one : m_daemon->json({what, "list", "--filter", filter}).json().value(what + "s").toArray())
+                all << one.toObject().value(QLatin1String(key)).toString();
+            return all;
+        };
+        QCOMPARE(listed("type", "follows:card-authorise -type:*capture -part", "name"), QStringList{"card-release"});
+        QVERIFY(listed("type", "account:fees", "name").contains("fee"));
+        QVERIFY(!listed("type", "account:fees", "name").contains("transfer"));
+        QCOMPARE(listed("account", "node:C account:for-A currency:EUR amount:20", "account"), QStringList{"C/for-A"});
+        QVERIFY(m_daemon->ctl({"account", "list", "--filter", "node:C age>3s"}).text().contains("accounts are filtered by"));
+    }
+
     void a_bank_that_is_stopped_sends_nothing_and_still_settles() {
         QCOMPARE(settle({"stop", "A"}).code, 0);
         const Answer refused = maraPays("INV-2");

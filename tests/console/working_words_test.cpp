@@ -2,6 +2,7 @@
 // ctest: timeout=240
 // What a clerk and a treasurer read and are offered is true of wallets, chains, frozen accounts and positions. Through the real window.
 #include <QDialog>
+#include <QLineEdit>
 
 #include "client/settlement_calls.h"
 #include "client/type_calls.h"
@@ -188,6 +189,12 @@ class WorkingWordsTest : public QObject {
         QTRY_VERIFY(m_console->row("positionsTable", "A").contains("pays 120.00 EUR"));
         QVERIFY(m_console->row("positionsTable", "B").contains("gets 119.40 EUR"));
         QVERIFY(!state().contains("If the window closed"));
+        const auto banks = [&] { return m_console->find<QTableView>("positionsTable")->model()->rowCount(); };
+        QVERIFY(m_console->type("positionsFilter", "is:open -is:stuck amount>100"));
+        QTRY_COMPARE(banks(), 1);
+        QVERIFY(m_console->row("positionsTable", "B").contains("gets 119.40 EUR"));
+        m_console->find<QLineEdit>("positionsFilter")->clear();
+        QTRY_COMPARE(banks(), 3);
         m_console->window().resize(1024, 640);
         QTRY_VERIFY(m_console->find<QTableView>("positionsTable")->width() < 700);
         QVERIFY(painted("positionsTable").contains("can pay"));

@@ -29,6 +29,22 @@ class AccountWordsTest : public QObject {
         QCOMPARE(view::AccountWords(typed.toStdString()).fit(row), found);
     }
 
+    void the_terms_of_all_lists_ask_of_an_account() {
+        view::AccountRow row;
+        row.node = base::NodeId::of("B");
+        row.account = "LU289990000000471200";
+        row.holder = "Velo Atelier";
+        row.currency = base::Currency::of("EUR");
+        row.posted_minor = 125'000;
+        row.held_minor = 500;
+        for (const char* typed : {"node:B", "amount>1,000 EUR", "held>0 state:open", "node:A or party:velo*", "account:1200 -currency:JPY",
+                                  "iban:\"LU28 9990\" atelier"})
+            QVERIFY2(view::AccountWords(typed).fit(row), typed);
+        for (const char* typed : {"node:A", "amount>1250", "held>5", "node:B state:frozen", "party:atelier*", "not currency:EUR"})
+            QVERIFY2(!view::AccountWords(typed).fit(row) && view::AccountWords(typed).problem().empty(), typed);
+        for (const char* typed : {"node:B vote:no", "amount>", "(node:B"}) QVERIFY2(!view::AccountWords(typed).problem().empty(), typed);
+    }
+
     void what_is_masked_is_not_found_by_what_is_not_shown() {
         view::AccountRow row;
         row.account = "LU289990000000471200";
