@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # One static library per folder. ARROWS are the only folders a folder may include; CMake links them and
 # tests/architecture checks the includes against this very file.
-indoubt_library(base       LIBRARIES ${UTF8PROC_LINK_LIBRARIES})
-indoubt_library(events     ARROWS base)
-indoubt_library(commit     ARROWS events base)
+indoubt_library(base       RUN_FAST LIBRARIES ${UTF8PROC_LINK_LIBRARIES})
+indoubt_library(events     RUN_FAST ARROWS base)
+indoubt_library(commit     RUN_FAST ARROWS events base)
 set_source_files_properties(${CMAKE_CURRENT_SOURCE_DIR}/commit/registry.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # the checkers' tests link one of their own
-indoubt_library(ledger     ARROWS events base)
+indoubt_library(ledger     RUN_FAST ARROWS events base)
 indoubt_library(view       ARROWS events ledger base)
 indoubt_library(rules      ARROWS view events base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
 indoubt_library(ways       COMPILE_SOON ARROWS rules security events base PRIVATE_LIBRARIES CURL::libcurl PkgConfig::SYSTEMD PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
@@ -14,8 +14,8 @@ indoubt_library(advice     ARROWS view commit events base)
 indoubt_library(clearing   ARROWS view events base)
 indoubt_library(checks     ARROWS events commit base)
 indoubt_library(ports      ARROWS events base)
-indoubt_library(runtime    ARROWS commit ledger ports events base LIBRARIES Threads::Threads OpenSSL::Crypto absl::flat_hash_map)
-indoubt_library(wire       ARROWS messages rules events base)
+indoubt_library(runtime    RUN_FAST ARROWS commit ledger ports events base LIBRARIES Threads::Threads OpenSSL::Crypto absl::flat_hash_map)
+indoubt_library(wire       RUN_FAST ARROWS messages rules events base)
 indoubt_library(storage    ARROWS ports wire events base LIBRARIES PkgConfig::SQLITE PkgConfig::ZSTD Threads::Threads)
 indoubt_library(security   COMPILE_SOON ARROWS base LIBRARIES OpenSSL::Crypto)
 indoubt_library(databases  COMPILE_SOON ARROWS security base PRIVATE_LIBRARIES OpenSSL::Crypto CURL::libcurl PkgConfig::LIBPQ PkgConfig::MARIADB nlohmann_json::nlohmann_json)

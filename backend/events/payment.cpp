@@ -100,9 +100,10 @@ base::Result<> validate(const Payment& payment) {
 
 Payment branch_of(const Payment& payment, NodeId node) {
     Payment branch = payment;
-    const auto others = std::stable_partition(branch.legs.begin(), branch.legs.end(), [node](const Leg& leg) { return leg.node == node; });
-    branch.elsewhere.assign(std::make_move_iterator(others), std::make_move_iterator(branch.legs.end()));
-    branch.legs.erase(others, branch.legs.end());
+    const auto foreign = [node](const Leg& leg) { return leg.node != node; };
+    branch.elsewhere.clear();
+    branch.elsewhere.reserve(std::erase_if(branch.legs, foreign));
+    std::copy_if(payment.legs.begin(), payment.legs.end(), std::back_inserter(branch.elsewhere), foreign);
     branch.by.clear();  // who works here is no business of another bank
     return branch;
 }

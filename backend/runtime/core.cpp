@@ -153,6 +153,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     commit::Begin begin;
     begin.payment = submit.payment;
     if (protocol->make_group) begin.term = leadership().term;
+    begin.enrolled.reserve(submit.payment->legs.size());
     for (const auto& leg : submit.payment->legs) {
         auto at = std::find_if(begin.enrolled.begin(), begin.enrolled.end(), [&](const auto& e) { return e.node == leg.node; });
         if (at == begin.enrolled.end()) {
@@ -168,7 +169,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     note.enrolled = begin.enrolled;
     note.text = submit.payment->idempotency_key;
     observe(xid, events::EventKind::submit, std::move(note), 0, token, outputs);
-    run(key, begin, token, outputs);
+    run(key, std::move(begin), token, outputs);
 }
 
 void Core::on_message(const events::Message& message, std::uint64_t token, Outputs& outputs, const ports::Paid* paid) {
@@ -346,12 +347,12 @@ void Core::on_order(const OperatorOrder& order, std::uint64_t token, Outputs& ou
     observe(order.xid, events::EventKind::order, std::move(seen), 0, token, outputs);
 
     Instance& instance = found->second;
-    instance.held.push_back({commit::Append{std::move(record), {}}, std::nullopt, 0, token});
+    instance.held.emplace_back(commit::Append{std::move(record), {}}, token);
     commit::Effects effects;
     instance.machine->step(commit::Order{asked.kind, note, asked.proof_lsn, asked.proof_node, asked.enrolled}, effects);
-    for (auto& effect : effects) instance.held.push_back({std::move(effect), std::nullopt, 0, token});
+    for (auto& effect : effects) instance.held.emplace_back(std::move(effect), token);
     answer.text = std::string(events::word(order.kind)) + " carried out at " + m_config.self.name();
-    instance.held.push_back({commit::Effect{}, std::move(answer), 0, token});
+    instance.held.emplace_back(std::move(answer), token);
     release(key, outputs);
 }
 

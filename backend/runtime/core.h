@@ -132,6 +132,9 @@ class Core {
     static base::Result<Core> recover(CoreConfig config, const ports::Recovered& log, std::uint64_t token, Outputs& outputs);
 
     void step(const CoreInput& input, std::uint64_t token, Outputs& outputs);
+    void receive(const events::Message& message, std::uint64_t token, Outputs& outputs) {  // as step(), without a copy of the message
+        m_started ? on_message(message, token, outputs) : step(message, token, outputs);
+    }
     void synced(std::uint64_t lsn, Outputs& outputs);
     // What the driver's clock shows, UTC. It dates idempotency keys and decides nothing; no part of the state's value.
     void tell_time(std::int64_t now_ns) { m_now_ns = now_ns; }
@@ -182,6 +185,8 @@ class Core {
         std::size_t operator()(const Key& key) const { return base::hash_value(key.xid) * 2 + (key.coordinator ? 1 : 0); }
     };
     struct Held {
+        Held(commit::Effect&& what, std::uint64_t of_step) : effect(std::move(what)), token(of_step) {}  // in place: an effect is large
+        Held(OutAnswer answer, std::uint64_t of_step) : reply(std::move(answer)), token(of_step) {}
         commit::Effect effect;
         std::optional<OutAnswer> reply;  // instead of the effect: the answer to an order
         std::uint64_t lsn = 0;  // an Append already handed out under this lsn

@@ -86,7 +86,7 @@ void Core::run(const Key& key, const commit::Input& input, std::uint64_t token, 
         for (auto& effect : effects) take_words(effect);
     instance.held.reserve(std::max(instance.held.size() + effects.size(), instance.held.capacity()));
     for (auto& effect : effects)
-        if (!waits(instance, effect)) instance.held.push_back({std::move(effect), std::nullopt, 0, token});
+        if (!waits(instance, effect)) instance.held.emplace_back(std::move(effect), token);
     if (!instance.releasing) release(key, outputs);
 }
 

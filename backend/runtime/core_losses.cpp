@@ -210,10 +210,10 @@ void Core::stand_again(const events::RecordPtr& record, std::uint64_t token, Out
     Instance& branch = m_instances[key];
     if (record->kind == RecordKind::prepared) guard_again(key, branch, *record);
     branch.machine = protocol_of(key, record->protocol).make_participant(context(key.xid.coordinator), key.xid, record->protocol);
-    branch.held.push_back({commit::Append{*record, {}}, std::nullopt, 0, token});
+    branch.held.emplace_back(commit::Append{*record, {}}, token);
     commit::Effects effects;
     branch.machine->step(commit::Restart{{record}}, effects);
-    for (auto& effect : effects) branch.held.push_back({std::move(effect), std::nullopt, 0, token});
+    for (auto& effect : effects) branch.held.emplace_back(std::move(effect), token);
     release(key, outputs);
 }
 

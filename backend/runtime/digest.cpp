@@ -31,13 +31,16 @@ base::Digest128 sha256(std::string_view text) {
 // Lengths and fixed widths keep the parts apart: no two payments have one text.
 class Text {
   public:
+    Text() { m_text.reserve(512); }
     Text& add(std::string_view part) {
         add(static_cast<std::uint64_t>(part.size()));
         m_text.append(part);
         return *this;
     }
     Text& add(std::uint64_t number) {
-        for (int i = 0; i < 8; ++i) m_text.push_back(static_cast<char>(number >> (8 * i) & 0xff));
+        char bytes[8];
+        for (int i = 0; i < 8; ++i) bytes[i] = static_cast<char>(number >> (8 * i) & 0xff);
+        m_text.append(bytes, sizeof bytes);
         return *this;
     }
     Text& add(const events::Amount& amount) { return add(static_cast<std::uint64_t>(amount.minor)).add(amount.currency.packed()); }

@@ -170,7 +170,11 @@ bool Driver::receive(events::Envelope&& envelope, bool faults, const std::option
         if (at == received.end()) received.emplace_back(message->from, ref);
         else at->second = ref;
     }
-    if (!step(paid ? CoreInput(PaidPrepare{*message, *paid}) : CoreInput(*message), ref)) return false;
+    Outputs outputs;
+    outputs.reserve(outputs_of_a_step);
+    m_origin = {};
+    paid ? m_core.step(PaidPrepare{*message, *paid}, ref.seq, outputs) : m_core.receive(*message, ref.seq, outputs);
+    if (!perform(outputs)) return false;
     if (keeps && !lives_here(message->xid)) m_kept.erase(message->xid);
     if (faults && !m_ports.faults.idle()) {
         const FaultVerdict verdict = m_ports.faults.at_receive(m_core.config().self, true, *message);

@@ -59,6 +59,13 @@ class Driver {
     bool handle(DriverInput&& input);
     // Fires every timer due at the cluster clock's now; returns false as above.
     bool fire_timers();
+    // Most timers are cancelled long before their time. A loop that calls this before it sleeps is not woken for them.
+    void forget_cancelled_timers() {
+        for (; !m_deadlines.empty(); m_deadlines.pop()) {
+            const auto armed = m_timers.find(m_deadlines.top().key);
+            if (armed != m_timers.end() && armed->second.armed && armed->second.generation == m_deadlines.top().generation) return;
+        }
+    }
     // Fires one that is armed, whatever the clock says; false as above, or if it is not armed.
     bool fire_now(const Xid& xid, bool coordinator, commit::TimerKind kind);
     // Cluster time of the next timer; none: no timer.

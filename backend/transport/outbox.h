@@ -29,6 +29,7 @@ class Outbox {
     };
     std::deque<Chunk> m_chunks;
     std::size_t m_messages = 0;
+    std::size_t m_last_bytes = 0;  // of the frame that left last
 };
 
 }  // namespace indoubt::transport

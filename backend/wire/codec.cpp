@@ -3,6 +3,7 @@
 
 #include <bit>
 
+#include "base/give_way.h"
 #include "wire/decoder.h"
 #include "wire/encoder.h"
 
@@ -170,15 +171,18 @@ events::Event in_place_of(std::string_view bytes, const base::Error& why, const 
 }  // namespace
 
 Result<std::vector<events::Event>> decode_events_with_gaps(std::string_view batch) {
-    auto whole = decode_events(batch);
-    if (whole.ok()) return whole;
+    constexpr std::size_t live_bytes_max = 256u << 10;  // whoever gets more at once is catching up, and waits for nobody
     std::vector<events::Event> events;
-    for (std::string_view bytes; take_encoded(batch, bytes);) {
+    std::size_t count = 0;
+    for (std::string_view rest = batch, bytes; count < live_bytes_max / 64 && take_encoded(rest, bytes);) ++count;
+    events.reserve(count);
+    std::string_view rest = batch;
+    for (std::string_view bytes; take_encoded(rest, bytes);) {
         auto event = decode_event(bytes);
         events.push_back(event.ok() ? std::move(event).value() : in_place_of(bytes, event.error(), events.empty() ? nullptr : &events.back()));
+        if (batch.size() < live_bytes_max) base::let_others_pass();
     }
-    if (!batch.empty()) return whole.error();
-    return events;
+    return rest.empty() ? Result<std::vector<events::Event>>(std::move(events)) : decode_events(batch);  // it may have other fields, too
 }
 
 bool is_unreadable(const events::Event& event) {

@@ -14,18 +14,29 @@ void Decoder::fail(const char* name, std::string what) {
 }
 
 bool Decoder::read_varint(std::uint64_t& value) {
-    value = 0;
-    for (int shift = 0; shift < 70; shift += 7) {
-        if (m_at == m_end) return false;
-        const auto byte = static_cast<unsigned char>(*m_at++);
+    if (one_byte()) return value = static_cast<std::uint64_t>(*m_at++), true;
+    std::uint64_t read = 0;
+    const char* at = m_at;
+    for (int shift = 0; shift < 70 && at != m_end; shift += 7) {
+        const auto byte = static_cast<unsigned char>(*at++);
         if (shift == 63 && byte > 1) return false;
-        value |= static_cast<std::uint64_t>(byte & 0x7f) << shift;
-        if (byte < 0x80) return true;
+        read |= static_cast<std::uint64_t>(byte & 0x7f) << shift;
+        if (byte < 0x80) return m_at = at, value = read, true;
     }
     return false;
 }
 
-void Decoder::next() {
+std::size_t Decoder::in_a_row() const {
+    Decoder ahead = *this;
+    std::size_t count = 0;
+    for (std::uint64_t length = 0, tag = 0; m_wire == 2 && ahead.read_varint(length) && length <= static_cast<std::uint64_t>(m_end - ahead.m_at);) {
+        ahead.m_at += length;
+        if (++count == reserved_max || !ahead.read_varint(tag) || tag != (m_field << 3 | 2)) break;
+    }
+    return count;
+}
+
+void Decoder::next_of_any_length() {
     if (m_at == m_end) {
         m_field = nothing;
         return;

@@ -140,6 +140,7 @@ class Decoder {
     }
     template <class T>
     void list(std::uint32_t number, const char* name, std::vector<T>& values, std::size_t most) {
+        if (m_field == number && values.empty()) values.reserve(std::min({in_a_row(), most, reserved_max}));
         while (m_field == number) {
             if (values.size() >= most) return fail(name, "has more than " + std::to_string(most) + " entries");
             if (!take_nested(nullptr, values.emplace_back())) {
@@ -167,10 +168,19 @@ class Decoder {
     }
 
   private:
+    static constexpr std::size_t reserved_max = 1024;      // entries of a list, before any of them has proved to be one
     static constexpr std::uint32_t nothing = 0;            // no field number is 0
     static constexpr std::uint32_t failed = 0xffffffffu;   // nor this
 
-    void next();
+    // Most tags, numbers and lengths are one byte.
+    bool one_byte() const { return m_at != m_end && static_cast<unsigned char>(*m_at) < 0x80; }
+    void next() {
+        if (!one_byte() || *m_at < 8) return next_of_any_length();
+        m_field = static_cast<std::uint32_t>(*m_at >> 3);
+        m_wire = static_cast<std::uint32_t>(*m_at++ & 7);
+    }
+    void next_of_any_length();
+    std::size_t in_a_row() const;  // how often the field at hand comes from here on
     void skip();
     void fail(const char* name, std::string what);
     bool read_varint(std::uint64_t& value);

@@ -78,11 +78,11 @@ class Encoder {
 
     template <class T>
     void part(std::uint32_t number, const char*, const T& value) {
-        if (!(value == T{})) nested(number, value);
+        if (!(value == nothing<T>)) nested(number, value);
     }
     template <class T>
     void part(std::uint32_t number, const char*, const T& value, const auto& always) {
-        if (always() || !(value == T{})) nested(number, value);
+        if (always() || !(value == nothing<T>)) nested(number, value);
     }
     template <class T>
     void list(std::uint32_t number, const char*, const std::vector<T>& values, std::size_t) {
@@ -98,16 +98,20 @@ class Encoder {
     }
 
   private:
+    template <class T>
+    static inline const T nothing{};
+
     // By what this encoder has written, not by what stood before it: each event of a long batch would clear megabytes.
     void room(std::size_t bytes) {
-        if (m_out.size() - m_at < bytes) m_out.resize(m_out.size() + std::max(bytes, (m_out.size() - m_begin) / 2));
+        if (m_out.size() - m_at < bytes) grow(bytes);
     }
+    [[gnu::noinline]] void grow(std::size_t bytes) { m_out.resize(m_out.size() + std::max(bytes, (m_out.size() - m_begin) / 2)); }
     void varint(std::uint64_t value) {
-        while (value >= 0x80) {
-            m_out[m_at++] = static_cast<char>(value | 0x80);
-            value >>= 7;
-        }
-        m_out[m_at++] = static_cast<char>(value);
+        char* const begin = m_out.data();  // the compiler must believe that each byte written could change a member
+        char* at = begin + m_at;
+        for (; value >= 0x80; value >>= 7) *at++ = static_cast<char>(value | 0x80);
+        *at++ = static_cast<char>(value);
+        m_at = static_cast<std::size_t>(at - begin);
     }
     void tag(std::uint32_t number, std::uint32_t wire_type) { varint(number << 3 | wire_type); }
     void varint_field(std::uint32_t number, std::uint64_t value) {

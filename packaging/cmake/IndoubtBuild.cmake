@@ -85,8 +85,8 @@ if(INDOUBT_UNITY)  # GCC takes the one file for a header, whose anonymous types 
 endif()
 # A precompiled header and whoever uses it must agree on every setting; gRPC asks its users for this one.
 add_compile_options(-pthread)
-# -O2 takes a third more of the compiler's time, and nothing here runs faster for it: payments wait for disks and gRPC, and the explorer for
-# memory. Whoever packages this without a build type, as Debian does, gives flags of their own.
+# -O2 takes a third more of the compiler's time, so only the folders get it that every payment passes many times (RUN_FAST). Whoever
+# packages this without a build type, as Debian does, gives flags of their own.
 add_compile_options($<$<CONFIG:Release>:-O1>)
 # Where a person or a network is waited for, the compiler's time counts for more than the program's: -Og takes a fifth less of it. No
 # precompiled header that was made with other settings goes with it; GCC accepts one, and then takes longer than without.
@@ -141,11 +141,11 @@ function(indoubt_inlines_from program)
   target_link_options(${program} PRIVATE LINKER:--whole-archive ${archives} LINKER:--no-whole-archive)
 endfunction()
 
-# indoubt_library(NAME [COMPILE_SOON] [ARROWS a b ...] [LIBRARIES X::Y ...])
+# indoubt_library(NAME [COMPILE_SOON | RUN_FAST] [ARROWS a b ...] [LIBRARIES X::Y ...])
 # One static library for the folder it stands in, target `NAME`. ARROWS are the folders it may include,
 # LIBRARIES everything foreign. tests/architecture reads the same ARROWS lines.
 function(indoubt_library name)
-  cmake_parse_arguments(A "COMPILE_SOON" "" "ARROWS;LIBRARIES;PRIVATE_LIBRARIES" ${ARGN})
+  cmake_parse_arguments(A "COMPILE_SOON;RUN_FAST" "" "ARROWS;LIBRARIES;PRIVATE_LIBRARIES" ${ARGN})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.cpp)
   if(sources)
     add_library(${name} STATIC ${sources})
@@ -154,6 +154,8 @@ function(indoubt_library name)
     target_link_libraries(${name} PUBLIC ${A_ARROWS} ${A_LIBRARIES} PRIVATE indoubt_settings ${A_PRIVATE_LIBRARIES})
     if(A_COMPILE_SOON AND INDOUBT_UNITY)
       target_link_libraries(${name} PRIVATE indoubt_compile_soon)
+    elseif(A_RUN_FAST)
+      target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:-O2>)
     elseif(INDOUBT_PCH)
       target_precompile_headers(${name} REUSE_FROM backend_std)
     endif()

@@ -28,6 +28,20 @@ class DriverTest : public QObject {
         for (auto& [id, node] : cluster.nodes) QCOMPARE(node->driver->core().instances(), std::size_t{0});
     }
 
+    void a_node_is_woken_only_for_timers_that_still_count() {
+        HandCluster cluster;
+        cluster.open_story_accounts();
+        cluster.submit(HandCluster::payment("INV-1"));
+        cluster.settle();
+        auto& coordinator = *cluster.node("T").driver;
+        QVERIFY(coordinator.next_timer_ns().has_value());
+        coordinator.forget_cancelled_timers();
+        QVERIFY(!coordinator.next_timer_ns().has_value());
+        cluster.submit(HandCluster::payment("INV-2"));  // and no vote comes
+        coordinator.forget_cancelled_timers();
+        QVERIFY(coordinator.next_timer_ns().has_value());
+    }
+
     void yes_leaves_only_behind_its_durable_prepare() {
         HandCluster cluster;
         cluster.open_story_accounts();

@@ -231,6 +231,7 @@ void Coordinator::on_restart(const Restart& restart, Effects& effects) {
 void Coordinator::send_prepare(const Branch& branch, bool repeat, Effects& effects) const {
     Message prepare = m_id.to(branch.enrolled.node, MessageKind::prepare);
     prepare.to_incarnation = branch.enrolled.incarnation;
+    prepare.enrolled.reserve(m_branches.size());
     for (const Branch& other : m_branches) prepare.enrolled.push_back(other.enrolled);
     prepare.payment = std::make_shared<const Payment>(events::branch_of(*m_payment, branch.enrolled.node));
     prepare.repeat = repeat;
