@@ -10,6 +10,7 @@
 #include <algorithm>
 
 #include "base/turn.h"
+#include "events/fetch_ahead.h"
 #include "storage/examine.h"
 #include "storage/log_copy.h"
 #include "storage/recovery.h"
@@ -263,13 +264,18 @@ bool SqliteLog::Writer::write_group(const std::vector<ports::AppendPtr>& group, 
     if (group.empty()) scope.emplace();
     if (!m_statements.begin.run()) return fail("writing to"), false;
     std::uint64_t forced = 0;
-    for (const ports::AppendPtr& event : group) {
-        if (!insert(*event)) return fail("writing to"), false;
-        forced += event->durable ? 1 : 0;
+    for (std::size_t i = 0; i < group.size(); ++i) {
+        events::fetch_ahead(group, i);
+        if (!insert(*group[i])) return fail("writing to"), false;
+        forced += group[i]->durable ? 1 : 0;
     }
     if (with_snapshot && !(m_paid_writer.busy() ? m_paid_writer.step(m_connection) : snapshot_step())) return fail("writing a snapshot to"), false;
     const auto began = Clock::now();
-    if (!m_statements.commit.run()) return fail("syncing"), false;
+    std::optional<VfsShim::GatherScope> gathers;
+    if (m_options.synchronous_full) gathers.emplace();
+    const bool committed = m_statements.commit.run();
+    gathers.reset();
+    if (!committed) return fail("syncing"), false;
     report_paid();
     if (group.empty()) return true;
     m_lock.mark_durable(group.back()->lsn);

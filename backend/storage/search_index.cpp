@@ -2,12 +2,12 @@
 #include "storage/search_index.h"
 
 #include <pthread.h>
-#include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <utility>
 
+#include "base/give_way.h"
 #include "storage/recovery.h"
 
 namespace indoubt::storage {
@@ -41,7 +41,7 @@ void SearchIndex::start(Settings settings, std::uint64_t last_lsn) {
     m_follows = true;
     m_thread = std::thread([this] {
         pthread_setname_np(pthread_self(), m_settings.thread.substr(0, 15).c_str());
-        (void)::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), behind_commits);
+        base::give_way(behind_commits);
         run();
     });
 }
@@ -73,7 +73,7 @@ void SearchIndex::written(const std::vector<ports::AppendPtr>& group) {
     else
         m_queue.push_back(std::move(written));
     for (; m_queued > queued_most; m_queue.pop_front()) m_queued -= m_queue.front().records.size();
-    if (m_queue.size() == 1) m_wake.notify_one();
+    if (m_queue.size() == 1 && !m_rests) m_wake.notify_one();
 }
 
 bool SearchIndex::catch_up(std::uint64_t wanted, std::int64_t most_ms) {
@@ -169,14 +169,27 @@ base::Result<> SearchIndex::follow(SearchFile& file) {
         if (ready.empty())
             if (auto read = read_log(file, until); !read.ok()) return read;
         for (const Written& written : ready) {
-            for (const ports::AppendPtr& event : written.records)
-                if (event->lsn > m_indexed.lsn)
-                    if (auto taken = take(file, *event); !taken.ok()) return taken;
+            for (const ports::AppendPtr& event : written.records) {
+                if (event->lsn <= m_indexed.lsn) continue;
+                if (auto taken = take(file, *event); !taken.ok()) return taken;
+                base::let_others_pass();
+            }
             if (written.last.lsn > m_indexed.lsn)
                 if (auto done = passed(file, written.last); !done.ok()) return done;
         }
+        if (!ready.empty()) rest();
     }
     return keep_part(file);
+}
+
+// Else it would wake up for every commit, just when the node has most to do. Whoever waits for the index ends this.
+void SearchIndex::rest() {
+    constexpr auto most = std::chrono::milliseconds(25);
+    std::unique_lock lock(m_mutex);
+    m_hurry = m_hurry && m_indexed.lsn < m_durable;
+    m_rests = true;
+    m_wake.wait_for(lock, most, [this] { return m_stop || m_damaged || m_hurry; });
+    m_rests = false;
 }
 
 // For a few payments a write is not worth it: the next start reads them from the log as quickly.

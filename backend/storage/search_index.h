@@ -62,6 +62,7 @@ class SearchIndex {
     base::Result<> keep_part(SearchFile& file);
     base::Result<> forget(SearchFile& file);
     bool wait(std::chrono::milliseconds most);  // false: it is to stop
+    void rest();
     struct Reader {
         SearchReader reader;
         std::uint64_t file = 0;  // m_file when it was opened
@@ -82,6 +83,7 @@ class SearchIndex {
     std::uint64_t m_former = 0;   // m_mutex: the last record of this node's former lives
     IndexedUpTo m_indexed;        // m_mutex; written by its thread alone
     Clock::time_point m_from;     // m_mutex: what was behind at the start waits until the cluster is up, unless somebody asks
+    bool m_rests = false;         // m_mutex
     bool m_hurry = false;         // m_mutex
     bool m_damaged = false;       // m_mutex: somebody could not read the file; it is made anew
     bool m_stop = false;          // m_mutex

@@ -9,6 +9,7 @@
 #include <cstring>
 #include <mutex>
 #include <thread>
+#include <utility>
 
 #include "base/check.h"
 
@@ -81,17 +82,51 @@ int recorded(State& state, Tell tell, Change change) {
     return result;
 }
 
+int write_through(ShimFile& self, const void* from, int size, sqlite3_int64 at) {
+    return recorded(
+        *self.state, [&](DiskRecorder& to) { to.wrote(self.path, at, {static_cast<const char*>(from), static_cast<std::size_t>(size)}); },
+        [&] { return noted(self.real()->pMethods->xWrite(self.real(), from, size, at), self.real()); });
+}
+
+struct Gathered {
+    static constexpr std::size_t bytes_max = 120 * 1024;  // SQLite's unix VFS writes less than 128 KiB at a time
+    bool wanted = false;
+    ShimFile* file = nullptr;  // null: nothing waits
+    sqlite3_int64 at = 0;
+    std::string bytes;
+};
+thread_local Gathered gathered;
+
+int write_gathered() {
+    ShimFile* file = std::exchange(gathered.file, nullptr);
+    return file ? write_through(*file, gathered.bytes.data(), static_cast<int>(gathered.bytes.size()), gathered.at) : SQLITE_OK;
+}
+
+int gather(ShimFile& self, const void* from, int size, sqlite3_int64 at) {
+    const bool goes_on = gathered.file == &self && at == gathered.at + static_cast<sqlite3_int64>(gathered.bytes.size()) &&
+                         gathered.bytes.size() + static_cast<std::size_t>(size) <= Gathered::bytes_max;
+    if (!goes_on) {
+        if (const int result = write_gathered(); result != SQLITE_OK) return result;
+        gathered.file = &self;
+        gathered.at = at;
+        gathered.bytes.clear();
+    }
+    gathered.bytes.append(static_cast<const char*>(from), static_cast<std::size_t>(size));
+    return SQLITE_OK;
+}
+
 int file_close(sqlite3_file* file) { return shim(file)->real()->pMethods->xClose(shim(file)->real()); }
-int file_read(sqlite3_file* file, void* to, int size, sqlite3_int64 at) { return shim(file)->real()->pMethods->xRead(shim(file)->real(), to, size, at); }
+int file_read(sqlite3_file* file, void* to, int size, sqlite3_int64 at) {
+    if (const int result = write_gathered(); result != SQLITE_OK) return result;
+    return shim(file)->real()->pMethods->xRead(shim(file)->real(), to, size, at);
+}
 
 int file_write(sqlite3_file* file, const void* from, int size, sqlite3_int64 at) {
     ShimFile& self = *shim(file);
     if (const int why = self.state->write_fails.load(std::memory_order_relaxed); why != 0) return noted(SQLITE_IOERR_WRITE, why);
     if (self.state->full.load(std::memory_order_relaxed)) return SQLITE_FULL;
     self.header_written = self.role == Role::wal && at == 0;
-    return recorded(
-        *self.state, [&](DiskRecorder& to) { to.wrote(self.path, at, {static_cast<const char*>(from), static_cast<std::size_t>(size)}); },
-        [&] { return noted(self.real()->pMethods->xWrite(self.real(), from, size, at), self.real()); });
+    return gathered.wanted && self.role == Role::wal ? gather(self, from, size, at) : write_through(self, from, size, at);
 }
 
 int file_truncate(sqlite3_file* file, sqlite3_int64 size) {
@@ -103,6 +138,7 @@ int file_truncate(sqlite3_file* file, sqlite3_int64 size) {
 int file_sync(sqlite3_file* file, int flags) {
     ShimFile& self = *shim(file);
     State& state = *self.state;
+    if (const int result = write_gathered(); result != SQLITE_OK) return result;
     const std::int64_t began = steady_ns();
     if (const auto delay = state.sync_delay_ms.load(std::memory_order_relaxed); delay > 0) std::this_thread::sleep_for(std::chrono::milliseconds(delay));
     if (state.sync_fails.load(std::memory_order_relaxed)) return noted(SQLITE_IOERR_FSYNC, EIO);
@@ -136,7 +172,10 @@ int file_shm_map(sqlite3_file* file, int page, int size, int extend, void volati
     return noted(result, errno);
 }
 int file_shm_lock(sqlite3_file* file, int at, int count, int flags) { return shim(file)->real()->pMethods->xShmLock(shim(file)->real(), at, count, flags); }
-void file_shm_barrier(sqlite3_file* file) { shim(file)->real()->pMethods->xShmBarrier(shim(file)->real()); }
+void file_shm_barrier(sqlite3_file* file) {
+    INDOUBT_CHECK(gathered.file == nullptr, "frames are in the write-ahead log before its index tells of them");
+    shim(file)->real()->pMethods->xShmBarrier(shim(file)->real());
+}
 int file_shm_unmap(sqlite3_file* file, int remove) { return shim(file)->real()->pMethods->xShmUnmap(shim(file)->real(), remove); }
 int file_fetch(sqlite3_file* file, sqlite3_int64 at, int size, void** out) { return shim(file)->real()->pMethods->xFetch(shim(file)->real(), at, size, out); }
 int file_unfetch(sqlite3_file* file, sqlite3_int64 at, void* page) { return shim(file)->real()->pMethods->xUnfetch(shim(file)->real(), at, page); }
@@ -226,5 +265,11 @@ void VfsShim::record(DiskRecorder* recorder) {
 
 VfsShim::CheckpointScope::CheckpointScope() { ++checkpoint_depth; }
 VfsShim::CheckpointScope::~CheckpointScope() { --checkpoint_depth; }
+
+VfsShim::GatherScope::GatherScope() { gathered.wanted = true; }
+VfsShim::GatherScope::~GatherScope() {
+    gathered.wanted = false;
+    gathered.file = nullptr;  // what is left is of a commit that failed
+}
 
 }  // namespace indoubt::storage

@@ -59,6 +59,14 @@ class VfsShim {
         ~CheckpointScope();
     };
 
+    // While it lives, what this thread writes to a write-ahead log in one run goes to the system in one call, before that log is synced or
+    // read. SQLite makes two calls for each page. Only around a commit that syncs: nobody else sees the frames before that.
+    class GatherScope {
+      public:
+        GatherScope();
+        ~GatherScope();
+    };
+
     struct State;
 
   private:

@@ -3,6 +3,7 @@
 
 #include <QTemporaryDir>
 
+#include "base/turn.h"
 #include "log_support.h"
 #include "storage/vfs_shim.h"
 #include "support/test_main.h"
@@ -44,6 +45,33 @@ class SqliteLogTest : public QObject {
         QVERIFY(again.wait_synced(203));
         again.log().close();
         QVERIFY(holds_samples(WaitedLog(path).recovered(), 203));
+    }
+
+    void a_commit_is_written_in_few_calls_however_large_it_is() {
+        struct Writes : storage::DiskRecorder {
+            std::size_t calls = 0, bytes = 0;
+            void wrote(const std::string&, std::int64_t, std::string_view written) override { ++calls, bytes += written.size(); }
+            void truncated(const std::string&, std::int64_t) override {}
+            void synced(const std::string&) override {}
+            void removed(const std::string&) override {}
+        } writes;
+        const std::string path = fresh();
+        {
+            storage::LogOptions options;
+            options.vfs = std::make_shared<storage::VfsShim>();
+            WaitedLog log(path, options);
+            options.vfs->record(&writes);
+            {
+                const base::Turn turn;
+                log.append_samples(3003);
+            }
+            QVERIFY(log.wait_synced(3003));
+            options.vfs->record(nullptr);
+            log.log().abandon();
+        }
+        QVERIFY2(writes.bytes > 256 * 1024, "more than one call can write");
+        QVERIFY2(writes.bytes / writes.calls > 4096, "SQLite alone makes two calls for a page");
+        QVERIFY(holds_samples(WaitedLog(path).recovered(), 3003));
     }
 
     void a_crash_drops_what_is_queued_and_reports_nothing_more() {
