@@ -10,6 +10,7 @@
 #include <unordered_map>
 
 #include "client/convert.h"
+#include "wire/codec.h"
 
 namespace indoubt::client {
 namespace {
@@ -200,7 +201,8 @@ class Session : public SubmitSession {
         m_waiting.emplace(id, Waiting{wait, std::move(done)});
         item.set_id(id);
         item.set_wait(static_cast<v1::Wait>(wait));
-        to_message(payment, *item.mutable_payment());
+        // The same bytes on the wire as with the field filled in, without taking them apart for that and putting them together again.
+        wire::append_payment(*v1::PayItem::GetReflection()->MutableUnknownFields(&item)->AddLengthDelimited(v1::PayItem::kPaymentFieldNumber), payment);
     }
     // At most so many of them; the rest waits.
     static void take(google::protobuf::RepeatedPtrField<v1::PayItem>& from, google::protobuf::RepeatedPtrField<v1::PayItem>& to) {

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "base/give_way.h"
 #include "client/convert.h"
 
 namespace indoubt::client {
@@ -31,6 +32,7 @@ events::Event missing(std::uint64_t count, std::int64_t hlc, const std::string& 
 WatchThread::WatchThread(std::shared_ptr<Target> target, EventSink& sink, std::uint64_t tail) : m_target(std::move(target)), m_sink(sink), m_tail(tail) {
     m_thread = std::thread([this] {
         pthread_setname_np(pthread_self(), "watch");
+        base::give_way();
         run();
     });
 }

@@ -2,12 +2,12 @@
 #include "cluster/given_orders.h"
 
 #include <pthread.h>
-#include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <chrono>
 
+#include "base/give_way.h"
 #include "events/order_record.h"
 
 namespace indoubt::cluster {
@@ -30,7 +30,7 @@ bool is_newer_order(const storage::OrderPlace& a, const storage::OrderPlace& b) 
 void GivenOrders::start() {
     m_thread = std::thread([this] {
         pthread_setname_np(pthread_self(), "orders");
-        (void)::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), orders_behind_commits);
+        base::give_way(orders_behind_commits);
         run();
     });
 }

@@ -9,6 +9,7 @@
 #include "base/overloaded.h"
 #include "base/turn.h"
 #include "commit/machine.h"
+#include "events/fetch_ahead.h"
 #include "runtime/amends.h"
 #include "runtime/paid_reader.h"
 
@@ -127,17 +128,29 @@ void Life::go() {
 
 // ---- the loop ----
 
+// gRPC's thread has decoded them, as a rule on the other core.
+void Life::fetch_messages_ahead(std::span<const Input> rest) {
+    const auto message = [rest](std::size_t steps) {
+        const auto* envelope = steps < rest.size() ? std::get_if<events::Envelope>(std::get_if<runtime::DriverInput>(&rest[steps])) : nullptr;
+        return envelope ? envelope->message.get() : nullptr;
+    };
+    events::fetching::object(message(2));
+    events::fetching::parts(message(1));
+}
+
 void Life::run() {
     std::vector<Input> batch;
     std::vector<std::function<void()>> after_batch;
     bool lives = true;
     while (lives && !m_ending.load()) {
+        m_driver->forget_cancelled_timers();
         const auto next = m_driver->next_timer_ns();
         const auto deadline = next ? HostClock::at_cluster_ns(*next) : std::chrono::steady_clock::now() + idle_most;
         if (!m_mailbox.take(batch, deadline)) break;
         if (m_driver->announced()) m_settings.sampler.hub().busy();
         base::Turn turn;
         for (auto& input : batch) {
+            fetch_messages_ahead(std::span(&input, batch.data() + batch.size()));
             if (m_pause_wanted.load(std::memory_order_relaxed)) stand_still(turn);
             if (m_ending.load(std::memory_order_relaxed)) break;
             lives = std::visit(base::Overloaded{
@@ -155,9 +168,9 @@ void Life::run() {
             if (due && *due <= m_settings.clock.cluster_ns()) lives = m_driver->fire_timers();
             (void)m_settings.sampler.take_submitted();  // of a payment whose day has come: nobody waits for its XID
         }
-        turn.end();
         // What a step released before a fault struck has left the node; what an order or the disk cut off has not.
         if (!m_ending.load()) m_network->flush();
+        turn.end();  // other nodes are at work while this one answers its clients
         m_settings.sampler.flush();
         if (m_driver->announced()) m_settings.sampler.hub().idle();
         publish_figures();

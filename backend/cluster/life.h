@@ -12,6 +12,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <span>
 #include <string>
 #include <thread>
 
@@ -115,6 +116,7 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     void send(const events::Envelope& envelope) override;
 
     void run();
+    static void fetch_messages_ahead(std::span<const Input> rest);
     bool process(runtime::DriverInput&& input);
     void tell_crash(const std::string& why);
     void stand_still(base::Turn& turn);

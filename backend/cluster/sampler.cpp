@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "events/fetch_ahead.h"
 #include "events/replication.h"
 
 namespace indoubt::cluster {
@@ -128,6 +129,7 @@ void Sampler::store(events::Event&& event) {
         m_ring.push_back(std::move(event));
         m_before.push_back(youngest);
     } else {
+        events::fetch_ahead([&](std::size_t steps) { return &m_ring[(slot + steps) % m_ring_max]; });  // the oldest are let go of
         m_ring[slot] = std::move(event);
         m_before[slot] = youngest;
     }

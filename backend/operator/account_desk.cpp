@@ -38,6 +38,14 @@ bool is_settled(const events::Leg& leg, const events::Payment& payment) {
     return base::means_iban(leg.account, party.account == leg.account ? party.bic : "");
 }
 
+// It names no bank, and is no IBAN in another spelling. Where every account has one name, nothing about it depends on which there are.
+bool is_plain(const events::Leg& leg, const events::Payment& payment) {
+    if (!leg.bank.empty() || !payment.debtor.bic.empty() || !payment.creditor.bic.empty()) return false;
+    for (const std::string* name : {&leg.account, &payment.debtor.account, &payment.creditor.account})
+        if (name->find('@') != std::string::npos) return false;
+    return !base::is_iban(base::account_number(leg.account));
+}
+
 void take_apart(std::string& number, std::string* bank) {
     auto parts = base::parts_of(number);
     if (parts.bank.empty()) return;
@@ -170,8 +178,10 @@ Result<> AccountDesk::submit(events::PaymentPtr payment, std::optional<events::P
     const auto judge = [&](const events::Payment& named) {
         return by == LegsBy::client ? client_may_pay(m_host, named) : Result<>(base::Ok{});
     };
-    const bool settled =
-        std::all_of(payment->legs.begin(), payment->legs.end(), [&](const events::Leg& leg) { return is_settled(leg, *payment); });
+    const auto all_legs = [&](auto are) {
+        return std::all_of(payment->legs.begin(), payment->legs.end(), [&](const events::Leg& leg) { return are(leg, *payment); });
+    };
+    const bool settled = all_legs(is_settled) || (!m_host.hub().has_other_account_names() && all_legs(is_plain));
     if (settled) {
         if (auto fits = pays_no_account_of_its_own(*payment); !fits) return fits;
         if (auto may = judge(*payment); !may) return may;

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/give_way.h"
+#include "events/fetch_ahead.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
@@ -12,7 +14,7 @@ static std::size_t bytes_of(const Batch& batch) {
     return batch.encoded.capacity() + batch.xid_tags.capacity() * sizeof(std::uint64_t) + batch.ends.capacity() * sizeof(std::uint32_t);
 }
 
-std::vector<BatchPtr> make_batches(std::uint64_t first, std::span<const events::Event* const> events) {
+std::vector<BatchPtr> make_batches(std::uint64_t first, std::span<const events::Event* const> events, bool patient) {
     std::vector<BatchPtr> batches;
     std::shared_ptr<Batch> batch;
     const auto close = [&] {
@@ -24,7 +26,9 @@ std::vector<BatchPtr> make_batches(std::uint64_t first, std::span<const events::
         batches.push_back(std::move(batch));
         batch = nullptr;
     };
-    for (const auto* event : events) {
+    for (const auto* const& event : events) {
+        events::fetch_ahead(events, static_cast<std::size_t>(&event - events.data()));
+        if (patient) base::let_others_pass();
         if (!batch) {
             batch = std::make_shared<Batch>();
             batch->first = first;

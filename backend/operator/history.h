@@ -30,7 +30,7 @@ using BatchPtr = std::shared_ptr<const Batch>;
 // Cuts the events into batches of at most batch_events_max events and about `batch_bytes_max` bytes: account lines are large, and
 // gRPC's receive cap is 4 MiB.
 inline constexpr std::size_t batch_bytes_max = 512u << 10;
-std::vector<BatchPtr> make_batches(std::uint64_t first, std::span<const events::Event* const> events);
+std::vector<BatchPtr> make_batches(std::uint64_t first, std::span<const events::Event* const> events, bool patient = false);  // patient: base/give_way.h
 
 // So much of what was told is kept: a hundred bytes for a usual event. Without it many large ones would be too much.
 inline constexpr std::size_t history_bytes_max = 128u << 20;

@@ -8,19 +8,23 @@
 #include <limits>
 #include <optional>
 
+#include "base/give_way.h"
 #include "base/prng.h"
+#include "events/fetch_ahead.h"
 #include "view/turned_away.h"
 
 namespace indoubt::operators {
 namespace {
 using namespace std::chrono_literals;
 constexpr auto coalesce = 3ms;          // events of so long make one batch: no person sees it, and the nodes keep their cores
+constexpr auto coalesce_busy = 10ms;    // while one batch follows the other: still less than a frame of the screen
 constexpr auto edge_retry = 1ms;        // a node is in the middle of a batch
 constexpr auto catch_up_most = 500ms;
 constexpr std::uint64_t inbox_events_max = 49'152;  // a kilobyte or two each, with what they hold; those that wait for the edge count, too
 constexpr std::size_t slice_bytes_max = 1u << 20;
 constexpr std::size_t node_events_max = 65536;
 constexpr std::size_t untaken_max = 20'000;  // payments; they are taken twice a second
+constexpr std::size_t patient_events_max = 2048;  // in one cycle
 constexpr std::size_t quiet_events_max = 64;  // in one cycle: there is time to fold old ones away
 
 // What is before the edge may be told; the rest waits for it.
@@ -104,6 +108,7 @@ void Hub::start() {
     }
     m_thread = std::thread([this] {
         pthread_setname_np(pthread_self(), "hub");
+        base::give_way();
         run();
     });
 }
@@ -119,7 +124,8 @@ void Hub::stop() {
 }
 
 void Hub::run() {
-    for (;;) {
+    using Clock = std::chrono::steady_clock;
+    for (Clock::time_point last_fold;;) {
         bool stopping = false;
         {
             std::unique_lock lock(m_inbox_mutex);
@@ -130,10 +136,12 @@ void Hub::run() {
                 else m_wakeup.wait_for(lock, edge_retry);
                 m_sleeping = false;
             }
-            if (!m_stopping && m_hurried == 0) m_wakeup.wait_for(lock, coalesce, [this] { return m_stopping || m_hurried > 0; });
+            if (!m_stopping && m_hurried == 0) m_wakeup.wait_until(lock, std::max(Clock::now() + coalesce, last_fold + coalesce_busy), [this] { return m_stopping || m_hurried > 0; });
             stopping = m_stopping;
         }
+        const auto began = Clock::now();
         const bool folded = cycle();
+        if (folded) last_fold = began;
         if (!folded && !stopping) {
             std::unique_lock lock(m_inbox_mutex);
             if (m_hurried > 0) m_wakeup.wait_for(lock, 50us);
@@ -204,22 +212,30 @@ bool Hub::cycle() {
     return any;
 }
 
+// Whoever reads the view between two events sees a cut like any other: the order is causal.
+void Hub::fold(const events::Event& event) {
+    std::lock_guard lock(m_view_mutex);
+    m_view.fold(event);
+    const bool away = view::turned_away(event) != 0;
+    if ((away || only_told_once(event)) && m_node_events.size() < node_events_max) m_node_events.push_back(event);
+    if (away && m_turned_away.size() < node_events_max) m_turned_away.push_back(event);
+    m_other_names.store(m_view.has_other_account_names(), std::memory_order_release);
+}
+
 void Hub::publish(const std::vector<events::Event>& ready, std::int64_t edge) {
     // Events are large: their order is sorted, not they.
     std::vector<const events::Event*> order;
     order.reserve(ready.size());
     for (const auto& event : ready) order.push_back(&event);
     std::sort(order.begin(), order.end(), [](const events::Event* a, const events::Event* b) { return events::position(*a) < events::position(*b); });
-    {
-        std::lock_guard lock(m_view_mutex);
-        for (const auto* event : order) {
-            m_view.fold(*event);
-            const bool away = view::turned_away(*event) != 0;
-            if ((away || only_told_once(*event)) && m_node_events.size() < node_events_max) m_node_events.push_back(*event);
-            if (away && m_turned_away.size() < node_events_max) m_turned_away.push_back(*event);
-        }
+    // Nodes go first, unless somebody waits for the view or it falls behind.
+    const auto patient = [&] { return order.size() < patient_events_max && m_hurried == 0; };
+    for (std::size_t i = 0; i < order.size(); ++i) {
+        events::fetch_ahead(order, i);
+        fold(*order[i]);
+        if (patient()) base::let_others_pass();
     }
-    std::vector<BatchPtr> batches = make_batches(next_index(), order);
+    std::vector<BatchPtr> batches = make_batches(next_index(), order, patient());
     {
         std::lock_guard lock(m_history_mutex);
         for (auto& batch : batches) m_history.append(std::move(batch));

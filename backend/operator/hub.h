@@ -61,6 +61,7 @@ class Hub {
     // What was made before this hlc is in the view, as of the last fold: after catch_up() that is now, or the hub is late. Ages are judged as of
     // then, for what would end them may be on its way.
     std::int64_t told_until() const { return m_edge_done; }
+    bool has_other_account_names() const { return m_other_names; }  // as the view says, without waiting for a fold
     // Reads the view as of the last fold. `read` must be quick and must not call the hub.
     template <class Read>
     auto with_view(Read&& read) const {
@@ -117,6 +118,7 @@ class Hub {
     void run();
     bool cycle();                                       // true: something was folded
     std::int64_t edge_now(std::int64_t now);
+    void fold(const events::Event& event);
     void publish(const std::vector<events::Event>& ready, std::int64_t edge);
     void wake_listeners();
 
@@ -130,7 +132,7 @@ class Hub {
     std::vector<std::vector<events::Event>> m_inbox;
     std::uint64_t m_inbox_events = 0, m_overrun = 0;
     bool m_sleeping = false, m_stopping = false;
-    int m_hurried = 0;                                  // callers in catch_up()
+    std::atomic<int> m_hurried{0};                      // callers in catch_up(); written with m_inbox_mutex
     std::int64_t m_end_asked = 0;
     std::atomic<std::int64_t> m_edge_done{0};           // written with m_inbox_mutex
 
@@ -139,6 +141,7 @@ class Hub {
 
     mutable std::mutex m_view_mutex;
     view::View m_view;
+    std::atomic<bool> m_other_names{false};
     std::vector<events::Event> m_node_events;           // m_view_mutex; taken by one reader, else its beginning stays
     std::vector<events::Event> m_turned_away;           // m_view_mutex
     std::mutex m_door_mutex;

@@ -2,7 +2,6 @@
 #include "operator/keyframes.h"
 
 #include <pthread.h>
-#include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -13,6 +12,7 @@
 #include <set>
 #include <utility>
 
+#include "base/give_way.h"
 #include "operator/folded_logs.h"
 #include "view/untold.h"
 #include "wire/codec.h"
@@ -215,6 +215,7 @@ bool Keyframes::Follower::read(std::chrono::steady_clock::time_point until, cons
         }
         work += 1 + (next->record() ? next->record()->accounts.size() : 0);
         take(std::move(*m_cursor->next()));
+        if (m_busy) until += base::let_others_pass();
         if (work < clock_every) continue;
         if (std::chrono::steady_clock::now() > until) return false;
         work = 0;
@@ -244,7 +245,7 @@ Keyframes::Keyframes(Host& host, std::string path, KeyframeSettings settings)
     : m_host(host), m_path(std::move(path)), m_settings(settings) {
     m_thread = std::thread([this] {
         pthread_setname_np(pthread_self(), "history");
-        ::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), niceness);  // of this thread alone
+        base::give_way(niceness);
         run();
     });
 }

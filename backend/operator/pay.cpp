@@ -14,6 +14,7 @@ namespace indoubt::operators {
 namespace {
 
 constexpr std::size_t results_bytes_max = 1u << 20;  // far from the 4 MiB that a caller takes
+constexpr std::size_t request_block_bytes = 128u << 10;  // some hundred payments; a larger request gets more
 
 using Clock = std::chrono::steady_clock;
 
@@ -148,31 +149,31 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
     PayStream(AccountDesk& accounts, TypeDesk& types, FileDesk& files, std::function<Admission()> admit)
         : m_accounts(accounts), m_types(types), m_files(files), m_admit(std::move(admit)), m_shared(std::make_shared<Shared>()) {
         m_shared->reactor = this;
-        StartRead(&m_request);
+        read_next();
     }
     void OnReadDone(bool ok) override {
         if (!ok) return m_shared->half_closed();
         Admission admitted = m_admit();
         if (!admitted.status.ok()) return m_shared->finish(admitted.status);
         m_caller = std::move(admitted.caller);
-        for (const auto& item : m_request.compare())
+        for (const auto& item : m_request->compare())
             if (auto payment = take(item)) m_file.push_back(file_row(payment, {}, false, answer_to(item)));
-        if (m_request.compare_ends()) m_files.compare(import(), std::exchange(m_file, {}));
+        if (m_request->compare_ends()) m_files.compare(import(), std::exchange(m_file, {}));
         std::vector<FileRow> rows;
         base::Turn turn;
-        for (const auto& item : m_request.items()) {
+        for (const auto& item : m_request->items()) {
             auto payment = take(item);
             if (!payment) continue;
             auto protocol = protocol_from(item.has_protocol(), item.protocol());
             auto answer = answer_to(item);
-            if (events::comes_from_file(*payment)) rows.push_back(file_row(payment, std::move(protocol), m_request.allow_duplicates(), std::move(answer)));
+            if (events::comes_from_file(*payment)) rows.push_back(file_row(payment, std::move(protocol), m_request->allow_duplicates(), std::move(answer)));
             else if (const auto withdrawn = m_files.withdrawn_before(*payment)) answer(*withdrawn);
             else if (TypeDesk::wants_legs(*payment)) m_types.submit(*payment, std::move(protocol), answer);
             else if (auto accepted = m_accounts.submit(std::move(payment), std::move(protocol), std::move(answer)); !accepted) refuse(item.id(), accepted.error());
         }
         turn.end();
         if (!rows.empty()) m_files.pay(import(), std::move(rows));
-        StartRead(&m_request);
+        read_next();
     }
     void OnWriteDone(bool ok) override { m_shared->written(ok); }
     void OnCancel() override { m_shared->finish(grpc::Status::CANCELLED); }
@@ -223,8 +224,12 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
             int count = 0;
             for (std::size_t bytes = 0; count < queued.results_size() && bytes < results_bytes_max; ++count) bytes += queued.results(count).ByteSizeLong();
             writing.Clear();
-            for (int i = 0; i < count; ++i) writing.add_results()->Swap(queued.mutable_results(i));
-            queued.mutable_results()->DeleteSubrange(0, count);
+            if (count == queued.results_size()) {
+                writing.Swap(&queued);
+            } else {
+                for (int i = 0; i < count; ++i) writing.add_results()->Swap(queued.mutable_results(i));
+                queued.mutable_results()->DeleteSubrange(0, count);
+            }
             busy = true;
             reactor->StartWrite(&writing);
         }
@@ -239,6 +244,12 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
         }
     };
 
+    // A payment has a dozen parts in a request. On the arena they cost no allocation, and the same memory serves the next request.
+    void read_next() {
+        m_arena.Reset();
+        m_request = google::protobuf::Arena::CreateMessage<v1::PayRequest>(&m_arena);
+        StartRead(m_request);
+    }
     // Null: it was refused.
     events::PaymentPtr take(const v1::PayItem& item) {
         {
@@ -287,7 +298,9 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
     std::shared_ptr<Shared> m_shared;
     std::shared_ptr<FileDesk::Import> m_import;  // of rows of payment files
     std::vector<FileRow> m_file;                 // to be compared, once all have come
-    v1::PayRequest m_request;
+    std::vector<char> m_first_block = std::vector<char>(request_block_bytes);
+    google::protobuf::Arena m_arena{m_first_block.data(), m_first_block.size()};
+    v1::PayRequest* m_request = nullptr;  // on the arena
 };
 
 }  // namespace

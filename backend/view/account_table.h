@@ -45,6 +45,7 @@ class AccountTable {
     // Those that the node's books call NUMBER@BANK, of one number; sorted by bank.
     std::vector<AccountRow> at_banks(NodeId node, std::string_view number) const;
     std::vector<AccountRow> by_alias(std::string_view alias) const;  // one, if nobody made a mistake
+    bool has_other_names() const { return !m_at_banks.unused() || !m_aliases.unused(); }
     std::map<Currency, std::int64_t> sums() const { return m_sums; }
 
   private:

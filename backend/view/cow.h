@@ -74,6 +74,7 @@ class CowIndex {
   public:
     static constexpr std::uint64_t none = ~std::uint64_t{0};
 
+    bool unused() const { return m_shards.size() == 1 && !m_shards.front(); }  // nothing was ever put in
     template <class Is>
     std::uint64_t find(std::uint64_t hash, Is&& is) const {
         const auto& shard = m_shards[hash % m_shards.size()];

@@ -216,6 +216,8 @@ void View::visit_accounts(NodeId node, std::string_view after, const std::functi
 std::optional<std::int64_t> View::balance_at(NodeId node, std::string_view account, std::int64_t hlc) const { return m_state->accounts.balance_at(node, account, hlc); }
 std::vector<AccountRow> View::accounts_at_banks(NodeId node, std::string_view number) const { return m_state->accounts.at_banks(node, number); }
 std::size_t View::account_count() const { return m_state->accounts.size(); }
+bool View::has_other_account_names() const { return m_state->accounts.has_other_names(); }
+
 std::vector<AccountRow> View::accounts_by_alias(std::string_view alias) const { return m_state->accounts.by_alias(alias); }
 
 std::optional<AccountRow> View::account(NodeId node, std::string_view account) const { return m_state->accounts.find(node, account); }

@@ -212,6 +212,7 @@ class View {
     std::size_t account_count() const;
     std::optional<AccountRow> account(NodeId node, std::string_view account) const;
     std::vector<AccountRow> accounts_by_alias(std::string_view alias) const;
+    bool has_other_account_names() const;  // some account is called NUMBER@BANK, or has had an alias
     std::optional<std::int64_t> balance_at(NodeId node, std::string_view account, std::int64_t hlc) const;  // nothing: not known, or not open then
     std::vector<Posting> postings(NodeId node, std::string_view account) const;  // those seen, oldest first
     std::map<Currency, std::int64_t> sums() const;
