@@ -11,6 +11,7 @@
 
 #include "feed/may_order.h"
 #include "feed/off_by.h"
+#include "feed/row_language.h"
 #include "feed/wording.h"
 #include "money/account_bar.h"
 #include "money/accounts_model.h"
@@ -134,6 +135,7 @@ QWidget* MoneyPlace::makeAccounts() {
     m_field = new widgets::FilterField(this);
     m_field->setObjectName(QStringLiteral("accountsFilter"));
     m_field->setAccessibleName(tr("Filter accounts"));
+    m_field->setLanguage(feed::accountsLanguage());
     m_field->setFieldHint(tr("node, account, holder, currency; held; amount>100"));
     m_field->setKeyHintText(QStringLiteral("Ctrl F"));
     connect(m_field, &widgets::FilterField::filterChanged, m_accounts, &AccountsModel::setFilter);

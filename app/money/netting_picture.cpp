@@ -103,7 +103,7 @@ void NettingPicture::setScene(NettingScene scene) {
 QString NettingPicture::headline() const {
     const std::int64_t left = clearing::to_pay(m_scene.owes);
     const QString after = feed::amountText(left, m_scene.currency);
-    if (left == 0 && m_scene.flows.empty()) return tr("No bank owes another anything.");
+    if (left == 0 && m_scene.flows.empty()) return tr("Nothing is left to be settled.");
     if (m_scene.flows.empty() || clearing::total(m_scene.flows) == left) return tr("%1 are left to be paid.").arg(after);
     return tr("%1 become %2").arg(feed::amountText(clearing::total(m_scene.flows), m_scene.currency), after);
 }

@@ -13,7 +13,7 @@
 #include "clearing/bank_filter.h"
 #include "events/clearing_leg.h"
 #include "feed/may_order.h"
-#include "feed/said.h"
+#include "feed/row_language.h"
 #include "feed/wording.h"
 #include "money/list_model.h"
 #include "money/netting_picture.h"
@@ -53,17 +53,6 @@ PositionsShown count(const view::View& view, base::Currency wanted, std::int64_t
             shown.caps[bank.bank] = row->ceiling_minor;
     return shown;
 }
-
-// The field says what is wrong with a filter. It completes nothing: what completion offers is about payments.
-class PositionsLanguage : public widgets::FilterLanguage {
-  public:
-    widgets::FilterVerdict check(const QString& text) const override {
-        const auto filter = view::RowFilter::parse(text.toStdString(), view::RowsOf::positions);
-        if (filter) return {};
-        return {false, 0, static_cast<int>(text.size()), feed::said(filter.error().message), {}, {}};
-    }
-    widgets::CompletionList complete(const QString&, int) const override { return {}; }
-};
 
 NettingScene exampleScene() {
     constexpr auto a = base::NodeId::of("A"), b = base::NodeId::of("B"), c = base::NodeId::of("C");
@@ -148,11 +137,10 @@ PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
 }
 
 QWidget* PositionsPage::makeFilterRow() {
-    static const PositionsLanguage language;
     m_field = new widgets::FilterField(this);
     m_field->setObjectName(QStringLiteral("positionsFilter"));
     m_field->setAccessibleName(tr("Filter banks"));
-    m_field->setLanguage(&language);
+    m_field->setLanguage(feed::positionsLanguage());
     m_field->setResults([this] { return m_banksTable; });
     m_field->setFieldHint(QStringLiteral("node: party: amount> is:open is:stuck"));
     m_field->setKeyHintText(QStringLiteral("Ctrl F"));
@@ -365,7 +353,9 @@ void PositionsPage::showActions() {
     const bool there = m_shown.standing.has_value();
     for (QPushButton* button : {m_guarantee, m_close, m_settle}) button->setVisible(there);
     feed::allow(m_begin, why);
-    const QString noBank = chosenBank() ? QString() : tr("Choose a bank in the list");
+    const QString noBank = chosenBank()               ? QString()
+                           : m_banks->rowCount() == 0 ? tr("No bank fits this filter")
+                                                      : tr("Choose a bank in the list");
     feed::allow(m_fund, why.isEmpty() ? noBank : why, tr("Money from outside for the settlement account of the chosen bank"));
     feed::allow(m_cap, why.isEmpty() ? noBank : why, tr("The most that the chosen bank may owe the others"));
     feed::allow(m_credit, why.isEmpty() ? noBank : why, tr("Lets the chosen bank's settlement account go below zero, against collateral"));

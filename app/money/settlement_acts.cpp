@@ -61,6 +61,7 @@ QString SettlementActs::bankText(const clearing::Standing& standing, const clear
     QStringList words;
     if (bank.money_minor) words << tr("Its settlement account stands at %1.").arg(amount(*bank.money_minor));
     if (bank.credit_minor > 0) words << tr("It has a credit line of %1.").arg(amount(bank.credit_minor));
+    if (bank.owes_fund_minor > 0) words << tr("It owes the guarantee fund %1.").arg(amount(bank.owes_fund_minor));
     words << capText(bank.bank, cap_minor, standing.currency);
     if (cap_minor > std::max(bank.can_pay_minor(), client::least_cap_minor)) words << tr("That is more than it can pay.");
     return words.join(u' ');
@@ -295,7 +296,7 @@ void SettlementActs::tell(const client::SettleOrder& wanted, const client::Settl
         } else if (wanted.action == SettleAction::settle) {
             m_context.navigator->say(tr("Settled: %1 are paid.").arg(amount));
         } else {
-            m_context.navigator->say(tr("%1 are there.").arg(amount));
+            m_context.navigator->say(tr("%1 have come in.").arg(amount));
         }
         m_context.selection->selectPayment(payment.xid);
     }

@@ -30,6 +30,15 @@ QString reasonCodeText(const std::string& code) {
     return words.empty() ? qs(code) : feed::listed({qs(code), feed::said(words)});
 }
 
+// The one code that has these words, else what was typed. Four letters that could be a code are one.
+static QString codeMeant(const QString& typed) {
+    if (types::is_reason_code(typed.toUpper().toStdString())) return typed.toUpper();
+    QStringList found;
+    for (const std::string_view code : types::usual_reason_codes())
+        if (reasonCodeText(std::string(code)).contains(typed, Qt::CaseInsensitive)) found << qs(std::string(code));
+    return found.size() == 1 && (typed.size() > 4 || typed.toUtf8().size() > typed.size()) ? found.first() : typed;
+}
+
 static std::int64_t leftFor(const types::Type& type, const client::ChainedPayment& before) {
     return types::left_for(type, {before.payment, before.left_minor});
 }
@@ -94,10 +103,7 @@ base::Result<events::Payment> FollowDialog::wanted() const {
         if (!typed) return typed.error();
         payment.amount = *typed;
     }
-    if (m_code) {
-        const QString typed = m_code->text().trimmed(), code = typed.left(4);
-        payment.reason_code = (typed == reasonCodeText(code.toStdString()) ? code : typed).toUpper().toStdString();
-    }
+    if (m_code) payment.reason_code = codeMeant(m_code->text().trimmed()).toStdString();
     return payment;
 }
 

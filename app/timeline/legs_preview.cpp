@@ -73,7 +73,7 @@ void LegsPreview::showLegs(const events::Payment& payment) {
         }
         rows << widgets::CellRow{{who, {does}, amount}};
     }
-    if (rows.empty()) rows << widgets::CellRow{{{tr("Shown once the amount is right"), Tone::Muted}, {}, {}}};
+    if (rows.empty()) rows << widgets::CellRow{{{tr("Shown once the fields above are right"), Tone::Muted}, {}, {}}};
     m_model->setRows(rows);
 }
 

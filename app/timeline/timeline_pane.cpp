@@ -19,6 +19,7 @@
 #include "timeline/payment_head.h"
 #include "timeline/scene_builder.h"
 #include "timeline/state_span.h"
+#include "types/type.h"
 #include "types/words.h"
 #include "widgets/data_table.h"
 #include "widgets/labels.h"
@@ -68,6 +69,8 @@ PaymentHeadText headTextOf(const view::Transaction& tx, const view::TimelineMode
     text.faults = static_cast<int>(faultMarks(model).size());
     text.xid = qs(tx.xid.short_text());
     if (pays || !payment) text.protocol = protocolWords(tx.protocol, true);
+    // "Committed" alone would pass an authorisation off as paid.
+    if (payment && types::type_of(*payment) != types::transfer) text.protocol.prepend(feed::said(types::title(payment->type)) + QStringLiteral("  ·  "));
     return text;
 }
 

@@ -122,8 +122,8 @@ Sentences committed(const view::View& view, const view::Transaction& t) {
     const std::int64_t whole = t.payment->amount.minor;
     if (type == "card-release" || (later.released && later.taken == 0)) return {"The shop has given the money back before taking it."};
     if (type == "refund" || type == "return") {
-        if (later.back <= 0) return {"The money was sent back."};
-        return {"The money was sent back.", "Of that, " + money(later.back) + " was paid once more."};
+        if (later.back <= 0) return {"An amount of " + money(whole) + " was sent back."};
+        return {"An amount of " + money(whole) + " was sent back.", "Of that, " + money(later.back) + " was paid once more."};
     }
     const bool card = type == "card-authorise";
     if (card && later.taken == 0) return {"Your card was accepted. The shop takes the money when it delivers."};

@@ -8340,15 +8340,11 @@ The history goes back to %1.</source>
     </message>
     <message>
         <source>node, account, holder, currency; held; amount&gt;100</source>
-        <translation>节点、账户、户名、币种；held；amount&gt;100</translation>
+        <translation>节点、账号、户名、币种；held；amount&gt;100</translation>
     </message>
 </context>
 <context>
     <name>indoubt::console::money::NettingPicture</name>
-    <message>
-        <source>No bank owes another anything.</source>
-        <translation>各银行互不相欠。</translation>
-    </message>
     <message>
         <source>%1 are left to be paid.</source>
         <translation>剩下 %1 要付。</translation>
@@ -8376,6 +8372,10 @@ The history goes back to %1.</source>
     <message>
         <source>what is left to pay</source>
         <translation>剩下要付的款项</translation>
+    </message>
+    <message>
+        <source>Nothing is left to be settled.</source>
+        <translation>没有待结算的款项。</translation>
     </message>
 </context>
 <context>
@@ -8820,6 +8820,10 @@ The history goes back to %1.</source>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
     </message>
+    <message>
+        <source>No bank fits this filter</source>
+        <translation>没有符合此筛选条件的银行</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::SettlementActs</name>
@@ -8948,10 +8952,6 @@ The history goes back to %1.</source>
         <translation>已结算：支付了 %1。</translation>
     </message>
     <message>
-        <source>%1 are there.</source>
-        <translation>%1 已到账。</translation>
-    </message>
-    <message>
         <source>From now on it is counted what the banks owe each other.</source>
         <translation>从现在起统计银行彼此的欠款。</translation>
     </message>
@@ -9074,6 +9074,14 @@ The history goes back to %1.</source>
     <message>
         <source>If the window closed now, %1 would be short of %2.</source>
         <translation>若场次现在关闭，%1 将缺 %2。</translation>
+    </message>
+    <message>
+        <source>It owes the guarantee fund %1.</source>
+        <translation>它欠担保基金 %1。</translation>
+    </message>
+    <message>
+        <source>%1 have come in.</source>
+        <translation>%1 已到账。</translation>
     </message>
 </context>
 <context>
@@ -12187,8 +12195,8 @@ It is kept in the memory of this window alone.</source>
         <translation>仅作检查</translation>
     </message>
     <message>
-        <source>Shown once the amount is right</source>
-        <translation>金额填对后显示</translation>
+        <source>Shown once the fields above are right</source>
+        <translation>上方各项填写正确后显示</translation>
     </message>
 </context>
 <context>

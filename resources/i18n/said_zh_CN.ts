@@ -9458,7 +9458,6 @@
         <translation>%1 不记得它如何结束：有人查看了那里的数据并作了说明。</translation>
     </message>
     <message>
-        <location filename="../../backend/advice/customer.cpp"/>
         <source>The money was sent back.</source>
         <translation>款项已退回。</translation>
     </message>
@@ -9501,6 +9500,11 @@
         <location filename="../../backend/advice/customer.cpp"/>
         <source>Another %1 is still reserved.</source>
         <translation>另有 %1 仍被冻结。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>An amount of %1 was sent back.</source>
+        <translation>已退回 %1。</translation>
     </message>
 </context>
 <context>

@@ -107,7 +107,10 @@ class WorkingDayTest : public QObject {
         QVERIFY(opens("follow.return", "followDialog"));
         QVERIFY(m_console->type("follow.code", "AC4"));
         QVERIFY(!m_console->find<QAbstractButton>("dialog.act")->isEnabled());
-        m_console->find<QLineEdit>("follow.code")->setText("AC04, the account is closed");  // as the list offers it
+        for (const char* meant : {"AC04, the account is closed", "closed"}) {  // as the list offers it, and as the hint does
+            m_console->find<QLineEdit>("follow.code")->setText(meant);
+            QVERIFY2(m_console->find<QAbstractButton>("dialog.act")->isEnabled(), meant);
+        }
         if (auto* list = QApplication::activePopupWidget()) list->hide();
         QVERIFY(acts("followDialog"));
         QTRY_VERIFY2(chain().contains("returned 119.40 EUR (AC04)"), qPrintable(chain()));

@@ -2,13 +2,13 @@
 // ctest: timeout=240
 // What a clerk and a treasurer read and are offered is true of wallets, chains, frozen accounts and positions. Through the real window.
 #include <QDialog>
-#include <QLineEdit>
 
 #include "client/settlement_calls.h"
 #include "client/type_calls.h"
 #include "console/painted_text.h"
 #include "console/story_support.h"
 #include "feed/customer_words.h"
+#include "feed/row_language.h"
 #include "report/payment.h"
 #include "shell/palette.h"
 #include "support/live_cluster.h"
@@ -141,7 +141,7 @@ class WorkingWordsTest : public QObject {
         QCOMPARE(toCustomer(card), QString("The shop has taken 80.00 EUR from your card. Of that, 30.00 EUR was sent back. "
                                            "The other 40.00 EUR is no longer reserved."));
         QVERIFY(!followed(refund, "return", 1'000).empty());
-        QCOMPARE(toCustomer(refund), QString("The money was sent back. Of that, 10.00 EUR was paid once more."));
+        QCOMPARE(toCustomer(refund), QString("An amount of 30.00 EUR was sent back. Of that, 10.00 EUR was paid once more."));
         QVERIFY(reported(card).contains("Of that, 20.00 EUR was sent back."));
     }
 
@@ -193,7 +193,11 @@ class WorkingWordsTest : public QObject {
         QVERIFY(m_console->type("positionsFilter", "is:open -is:stuck amount>100"));
         QTRY_COMPARE(banks(), 1);
         QVERIFY(m_console->row("positionsTable", "B").contains("gets 119.40 EUR"));
-        m_console->find<QLineEdit>("positionsFilter")->clear();
+        auto* field = m_console->find<console::widgets::FilterField>("positionsFilter");
+        field->setText("is:open age>3s");
+        QVERIFY(field->verdict().message.contains("positions are filtered by") && field->verdict().errorFrom == 8);
+        QVERIFY(!console::feed::accountsLanguage()->check("node:B age>3s").ok && console::feed::accountsLanguage()->check("held 1200").ok);
+        field->clear();
         QTRY_COMPARE(banks(), 3);
         m_console->window().resize(1024, 640);
         QTRY_VERIFY(m_console->find<QTableView>("positionsTable")->width() < 700);
