@@ -95,7 +95,7 @@ void show_positions(Context& context, const std::string& filter) {
         return say(
             "Nobody has set up settlement. `indoubtctl settle agent C` has C keep an account for each bank; from then on it is counted "
             "what the banks owe each other.\n");
-    if (list->currencies.empty()) say("No bank fits this filter.\n");
+    if (list->currencies.empty() && !filter.empty()) say("No bank fits this filter.\n");
     for (const auto& one : list->currencies) {
         const bool quiet = std::all_of(one.banks.begin(), one.banks.end(), [](const auto& bank) {
             return bank.owes_minor == 0 && bank.may_owe_minor == 0 && bank.money_minor.value_or(0) == 0 && bank.due_minor == 0 &&

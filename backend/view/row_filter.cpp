@@ -19,7 +19,7 @@ RowFields row_fields(RowsOf rows) {
     using F = FilterField;
     switch (rows) {  // translated: whole sentences
         case RowsOf::accounts:
-            return {{F::node, F::account, F::party, F::currency, F::amount, F::held},
+            return {{F::node, F::account, F::party, F::currency, F::amount, F::held, F::state, F::kind},
                     "accounts are filtered by words and by node, account, party, currency, amount, held, state and kind"};
         case RowsOf::positions:
             return {{F::node, F::party, F::currency, F::amount, F::is},
@@ -30,17 +30,28 @@ RowFields row_fields(RowsOf rows) {
     return {{F::type, F::follows, F::account}, "types are filtered by words and by type, follows and account"};
 }
 
-bool rows_can_answer(const FilterNode& node, const RowFields& fields) {
+// Of the values of `is:` a row knows two.
+bool rows_can_answer(const FilterNode& node) {
     if (node.op != FilterNode::Op::term)
-        return std::all_of(node.children.begin(), node.children.end(), [&](const auto& child) { return rows_can_answer(*child, fields); });
-    if (node.field == FilterField::words) return true;
+        return std::all_of(node.children.begin(), node.children.end(), [](const auto& child) { return rows_can_answer(*child); });
     constexpr std::uint64_t known = 1u << static_cast<unsigned>(FilterIs::open) | 1u << static_cast<unsigned>(FilterIs::stuck);
     const auto unknown = [](const FilterValue& value) { return (value.bits & ~known) != 0; };
-    return fields.has(node.field) && (node.field != FilterField::is || std::none_of(node.values.begin(), node.values.end(), unknown));
+    return node.field != FilterField::is || std::none_of(node.values.begin(), node.values.end(), unknown);
+}
+
+// The parser takes for `state:` and `kind:` only the values of payments and events. Those of an account pass it as texts of other fields.
+std::string with_texts_for_choices(std::string plain, const std::vector<FilterToken>& tokens) {
+    for (auto token = tokens.rbegin(); token != tokens.rend(); ++token) {
+        if (!token->field || (token->field->field != FilterField::state && token->field->field != FilterField::kind)) continue;
+        plain.replace(token->from, token->op_at - token->from, token->field->field == FilterField::state ? "reason" : "file");
+    }
+    return plain;
 }
 
 bool row_says(const FilterValue& value, const ListedRow& row) {
     const auto has = [&](std::string_view text) { return value.needle.within(text); };
+    if (value.text.size() == 1 && !is_digit(value.text.front()) && !row.node.empty())
+        return value.needle.equals(row.node.name());  // "b 1200"
     return value.needle.equals(row.node.name()) || value.needle.equals(row.currency.code()) || has(row.party) || has(row.type) ||
            std::any_of(row.accounts.begin(), row.accounts.end(), has) || std::any_of(row.follows.begin(), row.follows.end(), has);
 }
@@ -57,6 +68,10 @@ bool row_has(const FilterNode& term, const FilterValue& value, const ListedRow& 
             return fits(row.party);
         case FilterField::type:
             return fits(row.type);
+        case FilterField::reason:  // typed as state:, and a beginning will do
+            return value.needle.begins(row.state);
+        case FilterField::file:  // typed as kind:
+            return value.needle.begins(row.type);
         case FilterField::follows:
             return std::any_of(row.follows.begin(), row.follows.end(), fits);
         case FilterField::account:
@@ -80,12 +95,13 @@ base::Result<RowFilter> RowFilter::parse(std::string_view text, RowsOf rows) {
     const RowFields fields = row_fields(rows);
     // Before the parser speaks: it would offer the fields and the values of payments.
     const std::string plain = plain_filter(text).text;
-    for (const FilterToken& token : tokenize_filter(plain))
+    const auto tokens = tokenize_filter(plain);
+    for (const FilterToken& token : tokens)
         if (token.kind == FilterToken::Kind::term && !(token.field && fields.has(token.field->field)))
             return base::invalid_argument(fields.refusal);
-    auto filter = Filter::parse(text);
+    auto filter = Filter::parse(rows == RowsOf::accounts ? with_texts_for_choices(plain, tokens) : std::string(text));
     if (!filter) return filter.error();
-    if (!filter->empty() && !rows_can_answer(*filter->root(), fields)) return base::invalid_argument(fields.refusal);
+    if (!filter->empty() && !rows_can_answer(*filter->root())) return base::invalid_argument(fields.refusal);
     RowFilter parsed;
     parsed.m_filter = std::move(*filter);
     return parsed;

@@ -13,7 +13,7 @@
 namespace indoubt::view {
 
 enum class RowsOf : std::uint8_t {
-    accounts,   // node: account: party: currency: amount: held:
+    accounts,   // node: account: party: currency: amount: held: state: kind:
     positions,  // node: party: currency: amount: is:open,stuck
     types,      // type: follows: account:
 };
@@ -21,7 +21,7 @@ enum class RowsOf : std::uint8_t {
 // What the terms ask of one row. The texts belong to the caller.
 struct ListedRow {
     NodeId node = {};
-    std::string_view party = {}, type = {};
+    std::string_view party = {}, type = {}, state = {};  // an account's kind is its type
     std::vector<std::string_view> accounts = {}, follows = {};
     Currency currency = {};
     std::int64_t amount_minor = 0, held_minor = 0;

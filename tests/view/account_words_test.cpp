@@ -37,10 +37,12 @@ class AccountWordsTest : public QObject {
         row.currency = base::Currency::of("EUR");
         row.posted_minor = 125'000;
         row.held_minor = 500;
-        for (const char* typed : {"node:B", "amount>1,000 EUR", "held>0 state:open", "node:A or party:velo*", "account:1200 -currency:JPY",
-                                  "iban:\"LU28 9990\" atelier"})
+        for (const char* typed :
+             {"node:B", "not state:frozen node:B", "node:B (state:frozen or -kind:wallet)", "node:A or state:op", "amount>1,000 EUR",
+              "held>0 state:open", "node:A or party:velo*", "account:1200 -currency:JPY", "iban:\"LU28 9990\" atelier"})
             QVERIFY2(view::AccountWords(typed).fit(row), typed);
-        for (const char* typed : {"node:A", "amount>1250", "held>5", "node:B state:frozen", "party:atelier*", "not currency:EUR"})
+        for (const char* typed : {"node:A", "not state:open", "a state:open", "amount>1250", "held>5", "node:B state:frozen",
+                                  "party:atelier*", "not currency:EUR"})
             QVERIFY2(!view::AccountWords(typed).fit(row) && view::AccountWords(typed).problem().empty(), typed);
         for (const char* typed : {"node:B vote:no", "amount>", "(node:B"}) QVERIFY2(!view::AccountWords(typed).problem().empty(), typed);
     }
