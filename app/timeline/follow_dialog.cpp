@@ -36,7 +36,8 @@ static QString codeMeant(const QString& typed) {
     QStringList found;
     for (const std::string_view code : types::usual_reason_codes())
         if (reasonCodeText(std::string(code)).contains(typed, Qt::CaseInsensitive)) found << qs(std::string(code));
-    return found.size() == 1 && (typed.size() > 4 || typed.toUtf8().size() > typed.size()) ? found.first() : typed;
+    const bool words = typed.size() > 4 || typed.toUtf8().size() > typed.size();  // and no half of a code; Chinese words are short
+    return found.size() == 1 && words ? found.first() : typed;
 }
 
 static std::int64_t leftFor(const types::Type& type, const client::ChainedPayment& before) {

@@ -19,7 +19,7 @@ struct SchedulerWish {
     std::uint64_t flags = 0;
     std::int32_t nice = 0;
     std::uint32_t priority = 0;
-    std::uint64_t slice_ns = 3'000'000;  // since Linux 6.12 a thread with a shorter one comes first; on two cores the usual is half of this
+    std::uint64_t slice_ns = 3'000'000;  // twice the usual time slice of two cores; Linux 6.12 and later prefer shorter ones
     std::uint64_t deadline = 0, period = 0;
 };
 

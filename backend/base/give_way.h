@@ -13,11 +13,12 @@ void give_way(int niceness = 0);
 // nothing on a thread that does not give way.
 std::chrono::nanoseconds let_others_pass();
 
-// How much a thread may wait for others: six times as long as it works. So it still gets on where the processor is never free.
+// How much a thread may wait for others: six times as long as it works, and a little after each sleep. So it still gets on where the
+// processor is never free.
 class Patience {
   public:
     static constexpr std::chrono::nanoseconds most = std::chrono::milliseconds(20), piece_most = std::chrono::milliseconds(1);
-    void worked(std::chrono::nanoseconds time);  // more than `piece_most` was sleep
+    void worked(std::chrono::nanoseconds time);  // counts up to `piece_most`: what is longer had sleep in it
     void waited(std::chrono::nanoseconds time);
     bool left() const { return m_left.count() > 0; }
 

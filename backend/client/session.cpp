@@ -201,7 +201,7 @@ class Session : public SubmitSession {
         m_waiting.emplace(id, Waiting{wait, std::move(done)});
         item.set_id(id);
         item.set_wait(static_cast<v1::Wait>(wait));
-        // The same bytes on the wire as with the field filled in, without taking them apart for that and putting them together again.
+        // The server reads this as the field `payment`. Filling that in would take the encoded bytes apart, only to put them together again.
         wire::append_payment(*v1::PayItem::GetReflection()->MutableUnknownFields(&item)->AddLengthDelimited(v1::PayItem::kPaymentFieldNumber), payment);
     }
     // At most so many of them; the rest waits.

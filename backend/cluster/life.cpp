@@ -128,7 +128,7 @@ void Life::go() {
 
 // ---- the loop ----
 
-// gRPC's thread has decoded them, as a rule on the other core.
+// gRPC's thread has decoded the messages, as a rule on the other core.
 void Life::fetch_messages_ahead(std::span<const Input> rest) {
     const auto message = [rest](std::size_t steps) {
         const auto* envelope = steps < rest.size() ? std::get_if<events::Envelope>(std::get_if<runtime::DriverInput>(&rest[steps])) : nullptr;

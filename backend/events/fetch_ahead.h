@@ -10,7 +10,7 @@ namespace fetching {
 
 template <class T>
 void object(const T* value) {
-    constexpr std::uintptr_t line = 64, counts = 16;  // those of a shared object lie before it
+    constexpr std::uintptr_t line = 64, counts = 16;  // a shared_ptr's reference counts lie before its object
     const auto begin = reinterpret_cast<std::uintptr_t>(value);
     if (value == nullptr) return;
     for (std::uintptr_t at = (begin - counts) / line * line; at < begin + sizeof(T); at += line)

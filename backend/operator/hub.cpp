@@ -212,9 +212,8 @@ bool Hub::cycle() {
     return any;
 }
 
-// Whoever reads the view between two events sees a cut like any other: the order is causal.
+// With m_view_mutex.
 void Hub::fold(const events::Event& event) {
-    std::lock_guard lock(m_view_mutex);
     m_view.fold(event);
     const bool away = view::turned_away(event) != 0;
     if ((away || only_told_once(event)) && m_node_events.size() < node_events_max) m_node_events.push_back(event);
@@ -229,12 +228,18 @@ void Hub::publish(const std::vector<events::Event>& ready, std::int64_t edge) {
     for (const auto& event : ready) order.push_back(&event);
     std::sort(order.begin(), order.end(), [](const events::Event* a, const events::Event* b) { return events::position(*a) < events::position(*b); });
     // Nodes go first, unless somebody waits for the view or it falls behind.
-    const auto patient = [&] { return order.size() < patient_events_max && m_hurried == 0; };
+    const auto patient = [&] { return order.size() >= quiet_events_max && order.size() < patient_events_max && m_hurried == 0; };
+    std::unique_lock view_lock(m_view_mutex);
     for (std::size_t i = 0; i < order.size(); ++i) {
         events::fetch_ahead(order, i);
         fold(*order[i]);
-        if (patient()) base::let_others_pass();
+        // Between two new events the view is a cut like any other. What is told late, with its old times, appears all at once.
+        if (!patient() || order[i]->hlc < m_live_hlc) continue;
+        view_lock.unlock();
+        base::let_others_pass();
+        view_lock.lock();
     }
+    view_lock.unlock();
     std::vector<BatchPtr> batches = make_batches(next_index(), order, patient());
     {
         std::lock_guard lock(m_history_mutex);

@@ -83,6 +83,7 @@ grpc::Status carry_out(Host& host, Action action, const events::OperatorNote& no
     // All leave before any is waited for. What cannot leave does not take back what has left.
     std::vector<Sent> sent;
     const bool proved = std::any_of(plan.steps.begin(), plan.steps.end(), [](const OrderStep& step) { return step.proof_lsn > 0; });
+    if (proved) (void)host.hub().catch_up();  // events reach the history after the view, from which the plan was made
     const auto proofs = proved ? host.hub().events_of(transaction.xid) : std::vector<events::Event>();
     for (const auto& step : plan.steps) sent.push_back(send(host, note, transaction, step, proofs));
     std::vector<OrderStep> done;

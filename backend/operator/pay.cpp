@@ -244,7 +244,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
         }
     };
 
-    // A payment has a dozen parts in a request. On the arena they cost no allocation, and the same memory serves the next request.
+    // A payment has a dozen parts in a request. On an arena they take far fewer allocations, and go all at once.
     void read_next() {
         m_arena.Reset();
         m_request = google::protobuf::Arena::CreateMessage<v1::PayRequest>(&m_arena);

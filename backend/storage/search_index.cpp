@@ -73,7 +73,7 @@ void SearchIndex::written(const std::vector<ports::AppendPtr>& group) {
     else
         m_queue.push_back(std::move(written));
     for (; m_queued > queued_most; m_queue.pop_front()) m_queued -= m_queue.front().records.size();
-    if (m_queue.size() == 1 && !m_rests) m_wake.notify_one();
+    if (m_queue.size() == 1 && (!m_rests || m_hurry)) m_wake.notify_one();
 }
 
 bool SearchIndex::catch_up(std::uint64_t wanted, std::int64_t most_ms) {
@@ -81,6 +81,7 @@ bool SearchIndex::catch_up(std::uint64_t wanted, std::int64_t most_ms) {
     if (!m_follows) return true;
     if (m_indexed.lsn < wanted) {
         m_hurry = true;
+        m_wanted = std::max(m_wanted, wanted);
         m_wake.notify_one();
         m_changed.wait_for(lock, std::chrono::milliseconds(most_ms), [&] { return m_stop || m_indexed.lsn >= wanted; });
     }
@@ -186,7 +187,7 @@ base::Result<> SearchIndex::follow(SearchFile& file) {
 void SearchIndex::rest() {
     constexpr auto most = std::chrono::milliseconds(25);
     std::unique_lock lock(m_mutex);
-    m_hurry = m_hurry && m_indexed.lsn < m_durable;
+    m_hurry = m_indexed.lsn < m_wanted;
     m_rests = true;
     m_wake.wait_for(lock, most, [this] { return m_stop || m_damaged || m_hurry; });
     m_rests = false;

@@ -83,6 +83,7 @@ class SearchIndex {
     std::uint64_t m_former = 0;   // m_mutex: the last record of this node's former lives
     IndexedUpTo m_indexed;        // m_mutex; written by its thread alone
     Clock::time_point m_from;     // m_mutex: what was behind at the start waits until the cluster is up, unless somebody asks
+    std::uint64_t m_wanted = 0;   // m_mutex; the highest lsn that somebody has waited for
     bool m_rests = false;         // m_mutex
     bool m_hurry = false;         // m_mutex
     bool m_damaged = false;       // m_mutex: somebody could not read the file; it is made anew

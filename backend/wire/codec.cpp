@@ -173,8 +173,9 @@ events::Event in_place_of(std::string_view bytes, const base::Error& why, const 
 Result<std::vector<events::Event>> decode_events_with_gaps(std::string_view batch) {
     constexpr std::size_t live_bytes_max = 256u << 10;  // whoever gets more at once is catching up, and waits for nobody
     std::vector<events::Event> events;
+    constexpr std::size_t reserved_max = 4096;  // events, before any of them has proved to be one
     std::size_t count = 0;
-    for (std::string_view rest = batch, bytes; count < live_bytes_max / 64 && take_encoded(rest, bytes);) ++count;
+    for (std::string_view rest = batch, bytes; count < reserved_max && take_encoded(rest, bytes);) ++count;
     events.reserve(count);
     std::string_view rest = batch;
     for (std::string_view bytes; take_encoded(rest, bytes);) {

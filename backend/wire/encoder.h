@@ -107,7 +107,7 @@ class Encoder {
     }
     [[gnu::noinline]] void grow(std::size_t bytes) { m_out.resize(m_out.size() + std::max(bytes, (m_out.size() - m_begin) / 2)); }
     void varint(std::uint64_t value) {
-        char* const begin = m_out.data();  // the compiler must believe that each byte written could change a member
+        char* const begin = m_out.data();  // a local pointer: a char that is stored may alias the members, which would be read anew
         char* at = begin + m_at;
         for (; value >= 0x80; value >>= 7) *at++ = static_cast<char>(value | 0x80);
         *at++ = static_cast<char>(value);

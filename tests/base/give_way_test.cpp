@@ -3,6 +3,8 @@
 #include "base/give_way.h"
 
 #include <sched.h>
+#include <sys/resource.h>
+#include <unistd.h>
 
 #include <thread>
 
@@ -27,18 +29,28 @@ class GiveWayTest : public QObject {
         QVERIFY(waited > 5 * worked && waited <= 6 * worked + base::Patience::most + 9ms);
     }
 
-    void sleep_earns_no_patience() {
+    void a_long_sleep_earns_no_more_than_a_short_one() {
         base::Patience patience;
-        patience.waited(100ms);
+        patience.waited(base::Patience::most + 6 * base::Patience::piece_most);
         patience.worked(1h);
         QVERIFY(!patience.left());
+        patience.worked(1us);
+        QVERIFY(patience.left());
     }
 
-    void other_threads_stay_as_they_are() {
+    void only_the_thread_that_asks_gives_way() {
         const int before = ::sched_getscheduler(0);
-        std::thread([] { base::give_way(10); }).join();
+        int policy = -1, niceness = 0;
+        std::thread([&] {
+            base::give_way(19);
+            policy = ::sched_getscheduler(0);
+            niceness = ::getpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()));
+        }).join();
         QCOMPARE(::sched_getscheduler(0), before);
         for (int piece = 0; piece < 100; ++piece) QCOMPARE(base::let_others_pass().count(), 0);
+        QCOMPARE(niceness, 19);
+        if (policy == before) QSKIP("this system keeps its threads' policy as it is");
+        QCOMPARE(policy, SCHED_BATCH);
     }
 };
 

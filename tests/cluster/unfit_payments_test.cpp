@@ -90,6 +90,18 @@ class UnfitPaymentsTest : public QObject {
     }
     void cleanup() { m_live.reset(); }
 
+    // Until then no payment's numbers are looked up before it begins.
+    void the_first_other_name_counts_at_once() {
+        QCOMPARE(open(a, "P-1", Kind::current, 500), "done");
+        QCOMPARE(open(b, "P-2", Kind::current), "done");
+        QCOMPARE(told(send(with_legs(a, "P-1", b, "P-2"))), "paid");
+        QVERIFY(told(send(with_legs(a, "P-1", b, "noor"))) != "paid");
+        events::AccountSettings named;
+        named.aliases = "noor";
+        QCOMPARE(set("P-2", named), "done");
+        QCOMPARE(told(send(with_legs(a, "P-1", b, "noor"))), "paid");
+    }
+
     void no_row_of_a_file_and_no_other_name_takes_from_a_bank() {
         QCOMPARE(told(send(typed("deposit", "", mara, 500))), "paid");
         events::Payment row = with_legs(a, "A/outside", a, mara, 100'000'000);
