@@ -189,6 +189,8 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
         v1::PayReply queued, writing;
         bool busy = false, closing = false;
         std::size_t open = 0;
+        int starting = 0;              // threads that are starting a write
+        std::function<void()> finishes;  // by the last of them, if the stream has ended meanwhile
 
         void answer(v1::PayResult&& result, bool last) {
             {
@@ -198,23 +200,23 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
                 *queued.add_results() = std::move(result);
             }
             base::Turn::at_end(this, [self = shared_from_this()] {  // the answers of one turn of the node leave in one reply
-                std::lock_guard lock(self->mutex);
-                if (self->reactor) self->write();
+                std::unique_lock lock(self->mutex);
+                if (self->reactor) self->write(lock);
             });
         }
         void written(bool ok) {
-            std::lock_guard lock(mutex);
+            std::unique_lock lock(mutex);
             busy = false;
             if (!reactor) return;
             if (!ok) return finish_locked(grpc::Status::CANCELLED);
-            write();
+            write(lock);
         }
         void half_closed() {
-            std::lock_guard lock(mutex);
+            std::unique_lock lock(mutex);
             closing = true;
-            if (reactor) write();
+            if (reactor) write(lock);
         }
-        void write() {
+        void write(std::unique_lock<std::mutex>& lock) {
             if (busy) return;
             if (queued.results_size() == 0) {
                 if (closing && open == 0) finish_locked(grpc::Status::OK);
@@ -231,7 +233,12 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
                 queued.mutable_results()->DeleteSubrange(0, count);
             }
             busy = true;
-            reactor->StartWrite(&writing);
+            PayStream* stream = reactor;
+            ++starting;
+            lock.unlock();  // else gRPC's thread, which this wakes at once, would wait for it to say that the write is done
+            stream->StartWrite(&writing);
+            lock.lock();
+            if (--starting == 0 && finishes) std::exchange(finishes, nullptr)();
         }
         void finish(const grpc::Status& status) {
             std::lock_guard lock(mutex);
@@ -240,7 +247,8 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
         void finish_locked(const grpc::Status& status) {
             PayStream* stream = nullptr;
             std::swap(stream, reactor);
-            if (stream) stream->Finish(status);
+            if (stream && starting > 0) finishes = [stream, status] { stream->Finish(status); };
+            else if (stream) stream->Finish(status);
         }
     };
 

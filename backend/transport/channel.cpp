@@ -82,6 +82,7 @@ std::shared_ptr<grpc::Channel> open_channel(const std::string& address, Use use)
         arguments.SetInt(GRPC_ARG_ENABLE_RETRIES, 0);
     }
     arguments.SetInt(GRPC_ARG_ENABLE_HTTP_PROXY, 0);
+    arguments.SetInt(GRPC_ARG_ENABLE_CHANNELZ, 0);  // statistics that nobody reads
     arguments.SetInt(GRPC_ARG_USE_LOCAL_SUBCHANNEL_POOL, 1);
     arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, reconnect.first_ms);
     arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, reconnect.most_ms);
@@ -100,6 +101,7 @@ void hurry(grpc::Channel& channel) {
 base::Result<> listen_on(grpc::ServerBuilder& builder, const std::string& address, int* port) {
     quieten_library();
     builder.AddChannelArgument(GRPC_ARG_ALLOW_REUSEPORT, 0);
+    builder.AddChannelArgument(GRPC_ARG_ENABLE_CHANNELZ, 0);
     builder.AddChannelArgument(GRPC_ARG_HTTP2_BDP_PROBE, 0);
     builder.AddChannelArgument(GRPC_ARG_HTTP2_STREAM_LOOKAHEAD_BYTES, window_bytes);
     if (const auto socket = security::socket_of(address)) {

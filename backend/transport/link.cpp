@@ -65,6 +65,7 @@ class LinkCall : public grpc::ClientBidiReactor<v1::Frame, v1::Frame> {
     }
 
     bool m_released = false;  // guarded by the link's mutex
+    int m_starting = 0;       // as well: threads that are starting a write. The last of them lets go of a call that was released
 
   private:
     std::shared_ptr<Link> m_link;
@@ -104,38 +105,43 @@ void Link::queue(const events::Envelope& envelope) {
 }
 
 void Link::flush() {
-    bool idle = false;
-    {
-        std::lock_guard lock(m_mutex);
-        if (m_up) write_next();
-        idle = !m_call && !m_waiting;
-    }
+    std::unique_lock lock(m_mutex);
+    if (m_up) return write_next(std::move(lock));
+    const bool idle = !m_call && !m_waiting;
+    lock.unlock();
     if (idle) dial();
 }
 
-void Link::write_next() {
+// The write starts without the lock. It wakes gRPC's thread at once, which would else wait for that lock to say that it is done.
+void Link::write_next(std::unique_lock<std::mutex> lock) {
     if (m_writing || m_outbox.empty() || m_call->m_released) return;
     m_writing = true;
-    m_call->write(m_outbox.pop());
+    LinkCall& call = *m_call;
+    std::string envelopes = m_outbox.pop();
+    ++call.m_starting;
+    lock.unlock();
+    call.write(std::move(envelopes));
+    lock.lock();
+    const bool last = --call.m_starting == 0 && call.m_released;
+    lock.unlock();
+    if (last) call.RemoveHold();
 }
 
 bool Link::greeted(LinkCall& call, base::Incarnation incarnation) {
-    {
-        std::lock_guard lock(m_mutex);
-        if (m_cancelled || m_call != &call || call.m_released) return false;
-        m_up = true;
-        m_first = false;
-        write_next();
-    }
+    std::unique_lock lock(m_mutex);
+    if (m_cancelled || m_call != &call || call.m_released) return false;
+    m_up = true;
+    m_first = false;
+    write_next(std::move(lock));
     m_receiver.connected(m_peer, incarnation);
     return true;
 }
 
 void Link::wrote(LinkCall& call) {
-    std::lock_guard lock(m_mutex);
+    std::unique_lock lock(m_mutex);
     if (m_call != &call) return;
     m_writing = false;
-    if (m_up) write_next();
+    if (m_up) write_next(std::move(lock));
 }
 
 void Link::failing(LinkCall& call) {
@@ -145,6 +151,7 @@ void Link::failing(LinkCall& call) {
         call.m_released = true;
         m_up = false;
         m_outbox.clear();
+        if (call.m_starting > 0) return;
     }
     call.RemoveHold();
 }

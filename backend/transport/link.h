@@ -37,7 +37,7 @@ class Link : public std::enable_shared_from_this<Link> {
     void wrote(LinkCall& call);
     void failing(LinkCall& call);  // no more writes on this stream
     void done(LinkCall& call, const std::string& why, bool refused);
-    void write_next();             // m_mutex held
+    void write_next(std::unique_lock<std::mutex> lock);  // of m_mutex
 
     const PeerSettings m_settings;
     Receiver& m_receiver;
