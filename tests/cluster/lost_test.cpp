@@ -238,7 +238,8 @@ class LostTest : public QObject {
                     .ok());
         QTRY_COMPARE_WITH_TIMEOUT(account().posted_minor, 224000, patient_ms);
         QVERIFY(!account().unopened);
-        QVERIFY(!pay_shop(live, "FOUR").empty());
+        // Until A has booked again all that the other logs prove, it says to try again. The key pays once, however often that is.
+        QTRY_VERIFY_WITH_TIMEOUT(!pay_shop(live, "FOUR").empty(), patient_ms);
         live.stop();
         QVERIFY(live.start().ok());
         QCOMPARE(account().posted_minor, 212000);
