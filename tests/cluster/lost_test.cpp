@@ -231,15 +231,18 @@ class LostTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(account().posted_minor, -24000, patient_ms);  // what payments prove
         QVERIFY(account().unopened);
         QCOMPARE(account().holder, std::string("Mara Lindholm"));
-        const auto broke = live.client().submit(tests::story_payment("THREE"), std::nullopt, Wait::decided);
-        QVERIFY(broke.ok() && broke->outcome == Outcome::abort);  // never money that nobody has seen
+        // Never money that nobody has seen. Until A has read all the other logs it refuses for another reason, which shows nothing.
+        const auto refusal = [&] {
+            const auto broke = live.client().submit(tests::story_payment("THREE"), std::nullopt, Wait::decided);
+            return broke.ok() && broke->outcome == Outcome::abort ? broke->refusal : events::Refusal::none;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(refusal() == events::Refusal::insufficient_funds, patient_ms);
         QVERIFY(live.client()
                     .open_accounts(NodeId::of("A"), {{tests::mara_account, "Mara Lindholm", base::Currency::of("EUR"), 248000, -1}}, "Ana")
                     .ok());
         QTRY_COMPARE_WITH_TIMEOUT(account().posted_minor, 224000, patient_ms);
         QVERIFY(!account().unopened);
-        // Until A has booked again all that the other logs prove, it says to try again. The key pays once, however often that is.
-        QTRY_VERIFY_WITH_TIMEOUT(!pay_shop(live, "FOUR").empty(), patient_ms);
+        QVERIFY(!pay_shop(live, "FOUR").empty());
         live.stop();
         QVERIFY(live.start().ok());
         QCOMPARE(account().posted_minor, 212000);
