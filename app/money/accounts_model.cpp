@@ -92,7 +92,7 @@ AccountScan scanAccounts(const view::View& view, const QString& words, bool mask
     timer.start();
     AccountScan scan;
     QStringList parts = words.split(u' ', Qt::SkipEmptyParts);
-    if (view::RowFilter::names_a_field(words.toStdString(), view::RowsOf::accounts)) std::replace(parts.begin(), parts.end(), QStringLiteral("held"), QStringLiteral("held>0"));
+    if (view::RowFilter::names_a_field(words.toStdString())) std::replace(parts.begin(), parts.end(), QStringLiteral("held"), QStringLiteral("held>0"));
     const bool heldOnly = parts.removeAll(QStringLiteral("held")) > 0;
     feed::Sorting<AccountKey> sorting;
     const view::AccountWords wanted(parts.join(u' ').toStdString());

@@ -19,7 +19,7 @@ std::string as_typed(std::string_view word) {
 }  // namespace
 
 AccountWords::AccountWords(std::string_view typed) : m_number(account_key(typed)) {
-    if (RowFilter::names_a_field(typed, RowsOf::accounts)) {
+    if (RowFilter::names_a_field(typed)) {
         if (auto terms = RowFilter::parse(typed, RowsOf::accounts))
             m_terms = std::move(*terms);
         else

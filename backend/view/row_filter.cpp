@@ -107,12 +107,10 @@ base::Result<RowFilter> RowFilter::parse(std::string_view text, RowsOf rows) {
     return parsed;
 }
 
-bool RowFilter::names_a_field(std::string_view text, RowsOf rows) {
-    const RowFields fields = row_fields(rows);
+bool RowFilter::names_a_field(std::string_view text) {
     const std::string plain = plain_filter(text).text;
     const auto tokens = tokenize_filter(plain);
-    return std::any_of(tokens.begin(), tokens.end(),
-                       [&](const FilterToken& token) { return token.field && fields.has(token.field->field); });
+    return std::any_of(tokens.begin(), tokens.end(), [](const FilterToken& token) { return token.field != nullptr; });
 }
 
 bool RowFilter::matches(const ListedRow& row) const {

@@ -31,8 +31,8 @@ struct ListedRow {
 class RowFilter {
   public:
     static base::Result<RowFilter> parse(std::string_view text, RowsOf rows);
-    // Whether the text has a term with a field of that list, and is more than words to search for.
-    static bool names_a_field(std::string_view text, RowsOf rows);
+    // Whether the text has a term with a field of the language, and is more than words to search for.
+    static bool names_a_field(std::string_view text);
     bool matches(const ListedRow& row) const;  // free text is looked for in everything that the row says
 
   private:
