@@ -16,6 +16,7 @@
 #include "widgets/data_table.h"
 #include "widgets/delegates.h"
 #include "widgets/filter_field.h"
+#include "widgets/filter_row.h"
 #include "widgets/labels.h"
 #include "widgets/pane_head.h"
 #include "widgets/row_text.h"
@@ -84,9 +85,7 @@ QWidget* AuditPage::makeFilterRow() {
     m_open->setEnabled(false);
     connect(m_open, &QPushButton::clicked, this, [this] { open(m_table->currentIndex().row()); });
     auto* row = new QWidget(this);
-    row->setFixedHeight(theme::grid::filterRow - 1);  // and the rule below it
-    auto* line = new QHBoxLayout(row);
-    line->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 0);
+    auto* line = widgets::layOutFilterRow(row);
     line->setSpacing(8);
     line->addWidget(m_field, 3);
     line->addStretch(1);

@@ -26,6 +26,7 @@
 #include "widgets/data_table.h"
 #include "widgets/delegates.h"
 #include "widgets/filter_field.h"
+#include "widgets/filter_row.h"
 #include "widgets/labels.h"
 #include "widgets/pane_head.h"
 #include "widgets/segmented_control.h"
@@ -140,9 +141,7 @@ QWidget* MoneyPlace::makeAccounts() {
     m_field->setKeyHintText(QStringLiteral("Ctrl F"));
     connect(m_field, &widgets::FilterField::filterChanged, m_accounts, &AccountsModel::setFilter);
     auto* row = new QWidget(this);
-    row->setFixedHeight(theme::grid::filterRow - 1);  // and the rule below it
-    auto* line = new QHBoxLayout(row);
-    line->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 0);
+    auto* line = widgets::layOutFilterRow(row);
     line->addWidget(m_field);
     auto* save = widgets::secondaryButton(tr("Export..."), row, true);
     save->setObjectName(QStringLiteral("accounts.export"));

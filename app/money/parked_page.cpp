@@ -17,6 +17,7 @@
 #include "widgets/delegates.h"
 #include "widgets/dialog_frame.h"
 #include "widgets/filter_field.h"
+#include "widgets/filter_row.h"
 #include "widgets/labels.h"
 #include "widgets/pane_head.h"
 
@@ -62,9 +63,7 @@ QWidget* ParkedPage::makeFilterRow() {
     m_field->setKeyHintText(QStringLiteral("Ctrl F"));
     connect(m_field, &widgets::FilterField::filterChanged, m_rows, &ParkedRows::setFilter);
     auto* row = new QWidget(this);
-    row->setFixedHeight(theme::grid::filterRow - 1);  // and the rule below it
-    auto* line = new QHBoxLayout(row);
-    line->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 0);
+    auto* line = widgets::layOutFilterRow(row);
     line->addWidget(m_field);
     return row;
 }

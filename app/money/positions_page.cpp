@@ -24,6 +24,7 @@
 #include "widgets/data_table.h"
 #include "widgets/delegates.h"
 #include "widgets/filter_field.h"
+#include "widgets/filter_row.h"
 #include "widgets/labels.h"
 #include "widgets/pane_head.h"
 
@@ -150,9 +151,7 @@ QWidget* PositionsPage::makeFilterRow() {
         showActions();
     });
     auto* row = new QWidget(this);
-    row->setFixedHeight(theme::grid::filterRow - 1);  // and the rule below it
-    auto* line = new QHBoxLayout(row);
-    line->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 0);
+    auto* line = widgets::layOutFilterRow(row);
     line->addWidget(m_field);
     return row;
 }

@@ -31,6 +31,7 @@
 #include "widgets/data_table.h"
 #include "widgets/delegates.h"
 #include "widgets/filter_field.h"
+#include "widgets/filter_row.h"
 #include "widgets/labels.h"
 #include "widgets/pane_head.h"
 #include "widgets/rest_focus.h"
@@ -116,9 +117,7 @@ QWidget* PaymentsPane::makeFilterRow() {
     m_countWords = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this);
 
     auto* row = new QWidget(this);
-    row->setFixedHeight(theme::grid::filterRow - 1);  // and the rule below it
-    auto* line = new QHBoxLayout(row);
-    line->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 0);
+    auto* line = widgets::layOutFilterRow(row);
     line->setSpacing(8);
     line->addWidget(m_field);
     m_clear = widgets::quietButton(tr("Clear"), row);
