@@ -380,34 +380,49 @@ bool SqliteLog::Writer::fold(Connection& connection, bool& all) {
     return false;
 }
 
+// The checkpoint thread folds the bulk. The write-ahead log starts over only when all of it is folded, so this thread folds what came meanwhile.
 bool SqliteLog::Writer::after_commit() {
-    if (m_wal_pages < static_cast<int>(m_options.checkpoint_pages)) return true;
+    if (m_wal_pages < static_cast<int>(m_options.checkpoint_pages)) {
+        m_bulk_asked = false;
+        return true;
+    }
     {
         std::lock_guard lock(m_fold_mutex);
-        if (m_fold == Fold::wanted) return true;
-        if (m_fold == Fold::idle) {
-            m_fold = Fold::wanted;
+        if (m_folding) return true;
+        if (!m_bulk_asked) {
+            m_bulk_asked = m_folding = true;
             m_fold_wake.notify_one();
             return true;
         }
-        m_fold = Fold::idle;
     }
+    m_bulk_asked = false;
     bool all = false;
     if (!fold(m_connection, all)) return false;
     if (all) m_wal_pages = 0;
     return true;
 }
 
+// SQLite syncs the database only in a checkpoint that no commit has overtaken. Under load that is the commit thread's, which would then wait
+// for all these pages too.
+bool SqliteLog::Writer::fold_bulk() {
+    bool all = false;
+    if (!fold(m_checkpoint_connection, all)) return false;
+    if (!m_options.synchronous_full) return true;
+    const VfsShim::CheckpointScope scope;
+    const auto synced = m_checkpoint_connection.sync_file("folding the write-ahead log into");
+    if (!synced.ok()) fail(synced.error());
+    return synced.ok();
+}
+
 void SqliteLog::Writer::run_checkpoints() {
     std::unique_lock lock(m_fold_mutex);
     for (;;) {
-        m_fold_wake.wait(lock, [&] { return m_fold_stop || m_fold == Fold::wanted; });
+        m_fold_wake.wait(lock, [&] { return m_fold_stop || m_folding; });
         if (m_fold_stop) return;
         lock.unlock();
-        bool all = false;
-        if (!fold(m_checkpoint_connection, all)) return;
+        if (!fold_bulk()) return;
         lock.lock();
-        m_fold = Fold::bulk_done;
+        m_folding = false;
     }
 }
 

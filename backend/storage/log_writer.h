@@ -98,6 +98,7 @@ class SqliteLog::Writer {
     bool after_commit();                                         // false: it failed
     // Folds what it can now. False: the disk failed; nobody may try again, or bytes that it dropped would be taken for kept.
     bool fold(Connection& connection, bool& all);
+    bool fold_bulk();  // checkpoint thread; false as above
     void run_checkpoints();
 
     const std::string m_path;
@@ -142,10 +143,10 @@ class SqliteLog::Writer {
     std::condition_variable m_index_changed; // with m_mutex
     int m_wal_pages = 0;                     // writer thread, set by SQLite's hook
 
-    enum class Fold : std::uint8_t { idle, wanted, bulk_done };
+    bool m_bulk_asked = false;               // writer thread: since the write-ahead log was last folded or started over
     std::mutex m_fold_mutex;
     std::condition_variable m_fold_wake;
-    Fold m_fold = Fold::idle;
+    bool m_folding = false;                  // the checkpoint thread has work
     bool m_fold_stop = false;
 
     std::mutex m_read_mutex;

@@ -132,6 +132,14 @@ base::Result<std::int64_t> Connection::number(const char* sql) {
     return error("cannot read");
 }
 
+base::Result<> Connection::sync_file(std::string_view doing) {
+    sqlite3_file* file = nullptr;
+    int result = sqlite3_file_control(m_db, "main", SQLITE_FCNTL_FILE_POINTER, &file);
+    if (result == SQLITE_OK) result = file->pMethods->xSync(file, SQLITE_SYNC_NORMAL);
+    if (result != SQLITE_OK) return error_of(result, m_path, doing, sqlite3_errstr(result), system_error(m_db));
+    return base::Ok{};
+}
+
 base::Error Connection::error(std::string_view doing) const {
     if (m_db == nullptr) return error_of(SQLITE_NOMEM, m_path, doing, "out of memory");
     return error_of(sqlite3_extended_errcode(m_db), m_path, doing, sqlite3_errmsg(m_db), system_error(m_db));

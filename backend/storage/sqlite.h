@@ -34,6 +34,7 @@ class Connection {
     const std::string& path() const { return m_path; }
     base::Result<> execute(const char* sql);
     base::Result<std::int64_t> number(const char* sql);  // first column of the first row; 0: no row
+    base::Result<> sync_file(std::string_view doing);    // the database's own, not its write-ahead log
     base::Error error(std::string_view doing) const;     // the last one, for a person
     int result_code() const;                             // the last one, primary
     UnpackedBlocks& unpacked();                          // of whoever reads records through it (record_reader.h)

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Which thread folds the write-ahead log into the database, and which one waits for the disk to keep that.
+#include <QTemporaryDir>
+#include <atomic>
+#include <thread>
+
+#include "log_support.h"
+#include "storage/vfs_shim.h"
+#include "support/test_main.h"
+
+namespace indoubt {
+
+namespace {
+
+constexpr std::int64_t pages_of_a_round = 100;
+
+struct WatchedFolds : storage::DiskRecorder {
+    void wrote(const std::string& file, std::int64_t offset, std::string_view bytes) override {
+        constexpr std::int64_t header = 32, frame = 4096 + 24;
+        if (file.ends_with("-wal")) {
+            commits = std::this_thread::get_id();
+            const std::int64_t pages = (offset + static_cast<std::int64_t>(bytes.size()) - header) / frame;
+            if (pages < pages_of_a_round)
+                waits_for_fold = full = false;
+            else if (!std::exchange(full, true))
+                waits_for_fold = true, ++rounds;
+        } else if (commits != std::this_thread::get_id()) {
+            ++folded_beside;
+            ++unsynced;
+        }
+    }
+    void synced(const std::string& file) override {
+        if (file.ends_with("-wal")) return;
+        if (commits == std::this_thread::get_id())
+            left_to_commits += unsynced;
+        else
+            waits_for_fold = false;
+        unsynced = 0;
+    }
+    void truncated(const std::string&, std::int64_t) override {}
+    void removed(const std::string&) override {}
+
+    std::thread::id commits;  // the thread that writes the write-ahead log
+    bool full = false;
+    int unsynced = 0;
+    std::atomic<int> rounds{0}, folded_beside{0}, left_to_commits{0};
+    std::atomic<bool> waits_for_fold{false};  // the write-ahead log is full, and no other thread has synced the database since
+};
+
+struct WatchedLog {
+    WatchedLog() : log(directory.filePath("node.db").toStdString(), options()) { disk->record(&folds); }
+    storage::LogOptions options() const {
+        storage::LogOptions made;
+        made.vfs = disk;
+        made.checkpoint_pages = pages_of_a_round;
+        made.settle_ms = 600'000;  // no index is written between the records
+        return made;
+    }
+    bool commit_more() {
+        last += 40;
+        log.append_samples(last - 1);
+        return log.wait_synced(last - 1);
+    }
+
+    QTemporaryDir directory;
+    WatchedFolds folds;
+    std::shared_ptr<storage::VfsShim> disk = std::make_shared<storage::VfsShim>();
+    tests::WaitedLog log;
+    std::uint64_t last = 0;
+};
+
+}  // namespace
+
+class CheckpointTest : public QObject {
+    Q_OBJECT
+
+  private slots:
+    void commits_do_not_wait_for_the_sync_of_what_the_checkpoint_thread_wrote() {
+        WatchedLog node;
+        while (node.folds.folded_beside < 500 && node.last < 200'000) QVERIFY(node.commit_more());
+        QVERIFY(node.folds.folded_beside >= 500);
+        QCOMPARE(node.folds.left_to_commits.load(), 0);
+    }
+
+    // Commits pause here, so the checkpoint thread folds all and leaves the commit thread no rest to fold.
+    void the_checkpoint_thread_begins_each_round_also_after_one_that_it_finished_alone() {
+        WatchedLog node;
+        while (node.folds.rounds < 4 && node.last < 200'000) {
+            QVERIFY(node.commit_more());
+            QTRY_VERIFY_WITH_TIMEOUT(!node.folds.waits_for_fold, 20'000);
+        }
+        QCOMPARE(node.folds.rounds.load(), 4);
+    }
+};
+
+INDOUBT_TEST(CheckpointTest);
+
+}  // namespace indoubt
+
+#include "checkpoint_test.moc"
