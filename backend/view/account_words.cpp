@@ -7,17 +7,6 @@
 
 namespace indoubt::view {
 
-namespace {
-
-// "no payments out" is typed no-payments-out.
-std::string as_typed(std::string_view word) {
-    std::string typed(word);
-    std::replace(typed.begin(), typed.end(), ' ', '-');
-    return typed;
-}
-
-}  // namespace
-
 AccountWords::AccountWords(std::string_view typed) : m_number(account_key(typed)) {
     if (RowFilter::names_a_field(typed)) {
         if (auto terms = RowFilter::parse(typed, RowsOf::accounts))

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "events/record.h"
 #include "view/filter_node.h"
 
 namespace indoubt::view {
@@ -39,7 +40,29 @@ bool rows_can_answer(const FilterNode& node) {
     return node.field != FilterField::is || std::none_of(node.values.begin(), node.values.end(), unknown);
 }
 
-// The parser takes for `state:` and `kind:` only the values of payments and events. Those of an account pass it as texts of other fields.
+// The parser knows `state:` and `kind:` only with the values of payments and events. So for accounts these two fields are renamed to
+// two that take any text, and their values are checked here.
+constexpr FilterField account_state_field = FilterField::reason, account_kind_field = FilterField::file;
+
+template <class Choice>
+bool begins_a_choice(const FilterValue& value, int last) {
+    for (int choice = 0; choice <= last; ++choice)
+        if (value.needle.begins(as_typed(events::word(static_cast<Choice>(choice))))) return true;
+    return false;
+}
+
+base::Result<> check_account_choices(const FilterNode& node) {
+    for (const auto& child : node.children)
+        if (auto known = check_account_choices(*child); !known) return known;
+    for (const FilterValue& value : node.values) {
+        if (node.field == account_state_field && !begins_a_choice<events::AccountState>(value, events::account_states))
+            return base::invalid_argument("the state of an account is open, no-payments-out, frozen, closing or closed");
+        if (node.field == account_kind_field && !begins_a_choice<events::AccountKind>(value, events::account_kinds))
+            return base::invalid_argument("the kind of an account is current, wallet, loan, own, outside, settlement or mirror");
+    }
+    return base::Ok{};
+}
+
 std::string with_texts_for_choices(std::string plain, const std::vector<FilterToken>& tokens) {
     for (auto token = tokens.rbegin(); token != tokens.rend(); ++token) {
         if (!token->field || (token->field->field != FilterField::state && token->field->field != FilterField::kind)) continue;
@@ -68,9 +91,9 @@ bool row_has(const FilterNode& term, const FilterValue& value, const ListedRow& 
             return fits(row.party);
         case FilterField::type:
             return fits(row.type);
-        case FilterField::reason:  // typed as state:, and a beginning will do
+        case account_state_field:  // a beginning will do
             return value.needle.begins(row.state);
-        case FilterField::file:  // typed as kind:
+        case account_kind_field:
             return value.needle.begins(row.type);
         case FilterField::follows:
             return std::any_of(row.follows.begin(), row.follows.end(), fits);
@@ -91,6 +114,12 @@ bool row_has(const FilterNode& term, const FilterValue& value, const ListedRow& 
 
 }  // namespace
 
+std::string as_typed(std::string_view word) {
+    std::string typed(word);
+    std::replace(typed.begin(), typed.end(), ' ', '-');
+    return typed;
+}
+
 base::Result<RowFilter> RowFilter::parse(std::string_view text, RowsOf rows) {
     const RowFields fields = row_fields(rows);
     // Before the parser speaks: it would offer the fields and the values of payments.
@@ -102,6 +131,8 @@ base::Result<RowFilter> RowFilter::parse(std::string_view text, RowsOf rows) {
     auto filter = Filter::parse(rows == RowsOf::accounts ? with_texts_for_choices(plain, tokens) : std::string(text));
     if (!filter) return filter.error();
     if (!filter->empty() && !rows_can_answer(*filter->root())) return base::invalid_argument(fields.refusal);
+    if (!filter->empty())
+        if (auto known = check_account_choices(*filter->root()); !known) return known.error();
     RowFilter parsed;
     parsed.m_filter = std::move(*filter);
     return parsed;

@@ -28,6 +28,8 @@ struct ListedRow {
     bool open = false, stuck = false;
 };
 
+std::string as_typed(std::string_view word);  // "no payments out" is typed no-payments-out
+
 class RowFilter {
   public:
     static base::Result<RowFilter> parse(std::string_view text, RowsOf rows);

@@ -9006,6 +9006,16 @@
         <source>types are filtered by words and by type, follows and account</source>
         <translation>类型可按文字以及 type、follows 和 account 筛选</translation>
     </message>
+    <message>
+        <location filename="../../backend/view/row_filter.cpp"/>
+        <source>the state of an account is open, no-payments-out, frozen, closing or closed</source>
+        <translation>账户的 state 只能是 open、no-payments-out、frozen、closing 或 closed</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/row_filter.cpp"/>
+        <source>the kind of an account is current, wallet, loan, own, outside, settlement or mirror</source>
+        <translation>账户的 kind 只能是 current、wallet、loan、own、outside、settlement 或 mirror</translation>
+    </message>
 </context>
 <context>
     <name>advice</name>

@@ -44,7 +44,8 @@ class AccountWordsTest : public QObject {
         for (const char* typed : {"node:A", "not state:open", "a state:open", "amount>1250", "held>5", "node:B state:frozen",
                                   "party:atelier*", "not currency:EUR"})
             QVERIFY2(!view::AccountWords(typed).fit(row) && view::AccountWords(typed).problem().empty(), typed);
-        for (const char* typed : {"is:stuck", "node:B vote:no", "amount>", "(node:B"})
+        for (const char* typed :
+             {"is:stuck", "node:B vote:no", "amount>", "(node:B", "state:frozn", "-state:open,frozn", "node:B or kind:walet"})
             QVERIFY2(!view::AccountWords(typed).problem().empty(), typed);
     }
 
