@@ -30,12 +30,19 @@ struct BenchOptions {
 // The one subscriber that a console would be.
 class Counter : public client::EventSink {
   public:
-    void events(std::vector<events::Event>&& batch) override { m_events += batch.size(); }
+    struct Heard {
+        std::uint64_t events = 0, gaps = 0;
+    };
+    void events(std::vector<events::Event>&& batch) override {
+        m_events += batch.size();
+        // A gap in one payment's trace comes of sampling. The others say that the hub or this subscriber fell behind.
+        for (const auto& event : batch) m_gaps += event.kind == events::EventKind::gap && event.xid.empty() ? 1 : 0;
+    }
     void connection(const std::string&) override {}
-    std::uint64_t count() const { return m_events; }
+    Heard since(const Heard& before) const { return {m_events - before.events, m_gaps - before.gaps}; }
 
   private:
-    std::atomic<std::uint64_t> m_events{0};
+    std::atomic<std::uint64_t> m_events{0}, m_gaps{0};
 };
 
 struct Counts {
@@ -107,7 +114,7 @@ std::string check_sums(client::OperatorClient& client, const workload::BenchTran
                : fmt::format("the accounts hold {} too {}", money(std::abs(difference), eur), difference > 0 ? "much" : "little");
 }
 
-void report(Context& context, const BenchOptions& options, LoadResult& load, const Counts& counts, std::uint64_t events_seen,
+void report(Context& context, const BenchOptions& options, LoadResult& load, const Counts& counts, const Counter::Heard& heard,
             const std::string& sums, const Machine& here) {
     const Percentiles decided = percentiles(load.decided_us), applied = percentiles(load.applied_us);
     const double per_second = static_cast<double>(load.committed_in_time) / load.seconds;
@@ -146,7 +153,8 @@ void report(Context& context, const BenchOptions& options, LoadResult& load, con
                {"equal", fault_free && expected ? Json(equal) : Json()}}},
              {"sums_agree", sums.empty()},
              {"problem", sums.empty() ? load.problem : sums},
-             {"events_seen", events_seen},
+             {"events_seen", heard.events},
+             {"gaps_seen", heard.gaps},
              {"conditions",
               {{"cores", here.cores}, {"processor", here.processor}, {"file_system", here.file_system}, {"subscribers", 1}}}});
     }
@@ -166,12 +174,13 @@ void report(Context& context, const BenchOptions& options, LoadResult& load, con
     costs.row({"messages", count_text(counts.messages), fmt::format("{:.3f}", each(counts.messages)), expected ? std::to_string(expected->messages) : "-"});
     costs.row({"syncs (grouped)", count_text(counts.syncs), fmt::format("{:.3f}", each(counts.syncs)), ""});
     costs.print();
-    say("{}; {}; {} events seen by the subscriber\n",
+    say("{}; {}; {} events seen by the subscriber{}\n",
                !fault_free ? "some did not commit: the oracle counts only fault-free commits"
                : !expected ? "no oracle: a group writes and tells the decisions of many payments at once"
                : equal     ? "counts equal the oracle"
                            : "COUNTS DIFFER FROM THE ORACLE",
-               sums.empty() ? "sums agree" : "SUMS DIFFER: " + sums, count_text(events_seen));
+               sums.empty() ? "sums agree" : "SUMS DIFFER: " + sums, count_text(heard.events),
+               heard.gaps == 0 ? "" : ", who FELL BEHIND and missed others");
     if (!load.problem.empty()) context.message(load.problem);
 }
 
@@ -203,12 +212,12 @@ void bench_commit(Context& context, const BenchOptions& options) {
     }
     const auto before = settled_counts(client);
     if (!before) return context.fail(before.error());
-    const std::uint64_t events_before = counter.count();
+    const Counter::Heard heard_before = counter.since({});
     LoadResult load = loop.run(options.seconds);
     const auto after = settled_counts(client);
     if (!after) return context.fail(after.error());
     const std::string sums = check_sums(client, accounts, participants);
-    report(context, options, load, *after - *before, counter.count() - events_before, sums, here);
+    report(context, options, load, *after - *before, counter.since(heard_before), sums, here);
 }
 
 }  // namespace

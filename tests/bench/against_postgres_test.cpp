@@ -2,7 +2,7 @@
 // ctest: label=bench timeout=900 serial
 // Committed payments over three participants, beside three PostgreSQL servers that commit the same payment in two phases: by turns, in the
 // same minutes, on the same disk, so that the ratio holds where a figure alone would not. README.md beside this has the figures. It prints
-// them, and fails only where money or counts are wrong.
+// them, and fails only where money or counts are wrong, or the subscriber has missed events.
 #include <fmt/format.h>
 
 #include "bench/postgres_servers.h"
@@ -19,8 +19,10 @@ constexpr int accounts = 100'000;
 TransferLoad indoubt_transfers(const Daemon& user, int clients, double seconds, QByteArray& problem) {
     const Answer answer = user.json({"bench", "commit", "--clients", QString::number(clients), "--seconds", QString::number(seconds), "--accounts",
                                      QString::number(accounts), "--participants", "3", "--trace", "sampled"});
-    if (answer.code != 0) problem = answer.text();
     const auto found = answer.json();
+    // A figure counts only if nothing was given up for it.
+    const bool whole = found.value("oracle").toObject().value("equal").toBool() && found.value("gaps_seen").toInteger(-1) == 0;
+    if (answer.code != 0 || !whole) problem = answer.text();
     const auto us = [&](const char* which, const char* percentile) { return found.value(which).toObject().value(percentile).toInteger(); };
     return {found.value("committed_per_s").toDouble(), us("decided", "p50_us"), us("applied", "p50_us"), us("applied", "p99_us"), {}};
 }

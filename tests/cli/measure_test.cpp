@@ -88,6 +88,8 @@ class MeasureTest : public QObject {
         const qint64 committed = json.value("committed").toInteger();
         QVERIFY(committed > 10);
         QVERIFY(json.value("sums_agree").toBool());
+        QVERIFY(json.value("events_seen").toInteger() > 0);
+        QCOMPARE(json.value("gaps_seen").toInteger(-1), 0);
         if (json.value("aborted").toInteger() == 0) {
             QCOMPARE(json.value("forced_writes").toInteger(), committed * (2 * participants + 1));
             QCOMPARE(json.value("messages").toInteger(), committed * 4 * participants);
