@@ -18,7 +18,8 @@
 //   - That argument fails where a message of the node to itself waits behind the record, for an input could overtake it. So if that
 //     message changes a machine, the node is handed every input that changes a machine, too. The other inputs are left out without an
 //     argument; the result names that as an assumption.
-// The tests compare all evidence and its outcomes with those of the exact search, with and without patience.
+// The tests compare all evidence and its outcomes with those of the exact search, with and without patience, where that search ends. For
+// quorum 3PC and E3PC it ends with one participant, or with two and no election; nothing checks the assumption beyond that.
 #pragma once
 #include <map>
 #include <memory>
