@@ -340,6 +340,30 @@ class HubTest : public QObject {
         QCOMPARE(view.account(NodeId::of("B"), "B-1")->posted_minor, 100);
     }
 
+    void a_reader_sees_all_or_nothing_of_what_is_told_late() {
+        std::atomic<std::int64_t> now{1'000'000};
+        operators::Hub hub([&] { return ++now; });
+        auto& source = hub.add_source();
+        hub.start();
+        source.push({event_at("A", 1, 999'000)});
+        while (!hub.catch_up()) {
+        }
+        constexpr std::uint64_t at_once = 100;  // so many that the hub lets others pass between new events
+        for (std::uint64_t first = 1; first < 30 * at_once; first += at_once) {
+            std::vector<Event> late;
+            for (std::uint64_t number = first; number < first + at_once; ++number)
+                for (Event& event : payment(number, static_cast<std::int64_t>(100 * number), false)) late.push_back(std::move(event));
+            source.push(std::move(late));
+            for (bool last_is_there = false; !last_is_there;) {
+                const bool first_is_there = hub.with_view([&](const view::View& view) {
+                    last_is_there = view.find({NodeId::of("T"), 1, first + at_once - 1}) != nullptr;
+                    return view.find({NodeId::of("T"), 1, first}) != nullptr;
+                });
+                QCOMPARE(first_is_there, last_is_there);
+            }
+        }
+    }
+
     void stop_folds_what_is_left_and_ends_the_readers() {
         Clock clock;
         operators::Hub hub(clock.reader());

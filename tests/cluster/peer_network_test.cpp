@@ -9,6 +9,7 @@
 
 #include <QTemporaryDir>
 #include <atomic>
+#include <thread>
 
 #include "support/test_main.h"
 
@@ -96,6 +97,33 @@ class PeerNetworkTest : public QObject {
         QVERIFY(!(*a)->stop(20));  // and again, as long as it is so
         slow.go_on = true;
         QVERIFY((*a)->stop(2000));
+    }
+
+    // The sender starts its write without the link's lock, and the link may break just then. Its call must end all the same, and only once.
+    void a_link_that_breaks_under_a_write_is_dialled_again() {
+        QTemporaryDir directory;
+        Ear at_a;
+        auto a = transport::PeerNetwork::start(settings(directory, "A"), at_a);
+        QVERIFY(a.ok());
+        (*a)->connect(NodeId::of("B"), settings(directory, "B").listen, true);
+        {
+            const std::jthread node([&](const std::stop_token& stop) {
+                while (!stop.stop_requested()) {
+                    (*a)->send(message("A", "B"));
+                    (*a)->flush();
+                    std::this_thread::sleep_for(std::chrono::microseconds(20));
+                }
+            });
+            for (int round = 0; round < 60; ++round) {
+                Ear at_b;
+                auto b = transport::PeerNetwork::start(settings(directory, "B"), at_b);
+                QVERIFY(b.ok());
+                for (const QDeadlineTimer deadline(20'000); at_b.messages < 20 && !deadline.hasExpired(); QThread::msleep(2)) (*a)->hurry(NodeId::of("B"));
+                QVERIFY(at_b.messages >= 20);
+                QVERIFY((*b)->stop(20'000));
+            }
+        }
+        QVERIFY((*a)->stop(20'000));
     }
 
     // A link whose last owner is a callback of gRPC's takes down its channel, and with it the completion queue, under that very

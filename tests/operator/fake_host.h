@@ -37,6 +37,7 @@ class FakeHost : public operators::Host {
         std::lock_guard lock(m_reading);
         m_while_reading = std::move(run);
     }
+    std::function<void(operators::ProgressCallback)> on_payment;  // set before the first one comes
     std::function<void()> while_searching;      // the same in search_past()
     std::atomic<const std::function<void()>*> while_listing{nullptr};  // in nodes(), on whatever thread
     std::map<base::Xid, std::vector<events::Event>> past;  // payments that its logs know
@@ -111,8 +112,9 @@ class FakeHost : public operators::Host {
     operators::Hub& hub() override { return m_hub; }
     std::int64_t now_ns() const override { return m_now; }
 
-    Result<> submit(events::PaymentPtr, std::optional<events::ProtocolChoice>, operators::ProgressCallback) override {
-        ++payments;  // taken, and never decided
+    Result<> submit(events::PaymentPtr, std::optional<events::ProtocolChoice>, operators::ProgressCallback progress) override {
+        ++payments;
+        if (on_payment) on_payment(std::move(progress));  // else it is taken, and never decided
         return base::Ok{};
     }
     Result<> remark(NodeId, const base::Xid&, std::shared_ptr<const events::OperatorNote> note, operators::AnswerCallback answer) override {

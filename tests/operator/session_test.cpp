@@ -3,9 +3,13 @@
 #include <grpc/grpc.h>
 #include <grpcpp/create_channel.h>
 
+#include <deque>
+#include <thread>
+
 #include "indoubt/v1/operator_service.grpc.pb.h"
 #include "operator/fake_service.h"
 #include "support/test_main.h"
+#include "wire/codec.h"
 
 using namespace indoubt;
 using client::SubmitReply;
@@ -71,6 +75,52 @@ class SessionTest : public QObject {
         QVERIFY2(status.ok(), status.error_message().c_str());
         QCOMPARE(answers, count);
         QVERIFY2(largest > (1u << 19) && largest < (2u << 20), qPrintable(QString::number(largest)));  // there was a pile
+    }
+
+    // A node's thread starts the write of its answers, and gRPC's thread deletes a stream that has ended: never the one under the other.
+    void a_caller_may_hang_up_while_a_node_answers() {
+        std::mutex mutex;
+        std::deque<operators::ProgressCallback> waiting;
+        tests::FakeService service;
+        service.host.on_payment = [&](operators::ProgressCallback progress) {
+            std::lock_guard lock(mutex);
+            waiting.push_back(std::move(progress));
+        };
+        std::jthread node([&](const std::stop_token& stop) {
+            while (!stop.stop_requested()) {
+                std::unique_lock lock(mutex);
+                operators::ProgressCallback answer;
+                if (!waiting.empty()) answer = std::move(waiting.front()), waiting.pop_front();
+                lock.unlock();
+                operators::Progress progress;
+                progress.stage = operators::Progress::Stage::applied;
+                if (answer) answer(progress);
+                std::this_thread::sleep_for(std::chrono::microseconds(20));
+            }
+        });
+        auto stub = v1::OperatorService::NewStub(grpc::CreateChannel(service.address, grpc::InsecureChannelCredentials()));
+        v1::PayRequest request;
+        for (std::uint64_t id = 1; id <= 20; ++id) {
+            auto& item = *request.add_items();
+            item.set_id(id);
+            std::string bytes;
+            wire::append_payment(bytes, payment("K" + std::to_string(id)));
+            QVERIFY(item.mutable_payment()->ParseFromString(bytes));
+        }
+        for (int round = 0; round <= 300; ++round) {
+            grpc::ClientContext context;
+            context.AddMetadata("authorization", "Bearer " + std::string(64, 'a'));
+            auto stream = stub->Pay(&context);
+            v1::PayReply reply;
+            QVERIFY(stream->Write(request) && stream->Read(&reply));
+            QCOMPARE(reply.results(0).error(), std::string());
+            if (round < 300) context.TryCancel();
+            else QVERIFY(stream->WritesDone());
+            int answers = reply.results_size();
+            while (stream->Read(&reply)) answers += reply.results_size();
+            const bool ended_well = stream->Finish().ok();
+            QVERIFY(round < 300 ? answers <= 20 : ended_well && answers == 20);  // the last caller stays, and is served as ever
+        }
     }
 
     void a_session_that_goes_while_its_stream_breaks_tells_everyone_first() {
