@@ -16,6 +16,7 @@ constexpr std::int64_t late_most_ns = 10'000'000'000, fresh_ns = 2'000'000'000; 
 }  // namespace
 
 std::int64_t Feed::runningHlc() const {
+    if (m_endsAfterNs > 0) return m_lastHlc + m_endsAfterNs;
     if (m_attached && m_told.known()) return m_reading ? m_told.now(steadyNs()) : m_told.hlc(steadyNs());
     const std::int64_t wall = m_wallNs(), since = m_lastHlc ? m_lastHlc + (steadyNs() - m_lastHlcAtNs) : 0;
     // Simulated and recorded time is far from ours: follow the events alone. A cluster lives now, however long it has been idle.

@@ -38,8 +38,9 @@ ReplayWindow::ReplayWindow(const feed::Context& around, const QString& words, st
     lines->addWidget(m_pane, 1);
     auto* leave = new QShortcut(Qt::Key_Escape, this);
     connect(leave, &QShortcut::activated, this, &QWidget::close);
-    // What has ended does not age: once all of it is there the clock stands.
+    // What has ended does not age. Its clock stands so long after the last event that a message which has not arrived shows as lost.
     auto* feed = &m_inside->feed;
+    feed->endAfterLastEvent(2'000'000'000);
     connect(feed, &feed::Feed::advanced, this, [feed, all = static_cast<quint64>(trace.size())] {
         if (feed->isLive() && feed->shownEvents() >= all) feed->pause();
     }, Qt::QueuedConnection);

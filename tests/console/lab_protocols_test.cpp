@@ -295,6 +295,9 @@ class LabProtocolsTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(window->pane()->panel()->canvas()->scene().messages.size() >= 5, 5000);
         QTRY_VERIFY_WITH_TIMEOUT(!window->feed().isLive(), 5000);  // what has ended does not age
         QCOMPARE(window->feed().shownEvents(), window->feed().totalEvents());
+        const std::int64_t end = window->feed().nowHlc();
+        QTest::qWait(20);
+        QCOMPARE(window->feed().liveHlc(), end);  // nor while somebody replays it
         QCOMPARE(window->pane()->panel()->canvas()->scene().lanes.size(), std::size_t{3});
         QCOMPARE(m_fed.selection().xid(), shared);  // what is selected in the console stays
         QVERIFY(window->close());
