@@ -5,6 +5,8 @@
 #include "widgets/fwd.h"
 #include "widgets/segmented_control.h"
 
+class QPushButton;
+
 namespace indoubt::console::money {
 
 class AccountsModel;
@@ -18,6 +20,7 @@ class WhoseAccounts : public widgets::SegmentedControl {
     void count();
     AccountsModel* m_accounts;
     widgets::EmptyState* m_elsewhere;
+    QPushButton* m_other;
 };
 
 }  // namespace indoubt::console::money

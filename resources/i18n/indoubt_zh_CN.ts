@@ -9238,6 +9238,10 @@ The history goes back to %1.</source>
         <source>Found among the banks&apos; own accounts: %1.</source>
         <translation>在银行自有账户中找到 %1 个。</translation>
     </message>
+    <message>
+        <source>No account matches.</source>
+        <translation>没有匹配的账户。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::pay::FilePage</name>

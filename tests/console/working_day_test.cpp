@@ -3,6 +3,7 @@
 // A payments clerk and a treasurer whose bank runs short, each through the real window.
 #include <QCheckBox>
 #include <QDialog>
+#include <QPushButton>
 #include <QScrollBar>
 
 #include "client/settlement_calls.h"
@@ -151,6 +152,11 @@ class WorkingDayTest : public QObject {
         QTRY_VERIFY2(m_console->rows("accountsTable").value(0).contains("A/clearing"),
                      qPrintable(m_console->rows("accountsTable").join(u'\n')));
         QCOMPARE(whose->label(0), QString("Customers 0"));
+
+        m_console->context().navigator->openFiltered("money", "state:closed");
+        const auto* other = whose->window()->findChild<QPushButton*>("accounts.elsewhere");
+        QTRY_VERIFY(other->parentWidget()->isVisible() && !other->isVisible());
+        QCOMPARE(other->parentWidget()->accessibleName(), QString("No account matches."));
     }
 
     void a_payment_between_banks_names_its_customers_accounts() {
