@@ -51,6 +51,8 @@ void print(const simulation::explore::AdvisorReport& advisor) {
     say("advisor: {} of what may be known, over {} in {:.1f} s:", counted(advisor.evidence_classes, "way"), counted(advisor.states, "state"), advisor.seconds);
     for (std::size_t i = 0; i < advisor.verdicts.size(); ++i) say("{} {} {}", i == 0 ? "" : ",", count_text(advisor.verdicts[i]), commit::word(static_cast<commit::Verdict>(i)));
     say("\n  {} unsound, {} incomplete\n", count_text(advisor.unsound), count_text(advisor.incomplete));
+    if (advisor.unsound == 0) say("  so what the advisor calls safe is safe in each of these states{}\n", advisor.incomplete == 0 ? ", and it calls nothing undetermined that is determined" : "");
+    if (!advisor.assumptions.empty()) say("  this is a search of its own, which allows more overtaking than the one above\n");
     for (const auto& line : advisor.assumptions) say("  assumed: {}\n", line);
     for (const auto& flaw : advisor.flaws) {
         say("  {} ({}): {}\n    the advice is \"{}\", but {}\n", flaw.unsound ? "UNSOUND" : "incomplete", count_text(flaw.classes), flaw.evidence, flaw.verdict, flaw.says);
@@ -187,7 +189,9 @@ void add_explore_command(CLI::App& app, Context& context) {
     command->add_option("--mutant", setup.protocol.name, "a counter-example by its name, in place of --protocol")->type_name("M");
     command->add_option("--advisor-states", options->explore.advisor_states_max, "check the advisor too, over at most so many states (2000000 with several managers); 0: do not")->type_name("N")->capture_default_str();
     command->add_option("--max-memory-gib", options->memory_gib, "stop there and say so")->type_name("G")->capture_default_str();
-    command->footer("Exit code 1: a violation was found, or advice that is not safe; the way there is printed, and whether it is a shortest one.");
+    command->footer("Exit code 1: a violation was found, or advice that is not safe; the way there is printed, and whether it is a shortest one.\n"
+                    "Advice is unsound if it calls safe what is not, and incomplete if it calls undetermined what can end in one way only.\n"
+                    "A counter-example brings the participants, faults, crashes and restarts that it needs, unless you give them.");
     // A counter-example fails where it has room to: what nobody has chosen is chosen so.
     command->callback([&context, options, command] {
         auto& asked = options->explore.setup;

@@ -319,7 +319,8 @@ void ExplorePage::showResult(const base::Result<Exploration>& answer, bool cance
         if (const QString rule = feed::invariantRule(m_found.violations.front().invariant); !rule.isEmpty()) remarks << tr("What should hold: %1.").arg(rule);
     if (m_found.likely_states > 0) remarks << tr("Found among %1 states along likely ways. A shorter way may exist.").arg(feed::countText(m_found.likely_states));
     for (const auto& line : m_found.assumptions) remarks << tr("Assumed: %1").arg(feed::said(line));
-    for (const auto& line : m_found.reductions) remarks << tr("Reduced: %1").arg(feed::said(line));
+    if (m_found.violations.empty())  // the way to one is always told state by state
+        for (const auto& line : m_found.reductions) remarks << tr("Reduced: %1").arg(feed::said(line));
     if (!m_found.classified && m_classify->isChecked() && m_found.violations.empty()) remarks << tr("Who is blocked can be said only once all states are seen.");
     else if (m_found.classified) remarks << feed::counted(m_found.blocked_states, tr("1 state in which somebody is blocked."), tr("%1 states in which somebody is blocked."));
     if (m_found.beyond_states > 0) remarks << tr("%1 more in which somebody's decision takes a ballot above the largest that is begun; whether it comes was not searched.").arg(feed::countText(m_found.beyond_states));

@@ -5367,11 +5367,6 @@
     </message>
     <message>
         <location filename="../../backend/commit/two_phase/two_phase.cpp"/>
-        <source>Explore finds the shortest way there. Never used for payments.</source>
-        <translation>“探索”会找出通往那里的最短路径。绝不用于支付。</translation>
-    </message>
-    <message>
-        <location filename="../../backend/commit/two_phase/two_phase.cpp"/>
         <source>Presumed abort: an abort needs no forced record and no acknowledgement. Whoever asks about a payment of which the coordinator knows nothing is told ABORT; a commit is therefore kept until every updater has acknowledged it.</source>
         <translation>推定中止：中止无需强制写盘，也无需确认。询问一笔协调者一无所知的支付，得到的答复是 ABORT；因此提交会一直保留到每个更新方都已确认。</translation>
     </message>
@@ -6838,6 +6833,11 @@
         <source>asked to refuse by %L1</source>
         <translation>应 %L1 的要求拒绝</translation>
     </message>
+    <message>
+        <location filename="../../backend/commit/two_phase/two_phase.cpp"/>
+        <source>Explore finds a way there. Never used for payments.</source>
+        <translation>“探索”会找出一条通往那里的路径。绝不用于支付。</translation>
+    </message>
 </context>
 <context>
     <name>ledger</name>
@@ -8139,6 +8139,11 @@
         <location filename="../../backend/simulation/explore/search.cpp"/>
         <source>a violation was found along a likely way</source>
         <translation>沿一条可能的路径发现了违反项</translation>
+    </message>
+    <message>
+        <location filename="../../backend/simulation/explore/way.cpp"/>
+        <source>%1: its %2 timer runs out again</source>
+        <translation>%1：其 %2 定时器再次到期</translation>
     </message>
 </context>
 <context>

@@ -39,7 +39,7 @@ class ExploreTest : public QObject {
         int classes = 0;
         for (const auto& count : advisor["verdicts"].toObject()) classes += count.toInt();
         QCOMPARE(classes, advisor["evidence_classes"].toInt());
-        QVERIFY(m_nobody.ctl({"explore", "--participants", "1"}).out.contains("0 unsound, 0 incomplete"));
+        QVERIFY(m_nobody.ctl({"explore", "--participants", "1"}).out.contains("0 unsound, 0 incomplete\n  so what the advisor calls safe is safe"));
 
         const Answer bounded = m_nobody.json({"explore", "--protocol", "2pc-pa", "--crashes", "1", "--advisor-states", "1000"});
         QVERIFY2(bounded.code == 0, bounded.text());

@@ -55,7 +55,7 @@ Explained explained_presumed_commit() {
 
 Explained refuted(Explained base, std::string_view change, std::string_view breaks) {
     base.rules.push_back(change);
-    base.breaks = {breaks, "Explore finds the shortest way there. Never used for payments."};
+    base.breaks = {breaks, "Explore finds a way there. Never used for payments."};
     return base;
 }
 

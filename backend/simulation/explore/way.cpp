@@ -126,7 +126,11 @@ std::vector<std::string> way_words(ClusterModel& model, const std::vector<std::u
         const LocalState& local = model.local_state(state[2 + action.node]);
         const std::string name = model.node(action.node).name();
         std::string text = model.describe(packed);
-        if (action.move == Move::timer && action.with < local.armed.size()) text = name + ": its " + std::string(commit::word(local.armed[action.with].kind)) + " timer runs out";
+        if (action.move == Move::timer && action.with < local.armed.size()) {
+            const std::string kind(commit::word(local.armed[action.with].kind));
+            text = name + ": its " + kind + " timer runs out";
+            if (!words.empty() && words.back() == text) text = name + ": its " + kind + " timer runs out again";
+        }
         if (action.move == Move::deliver && !delivered.insert(action.with).second) text += " again";
         if (action.move == Move::sync) {
             std::string records;
