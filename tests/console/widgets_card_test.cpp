@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A cause's card has as many buttons as there are safe steps, in a pane of one width.
+#include <QLayout>
 #include <QPushButton>
 
 #include "console/pictures.h"
