@@ -150,6 +150,7 @@ class Driver {
     std::size_t m_lists_under_way = 0;                                      // of idempotency keys, to the index
     std::deque<events::RecordPtr> m_due;                                    // parked payments that are to be submitted now
     events::Day m_day = 0;                                                  // as the core was told; 0: not yet
+    events::Day m_day_named = 0;                                            // in the trace
     std::int64_t m_day_until_ns = 0;
     bool m_crashed = false, m_announced = false;
     std::vector<events::Event> m_early;                                     // made before the incarnation record was durable

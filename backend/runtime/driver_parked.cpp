@@ -11,14 +11,17 @@ using events::EventKind;
 bool Driver::tell_day() {
     const events::Day today = m_ports.clock.today();
     m_day_until_ns = m_ports.clock.today_until_ns();
-    if (today == std::exchange(m_day, today)) return true;
-    if (m_core.parked().waiting() == 0) return step(DayBegan{today}, {});
+    const bool began = today != std::exchange(m_day, today);
+    // The trace names the day only where a payment waits. A group may agree to one after its day has begun: the day is named then.
+    if (m_core.parked().waiting() == 0 || today == m_day_named) return !began || step(DayBegan{today}, {});
+    m_day_named = today;
     auto note = std::make_shared<events::Note>();
     note->text = "it is " + events::date_text(today);
     note->count = static_cast<std::uint64_t>(today);
     Event event = make(EventKind::note, {}, {});
     event.payload = std::shared_ptr<const events::Note>(std::move(note));
-    return step(DayBegan{today}, record_event(std::move(event)));
+    const events::EventRef named = record_event(std::move(event));
+    return !began || step(DayBegan{today}, named);
 }
 
 bool Driver::begin_due() {

@@ -40,6 +40,14 @@ class DeterminismTest : public QObject {
             QVERIFY2(report.good(), report.failure().c_str());
         }
     }
+    // The group agreed to a dated payment after midnight. Its leader knew the day but had not named it, so the payment seemed to begin early.
+    void a_payment_that_is_parked_on_its_own_day_does_not_seem_early() {
+        SeedOptions options;
+        options.protocol = "raft-2pc";
+        const SeedReport report = run_seed(2'003'549, options);
+        QVERIFY2(report.good(), report.failure().c_str());
+        QVERIFY(report.coverage.checks.at("Parked payments") > 0);
+    }
     // A waiting check leg was asked by a peer and "refused": in an earlier life it might have voted READ-ONLY, and the others
     // would then have rolled back a committed payment.
     void a_reader_that_has_not_voted_may_not_refuse() {
