@@ -22,6 +22,20 @@ events::Payment payment(const std::string& key) {
     return *events.front().record()->payment;
 }
 
+void add_payment(v1::PayRequest& request, std::uint64_t id) {
+    auto& item = *request.add_items();
+    item.set_id(id);
+    std::string bytes;
+    wire::append_payment(bytes, payment("K" + std::to_string(id)));
+    QVERIFY(item.mutable_payment()->ParseFromString(bytes));
+}
+
+operators::Progress applied() {
+    operators::Progress progress;
+    progress.stage = operators::Progress::Stage::applied;
+    return progress;
+}
+
 }  // namespace
 
 class SessionTest : public QObject {
@@ -49,7 +63,9 @@ class SessionTest : public QObject {
     // Answers that a caller does not fetch pile up, and go out in messages that he can receive.
     void a_caller_who_reads_late_gets_every_answer() {
         tests::FakeService service;
+        service.host.on_payment = [](const operators::ProgressCallback& answer) { answer(applied()); };
         grpc::ChannelArguments arguments;
+        arguments.SetInt(GRPC_ARG_HTTP2_BDP_PROBE, 0);  // else gRPC may widen its window, and hold the pile on this side
         auto stub = v1::OperatorService::NewStub(grpc::CreateCustomChannel(service.address, grpc::InsecureChannelCredentials(), arguments));
         grpc::ClientContext context;
         context.AddMetadata("authorization", "Bearer " + std::string(64, 'a'));
@@ -62,8 +78,9 @@ class SessionTest : public QObject {
             QVERIFY(stream->Write(request));
             request.clear_items();
         }
-        QVERIFY(stream->WritesDone());
-        QTest::qWait(200);
+        add_payment(request, count + 1);
+        QVERIFY(stream->Write(request) && stream->WritesDone());
+        QTRY_COMPARE_WITH_TIMEOUT(service.host.payments.load(), 1, 60'000);  // so all before it are answered
         std::uint64_t answers = 0;
         std::size_t largest = 0;
         v1::PayReply reply;
@@ -73,7 +90,7 @@ class SessionTest : public QObject {
         }
         const auto status = stream->Finish();
         QVERIFY2(status.ok(), status.error_message().c_str());
-        QCOMPARE(answers, count);
+        QCOMPARE(answers, count + 1);
         QVERIFY2(largest > (1u << 19) && largest < (2u << 20), qPrintable(QString::number(largest)));  // there was a pile
     }
 
@@ -92,21 +109,13 @@ class SessionTest : public QObject {
                 operators::ProgressCallback answer;
                 if (!waiting.empty()) answer = std::move(waiting.front()), waiting.pop_front();
                 lock.unlock();
-                operators::Progress progress;
-                progress.stage = operators::Progress::Stage::applied;
-                if (answer) answer(progress);
+                if (answer) answer(applied());
                 std::this_thread::sleep_for(std::chrono::microseconds(20));
             }
         });
         auto stub = v1::OperatorService::NewStub(grpc::CreateChannel(service.address, grpc::InsecureChannelCredentials()));
         v1::PayRequest request;
-        for (std::uint64_t id = 1; id <= 20; ++id) {
-            auto& item = *request.add_items();
-            item.set_id(id);
-            std::string bytes;
-            wire::append_payment(bytes, payment("K" + std::to_string(id)));
-            QVERIFY(item.mutable_payment()->ParseFromString(bytes));
-        }
+        for (std::uint64_t id = 1; id <= 20; ++id) add_payment(request, id);
         for (int round = 0; round <= 300; ++round) {
             grpc::ClientContext context;
             context.AddMetadata("authorization", "Bearer " + std::string(64, 'a'));
