@@ -48,6 +48,7 @@ CheckResult check_parked(const Trace& trace, const CheckContext& context) {
     Day last_day = 0;
     for (Index i = 0; i < trace.size(); ++i) {
         const Event& event = trace[i];
+        if (event.kind == EventKind::restart) today.erase(event.node);  // each life names its day anew, if something waits in it
         if (const auto day = day_told(event)) last_day = today[event.node] = *day;
         const events::Record* record = event.kind == EventKind::append ? event.record() : nullptr;
         if (record && record->kind == RecordKind::parked && record->parking) {

@@ -35,7 +35,7 @@ class DeterminismTest : public QObject {
         QVERIFY(text.contains("append PREPARED, forced"));
     }
     void seeds_that_once_broke_something_stay_good() {
-        for (const std::uint64_t seed : {69, 264, 1183, 1191, 1688, 2250, 2299, 3290, 3625, 4150, 5056, 6121, 33228, 37326, 40784, 48379}) {
+        for (const std::uint64_t seed : {69, 264, 1183, 1191, 1688, 2250, 2299, 3290, 3625, 4150, 5056, 6121, 33228, 37326, 40784, 48379, 1015978, 2164287}) {
             const SeedReport report = run_seed(seed);
             QVERIFY2(report.good(), report.failure().c_str());
         }
