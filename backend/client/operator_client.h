@@ -238,6 +238,10 @@ class OperatorClient {
     // the service, with UNAVAILABLE.
     virtual Result<TransactionList> page(const PageRequest& request, std::stop_token stop = {}) = 0;
     virtual Result<Xid> resolve_reference(const std::string& text) = 0;  // whole or short xid, or a reference that fits one payment
+    // The payments whose whole XID, short XID, idempotency key or reference is `text`, newest first. NOT_FOUND if there is none.
+    virtual Result<std::vector<Xid>> exact_matches(const std::string& /*text*/) {
+        return base::Error{base::ErrorCode::unimplemented, "this source cannot look up payments"};
+    }
     virtual Result<view::TransactionPtr> show(const Xid& xid, Coverages* coverage = nullptr) = 0;
     virtual Result<std::vector<events::Event>> timeline(const Xid& xid, Coverages* coverage = nullptr) = 0;
     // Records of one node from its durable log, by lsn; for `events --from` and history beyond memory. Fewer than `most`: that was all.

@@ -76,6 +76,7 @@ constexpr void visit_fields(V& v, In<V, Leg>& x) {
     v.name(3, "account", x.account);
     v.part(4, "amount", x.amount);
     v.name(5, "bank", x.bank);
+    v.flag(6, "exempt", x.exempt);
 }
 
 template <class V>
@@ -113,6 +114,7 @@ constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.name(12, "type", x.type);
     v.name(13, "follows", x.follows);
     v.name(14, "reason_code", x.reason_code);
+    v.fixed(15, "expires_at_ns", x.expires_at_ns);
 }
 
 template <class V>

@@ -120,12 +120,14 @@ std::uint64_t hash_value(const Payment& payment) {
         hasher.add(leg.node.packed()).add(static_cast<std::uint64_t>(leg.kind)).add(leg.account);
         hasher.add(static_cast<std::uint64_t>(leg.amount.minor)).add(leg.amount.currency.packed());
         if (!leg.bank.empty()) hasher.add(leg.bank);  // older payments have none, and keep their hash
+        if (leg.exempt) hasher.add("exempt");
     }
     if (!payment.execution_date.empty()) hasher.add(payment.execution_date);
     if (!payment.by.empty()) hasher.add("by").add(payment.by);
     if (!payment.type.empty()) hasher.add("type").add(payment.type);
     if (!payment.follows.empty()) hasher.add("follows").add(payment.follows);
     if (!payment.reason_code.empty()) hasher.add("reason_code").add(payment.reason_code);
+    if (payment.expires_at_ns != 0) hasher.add("expires").add(static_cast<std::uint64_t>(payment.expires_at_ns));
     for (const Leg& leg : payment.elsewhere) hasher.add(leg.node.packed()).add(leg.name()).add(static_cast<std::uint64_t>(leg.signed_minor()));
     return hasher.add(payment.legs.size()).add(static_cast<std::uint64_t>(payment.due_at_ns)).add(payment.remark).value();
 }

@@ -37,6 +37,9 @@ struct Leg {
     std::string account;  // IBAN or any other account id, as in the file
     Amount amount;        // positive; a check leg names the amount that is checked
     std::string bank = {};  // BIC, where the number does not identify the account alone
+    // Set by the service on a leg that gives money back (types/fill.cpp). An exempt debit is neither checked against nor counted in the
+    // account's payment limit and daily limit. An exempt credit is accepted above the maximum balance and by any account that is not closed.
+    bool exempt = false;
 
     std::int64_t signed_minor() const { return takes(kind) ? -amount.minor : gives(kind) ? amount.minor : 0; }
     std::string name() const { return account_name(account, bank); }
@@ -70,6 +73,7 @@ struct Payment {
     std::string follows = {};      // idempotency key of the payment that it continues
     std::string reason_code = {};  // ISO 20022: why money goes back
     std::string by = {};  // the person who made it by hand or handed in its file; empty: a program made it, or an older client
+    std::int64_t expires_at_ns = 0;  // of an authorisation: when the service releases what is left of it; 0: never
     friend bool operator==(const Payment&, const Payment&) = default;
 };
 using PaymentPtr = std::shared_ptr<const Payment>;
