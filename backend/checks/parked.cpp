@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // 20. A payment that waits for its day does not begin before it, is said to have been paid only if it was, and is not forgotten.
+// Lack of funds ends it only after its day; until then it may go on waiting.
+#include <algorithm>
 #include <map>
 
 #include "checks/checkers.h"
@@ -39,6 +41,13 @@ bool committed(const Trace& trace, const Xid& xid) {
     });
 }
 
+bool lacked_funds(const Trace& trace, const Story& attempt) {
+    return std::any_of(attempt.events.begin(), attempt.events.end(), [&](Index i) {
+        const events::Note* note = trace[i].kind == EventKind::answer ? trace[i].note() : nullptr;
+        return note && note->refusal == events::Refusal::insufficient_funds;
+    });
+}
+
 }  // namespace
 
 CheckResult check_parked(const Trace& trace, const CheckContext& context) {
@@ -59,6 +68,11 @@ CheckResult check_parked(const Trace& trace, const CheckContext& context) {
         if (record && record->kind == RecordKind::parked_over && record->parking) {
             Waiting& one = all[record->idempotency_key][record->low_water];
             if (one.over == never) one.over = i;
+            if (record->refusal == events::Refusal::insufficient_funds && one.parked != never && last_day != 0) {
+                finding.exercised();
+                if (last_day <= one.due)
+                    finding.broken(trace, i, record->idempotency_key + " is refused for lack of funds before its day has ended");
+            }
             if (record->parking->end != ParkedEnd::started) continue;
             finding.exercised();
             if (!committed(trace, record->parking->xid))
@@ -89,6 +103,7 @@ CheckResult check_parked(const Trace& trace, const CheckContext& context) {
             if (trace.gone().contains(one.parked)) continue;  // the disk had lied
             const Story* begun = trace.story(one.begun);
             if (begun && tied(trace, *begun)) continue;  // it began, and its protocol leaves it blocked
+            if (begun && one.due == last_day && lacked_funds(trace, *begun)) continue;
             finding.exercised();
             if (number == waitings.rbegin()->first)
                 finding.broken(trace, one.parked, key + " still waits at " + one.node.name() + ", though its day has come");

@@ -5,7 +5,6 @@
 
 #include "base/account_number.h"
 #include "events/likeness.h"
-#include "events/order_record.h"
 #include "ledger/wording.h"
 #include "operator/act_parts.h"
 #include "operator/client_legs.h"
@@ -140,17 +139,6 @@ Result<ledger::Verdict> foresee(const view::View& view, const events::Payment& p
     return ledger::Verdict{};
 }
 
-// The audit tells of a dated payment when it is taken, and not again when it begins (events/order_record.h). One that a person makes on its
-// very day is never taken to wait. So its record names no day: else the audit would not tell of it at all.
-static events::PaymentPtr made_today(Host& host, events::PaymentPtr payment) {
-    if (payment->execution_date.empty() || !events::made_by_hand(*payment)) return payment;
-    const auto kept = host.hub().with_view([&](const view::View& view) { return view.parked(payment->idempotency_key); });
-    if (kept && !kept->over) return payment;
-    auto undated = std::make_shared<events::Payment>(*payment);
-    undated->execution_date.clear();
-    return undated;
-}
-
 // Whoever names a day is told at once that there is no such account, and not on that day.
 Result<> AccountDesk::pass_on(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
     payment = m_cleared.with_positions(std::move(payment));
@@ -159,8 +147,7 @@ Result<> AccountDesk::pass_on(events::PaymentPtr payment, std::optional<events::
                                       std::to_string(payment->legs.size()) + ", and a payment has at most " +
                                       std::to_string(base::limits::legs_max));
     const auto day = events::day_of(payment->execution_date);
-    if (!day || *day <= m_host.today())
-        return m_host.submit(made_today(m_host, std::move(payment)), std::move(protocol), std::move(progress));
+    if (!day || *day <= m_host.today()) return m_host.submit(std::move(payment), std::move(protocol), std::move(progress));
     const auto foreseen = m_host.hub().with_view([&](const view::View& view) { return foresee(view, *payment); });
     if (!foreseen) return foreseen.error();
     if (foreseen->vote != events::Vote::no) return m_host.submit(std::move(payment), std::move(protocol), std::move(progress));

@@ -242,6 +242,9 @@ void Proofs::of_branch(const events::Event& event, std::vector<events::RecordPtr
     key.end = true;
     key.term = static_cast<std::uint64_t>(event.at_ns / 1'000'000'000);
     key.idempotency_key = digest_text(key_digest(prepared->payment->idempotency_key));
+    const base::Digest128 paid = prepared_digest(*prepared);
+    key.payment_high = paid.high;
+    key.payment_low = paid.low;
     m_keys.push_back(std::move(key));
     if (m_keys.size() == keys_of_a_record) tell_keys(found);
 }

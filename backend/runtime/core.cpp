@@ -6,6 +6,7 @@
 
 #include "base/check.h"
 #include "base/overloaded.h"
+#include "events/order_record.h"
 #include "runtime/account_change.h"
 #include "runtime/digest.h"
 #include "runtime/lost_branch.h"
@@ -38,13 +39,25 @@ void Core::step(const CoreInput& input, std::uint64_t token, Outputs& outputs) {
                    [&](const ExternalVote& vote) { on_vote(vote, token, outputs); },
                    [&](const DayBegan& began) { on_day(began.day, token, outputs); },
                    [&](const WithdrawParked& withdraw) { on_withdraw(withdraw, token, outputs); },
+                   [&](const AccountChanged& changed) {
+                       m_due.funds_changed({changed.node, changed.account}, m_host_ns);
+                       arm_due_timer(outputs);
+                   },
                },
                input);
 }
 
 void Core::on_timer(const TimerFired& timer, std::uint64_t token, Outputs& outputs) {
     const Key key{timer.xid, timer.coordinator};
-    if (timer.kind == TimerKind::parked) return try_parked_again(token, outputs);
+    if (timer.kind == TimerKind::parked && timer.coordinator) {
+        m_awaits_peers = false;
+        return try_parked_again(token, outputs);
+    }
+    if (timer.kind == TimerKind::parked) {  // arm_due_timer()
+        m_due_armed_ns = 0;
+        m_due.advance(m_host_ns);
+        return begin_parked(token, outputs);
+    }
     if (timer.kind != TimerKind::lock) return disarmed(key, timer.kind) ? void() : run(key, commit::Timeout{timer.kind}, token, outputs);
     std::vector<ledger::Granted> list;
     const ledger::Verdict verdict = m_books.give_up(timer.xid, m_config.lock_timeout_ms, list);
@@ -83,9 +96,9 @@ base::Result<> Core::accepts(const Submit& submit, const commit::Protocol*& prot
 // What became of this idempotency key. Answered: `answer` says it; under way: whoever asks is told with the others.
 Core::KeyState Core::look_up(const Submit& submit, const base::Digest128& digest, OutAnswer& answer) {
     const auto another = [&](const Xid& xid) {
-        answer.code = base::ErrorCode::invalid_argument;
-        answer.text = "idempotency_key: \"" + submit.payment->idempotency_key + "\" was used for another payment, " + xid.short_text() +
-                      "; nothing was paid now. Use a new key, or send the payment as it was";
+        base::Error used = key_used_by(submit.payment->idempotency_key, xid);
+        answer.code = used.code;
+        answer.text = std::move(used.message);
         return KeyState::answered;
     };
     auto known = m_keys.find(digest);
@@ -95,7 +108,7 @@ Core::KeyState Core::look_up(const Submit& submit, const base::Digest128& digest
     if (const auto open = m_open_keys.find(digest); open != m_open_keys.end()) {
         Instance& instance = m_instances.at(open->second);
         const auto paid = instance.payment ? payment_digest(*instance.payment) : known ? known->payment : base::Digest128{};
-        if (!is_payment(paid, *submit.payment)) return another(open->second.xid);
+        if (!is_payment(paid, *submit.payment, m_now_ns / 1'000'000'000)) return another(open->second.xid);
         instance.requests.push_back(submit.request);
         if (!instance.answered) return KeyState::under_way;
         answer = *instance.answered;
@@ -105,7 +118,7 @@ Core::KeyState Core::look_up(const Submit& submit, const base::Digest128& digest
     }
     if (!known) known = m_keys.find_oldest(submit.payment->idempotency_key);
     if (!known) return KeyState::unused;
-    if (!is_payment(known->payment, *submit.payment)) return another(known->xid);
+    if (!is_payment(known->payment, *submit.payment, known->ended_s)) return another(known->xid);
     answer.xid = known->xid;  // paid before: the first outcome
     answer.outcome = events::Outcome::commit;
     answer.duplicate = answer.applied = true;
@@ -136,7 +149,17 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     const KeyState state = look_up(submit, digest, answer);
     if (state == KeyState::answered) tell(std::move(answer));
     if (state != KeyState::unused || park(submit, digest, token, outputs)) return;
-    m_parked.set_step(digest, ParkedPayments::Step::begins);  // if it is one of those, and its day has come
+    events::PaymentPtr payment = submit.payment;
+    if (const auto* scheduled = m_parked.find(digest); scheduled && scheduled->waits()) {  // its day has come
+        m_parked.set_step(digest, ParkedPayments::Step::begins);
+        m_due.start(ParkedPayments::place(digest, *scheduled), *payment, m_host_ns);
+    } else if (!payment->execution_date.empty() && events::made_by_hand(*payment)) {
+        // The audit lists a dated payment when it is scheduled, not when it begins (events/order_record.h). This one was never scheduled,
+        // so it is recorded without its date.
+        auto undated = std::make_shared<events::Payment>(*payment);
+        undated->execution_date.clear();
+        payment = std::move(undated);
+    }
 
     const Xid xid{m_config.self, m_incarnation, m_next_counter++, m_config.shape->tag()};
     const Key key{xid, true};
@@ -146,15 +169,15 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     instance.requests.push_back(submit.request);
     instance.begun_by = submit.request;
     instance.key = digest;
-    instance.payment = submit.payment;
+    instance.payment = payment;
     m_open_keys.emplace(digest, key);
     m_open_counters.insert(xid.counter);
 
     commit::Begin begin;
-    begin.payment = submit.payment;
+    begin.payment = payment;
     if (protocol->make_group) begin.term = leadership().term;
-    begin.enrolled.reserve(submit.payment->legs.size());
-    for (const auto& leg : submit.payment->legs) {
+    begin.enrolled.reserve(payment->legs.size());
+    for (const auto& leg : payment->legs) {
         auto at = std::find_if(begin.enrolled.begin(), begin.enrolled.end(), [&](const auto& e) { return e.node == leg.node; });
         if (at == begin.enrolled.end()) {
             const auto peer = m_peers.find(leg.node);
@@ -164,10 +187,10 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
         at->updater = at->updater || leg.moves_money();
     }
     events::Note note;
-    note.payment = submit.payment;
+    note.payment = payment;
     note.protocol = choice;
     note.enrolled = begin.enrolled;
-    note.text = submit.payment->idempotency_key;
+    note.text = payment->idempotency_key;
     observe(xid, events::EventKind::submit, std::move(note), 0, token, outputs);
     run(key, std::move(begin), token, outputs);
 }
@@ -235,11 +258,7 @@ void Core::start_participant(const events::Message& prepare, const ports::Paid* 
     Instance& branch = m_instances[key];
     branch.machine = (*protocol)->make_participant(context(prepare.from), prepare.xid, prepare.protocol);
     if (m_guards_keys && !prepare.payment->idempotency_key.empty()) branch.key = key_digest(prepare.payment->idempotency_key);
-    if (paid && branch.key == paid->key) {
-        branch.paid.emplace();
-        branch.paid->xid = paid->xid;
-        branch.paid->outcome = events::Outcome::commit;
-    }
+    if (paid && branch.key == paid->key) branch.paid = holder_entry(*paid);
     run(key, prepare, token, outputs);
 }
 

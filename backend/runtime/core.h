@@ -20,7 +20,9 @@
 #include "events/losses.h"
 #include "ports/ports.h"
 #include "runtime/books.h"
+#include "runtime/due_payments.h"
 #include "runtime/finished.h"
+#include "runtime/key_use.h"
 #include "runtime/keys.h"
 #include "runtime/parked.h"
 
@@ -62,7 +64,7 @@ struct Submit {  // coordinator
     std::uint64_t request = 0;  // who asked; the answer names it
     events::PaymentPtr payment;
     std::optional<events::ProtocolChoice> protocol;  // none: the cluster's
-    std::optional<ports::Paid> paid = {};            // under this key, as the index on disk says
+    std::optional<ports::Paid> paid = {};            // under this key, as the index on disk or another node says
     bool parked = false;                             // its day has come: nobody waits for the answer
 };
 struct PaidPrepare { events::Message message; ports::Paid paid; };  // a PREPARE whose key was used before, as the index on disk says
@@ -93,7 +95,9 @@ struct ExternalVote { Xid xid; commit::LocalVote vote; events::PaymentPtr branch
 struct DayBegan { events::Day day = 0; };  // as the driver's clock says. Payments that waited for it begin, and those with a later date wait
 // The payment that waits under this key is not to begin any more.
 struct WithdrawParked { std::uint64_t request = 0; std::string idempotency_key; std::shared_ptr<const events::OperatorNote> note = nullptr; };
-using CoreInput = std::variant<Submit, events::Message, PaidPrepare, TimerFired, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, Amends, PeerUp, PeerDown, ExternalVote, DayBegan, WithdrawParked>;
+// The settings of an account have changed, so scheduled payments that it could not cover may succeed now.
+struct AccountChanged { NodeId node; std::string account; };
+using CoreInput = std::variant<Submit, events::Message, PaidPrepare, TimerFired, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, Amends, PeerUp, PeerDown, ExternalVote, DayBegan, WithdrawParked, AccountChanged>;
 
 // ---- outputs, in order ----
 struct OutAppend { std::uint64_t lsn; events::RecordPtr record; std::vector<NodeId> quorum; };
@@ -136,12 +140,16 @@ class Core {
         m_started ? on_message(message, token, outputs) : step(message, token, outputs);
     }
     void synced(std::uint64_t lsn, Outputs& outputs);
-    // What the driver's clock shows, UTC. It dates idempotency keys and decides nothing; no part of the state's value.
-    void tell_time(std::int64_t now_ns) { m_now_ns = now_ns; }
+    // What the driver's clocks show. UTC dates idempotency keys, and the host clock paces scheduled payments. No part of the state's value.
+    void tell_time(std::int64_t now_ns, std::int64_t host_ns) { m_now_ns = now_ns, m_host_ns = host_ns; }
     // The idempotency keys of late: keys.h says how they get into the index on disk. Where branches guard keys, PREPAREs rest on them too.
     KeyTable& keys() { return m_keys; }
     const KeyTable& keys() const { return m_keys; }
     bool guards_keys() const { return m_guards_keys; }
+    // What this node knows of a key. `indexed` is the answer of its index on disk.
+    KeyUse use_of(const base::Digest128& key, const std::optional<ports::Paid>& indexed) const;
+    // The keys that the index on disk may lack: those of recent, open and scheduled payments.
+    std::vector<base::Digest128> keys_in_memory() const;
 
     // Records whose replay equals the replay of every record appended so far (lsn < next_lsn()). The log writes them behind
     // those records, so they may be taken at any moment, unsynced records included.
@@ -238,6 +246,8 @@ class Core {
     void unguard(const Key& key, const Instance& instance);
     void name_payer(const Key& key, const Instance& instance, events::Message& no) const;
     bool answer_paid(Instance& instance, OutAnswer& out) const;
+    base::Digest128 digest_of(const Instance& instance) const;
+    static events::LogEntry holder_entry(const ports::Paid& paid);
     // ---- a log that has lost records: core_losses.cpp ----
     bool outdated(const Key& key, const Instance& instance) const;
     bool distrusts(const Xid& xid) const;
@@ -259,6 +269,9 @@ class Core {
     void on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outputs& outputs);
     void begin_parked(std::uint64_t token, Outputs& outputs);
     void wait_with_parked(Outputs& outputs);
+    void arm_due_timer(Outputs& outputs);
+    bool answer_retried(const base::Digest128& key, OutAnswer& out) const;
+    void update_due(const Instance& instance, std::uint64_t token, Outputs& outputs);
     void want_leader(std::uint64_t token, Outputs& outputs);
     void try_parked_again(std::uint64_t token, Outputs& outputs);
     void parked_answered(const base::Digest128& key, const OutAnswer& answer, std::uint64_t token, Outputs& outputs);
@@ -302,7 +315,7 @@ class Core {
     std::uint64_t m_start_lsn = 0;                    // the incarnation record: nothing leaves before it is durable
     std::uint64_t m_start_token = 0;
     bool m_started = false;                           // its incarnation is on disk; until then inputs wait
-    std::int64_t m_now_ns = 0;
+    std::int64_t m_now_ns = 0, m_host_ns = 0;
     std::uint64_t m_next_counter = 1;
     std::unordered_map<Key, Instance, KeyHash> m_instances;
     std::map<std::uint64_t, Key> m_waiting;           // unsynced forced lsn -> instance
@@ -324,6 +337,9 @@ class Core {
     events::Day m_today = 0;                          // 0: nobody has told. No part of the value, as all that follows
     int m_parked_tries = 0;
     bool m_parked_armed = false;
+    bool m_awaits_peers = true;                       // until the first retry: participants may still be connecting
+    DuePayments m_due;
+    std::int64_t m_due_armed_ns = 0;                  // what the timer of m_due is set for; 0: it is not set
     std::set<NodeId> m_away;                          // reported to be down: what needs them does not begin
     struct ParkedAsk { events::RecordPtr record; OutAnswer answer; std::uint64_t token; };
     std::vector<ParkedAsk> m_parked_asks;             // who waits until the group has agreed to a record

@@ -228,13 +228,16 @@ void Core::send_answer(const Key& key, Instance& instance, const commit::Answer&
     note.refusal = answer.refusal;
     note.text = answer.applied ? "applied" : "decided";
     observe(key.xid, events::EventKind::answer, std::move(note), instance.released_by, token, outputs);
+    const bool scheduled = m_parked.waiting() > 0 && key.coordinator && instance.key;
+    const OutAnswer attempt = scheduled ? out : OutAnswer{};
+    const bool last = paid || (scheduled && answer_retried(*instance.key, out));
     for (const std::uint64_t request : instance.requests) {
         out.request = request;
-        out.duplicate = paid || request != instance.begun_by;
+        out.duplicate = last || request != instance.begun_by;
         outputs.push_back({out, instance.released_by, token});
     }
-    if (paid) instance.requests.clear();  // they have their last word
-    if (key.coordinator && instance.key) parked_answered(*instance.key, out, token, outputs);
+    if (last) instance.requests.clear();  // they have their last word
+    if (scheduled) parked_answered(*instance.key, attempt, token, outputs);
 }
 
 void Core::ask_vote(const Key& key, const events::PaymentPtr& payment, std::uint64_t token, Outputs& outputs) {
@@ -315,6 +318,7 @@ void Core::finish(const Key& key, Instance& instance, std::uint64_t token, Outpu
         over(key.xid, instance.outcome);
         if (instance.key) m_open_keys.erase(*instance.key);
         if (instance.outcome == events::Outcome::commit) remember_key(key, instance, m_now_ns);
+        if (!m_due.empty()) update_due(instance, token, outputs);
     } else {
         unguard(key, instance);
         if (instance.remember) remember_outcome(key, instance);

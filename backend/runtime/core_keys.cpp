@@ -6,6 +6,8 @@
 // no message and no forced write more. (The end-to-end argument: Saltzer, Reed, Clark 1984.)
 // A group that replicates decisions replicates their keys, but only of payments that it has decided itself: one that used another protocol
 // is known to its coordinator, and to its branches.
+// A branch keeps the digest of the whole payment with the key, so that a different payment under that key is rejected and not reported as
+// paid. A different payment between other banks meets none of those branches: cluster/key_admission.h asks every node about its key.
 #include <algorithm>
 
 #include "events/compensation.h"
@@ -56,7 +58,7 @@ void Core::unguard(const Key& key, const Instance& instance) {
         // DAMAGE: the others have committed what was rolled back here by force. Paid is paid.
         const bool ends = record->kind == RecordKind::decision || record->kind == RecordKind::heuristic || record->kind == RecordKind::damage;
         if (!ends || record->outcome != Outcome::commit) continue;
-        return m_keys.put(*instance.key, {key.xid, record->at_ns / 1'000'000'000, {}});
+        return m_keys.put(*instance.key, {key.xid, record->at_ns / 1'000'000'000, digest_of(instance)});
     }
 }
 
@@ -66,8 +68,7 @@ void Core::name_payer(const Key& key, const Instance& instance, events::Message&
     events::LogEntry entry;
     if (const auto open = m_guarded.find(*instance.key); open != m_guarded.end()) entry.xid = open->second;
     if (const auto paid = m_keys.find(*instance.key)) {
-        entry.xid = paid->xid;
-        entry.outcome = Outcome::commit;
+        entry = holder_entry({*instance.key, paid->xid, paid->ended_s, paid->payment});
     } else if (entry.xid.empty() && instance.paid) {
         entry = *instance.paid;
     }
@@ -79,7 +80,14 @@ void Core::name_payer(const Key& key, const Instance& instance, events::Message&
 // An abort because the key is taken is no "not paid": the first transaction may be committed, or still become so.
 bool Core::answer_paid(Instance& instance, OutAnswer& out) const {
     if (!instance.paid || out.outcome != Outcome::abort) return false;
-    if (instance.paid->outcome == Outcome::commit) {
+    const base::Digest128 paid{instance.paid->payment_high, instance.paid->payment_low};
+    const bool committed = instance.paid->outcome == Outcome::commit;
+    if (committed && instance.payment && !is_payment(paid, *instance.payment)) {
+        base::Error used = key_used_by(instance.payment->idempotency_key, instance.paid->xid);
+        out = {};
+        out.code = used.code;
+        out.text = std::move(used.message);
+    } else if (committed) {
         out.xid = instance.paid->xid;
         out.outcome = Outcome::commit;
         out.refusal = events::Refusal::none;
@@ -92,6 +100,51 @@ bool Core::answer_paid(Instance& instance, OutAnswer& out) const {
         out.text = "this key belongs to " + instance.paid->xid.short_text() + ", which began before the coordinator restarted and is not decided yet; ask again with the same key";
     }
     return true;
+}
+
+// Zero: this node does not know the whole payment.
+base::Digest128 Core::digest_of(const Instance& instance) const {
+    if (instance.payment) return payment_digest(*instance.payment);
+    for (const auto& record : instance.records)
+        if (record->kind == RecordKind::prepared) return prepared_digest(*record);
+    return {};
+}
+
+// How a NO names the committed payment that has its key.
+events::LogEntry Core::holder_entry(const ports::Paid& paid) {
+    events::LogEntry entry;
+    entry.xid = paid.xid;
+    entry.outcome = Outcome::commit;
+    entry.payment_high = paid.payment.high;
+    entry.payment_low = paid.payment.low;
+    return entry;
+}
+
+KeyUse Core::use_of(const base::Digest128& key, const std::optional<ports::Paid>& indexed) const {
+    KeyUse use;
+    use.leads = leadership().established;
+    use.paid = indexed;
+    if (const auto recent = m_keys.find(key); recent && (!indexed || recent->payment != base::Digest128{}))
+        use.paid = ports::Paid{key, recent->xid, recent->ended_s, recent->payment};
+    if (const auto branch = m_guarded.find(key); branch != m_guarded.end()) use.branch = branch->second;
+    const auto coordinates = [&](const Xid& xid, const Instance& instance) {
+        if (instance.outcome == Outcome::abort || use.paid) return;
+        (instance.outcome == Outcome::commit ? use.paid : use.undecided) = ports::Paid{key, xid, m_now_ns / 1'000'000'000, digest_of(instance)};
+    };
+    if (const auto open = m_open_keys.find(key); open != m_open_keys.end()) coordinates(open->second.xid, m_instances.at(open->second));
+    if (!m_started)  // Recovered transactions are not in m_open_keys yet.
+        for (const auto& [id, instance] : m_instances)
+            if (id.coordinator && instance.key == key) coordinates(id.xid, instance);
+    if (const auto* entry = m_parked.find(key); entry && entry->waits()) use.scheduled = entry->parked;
+    return use;
+}
+
+std::vector<base::Digest128> Core::keys_in_memory() const {
+    std::vector<base::Digest128> keys = m_parked.waiting_keys();
+    for (const ports::Paid& paid : m_keys.sorted()) keys.push_back(paid.key);
+    for (const auto& [id, instance] : m_instances)
+        if (instance.key) keys.push_back(*instance.key);
+    return keys;
 }
 
 }  // namespace indoubt::runtime

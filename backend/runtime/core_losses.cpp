@@ -115,13 +115,10 @@ events::LogEntry Core::holder_of_key(const events::Message& prepare, const ports
     if (!prepare.lost || !prepare.payment || prepare.payment->idempotency_key.empty()) return holder;
     const std::string& wanted = prepare.payment->idempotency_key;
     if (const auto recent = m_keys.find(key_digest(wanted)))
-        holder.xid = recent->xid;
+        holder = holder_entry({{}, recent->xid, recent->ended_s, recent->payment});
     else if (paid)
-        holder.xid = paid->xid;
-    if (!holder.xid.empty()) {
-        holder.outcome = Outcome::commit;
-        return holder.xid == prepare.xid ? events::LogEntry{} : holder;
-    }
+        holder = holder_entry(*paid);
+    if (!holder.xid.empty()) return holder.xid == prepare.xid ? events::LogEntry{} : holder;
     for (const auto& [key, instance] : m_instances) {
         if (key.coordinator || key.xid == prepare.xid || key.xid.incarnation >= prepare.xid.incarnation) continue;
         for (const auto& record : instance.records)
@@ -141,7 +138,7 @@ void Core::keep_key_of_orphan(const Key& key, const Instance& instance) {
     }
     if (!prepared || !end || end->outcome != Outcome::commit || prepared->payment->idempotency_key.empty()) return;
     const auto digest = key_digest(prepared->payment->idempotency_key);
-    if (!m_keys.find(digest)) m_keys.put(digest, {key.xid, end->at_ns / 1'000'000'000, {}});
+    if (!m_keys.find(digest)) m_keys.put(digest, {key.xid, end->at_ns / 1'000'000'000, digest_of(instance)});
 }
 
 // By another branch's record, or by a person.

@@ -2,6 +2,7 @@
 // Payments that wait for their day. Whoever may begin payments keeps them: the coordinator in its log, a Raft group in its own. On its day
 // one is submitted like any other, under the same idempotency key, by the one driver. So it may be begun twice, by a crash or a change of
 // leader, and is paid once; and its waiting is over only once its outcome is on disk, or it would be lost.
+// runtime/due_payments.h decides in which order the payments of a day begin, and when one that lacked funds is retried.
 #include <algorithm>
 
 #include "runtime/core.h"
@@ -30,6 +31,11 @@ OutAnswer kept_until(const events::Record& parked, std::uint64_t request) {
     return answer;
 }
 
+// Lack of funds is final only once the payment's day is over.
+bool retries_for_funds(const ParkedPayments::Entry& entry, const OutAnswer& answer, Day today) {
+    return answer.outcome == Outcome::abort && answer.refusal == events::Refusal::insufficient_funds && today <= entry.due;
+}
+
 }  // namespace
 
 bool Core::may_begin_payments() const {
@@ -46,11 +52,11 @@ bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t 
     const bool waits = known && known->waits();
     if (const RecordPtr before = waits ? known->parked : asked != m_parked_asks.end() ? asked->record : nullptr) {
         if (!is_payment(payment_digest(*before->payment), *submit.payment)) {
+            base::Error used = key_scheduled_for(submit.payment->idempotency_key, before->parking->due);
             OutAnswer another;
             another.request = submit.request;
-            another.code = base::ErrorCode::invalid_argument;
-            another.text = "idempotency_key: \"" + submit.payment->idempotency_key + "\" belongs to another payment, which waits until " +
-                           before->parking->due + "; nothing was taken now. Use a new key, or send the payment as it was";
+            another.code = used.code;
+            another.text = std::move(used.message);
             outputs.push_back({std::move(another), 0, token});
             return true;
         }
@@ -86,6 +92,7 @@ void Core::on_day(events::Day day, std::uint64_t token, Outputs& outputs) {
     m_today = day;
     m_books.begin_day(day);
     m_parked_tries = 0;
+    m_due.retry_all();  // the last attempt for those whose day has ended
     if (m_parked.waiting() > 0) try_parked_again(token, outputs);
 }
 
@@ -108,6 +115,8 @@ void Core::begin_parked(std::uint64_t token, Outputs& outputs) {
     if (m_today == 0 || m_parked.waiting() == 0 || !may_begin_payments()) return;
     bool later = false;
     while (m_parked.under_way() < begun_at_once) {
+        for (const auto& key : m_due.take_ready())
+            if (const auto* entry = m_parked.find(key); entry && entry->step == Step::held) m_parked.set_step(key, Step::rests);
         const auto* next = m_parked.next(m_today);
         if (!next) break;
         const RecordPtr parked = next->parked;
@@ -119,15 +128,54 @@ void Core::begin_parked(std::uint64_t token, Outputs& outputs) {
             end_parked(parked, ParkedEnd::expired, std::move(over), std::nullopt, token, outputs);
             continue;
         }
+        const auto& legs = parked->payment->legs;
+        const bool connecting = std::any_of(
+            legs.begin(), legs.end(), [this](const events::Leg& leg) { return !m_peers.contains(leg.node) && !m_away.contains(leg.node); });
+        if (connecting && m_awaits_peers) {  // After a start, the order in which participants connect must not reorder the payments.
+            later = true;
+            break;
+        }
+        if (!m_due.try_start(ParkedPayments::place(key, *next), *parked->payment, m_host_ns)) {
+            m_parked.set_step(key, Step::held);
+            continue;
+        }
         // A participant that has not been heard of in this life would have to refuse, and one that is down says nothing.
-        const bool all_here = std::all_of(parked->payment->legs.begin(), parked->payment->legs.end(), [this](const events::Leg& leg) {
-            return m_peers.contains(leg.node) && !m_away.contains(leg.node);
-        });
+        const bool all_here =
+            !connecting && std::none_of(legs.begin(), legs.end(), [this](const events::Leg& leg) { return m_away.contains(leg.node); });
         m_parked.set_step(key, all_here ? Step::begins : Step::later);
         later = later || !all_here;
         if (all_here) outputs.push_back({OutBegin{parked}, 0, token});
     }
     if (later) wait_with_parked(outputs);
+    arm_due_timer(outputs);
+}
+
+// This timer differs from that of wait_with_parked() in its `coordinator` flag.
+void Core::arm_due_timer(Outputs& outputs) {
+    const auto next_ns = m_due.next_ns();
+    if (!next_ns || (m_due_armed_ns != 0 && m_due_armed_ns <= *next_ns)) return;
+    m_due_armed_ns = *next_ns;
+    // The host clock jumps ahead when a computer wakes up and timers do not, so a long delay is served in parts.
+    const std::int64_t delay_ms = std::clamp<std::int64_t>((*next_ns - m_host_ns + 999'999) / 1'000'000, 1, again_most_ms);
+    outputs.push_back({OutTimer{Xid{}, false, TimerKind::parked, delay_ms, false}, 0, 0});
+}
+
+// A client that submits a scheduled payment again on its day triggers an attempt. If that attempt lacks funds the payment is still
+// scheduled, and the answer must say so: a client that read "aborted" would pay in another way as well.
+bool Core::answer_retried(const base::Digest128& key, OutAnswer& out) const {
+    const auto* entry = m_parked.find(key);
+    if (!entry || !entry->waits() || entry->step != Step::begins || !retries_for_funds(*entry, out, m_today)) return false;
+    out = kept_until(*entry->parked, 0);
+    out.text = "the funds are insufficient; the payment stays scheduled and is retried until " + out.parked_until + " ends";
+    return true;
+}
+
+// A transaction, scheduled or not, has finished. If it committed, all its participants have booked it.
+void Core::update_due(const Instance& instance, std::uint64_t token, Outputs& outputs) {
+    const auto* entry = instance.key ? m_parked.find(*instance.key) : nullptr;
+    if (instance.key && (!entry || !entry->waits() || entry->step == Step::ends)) m_due.forget(*instance.key);
+    if (instance.outcome == Outcome::commit) m_due.booked(instance.payment.get(), m_host_ns);
+    begin_parked(token, outputs);
 }
 
 void Core::wait_with_parked(Outputs& outputs) {
@@ -152,6 +200,9 @@ void Core::parked_answered(const base::Digest128& key, const OutAnswer& answer, 
         over.outcome = Outcome::commit;
         over.parking = std::make_shared<const events::Parking>(events::Parking{"", "", ParkedEnd::started, answer.xid});
         end_parked(parked, ParkedEnd::started, std::move(over), std::nullopt, token, outputs);
+    } else if (retries_for_funds(*entry, answer, m_today)) {
+        m_parked.set_step(key, Step::held);
+        m_due.lacks_funds(key, m_host_ns);
     } else if (turned_away || (answer.outcome == Outcome::abort && !passes(answer.refusal))) {
         events::Record over;
         over.outcome = Outcome::abort;
@@ -222,11 +273,14 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
     over.order = std::move(note);
     answer.text = "withdrawn";
     end_parked(entry->parked, ParkedEnd::withdrawn, std::move(over), std::move(answer), token, outputs);
+    begin_parked(token, outputs);  // those that waited behind it
 }
 
 void Core::end_parked(const RecordPtr& parked, ParkedEnd end, events::Record&& over, std::optional<OutAnswer> answer, std::uint64_t token,
                       Outputs& outputs) {
-    m_parked.set_step(key_digest(parked->idempotency_key), Step::ends);
+    const auto key = key_digest(parked->idempotency_key);
+    m_parked.set_step(key, Step::ends);
+    if (end != ParkedEnd::started || !m_open_keys.contains(key)) m_due.forget(key);  // else update_due() follows
     auto parking = std::make_shared<events::Parking>(*parked->parking);
     parking->end = end;
     if (over.parking) parking->xid = over.parking->xid;
@@ -285,6 +339,7 @@ void Core::agreed(const commit::Told& told, std::uint64_t token, Outputs& output
 // This node leads no more; null: nothing that it had proposed will be agreed to for sure.
 void Core::not_agreed(const RecordPtr& record, std::uint64_t token, Outputs& outputs) {
     m_parked.rest();
+    m_due = {};
     for (auto ask = m_parked_asks.begin(); ask != m_parked_asks.end();) {
         if (record && ask->record->idempotency_key != record->idempotency_key) {
             ++ask;

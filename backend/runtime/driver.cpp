@@ -52,7 +52,7 @@ base::Result<std::unique_ptr<Driver>> Driver::start(CoreConfig config, const por
 void Driver::read_clock() {
     m_now_ns = m_ports.clock.now_ns();
     m_host_ns = m_ports.clock.host_ns();
-    m_core.tell_time(m_now_ns);
+    m_core.tell_time(m_now_ns, m_host_ns);
 }
 
 void Driver::announce() {
@@ -86,6 +86,9 @@ bool Driver::handle(DriverInput&& input) {
                           [&](PeerDown& peer) { return step(peer, {}); },
                           [&](ExternalVote& vote) { return step(vote, {}); },
                           [&](WithdrawParked& withdraw) { return step(withdraw, {}); },
+                          [&](AccountChanged& changed) { return step(changed, {}); },
+                          [&](KeyQuery& query) { return query_key(std::move(query)), true; },
+                          [&](KeyScan& scan) { return scan_keys(std::move(scan)), true; },
                           [&](AskNow& ask) { return ask_now(ask.coordinator), true; },
                           [&](KeepTrace& trace) {
                               if (lives_here(trace.xid)) keep(trace.xid);

@@ -31,7 +31,7 @@ struct Seen { Xid xid; std::string text; };  // the shell has looked at somethin
 struct Kept { ports::PaidList list; };  // the index has it on disk
 struct AskNow { NodeId coordinator; };  // it can be reached again: branches in doubt need not wait for their back-off
 using DriverInput = std::variant<events::Envelope, Submit, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, Amends, PeerUp, PeerDown, ExternalVote, WithdrawParked, Synced, KeepTrace, Released, Lost, FaultNotice, Suspension, Seen, AskNow,
-                                 ports::PaidAnswer, Kept>;
+                                 ports::PaidAnswer, Kept, AccountChanged, KeyQuery, KeyScan>;
 
 struct Ports {
     ports::Log& log;
@@ -132,6 +132,8 @@ class Driver {
     bool receive(events::Envelope&& envelope, bool faults, const std::optional<ports::Paid>& paid);
     bool submit(Submit&& submit);
     bool answered(const ports::PaidAnswer& answer);
+    void query_key(KeyQuery&& query);
+    void scan_keys(KeyScan&& scan);
     void hand_over(bool all);
     void drop(const Kept& kept);
     bool synced(const Synced& synced);

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The driver and the index of what was paid: who waits for its answers, and how keys get there from the core (ports/paid.h).
 #include "base/overloaded.h"
+#include "runtime/digest.h"
 #include "runtime/driver.h"
 
 namespace indoubt::runtime {
 
 bool Driver::submit(Submit&& submit) {
     if (!submit.payment->execution_date.empty() && !tell_day()) return false;
-    if (!m_desk.must_ask(m_core.keys(), submit.payment->idempotency_key)) return step(submit, {});
+    if (submit.paid || !m_desk.must_ask(m_core.keys(), submit.payment->idempotency_key)) return step(submit, {});
     m_desk.ask(std::move(submit));
     return true;
 }
@@ -24,6 +25,7 @@ bool Driver::deliver(events::Envelope&& envelope, bool faults) {
 
 bool Driver::answered(const ports::PaidAnswer& answer) {
     if (auto snapshot = m_desk.take_page(answer, m_core.parked())) return send(*snapshot, std::get<OutSend>(snapshot->body));
+    if (m_desk.take_scan(answer)) return true;
     auto waited = m_desk.take(answer);
     if (!waited) return true;
     return std::visit(base::Overloaded{
@@ -32,8 +34,19 @@ bool Driver::answered(const ports::PaidAnswer& answer) {
                               submit.paid = waited->paid;
                               return step(submit, {});
                           },
+                          [&](KeyQuery& query) { return query.answer(m_core.use_of(key_digest(query.key), waited->paid)), true; },
                       },
                       waited->input);
+}
+
+void Driver::query_key(KeyQuery&& query) {
+    if (m_desk.must_ask(m_core.keys(), query.key)) return m_desk.ask(std::move(query));
+    query.answer(m_core.use_of(key_digest(query.key), std::nullopt));
+}
+
+void Driver::scan_keys(KeyScan&& scan) {
+    if (scan.after) return m_desk.ask_scan(std::move(scan));
+    scan.answer(m_core.keys_in_memory());
 }
 
 void Driver::hand_over(bool all) {

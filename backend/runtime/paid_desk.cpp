@@ -11,6 +11,7 @@ namespace indoubt::runtime {
 namespace {
 
 constexpr std::size_t page_keys = 256;  // they fit into one message
+constexpr std::size_t scan_page_keys = 8192;
 
 bool by_key(const ports::Paid& a, const ports::Paid& b) { return a.key < b.key; }
 
@@ -34,12 +35,12 @@ bool PaidDesk::must_ask(const KeyTable& recent, const std::string& key) const {
 }
 
 void PaidDesk::ask(Input&& input) {
-    const events::PaymentPtr payment = std::visit(base::Overloaded{
-                                                      [](const Submit& submit) { return submit.payment; },
-                                                      [](const WaitingPrepare& prepare) { return prepare.envelope.message->payment; },
-                                                  },
-                                                  input);
-    const std::string& key = payment->idempotency_key;
+    const std::string key = std::visit(base::Overloaded{
+                                           [](const Submit& submit) { return submit.payment->idempotency_key; },
+                                           [](const WaitingPrepare& prepare) { return prepare.envelope.message->payment->idempotency_key; },
+                                           [](const KeyQuery& query) { return query.key; },
+                                       },
+                                       input);
     const std::uint64_t number = m_next++;
     const ports::PaidQuestion question{number, key_digest(key), key};
     m_waiting.emplace(number, Waiting{std::move(input), question.key, std::nullopt});
@@ -64,11 +65,24 @@ std::optional<PaidDesk::Answered> PaidDesk::take(const ports::PaidAnswer& answer
 std::uint64_t PaidDesk::request_of(std::uint64_t question) const {
     const auto found = m_waiting.find(question);
     if (found == m_waiting.end()) return 0;
-    return std::visit(base::Overloaded{
-                          [](const Submit& submit) { return submit.request; },
-                          [](const WaitingPrepare&) { return std::uint64_t{0}; },
-                      },
-                      found->second.input);
+    const auto* submit = std::get_if<Submit>(&found->second.input);
+    return submit ? submit->request : 0;
+}
+
+void PaidDesk::ask_scan(KeyScan&& scan) {
+    const ports::PaidQuestion question{m_next++, *scan.after, {}, scan_page_keys};
+    m_scans.emplace(question.number, std::move(scan));
+    m_log->ask(question);
+}
+
+bool PaidDesk::take_scan(const ports::PaidAnswer& answer) {
+    auto scan = m_scans.extract(answer.number);
+    if (!scan) return false;
+    std::vector<base::Digest128> keys;
+    keys.reserve(answer.found.size());
+    for (const ports::Paid& paid : answer.found) keys.push_back(paid.key);
+    scan.mapped().answer(std::move(keys));
+    return true;
 }
 
 void PaidDesk::ask_page(const KeyTable& recent, Output&& snapshot) {

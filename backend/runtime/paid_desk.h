@@ -23,7 +23,7 @@ struct WaitingPrepare {
 
 class PaidDesk {
   public:
-    using Input = std::variant<Submit, WaitingPrepare>;
+    using Input = std::variant<Submit, WaitingPrepare, KeyQuery>;
     struct Answered {
         Input input;
         std::optional<ports::Paid> paid;
@@ -39,6 +39,10 @@ class PaidDesk {
     std::optional<Answered> take(const ports::PaidAnswer& answer);
     // Who submitted what waits for this answer; 0: nobody.
     std::uint64_t request_of(std::uint64_t question) const;
+
+    void ask_scan(KeyScan&& scan);
+    // Answers the scan that waited for this page. False: none did.
+    bool take_scan(const ports::PaidAnswer& answer);
 
     // A leader's snapshot says what is open. The keys of all that ended before go ahead of it, a page at each of its sendings, until there
     // are no more; then what waits for its day; then it goes itself.
@@ -69,6 +73,7 @@ class PaidDesk {
     ports::Log* m_log;
     std::uint64_t m_next = 1;
     std::map<std::uint64_t, Waiting> m_waiting;
+    std::map<std::uint64_t, KeyScan> m_scans;
     std::map<std::uint64_t, Snapshot> m_snapshots;
     std::map<NodeId, Replica> m_replicas;
 };

@@ -64,7 +64,8 @@ class Reader {
     void branch(const Record& record, std::int64_t at_s, std::vector<Paid>& found) {
         if (record.kind == RecordKind::prepared) {
             if (record.payment && !record.payment->idempotency_key.empty())
-                m_branches[record.xid] = {{key_digest(record.payment->idempotency_key), record.xid, 0, {}}, false, false};
+                m_branches[record.xid] = {
+                    {key_digest(record.payment->idempotency_key), record.xid, 0, prepared_digest(record)}, false, false};
             return;
         }
         const auto at = m_branches.find(record.xid);

@@ -104,6 +104,13 @@ const ParkedPayments::Entry* ParkedPayments::next(Day today) const {
     return &m_entries.at(std::get<Key>(*m_ready.begin()));
 }
 
+std::vector<ParkedPayments::Key> ParkedPayments::waiting_keys() const {
+    std::vector<Key> keys;
+    for (const auto& [key, entry] : m_entries)
+        if (entry.waits()) keys.push_back(key);
+    return keys;
+}
+
 void ParkedPayments::lose(const events::Record& lost) {
     if (lost.spans.empty()) return;  // it only tells what became of a loss
     std::vector<RecordPtr> own;

@@ -20,7 +20,8 @@ class ParkedPayments {
   public:
     using Key = base::Digest128;  // of the idempotency key: runtime/digest.h
     // begins: submitted, and not decided yet. ends: its end is on its way into the log of the group. later: tried in vain, for now.
-    enum class Step : std::uint8_t { rests, begins, ends, later };
+    // held: it waits for an earlier payment or for funds (runtime/due_payments.h).
+    enum class Step : std::uint8_t { rests, begins, ends, later, held };
     struct Entry {
         events::RecordPtr parked, over;  // over: null while it waits
         Day due = 0;
@@ -28,6 +29,8 @@ class ParkedPayments {
         Step step = Step::rests;
         bool waits() const { return !over; }
     };
+    using Place = std::tuple<Day, std::uint64_t, Key>;  // by day, then as they came
+    static Place place(const Key& key, const Entry& entry) { return {entry.due, entry.parked->low_water, key}; }
 
     // A record of either kind. False: it lacks what these have. An end of another waiting than its own, or of none, changes nothing.
     bool put(const events::RecordPtr& record, std::uint64_t lsn);
@@ -41,6 +44,7 @@ class ParkedPayments {
     const Entry* next(Day today) const;
     std::size_t under_way() const { return m_under_way; }
     std::size_t waiting() const { return m_waiting; }
+    std::vector<Key> waiting_keys() const;
     std::size_t size() const { return m_entries.size(); }
 
     // The log of the group up to here is in these records: what a restart is told again is known.
@@ -64,8 +68,6 @@ class ParkedPayments {
     friend bool operator==(const ParkedPayments& a, const ParkedPayments& b);
 
   private:
-    using Place = std::tuple<Day, std::uint64_t, Key>;  // by day, then as they came
-    static Place place(const Key& key, const Entry& entry) { return {entry.due, entry.parked->low_water, key}; }
     void clear(const Key& after, const Key& last, std::uint64_t index);
     void leave(const Key& key, const Entry& entry);
     void enter(const Key& key, const Entry& entry);

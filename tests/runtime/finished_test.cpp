@@ -7,6 +7,7 @@
 #include "runtime/digest.h"
 #include "runtime/keys.h"
 #include "support/test_main.h"
+#include "support/transfer.h"
 
 using namespace indoubt;
 using events::Knowledge;
@@ -115,6 +116,33 @@ class FinishedTest : public QObject {
         QVERIFY(!runtime::is_payment(runtime::payment_digest(again), paid));
         again.amount.minor += 1;
         QVERIFY(!runtime::is_payment(digest, again));
+    }
+
+    void a_digest_of_a_released_version_still_matches_its_payment() {
+        const auto stored = *runtime::digest_from("1a8410719261fb53a194b5ba465adddb");
+        auto rent = tests::transfer("RENT", "B", "DE1", "A", "LU1", 1000);
+        QVERIFY(runtime::is_payment(stored, *rent));
+        rent->by = "ana";
+        rent->execution_date = "2024-10-04";
+        constexpr std::int64_t paid_s = 20'000 * 86'400LL + 43'200;  // noon of that day
+        QVERIFY(runtime::is_payment(stored, *rent, paid_s));
+        rent->execution_date = "2024-10-09";
+        QVERIFY(!runtime::is_payment(stored, *rent, paid_s));
+        QVERIFY(!runtime::is_payment(stored, *tests::transfer("RENT", "B", "DE1", "A", "LU1", 1001)));
+    }
+
+    void a_branch_computes_the_digest_of_the_whole_payment_or_none() {
+        const auto rent = tests::transfer("RENT", "B", "DE1", "A", "LU1", 1000);
+        events::Record prepared;
+        prepared.low_water = 1;
+        for (const events::Leg& leg : rent->legs) prepared.enrolled.push_back({leg.node});
+        for (const events::Leg& leg : rent->legs) {
+            auto branch = std::make_shared<events::Payment>(events::branch_of(*rent, leg.node));
+            prepared.payment = branch;
+            QVERIFY(runtime::prepared_digest(prepared) == runtime::payment_digest(*rent));
+            branch->elsewhere.clear();  // as older versions logged it
+            QVERIFY(runtime::prepared_digest(prepared) == base::Digest128{});
+        }
     }
 
     // An older client names nobody, and a colleague may repeat what another has ordered.

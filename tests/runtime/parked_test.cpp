@@ -3,6 +3,7 @@
 #include "runtime/digest.h"
 #include "support/hand_cluster.h"
 #include "support/test_main.h"
+#include "support/transfer.h"
 
 using namespace indoubt;
 using events::Outcome;
@@ -46,6 +47,25 @@ void withdraw(HandCluster& cluster, const std::string& key) {
     note->reason = "the flat is given up";
     cluster.node("T").driver->handle(runtime::WithdrawParked{++cluster.requests, key, std::move(note)});
     cluster.settle();
+}
+
+events::PaymentPtr between(const HandCluster& cluster, const std::string& key, std::pair<const char*, const char*> from,
+                           std::pair<const char*, const char*> to, std::int64_t minor, int days_ahead = 1) {
+    auto payment = tests::transfer(key, from.first, from.second, to.first, to.second, minor);
+    if (days_ahead != 0) payment->execution_date = events::date_text(cluster.today + days_ahead);
+    return payment;
+}
+
+constexpr std::pair employer{"A", "DE1"}, tenant{"C", "NL1"}, landlord{"B", "LU1"};  // The tenant's account is empty.
+
+void pass_seconds(HandCluster& cluster, int seconds, int step = 1) {
+    for (int i = 0; i < seconds; i += step) cluster.pass_ms(std::int64_t{step} * 1000);
+}
+
+int attempts(const HandCluster& cluster, const std::string& key) {
+    return static_cast<int>(std::count_if(cluster.trace.begin(), cluster.trace.end(), [&](const events::Event& event) {
+        return event.kind == events::EventKind::submit && event.note()->payment->idempotency_key == key;
+    }));
 }
 
 struct ThreeBanks : HandCluster {
@@ -213,10 +233,14 @@ class ParkedTest : public QObject {
         QVERIFY(!kept.find(runtime::key_digest("rent")) && kept.size() == 2);
     }
 
-    void no_money_on_its_day_ends_it_and_says_why() {
+    void no_money_until_its_day_is_over_ends_it_and_says_why() {
         ThreeBanks cluster;
         cluster.submit(dated(cluster, "YACHT", 1, 9'000'000));
         cluster.settle();
+        next_day(cluster);
+        pass_seconds(cluster, 24 * 3600, 60);
+        QCOMPARE(end_in_log(cluster, "YACHT"), ParkedEnd::none);
+        QCOMPARE(attempts(cluster, "YACHT"), 1 + 24 / 3);
         next_day(cluster);
         QCOMPARE(end_in_log(cluster, "YACHT"), ParkedEnd::refused);
         cluster.restart("T");
@@ -224,6 +248,133 @@ class ParkedTest : public QObject {
         QCOMPARE(parked(cluster).records().back()->refusal, events::Refusal::insufficient_funds);
         for (int i = 0; i < 3; ++i) next_day(cluster);
         QCOMPARE(parked(cluster).waiting(), 0u);
+    }
+
+    void a_wage_is_booked_before_the_debits_entered_after_it_data() {
+        QTest::addColumn<QString>("protocol");
+        QTest::addColumn<int>("days");
+        for (const char* protocol : {"2pc-pa", "2pc-pc", "3pc", "paxos-commit", "raft-2pc"}) QTest::newRow(protocol) << protocol << 1;
+        QTest::newRow("two days late") << "2pc-pa" << 3;
+    }
+    void a_wage_is_booked_before_the_debits_entered_after_it() {
+        QFETCH(QString, protocol);
+        QFETCH(int, days);
+        HandCluster cluster(protocol.toStdString());
+        cluster.open_story_accounts();
+        cluster.submit(between(cluster, "WAGE", employer, tenant, 100'000));
+        cluster.submit(between(cluster, "RENT", tenant, landlord, 70'000));
+        cluster.submit(between(cluster, "SOFA", tenant, landlord, 60'000));
+        cluster.submit(between(cluster, "PHONE", tenant, landlord, 5'000));
+        cluster.settle();
+        next_day(cluster, days);
+        for (int i = 0; i < 4; ++i) cluster.pass_ms(1);
+        for (const char* key : {"WAGE", "RENT", "PHONE"}) QCOMPARE(attempts(cluster, key), 1);
+        QCOMPARE(cluster.posted("C", "NL1"), 25'000);
+    }
+
+    void a_debit_entered_before_the_wage_is_paid_by_a_retry() {
+        ThreeBanks cluster;
+        cluster.submit(between(cluster, "RENT", tenant, landlord, 70'000));
+        cluster.submit(between(cluster, "WAGE", employer, tenant, 100'000));
+        cluster.settle();
+        next_day(cluster);
+        pass_seconds(cluster, 3);
+        QCOMPARE(cluster.posted("C", "NL1"), 30'000);
+        QCOMPARE(attempts(cluster, "RENT"), 2);
+    }
+
+    void a_wage_that_is_stuck_holds_the_rent_only_for_a_while() {
+        ThreeBanks cluster;
+        cluster.submit(between(cluster, "WAGE", employer, landlord, 100'000));
+        cluster.submit(between(cluster, "RENT", landlord, tenant, 1'000));
+        cluster.settle();
+        cluster.kill(base::NodeId::of("A"));
+        next_day(cluster);
+        pass_seconds(cluster, 5);
+        QCOMPARE(attempts(cluster, "RENT"), 0);
+        pass_seconds(cluster, 30);
+        QCOMPARE(cluster.posted("C", "NL1"), 1'000);
+    }
+
+    void funds_that_arrive_during_the_day_pay_it_also_after_a_restart() {
+        for (const bool restarted : {false, true}) {
+            ThreeBanks cluster;
+            const auto rent = between(cluster, "RENT", tenant, landlord, 70'000);
+            cluster.submit(rent);
+            cluster.settle();
+            next_day(cluster);
+            pass_seconds(cluster, 3600, 60);
+            QCOMPARE(attempts(cluster, "RENT"), 1);
+            if (restarted) cluster.restart("T");
+            pass_seconds(cluster, 2);
+            cluster.submit(rent);
+            cluster.settle();
+            QCOMPARE(last_answer(cluster).outcome, Outcome::none);
+            QCOMPARE(last_answer(cluster).parked_until, rent->execution_date);
+            cluster.submit(between(cluster, "GIFT", employer, tenant, 80'000, 0));
+            cluster.settle();
+            pass_seconds(cluster, 3);
+            QCOMPARE(cluster.posted("C", "NL1"), 10'000);
+            QCOMPARE(end_in_log(cluster, "RENT"), ParkedEnd::started);
+        }
+    }
+
+    void a_stream_of_small_credits_causes_few_attempts() {
+        ThreeBanks cluster;
+        cluster.submit(between(cluster, "RENT", tenant, landlord, 70'000));
+        cluster.settle();
+        next_day(cluster);
+        for (int i = 0; i < 600; ++i) {
+            cluster.submit(between(cluster, "TIP-" + std::to_string(i), employer, tenant, 1, 0));
+            cluster.pass_ms(1000);
+        }
+        QVERIFY2(attempts(cluster, "RENT") > 5 && attempts(cluster, "RENT") <= 11, qPrintable(QString::number(attempts(cluster, "RENT"))));
+    }
+
+    void one_that_lacks_funds_can_be_withdrawn() {
+        ThreeBanks cluster;
+        cluster.submit(between(cluster, "RENT", tenant, landlord, 70'000));
+        cluster.settle();
+        next_day(cluster);
+        withdraw(cluster, "RENT");
+        QCOMPARE(last_answer(cluster).code, base::ErrorCode::ok);
+        cluster.submit(between(cluster, "GIFT", employer, tenant, 80'000, 0));
+        pass_seconds(cluster, 5);
+        QCOMPARE(cluster.posted("C", "NL1"), 80'000);
+    }
+
+    void another_execution_date_is_another_payment() {
+        ThreeBanks cluster;
+        cluster.now = (std::int64_t{cluster.today} * 24 + 12) * 3'600'000'000'000;
+        const events::Day first = cluster.today = events::day_of_ns(cluster.now);
+        const auto code = [&](const std::string& key, std::optional<int> day) {
+            auto payment = std::make_shared<events::Payment>(*HandCluster::payment(key));
+            payment->by = "ana";
+            if (day) payment->execution_date = events::date_text(first + *day);
+            cluster.submit(payment);
+            cluster.settle();
+            return last_answer(cluster).code;
+        };
+        constexpr auto ok = base::ErrorCode::ok, rejected = base::ErrorCode::invalid_argument;
+        const auto check = [&] {
+            QCOMPARE(code("SCHEDULED", 1), ok);
+            QCOMPARE(code("UNDATED", {}), ok);
+            QCOMPARE(code("TODAY", 0), ok);
+            QCOMPARE(code("SCHEDULED", 0), rejected);
+            QCOMPARE(code("SCHEDULED", 2), rejected);
+            QCOMPARE(code("SCHEDULED", {}), rejected);
+            QCOMPARE(code("UNDATED", 1), rejected);
+            QCOMPARE(code("TODAY", 1), rejected);
+        };
+        check();
+        cluster.now += 86'400'000'000'000;
+        next_day(cluster);
+        check();
+        cluster.node("T").driver->take_snapshot();  // The keys move to the index.
+        cluster.settle();
+        cluster.restart("T", true);
+        check();
+        QCOMPARE(cluster.posted("A", "DE1"), mara - 3 * a_payment);
     }
 
     void a_bank_that_is_away_only_delays_it() {

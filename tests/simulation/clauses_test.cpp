@@ -384,6 +384,13 @@ const std::vector<Lie>& lies() {
              own_record(*over)->parking = std::move(other);
              return true;
          }},
+        {"a parked payment is given up for lack of funds on its day", "2pc-pa", "Parked payments", "before its day has ended",
+         [](Trace& trace) {
+             const auto over = std::find_if(trace.begin(), trace.end(), [](const Event& e) { return appends(e, RecordKind::parked_over) && e.record()->parking->end == events::ParkedEnd::refused; });
+             if (over == trace.end()) return false;
+             own_record(*over)->refusal = events::Refusal::insufficient_funds;
+             return true;
+         }},
         {"a parked payment is forgotten", "raft-2pc", "Parked payments", "still waits", without(RecordKind::parked_over)},
     };
     return list;

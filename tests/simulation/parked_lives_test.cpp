@@ -143,6 +143,27 @@ class ParkedLivesTest : public QObject {
         QCOMPARE(life.broken(), QString());
     }
 
+    void lack_of_funds_is_retried_until_the_day_ends_also_by_the_next_leader() {
+        DatedLife life("raft-2pc", 1);
+        for (const auto& [key, minor] : {std::pair("rent", opened + 500), std::pair("yacht", 10 * opened)}) {
+            auto payment = tests::transfer(key, "A", "A-EUR-1", "B", "B-EUR-1", minor);
+            payment->execution_date = events::date_text(NodeClock::first_day + 1);
+            life.world.submit(payment, std::nullopt, nullptr);
+        }
+        QVERIFY(life.world.run_until(midnight_ns + 5000 * ms));
+        QCOMPARE(life.waiting(T), std::size_t{2});
+        life.world.crash(T, "it stays away");
+        life.world.submit(tests::transfer("ping", "B", "B-EUR-1", "B", "B-EUR-2", 1), std::nullopt, nullptr);  // starts an election
+        QVERIFY(life.world.run_until(midnight_ns + 60'000 * ms));
+        QVERIFY(life.world.submit(tests::transfer("gift", "B", "B-EUR-1", "A", "A-EUR-1", 500), std::nullopt, nullptr));
+        QVERIFY(life.world.run_until(midnight_ns + 70'000 * ms));
+        QCOMPARE(life.world.core(A)->books().ledger().find("A-EUR-1")->posted_minor, 0);
+        QCOMPARE(life.waiting(life.world.leader()), std::size_t{1});
+        life.world.start(T);
+        QVERIFY(life.world.run_until(midnight_ns + NodeClock::day_ns + 10'000 * ms));
+        QCOMPARE(life.waiting(life.world.leader()), std::size_t{0});
+    }
+
     // Quorum 3PC leaves a payment blocked whose branches stand one against one. It has begun, so nobody forgot it.
     void one_that_began_and_is_blocked_for_good_is_not_forgotten() {
         SeedOptions options;

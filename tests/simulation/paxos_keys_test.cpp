@@ -113,6 +113,10 @@ class PaxosKeysTest : public QObject {
         QCOMPARE(answer.outcome, Outcome::commit);
         QVERIFY(answer.duplicate);
         QCOMPARE(answer.xid, first);
+        cluster.pay(small_payment(2000));
+        world.run_until(world.now_ns() + 300 * ms);
+        QCOMPARE(cluster.answers.back().code, base::ErrorCode::invalid_argument);
+        QCOMPARE(cluster.answers.back().outcome, Outcome::none);
         QCOMPARE(cluster.posted(), cluster.before + 1000);
         QCOMPARE(QString::fromStdString(cluster.broken()), QString());
     }
