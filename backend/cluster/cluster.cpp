@@ -77,6 +77,8 @@ base::Result<> Cluster::Impl::start() {
     if (m_options.databases.empty())
         if (auto done = open_first_accounts(); !done) return done;
     if (!m_options.databases.empty()) m_databases = std::make_unique<DatabaseNodes>(m_options, m_members, m_hub, m_node_control);
+    if (m_members.shape().managers().size() > 1)
+        m_admission = std::make_unique<KeyAdmission>(m_members, m_clock, [this](Submission admitted) { return begin_or_count(std::move(admitted)); });
     if (auto done = serve(); !done) return done;
     m_mender = std::make_unique<Mender>(Mender::Cluster{m_members.all(), [this](const Node& lost) { return m_lost_records.witnesses_of(lost); },
                                                         [this](base::NodeId id) { return m_members.shape().managers().size() == 1 || !m_members.shape().manages(id); },
@@ -202,6 +204,7 @@ void Cluster::Impl::stop() {
     m_registration.reset();
     if (m_server) m_server->stop();
     m_databases.reset();
+    if (m_admission) m_admission->stop();
     if (m_desk) m_desk->stop();
     if (m_mender) m_mender->stop();
     m_given_orders.stop();

@@ -23,9 +23,17 @@ std::vector<operators::NodeFacts> Cluster::Impl::nodes() const {
 base::Result<> Cluster::Impl::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                                      operators::ProgressCallback progress) {
     if (m_databases) return base::failed_precondition("these are databases of your own: nobody pays here");
-    const events::PaymentPtr asked = payment;
-    const auto asked_for = protocol;
-    auto begun = begin(std::move(payment), std::move(protocol), std::move(progress));
+    // A group keeps what waits for its day, and begins it with whoever leads then: no other protocol can be asked for.
+    const auto day = events::day_of(payment->execution_date);
+    if (day && *day > today() && m_members.replicated(m_members.shape().protocol.name)) protocol.reset();
+    Submission submission{std::move(payment), std::move(protocol), std::move(progress)};
+    return m_admission ? m_admission->submit(std::move(submission)) : begin_or_count(std::move(submission));
+}
+
+base::Result<> Cluster::Impl::begin_or_count(Submission submission) {
+    const events::PaymentPtr asked = submission.payment;
+    const auto asked_for = submission.protocol;
+    auto begun = begin(std::move(submission));
     if (!begun && begun.error().code == base::ErrorCode::unavailable) {
         const Node& away = m_members.coordinator();
         m_turned_away.add(away.id(), away.id().name() + (away.life() ? " was suspended" : " was down"), asked,
@@ -34,21 +42,19 @@ base::Result<> Cluster::Impl::submit(events::PaymentPtr payment, std::optional<e
     return begun;
 }
 
-base::Result<> Cluster::Impl::begin(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
-                                    operators::ProgressCallback progress) {
-    // A group keeps what waits for its day, and begins it with whoever leads then: no other protocol can be asked for.
-    const auto day = events::day_of(payment->execution_date);
-    if (day && *day > today() && m_members.replicated(m_members.shape().protocol.name)) protocol.reset();
+base::Result<> Cluster::Impl::begin(Submission submission) {
+    events::PaymentPtr& payment = submission.payment;
+    std::optional<events::ProtocolChoice>& protocol = submission.protocol;
     // Any manager may lead a protocol whose decision log is replicated; every other one has its coordinator.
     if (m_members.replicated(protocol ? protocol->name : m_members.shape().protocol.name)) {
         // Those that are up may be too few to elect a leader, which shows only after a while.
-        auto counted = [this, payment, protocol, progress = std::move(progress)](const operators::Progress& step) {
+        auto counted = [this, payment, protocol, progress = std::move(submission.progress)](const operators::Progress& step) {
             if (step.stage == operators::Progress::Stage::failed && step.refusal == events::Refusal::not_leader)
                 m_turned_away.add(m_members.coordinator().id(), "the managers had no leader", payment,
                                   protocol.value_or(m_members.shape().protocol));
             progress(step);
         };
-        return m_desk->submit({std::move(payment), std::move(protocol), std::move(counted)});
+        return m_desk->submit({std::move(payment), std::move(protocol), std::move(counted), submission.paid});
     }
     auto life = m_members.coordinator().reach();
     if (!life && m_members.shape().managers().size() > 1 &&
@@ -56,7 +62,7 @@ base::Result<> Cluster::Impl::begin(events::PaymentPtr payment, std::optional<ev
         return base::Error{life.error().code,
                            life.error().message + ". The other managers finish what it has begun; new payments begin with it"};
     if (!life) return life.error();
-    return (*life)->submit(std::move(payment), std::move(protocol), std::move(progress));
+    return (*life)->submit(std::move(payment), std::move(protocol), std::move(submission.progress), submission.paid);
 }
 
 // Whoever may begin payments keeps those that wait: the coordinator, or of a group its leader. Where that one is gone, any other manager
@@ -107,7 +113,14 @@ base::Result<> Cluster::Impl::set_account(base::NodeId id, const std::string& ac
                                           const events::OperatorNote& note, operators::AnswerCallback answer) {
     auto life = m_members.reach(id);
     if (!life) return life.error();
-    return (*life)->set_account({0, account, settings, std::make_shared<const events::OperatorNote>(note)}, std::move(answer));
+    // A higher overdraft limit may cover a scheduled payment that lacked funds.
+    auto notify = [this, id, account, answer = std::move(answer)](const runtime::OutAnswer& done) {
+        if (done.code == base::ErrorCode::ok)
+            for (const Node* keeper : m_members.beginners())
+                if (const auto there = keeper->life()) there->post(runtime::AccountChanged{id, account});
+        answer(done);
+    };
+    return (*life)->set_account({0, account, settings, std::make_shared<const events::OperatorNote>(note)}, std::move(notify));
 }
 
 base::Result<> Cluster::Impl::remark(base::NodeId id, const base::Xid& xid, std::shared_ptr<const events::OperatorNote> note,

@@ -8,6 +8,7 @@
 #include "cluster/database_nodes.h"
 #include "cluster/fault_control.h"
 #include "cluster/given_orders.h"
+#include "cluster/key_admission.h"
 #include "cluster/leader_desk.h"
 #include "cluster/log_queries.h"
 #include "cluster/memory.h"
@@ -92,7 +93,8 @@ class Cluster::Impl : public operators::Host {
     base::Result<std::int64_t> cut_logs() override { return m_queries.cut(); }
 
   private:
-    base::Result<> begin(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress);
+    base::Result<> begin_or_count(Submission submission);  // counts it as rejected if no coordinator is up
+    base::Result<> begin(Submission submission);
     base::Result<> prepare();  // shape, token, nodes; nothing runs yet
     void add_node(const events::ClusterShape::Member& member, const std::filesystem::path& sockets, std::size_t ring_events);
     base::Result<> open_first_accounts();
@@ -122,6 +124,7 @@ class Cluster::Impl : public operators::Host {
     GivenOrders m_given_orders{m_members, m_directory.orders_file()};
     std::unique_ptr<Mender> m_mender;    // of nodes that have lost records
     std::unique_ptr<LeaderDesk> m_desk;  // where any of several managers may lead
+    std::unique_ptr<KeyAdmission> m_admission;  // null: one coordinator knows every key
     std::unique_ptr<DatabaseNodes> m_databases;  // null: this cluster has participants of its own
     std::unique_ptr<operators::OperatorServer> m_server;
     std::optional<security::Registration> m_registration;

@@ -32,7 +32,7 @@ base::Result<> LeaderDesk::offer(const std::shared_ptr<Payment>& payment) {
             if (turned_away && again(payment, first, place)) return;
             if (!turned_away) m_leader = place;
             payment->progress(progress);
-        });
+        }, payment->paid);
         if (result) return result;
     }
     return result;

@@ -21,6 +21,7 @@ class LeaderDesk {
         events::PaymentPtr payment;
         std::optional<events::ProtocolChoice> protocol;
         operators::ProgressCallback progress;
+        std::optional<ports::Paid> paid = {};  // as Life::submit
         std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
     };
     LeaderDesk(std::vector<Node*> managers, std::int64_t patience_ms);

@@ -284,7 +284,8 @@ bool Life::post(runtime::DriverInput input) { return m_mailbox.push_unbounded(In
 
 bool Life::after(std::function<void()> done) { return m_mailbox.push_unbounded(Input(Wake{std::move(done)})); }
 
-base::Result<> Life::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress) {
+base::Result<> Life::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress,
+                            std::optional<ports::Paid> paid) {
     if (m_mailbox.full())
         return base::Error{base::ErrorCode::resource_exhausted, "node " + m_name + " has " + std::to_string(base::limits::mailbox_inputs_max) + " inputs waiting; try again in a second"};
     const std::uint64_t request = m_requests.add(std::move(progress));
@@ -292,6 +293,7 @@ base::Result<> Life::submit(events::PaymentPtr payment, std::optional<events::Pr
     submit.request = request;
     submit.payment = std::move(payment);
     submit.protocol = std::move(protocol);
+    submit.paid = paid;
     if (m_mailbox.push_quietly(Input(runtime::DriverInput(std::move(submit))))) {
         base::Turn::at_end(this, [self = shared_from_this()] { self->m_mailbox.wake(); });  // payments that came together begin together
         return base::Ok{};

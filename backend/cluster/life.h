@@ -82,7 +82,8 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     bool post(runtime::DriverInput input);                     // false: it has ended
     // `done` runs on the loop thread once all that was posted before was processed and handed to the hub. False: it has ended.
     bool after(std::function<void()> done);
-    base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress);
+    base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress,
+                          std::optional<ports::Paid> paid = {});  // `paid`: what another node knows was paid under its key
     base::Result<> order(runtime::OperatorOrder order, operators::AnswerCallback answer);
     base::Result<> open_accounts(std::vector<events::AccountLine> lines, std::shared_ptr<const events::OperatorNote> note, operators::AnswerCallback answer);
     base::Result<> set_account(runtime::SetAccount set, operators::AnswerCallback answer);
