@@ -4,11 +4,13 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <memory>
 
 #include "batch/prospects.h"
 #include "client/rule_calls.h"
 #include "commit/declared.h"
 #include "event_queue.h"
+#include "events/schedule_alert_rule.h"
 #include "json.h"
 #include "render.h"
 #include "view/cause_text.h"
@@ -68,6 +70,8 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
         case Kind::held_message:
             return "indoubtctl fault clear";
         case Kind::rule:
+            if (cause.rule == events::schedule_alert_rule)
+                return "indoubtctl parked list --filter state:refused,expired, then indoubtctl alerts --acknowledge";
             return "indoubtctl tx list" + (cause.filter.empty() ? "" : " --filter " + filter_word(cause.filter));
         default:
             break;
@@ -147,6 +151,20 @@ void show_alerts(Context& context) {
     table.print();
 }
 
+struct AlertsOptions {
+    bool acknowledge = false;
+    std::string reason;
+};
+
+void acknowledge_failed_payments(Context& context, const std::string& reason) {
+    auto* client = context.client();
+    if (!client) return;
+    if (const auto done = client->rules().remove(events::schedule_alert_rule, {context.actor, reason}); !done)
+        return context.fail(done.error());
+    if (context.json) return context.print({{"acknowledged", events::schedule_alert_rule}});
+    say("The alert \"{}\" is acknowledged. It fires again when another scheduled payment fails.\n", events::schedule_alert_rule);
+}
+
 }  // namespace
 
 void add_alerts_command(CLI::App& app, Context& context) {
@@ -155,7 +173,11 @@ void add_alerts_command(CLI::App& app, Context& context) {
     command->footer(
         "The id in --json stays the same for as long as a cause lasts, and is another one when it comes back.\nExit code 1: something is "
         "wrong. What is over is listed for some seconds more, and says so.");
-    command->callback([&context] { show_alerts(context); });
+    auto options = std::make_shared<AlertsOptions>();
+    auto* acknowledge = command->add_flag("--acknowledge", options->acknowledge, "clear the alert about scheduled payments that failed");
+    command->add_option("--reason", options->reason, "why, for the audit")->type_name("TEXT")->needs(acknowledge);
+    command->callback(
+        [&context, options] { options->acknowledge ? acknowledge_failed_payments(context, options->reason) : show_alerts(context); });
 }
 
 }  // namespace indoubt::cli

@@ -8,6 +8,7 @@
 #include <limits>
 #include <set>
 
+#include "events/schedule_alert_rule.h"
 #include "events/test_alert.h"
 #include "operator/act_parts.h"
 #include "security/files.h"
@@ -23,7 +24,16 @@ constexpr std::int64_t late_ns = 1'000'000'000;  // a disk takes a moment to say
 constexpr std::int64_t test_lasts_ns = 20'000'000'000;
 constexpr std::size_t at_the_door_most = 10'000;  // some 15 MB
 constexpr std::size_t orders_at_once = 1000, orders_looked_at = 20'000;
+using events::schedule_alert_rule;
 using events::test_alert_rule;
+
+// The built-in alert has no rule that names its channels, so it uses those that are configured.
+std::vector<rules::Way> configured_ways(const rules::WaySettings& settings) {
+    std::vector<rules::Way> ways;
+    if (!settings.webhook.empty()) ways.push_back(rules::Way::webhook);
+    if (!settings.mail.empty()) ways.push_back(rules::Way::mail);
+    return ways;
+}
 
 std::string path_beside_logs(const Host& host, std::string_view file) {
     const std::string& directory = host.facts().data_directory;
@@ -148,6 +158,7 @@ void RuleDesk::run() {
             }
         }
         judge();
+        judge_schedule();
         ring_turns();
         write_turns();
     }
@@ -195,6 +206,32 @@ void RuleDesk::judge() {
     }
 }
 
+void RuleDesk::judge_schedule() {
+    const view::View view = m_host.hub().with_view([](const view::View& now) { return now; });
+    std::lock_guard lock(m_mutex);
+    const bool fired_before = m_schedule->since_ns() != 0;
+    // Notifications are sent when it fires. Further failures only update its text.
+    if (auto alert = m_schedule->update(view)) m_turns.push_back({std::move(*alert), configured_ways(m_book.ways), fired_before});
+}
+
+Result<> RuleDesk::acknowledge_schedule(const events::OperatorNote& by) {
+    {
+        std::lock_guard lock(m_mutex);
+        if (!m_schedule) return base::unavailable("the alerts are still being read from the logs; try again in a moment");
+        if (m_schedule->since_ns() == 0) return base::not_found("the alert \"" + schedule_alert_rule + "\" is not firing");
+    }
+    if (auto written = record(by, "acknowledge alert \"" + schedule_alert_rule + "\""); !written) return written;
+    std::unique_lock lock(m_mutex);
+    if (const std::int64_t since = m_schedule->since_ns(); since != 0) end_alert(schedule_alert_rule, since, "it was acknowledged");
+    m_schedule->acknowledge();
+    // Wait for the end to be written, so that the caller does not see the alert again.
+    const auto until = std::chrono::steady_clock::now() + alert_written_most;
+    while (!m_turns.empty() && !m_stopping && std::chrono::steady_clock::now() < until) m_changed.wait_for(lock, 20ms);
+    lock.unlock();
+    m_host.hub().catch_up();
+    return base::Ok{};
+}
+
 void RuleDesk::end_alert(const std::string& rule, std::int64_t since_ns, const std::string& why) {
     m_turns.push_back({{rule, since_ns, false, why, {}}, {}});
 }
@@ -202,6 +239,7 @@ void RuleDesk::end_alert(const std::string& rule, std::int64_t since_ns, const s
 // The logs tell what rang last. A rule that is gone meanwhile rings no more.
 void RuleDesk::go_on_ringing() {
     std::map<std::string, std::pair<events::Alert, Record>> last;
+    ScheduleAlert schedule;
     events::Position before{std::numeric_limits<std::int64_t>::max(), {}, 0, 0};
     for (std::size_t seen = 0; seen < orders_looked_at;) {
         const auto orders = m_host.orders(before, 0, orders_at_once);
@@ -209,7 +247,9 @@ void RuleDesk::go_on_ringing() {
             before = events::position(event);
             const events::Record* record = event.record();
             if (!record || !record->order || !record->xid.empty()) continue;
-            if (auto alert = events::alert_of(*record->order)) last.try_emplace(alert->rule, *alert, record->order);
+            const auto alert = events::alert_of(*record->order);
+            const bool is_last = alert && last.try_emplace(alert->rule, *alert, record->order).second;
+            if (is_last && alert->rule == schedule_alert_rule) schedule = ScheduleAlert(*alert, event.hlc);
         }
         seen += orders.events.size();
         if (!orders.more || orders.events.empty()) break;
@@ -227,6 +267,7 @@ void RuleDesk::go_on_ringing() {
             if (told.first.rings && !known.contains(name)) again.push_back(told.second);
             m_last.emplace(name, told.first);
         }
+        m_schedule = std::move(schedule);
         if (m_unreadable.code == base::ErrorCode::ok) take_up();
     }
     for (const Record& note : again) (void)write(note, Repeat::yes);
@@ -239,11 +280,11 @@ void RuleDesk::take_up() {
         const auto kept = m_gauges.find(name);
         if (!alert.rings) {
             ring = heard;
-        } else if (kept == m_gauges.end()) {
+        } else if (kept == m_gauges.end() && name != schedule_alert_rule) {
             end_alert(name, alert.since_ns, "there is no such rule any more");
         } else {
-            kept->second.gauge.resume(alert.since_ns);
-            for (const rules::Way way : kept->second.rule.ring)
+            if (kept != m_gauges.end()) kept->second.gauge.resume(alert.since_ns);
+            for (const rules::Way way : kept != m_gauges.end() ? kept->second.rule.ring : configured_ways(m_book.ways))
                 if (std::find(heard.begin(), heard.end(), way) == heard.end()) ring.push_back(way);
         }
         if (!ring.empty()) m_bell.ring({alert, m_host.facts().shape.name}, ring);
@@ -342,6 +383,8 @@ Result<> RuleDesk::record(const events::OperatorNote& by, std::string action) {
 Result<rules::Rule> RuleDesk::set(rules::Rule given, const events::OperatorNote& by) {
     auto rule = rules::valid(std::move(given));
     if (!rule) return rule.error();
+    if (rule->name == schedule_alert_rule)
+        return base::invalid_argument("name: \"" + rule->name + "\" is a built-in alert; choose another");
     if (auto read = list(); !read) return read.error();
     {
         std::lock_guard lock(m_mutex);
@@ -377,6 +420,7 @@ Result<rules::WaySettings> RuleDesk::set(const rules::WaysChange& change, const 
 }
 
 Result<> RuleDesk::remove(const std::string& name, const events::OperatorNote& by) {
+    if (name == schedule_alert_rule) return acknowledge_schedule(by);
     const auto known = list();
     if (!known) return known.error();
     const auto named = [&name](const auto& one) { return one.name == name; };

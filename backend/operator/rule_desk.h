@@ -8,11 +8,13 @@
 #include <deque>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
 
 #include "operator/host.h"
 #include "operator/lapses.h"
+#include "operator/schedule_alert.h"
 #include "operator/worker.h"
 #include "rules/book.h"
 #include "rules/gauge.h"
@@ -47,6 +49,7 @@ class RuleDesk {
     Result<List> list();
     Result<rules::Rule> set(rules::Rule rule, const events::OperatorNote& by);
     Result<rules::WaySettings> set(const rules::WaysChange& change, const events::OperatorNote& by);
+    // Removing events::schedule_alert_rule, which is built in, acknowledges its alert.
     Result<> remove(const std::string& name, const events::OperatorNote& by);
     Result<std::string> test(rules::Way way, const std::string& actor);
     std::string unreadable();  // why the file cannot be read; empty: it can
@@ -68,6 +71,8 @@ class RuleDesk {
 
     void run();
     void judge();
+    void judge_schedule();
+    Result<> acknowledge_schedule(const events::OperatorNote& by);
     void go_on_ringing();  // with what rang when the last process ended
     void take_up();        // m_mutex; the same, once the rules are known
     void ring_turns();
@@ -91,7 +96,8 @@ class RuleDesk {
     rules::Book m_book;
     std::map<std::string, Kept> m_gauges;
     rules::PaymentEnds m_ends;
-    Lapses m_lapses{m_host};  // beside the rules: only one can ask the hub what has changed
+    Lapses m_lapses{m_host};                  // beside the rules: only one can ask the hub what has changed
+    std::optional<ScheduleAlert> m_schedule;  // empty until the logs have told whether it was firing
     rules::Totals m_totals;
     std::deque<events::Event> m_turned_away;         // that tell of payments which were; as long as a rule may ask for them
     std::deque<view::TransactionPtr> m_at_the_door;  // the last of these payments, for a rule for some of them that comes later

@@ -181,6 +181,79 @@ class ParkedCommandsTest : public QObject {
         QCOMPARE(daemon.balance(parked_payer), before - 6000);
     }
 
+    void the_same_key_with_another_date_is_rejected() {
+        Daemon daemon;
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        const qint64 before = daemon.balance(parked_payer);
+        const auto code = [&](const QString& key, std::optional<int> days) {
+            QStringList words{"submit", "--from", parked_payer, "--to", parked_payee, "--amount", "5.00", "--reference", key, "--key", key};
+            if (days) words << "--on" << QDateTime::currentDateTimeUtc().date().addDays(*days).toString(Qt::ISODate);
+            return daemon.ctl(words).code;
+        };
+        QCOMPARE(code("today", 0), 0);
+        QCOMPARE(code("today", 0), 0);
+        QCOMPARE(code("today", 1), 2);
+        QCOMPARE(code("rent", 1), 0);
+        for (const bool paid : {false, true}) {
+            if (paid) wake_up_tomorrow(daemon);
+            QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(parked_payer), before - (paid ? 1000 : 500), 30'000);
+            QCOMPARE(code("rent", 1), 0);
+            QCOMPARE(code("rent", 2), 2);
+            QCOMPARE(code("rent", {}), 2);
+        }
+    }
+
+    void one_that_finally_fails_raises_an_alert_until_it_is_acknowledged() {
+        Daemon daemon;
+        daemon.stop();
+        daemon.zone = "WEST+24";  // It is yesterday.
+        daemon.start();
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        const QString today = QDateTime::currentDateTimeUtc().date().toString(Qt::ISODate);
+        const QString too_much = QString::number(daemon.balance(parked_payer) / 100 + 1) + ".00";
+        const Answer taken = daemon.ctl(
+            {"submit", "--from", parked_payer, "--to", parked_payee, "--amount", too_much, "--reference", "YACHT", "--on", today});
+        QVERIFY2(taken.code == 0, taken.text());
+        const auto alert = [&] {
+            for (const auto& one : daemon.json({"alerts"}).json().value("alerts").toArray())
+                if (one.toObject().value("kind") == "rule") return one.toObject().value("text").toString();
+            return QString();
+        };
+        daemon.kill();
+        daemon.zone = "UTC";
+        daemon.start();
+        const auto aborted = [&] { return daemon.json({"tx", "list", "--filter", "state:aborted"}).out.contains("YACHT"); };
+        QTRY_VERIFY_WITH_TIMEOUT(aborted(), 30'000);
+        QCOMPARE(rows(daemon, {"--filter", "state:waiting"}).size(), 1);
+        QCOMPARE(daemon.ctl({"alerts", "--acknowledge"}).code, 2);
+
+        wake_up_tomorrow(daemon);
+        const QString text = "Scheduled payments failed: YACHT, scheduled for " + today + ", was not paid (insufficient funds)";
+        QTRY_COMPARE_WITH_TIMEOUT(alert(), text, 30'000);
+        wake_up_tomorrow(daemon);
+        QTRY_COMPARE_WITH_TIMEOUT(alert(), text, 30'000);
+        QCOMPARE(daemon.ctl({"alerts"}).code, 1);
+        bool acknowledged = false;  // Right after a start the service may still be reading its alerts.
+        const QStringList acknowledge{"alerts", "--acknowledge", "--reason", "the customer knows"};
+        QTRY_VERIFY_WITH_TIMEOUT((acknowledged = acknowledged || daemon.ctl(acknowledge).code == 0), 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(alert(), QString(), 30'000);
+        wake_up_tomorrow(daemon);
+        QTest::qWait(1500);  // The rules are judged twice a second.
+        QCOMPARE(alert(), QString());
+    }
+
+    void a_higher_overdraft_limit_pays_one_that_lacked_funds() {
+        Daemon daemon;
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        const qint64 before = daemon.balance(parked_payer);
+        const QStringList rent{"submit", "--from", parked_payer, "--to", parked_payee, "--amount", "3000.00", "--reference", "RENT"};
+        QCOMPARE(daemon.ctl(rent + QStringList{"--on", tomorrow()}).code, 0);
+        wake_up_tomorrow(daemon);
+        QTRY_VERIFY_WITH_TIMEOUT(daemon.json({"tx", "list", "--filter", "state:aborted"}).out.contains("RENT"), 30'000);
+        QCOMPARE(daemon.ctl({"account", "set", parked_payer, "--floor", "-1000.00", "--reason", "regular income"}).code, 0);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(parked_payer), before - 300'000, 30'000);
+    }
+
     void a_replicated_coordinator_keeps_them_too() {
         Daemon daemon({"--faults", "1", "--protocol", "raft-2pc"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));

@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The name of the built-in alert that fires when a scheduled payment has finally failed. Logs contain it, so it must not change.
+#pragma once
+#include <string>
+
+namespace indoubt::events {
+
+inline const std::string schedule_alert_rule = "Scheduled payments failed";
+
+}  // namespace indoubt::events
