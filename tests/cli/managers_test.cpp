@@ -33,7 +33,7 @@ class ManagersTest : public QObject {
         QVERIFY2(answer.json().value("committed").toInteger() > 20, answer.text());
     }
 
-    // Who leads now has never heard of the key, and begins a payment that the payer's bank refuses. Nobody means that one.
+    // The new leader has never heard of the key. Admission finds it at the other nodes, so no second transaction begins.
     void a_payment_that_is_repeated_at_another_manager_is_shown_as_it_was_paid() {
         const Daemon daemon({"--protocol", "raft-2pc", "--faults", "1"});
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
@@ -48,7 +48,7 @@ class ManagersTest : public QObject {
         const Answer again = daemon.json(order);
         QVERIFY2(again.json().value("duplicate").toBool() && again.json().value("xid") == first.json().value("xid"), again.text());
         const auto listed = [&] { return daemon.json({"tx", "list", "--filter", "ref:BESIDE"}).json().value("transactions").toArray(); };
-        QTRY_COMPARE_WITH_TIMEOUT(listed().size(), 2, 20'000);
+        QTRY_COMPARE_WITH_TIMEOUT(listed().size(), 1, 20'000);
         const Answer shown = daemon.json({"tx", "show", "BESIDE"});
         QVERIFY2(shown.json().value("xid") == first.json().value("xid"), shown.text());
     }
