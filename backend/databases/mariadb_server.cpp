@@ -96,6 +96,8 @@ Result<> MariadbServer::connect() {
     if (m_connection) return base::Ok{};
     auto opened = MariadbConnection::open(m_opening, m_password);
     if (!opened) return opened.error();
+    // With a global autocommit=0 the first query would start a transaction, inside which XA COMMIT is rejected.
+    if (const auto set = opened->ask("SET autocommit = 1"); !set) return set.error();
     m_connection.emplace(std::move(*opened));
     read_about();  // each time: another server may answer at this address by now
     return base::Ok{};
@@ -253,8 +255,10 @@ Result<std::string> MariadbServer::holding_connection() {
 Result<MariadbServer::Before> MariadbServer::look_before(const Branch& branch) {
     if (!xa_of_sql(branch.listed)) return base::failed_precondition("its id cannot be read: " + branch.listed);
     m_connection.reset();  // a failover may have put another server behind an old connection
+    const std::string listed_by = m_about.identity;
     const auto is_replica = replica();
     if (!is_replica) return is_replica.error();
+    if (m_about.identity != listed_by) return base::failed_precondition("another server answers at this address now");
     if (*is_replica) return base::failed_precondition("this server is a replica: settle the branch at its primary, or replication stops");
     const auto recovered = ask("XA RECOVER FORMAT='SQL'");
     if (!recovered) return recovered.error();

@@ -13,10 +13,26 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-// pg_prepared_xacts has 32 bits of a transaction's number. `next` is the number that the next transaction gets, with all its bits.
-std::uint64_t whole_number(std::uint64_t next, std::uint32_t low) {
-    const std::uint64_t number = (next & ~std::uint64_t{0xffffffff}) | low;
-    return number >= next && number > 0xffffffff ? number - (std::uint64_t{1} << 32) : number;
+// pg_prepared_xacts has the low 32 bits of a transaction's number. The snapshot's 64-bit `xmax` is within 2^31 of it, on either side.
+std::uint64_t whole_number(std::uint64_t xmax, std::uint32_t low) {
+    const auto distance = static_cast<std::int32_t>(low - static_cast<std::uint32_t>(xmax));
+    return xmax + static_cast<std::uint64_t>(std::int64_t{distance});
+}
+
+// A copy of a server has the same system identifier, so the start time is needed as well.
+struct ServerIdentity {
+    std::string system, started, database, max_prepared;
+};
+
+Result<ServerIdentity> identify(PostgresConnection& server) {
+    const std::string query =
+        "SELECT extract(epoch FROM pg_postmaster_start_time()), current_database(), current_setting('max_prepared_transactions')";
+    auto rows = server.read(query + ", (SELECT system_identifier FROM pg_control_system())");
+    if (!rows && rows.error().code != ErrorCode::unavailable) rows = server.read(query);  // an administrator can revoke that function
+    if (!rows) return rows.error();
+    if (rows->empty()) return base::unavailable("the server did not identify itself");
+    const Row& row = rows->front();
+    return ServerIdentity{text(row, 3), text(row, 0), text(row, 1), text(row, 2)};
 }
 
 // As psql takes it, whatever bytes it holds.
@@ -41,7 +57,8 @@ std::string as_literal(const std::string& text) {
 
 constexpr const char* list_query =
     "SELECT pg_is_in_recovery(), (extract(epoch FROM clock_timestamp()) * 1000)::bigint, txid_snapshot_xmax(txid_current_snapshot()),"
-    " p.gid, p.database, p.owner, (extract(epoch FROM p.prepared) * 1000)::bigint, p.transaction, age(p.transaction)"
+    " p.gid, p.database, p.owner, (extract(epoch FROM p.prepared) * 1000)::bigint, p.transaction, age(p.transaction),"
+    " extract(epoch FROM pg_postmaster_start_time())"
     " FROM (SELECT 1) one LEFT JOIN pg_prepared_xacts p ON true ORDER BY p.prepared, p.gid";
 
 constexpr const char* sessions_told = "5";  // the largest groups
@@ -75,35 +92,53 @@ Result<std::unique_ptr<Server>> PostgresServer::open(const Opening& opening) {
 
 PostgresConnection* PostgresServer::connection(const std::string& database, Error& error) {
     std::optional<Open>& place = database.empty() ? m_watched : m_looked_at;
-    if (place && place->database == database) return &place->connection;
-    place.reset();
-    auto opened = PostgresConnection::open(m_opening, database, m_password);
-    if (!opened) {
-        error = opened.error();
-        return nullptr;
+    const bool is_new = !place || place->database != database;
+    if (is_new) {
+        place.reset();
+        // Behind a pool, the URI may have an alias for this database, and the real name may lead elsewhere.
+        auto opened = PostgresConnection::open(m_opening, database == m_database ? std::string() : database, m_password);
+        if (!opened) {
+            error = opened.error();
+            return nullptr;
+        }
+        place.emplace(Open{database, std::move(*opened)});
     }
-    place.emplace(Open{database, std::move(*opened)});
-    if (database.empty()) read_about(place->connection);  // each time: another server may answer at this address by now
-    return &place->connection;
+    if (database.empty() && !is_new) return &place->connection;
+    const auto checked = database.empty() ? read_about(place->connection) : verify(place->connection, database);
+    if (checked) return &place->connection;
+    error = checked.error();
+    place.reset();
+    return nullptr;
 }
 
-void PostgresServer::read_about(PostgresConnection& server) {
-    const auto rows = server.read(
-        "SELECT current_setting('max_prepared_transactions'), (SELECT system_identifier FROM pg_control_system()),"
-        " pg_postmaster_start_time()");
-    m_about = {Engine::postgresql, server.version_text(), {}, {}};
-    if (rows && !rows->empty()) {
-        m_about.identity = text(rows->front(), 1);
-        m_about.running = m_about.identity + ' ' + text(rows->front(), 2);
-        if (text(rows->front(), 0) == "0")
-            m_about.warnings.emplace_back(
-                "prepared transactions are switched off here (max_prepared_transactions = 0), so none can be stuck");
+Result<> PostgresServer::verify(PostgresConnection& server, const std::string& database) {
+    const auto reached = identify(server);
+    if (!reached) return reached.error();
+    const bool same_system = reached->system.empty() || m_about.identity.empty() || reached->system == m_about.identity;
+    if (same_system && reached->started != m_started) {  // the server was restarted, or this is a copy of it
+        m_watched.reset();
+        if (Error error; !connection({}, error)) return error;
     }
+    if (same_system && reached->started == m_started && reached->database == database) return base::Ok{};
+    return base::failed_precondition("the connection for database " + database +
+                                     " leads to another server or database than the one that lists the branch. Attach the server directly, "
+                                     "not through a connection pool");
+}
+
+Result<> PostgresServer::read_about(PostgresConnection& server) {
+    const auto identity = identify(server);
+    if (!identity) return identity.error();
+    m_started = identity->started;
+    m_database = identity->database;
+    m_about = {Engine::postgresql, server.version_text(), identity->system, {}, identity->system + ' ' + identity->started};
+    if (identity->max_prepared == "0")
+        m_about.warnings.emplace_back("prepared transactions are switched off here (max_prepared_transactions = 0), so none can be stuck");
     constexpr int fifteen = 150000, mended = 150020;
     if (server.version() >= fifteen && server.version() < mended)
         m_about.warnings.emplace_back(
             "PostgreSQL " + m_about.version +
             " can leave a branch that was being rolled back prepared after a crash, and then it could be committed: update to 15.20");
+    return base::Ok{};
 }
 
 Result<Look> PostgresServer::look() {
@@ -112,6 +147,9 @@ Result<Look> PostgresServer::look() {
         PostgresConnection* const server = connection({}, error);
         if (!server) return error;
         auto rows = server->read(list_query);
+        // A pool can move an open connection to another server.
+        if (rows && !rows->empty() && text(rows->front(), 9) != m_started)
+            rows = base::unavailable("another server answers at this address now");
         if (!rows && rows.error().code == ErrorCode::unavailable) m_watched.reset();
         return rows;
     };
@@ -208,9 +246,13 @@ Result<PostgresServer::Rights> PostgresServer::rights(const Branch& branch) {
     m_looked_at.reset();  // a pool or a failover may have put another server behind an old connection
     PostgresConnection* const server = connection(branch.database, error);
     if (!server) return error;
+    constexpr int has_set_option = 160000;  // from this version on, membership alone does not permit SET ROLE
+    const std::string needed = server->version() >= has_set_option ? "SET" : "MEMBER";
     const auto facts = server->read(
         "SELECT pg_is_in_recovery(), current_user = p.owner OR (SELECT rolsuper FROM pg_roles WHERE rolname = current_user),"
-        " pg_has_role(p.owner, 'MEMBER'), p.transaction, 'GRANT ' || quote_ident(p.owner) || ' TO ' || quote_ident(current_user) FROM "
+        " pg_has_role(p.owner, '" +
+        needed +
+        "'), p.transaction, 'GRANT ' || quote_ident(p.owner) || ' TO ' || quote_ident(current_user) FROM "
         "(SELECT 1) one LEFT JOIN pg_prepared_xacts p ON p.gid = " +
         server->quoted(branch.listed));
     if (!facts) return facts.error();
@@ -256,7 +298,8 @@ Settled PostgresServer::read_back(const Branch& branch, Way way, const std::stri
     const bool sent = session != 0;
     if (!lost.empty()) m_looked_at.reset();
     Error error;
-    PostgresConnection* const server = connection(branch.database, error);
+    PostgresConnection* server = connection(branch.database, error);
+    if (!server && !sent && error.code == ErrorCode::failed_precondition) server = connection({}, error);  // any database has the status
     const std::string number = std::to_string(branch.transaction);
     const auto facts =
         server ? server->read("SELECT txid_status(" + number + "), EXISTS (SELECT 1 FROM pg_prepared_xacts WHERE transaction = '" +

@@ -26,7 +26,9 @@ class PostgresServer : public Server {
     explicit PostgresServer(Opening opening) : m_opening(std::move(opening)) {}
     // The connection to that database (empty: the URI's), opened again if it was lost. Null: `error` says why not.
     PostgresConnection* connection(const std::string& database, base::Error& error);
-    void read_about(PostgresConnection& server);
+    Result<> read_about(PostgresConnection& server);
+    // Fails unless this connection leads to that database of the server whose branches are listed.
+    Result<> verify(PostgresConnection& server, const std::string& database);
     struct Rights {
         bool gone = false, takes_role = false;  // no longer prepared; the owner's role settles it
     };
@@ -40,6 +42,7 @@ class PostgresServer : public Server {
     Opening m_opening;
     std::string m_password;
     About m_about;
+    std::string m_started, m_database;           // the start time of the server, and the real name of the URI's database
     std::optional<Open> m_watched, m_looked_at;  // the URI's database; that of the branch that is looked at or settled
 };
 
