@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "databases/judge.h"
 
-#include <algorithm>
+#include <map>
 
 namespace indoubt::databases {
 
@@ -10,13 +10,12 @@ Keeping keeping(const Maker& maker) {
     switch (maker.manager) {
         case Manager::narayana:
             return {"in its object store, as the file AtomicAction/" + (maker.record.empty() ? std::string("...") : maker.record),
-                    "without that file it has not decided to commit: ROLLBACK, once it is stopped or has given up",
+                    "a missing file means ROLLBACK only if the store is this manager's own and the manager is stopped",
                     "it looks every two minutes, and settles what the nodes have made that it is set up for"};
         case Manager::atomikos:
             return {
                 "in its files tmlog*.log, in the line that begins with " + id,
-                "without that line it never decided to commit: ROLLBACK, once the transaction is older than the manager's time limit (five "
-                "minutes unless it was changed)",
+                "a missing line proves nothing by itself, because Atomikos removes terminated transactions and records older than 24 hours",
                 "it looks at its start and every few minutes, and settles what bears its name"};
         case Manager::bitronix:
             return {"in its files btm1.tlog and btm2.tlog",
@@ -33,7 +32,7 @@ Keeping keeping(const Maker& maker) {
                     "that alone says nothing: look there how the transaction ended", ""};
         case Manager::npgsql:
             return {"in the log of MSDTC on the Windows machine that began it",
-                    "without a record there it never decided to commit: ROLLBACK", ""};
+                    "a missing record proves nothing, because Npgsql reports success to MSDTC even if its commit failed", ""};
         case Manager::msdtc:
             return {"in the log of MSDTC on the Windows machine that began it",
                     "without a record there it never decided to commit: ROLLBACK", "MSDTC settles it once it reaches this server again"};
@@ -73,32 +72,34 @@ std::string_view word(Judgement::Sure sure) {
     return {};
 }
 
-Judgement judge(const Global& global, const std::vector<Decisions>& decisions) {
+Judgement judge(const Maker& maker, const std::vector<Decisions>& decisions) {
     using Sure = Judgement::Sure;
-    const Maker& maker = global.maker();
-    const Keeping kept = keeping(maker);
-    if (maker.leave_alone) return {Sure::leave_alone, {}, kept.by_itself};
-    std::string unread, read;
+    if (maker.leave_alone) return {Sure::leave_alone, {}, keeping(maker).by_itself};
+    const bool has_reader = maker.manager == Manager::narayana || maker.manager == Manager::atomikos;
+    std::map<Decided, std::string> found;
     for (const Decisions& log : decisions) {
-        if (log.manager() != maker.manager) continue;
-        switch (log.of(maker)) {
-            case Decided::commit:
-                return {Sure::certain, Way::commit, "its manager decided to commit: " + log.place()};
-            case Decided::unclear:
-                return {Sure::unknown, {}, "its manager has written something that is no plain decision: " + log.place()};
-            case Decided::unread:
-                unread = log.unread();
-                break;
-            // Several managers of a kind may each have a log: another one may know it.
-            case Decided::nothing:
-                read += (read.empty() ? "" : ", ") + log.place();
-                break;
-        }
+        if (!has_reader || (log.manager() != maker.manager && log.manager() != Manager::unknown)) continue;
+        const auto finding = log.of(maker);
+        found.try_emplace(finding.decided, finding.place);
     }
-    if (!unread.empty()) return {Sure::unknown, {}, "its manager's log cannot be read whole: " + unread};
-    if (!read.empty())
+    if (found.contains(Decided::commit) && found.contains(Decided::rollback))
+        found.try_emplace(Decided::conflict, found[Decided::commit] + ", " + found[Decided::rollback]);
+    if (found.contains(Decided::conflict))
+        return {Sure::unknown, {}, "its manager's records contradict each other: " + found[Decided::conflict], true};
+    if (found.contains(Decided::commit)) return {Sure::certain, Way::commit, "its manager decided to commit: " + found[Decided::commit]};
+    if (found.contains(Decided::rollback))
+        return {Sure::certain, Way::rollback, "its manager decided to roll back: " + found[Decided::rollback]};
+    if (found.contains(Decided::unclear))
+        return {Sure::unknown, {}, "its manager has written something that is no plain decision: " + found[Decided::unclear]};
+    if (found.contains(Decided::unread)) return {Sure::unknown, {}, "its manager's log cannot be read whole: " + found[Decided::unread]};
+    if (found.contains(Decided::purged))
+        return {Sure::unknown, {}, "the log has no record of it, but its manager may have purged one: " + found[Decided::purged]};
+    if (found.contains(Decided::nothing))
         return {Sure::likely, Way::rollback,
-                "its manager's log holds no decision. That is certain once this manager is stopped, and if this log is its own: " + read};
+                "its manager's log holds no decision. That is certain once this manager is stopped, and if this log is its own: " +
+                    found[Decided::nothing]};
+    if (found.contains(Decided::unrelated))
+        return {Sure::unknown, {}, "the log has no record of it, but may belong to another manager: " + found[Decided::unrelated]};
     return {Sure::unknown, {}, "nobody has read its manager's decision yet"};
 }
 

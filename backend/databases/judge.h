@@ -30,9 +30,14 @@ struct Judgement {
     } sure = Sure::unknown;
     std::optional<Way> way = {};
     std::string why;
+    bool conflict = false;  // decisions are known, and they contradict each other
+
+    // Whether the statement that resolves a branch this way may be shown.
+    bool offers(Way wanted) const { return sure != Sure::leave_alone && !conflict && (sure != Sure::certain || way == wanted); }
 };
 std::string_view word(Judgement::Sure sure);
 
-Judgement judge(const Global& global, const std::vector<Decisions>& decisions);
+Judgement judge(const Maker& maker, const std::vector<Decisions>& decisions);
+inline Judgement judge(const Global& global, const std::vector<Decisions>& decisions) { return judge(global.maker(), decisions); }
 
 }  // namespace indoubt::databases

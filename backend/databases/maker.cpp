@@ -39,24 +39,44 @@ std::uint64_t big_endian(std::string_view bytes) {
     return value;
 }
 
-std::string hex(std::uint64_t value) {
-    std::array<char, 16> digits{};
+std::string signed_hex(std::int64_t value) {
+    std::array<char, 17> digits{};
     const auto end = std::to_chars(digits.data(), digits.data() + digits.size(), value, 16).ptr;
     return {digits.data(), end};
 }
 
-// Narayana's Uid: two numbers of 8 bytes and three of 4. Its log names files by them, in hexadecimal digits without leading zeros.
-constexpr std::size_t uid_bytes = 28;
+// Narayana's Uid: two numbers of 8 bytes and three of 4. Its log names files by them, in signed hexadecimal without leading zeros.
+constexpr std::array<std::size_t, 5> uid_fields{8, 8, 4, 4, 4};
 std::string uid_name(std::string_view uid) {
-    std::string name = hex(big_endian(uid.substr(0, 8))) + "_" + hex(big_endian(uid.substr(8, 8)));
-    for (std::size_t at = 16; at < uid_bytes; at += 4) name += "_" + hex(big_endian(uid.substr(at, 4)));
+    std::string name;
+    for (const std::size_t size : uid_fields) {
+        const std::uint64_t field = big_endian(uid.substr(0, size));
+        name += (name.empty() ? "" : "_") + signed_hex(size == 4 ? static_cast<std::int32_t>(field) : static_cast<std::int64_t>(field));
+        uid.remove_prefix(size);
+    }
     return name;
 }
 
+// Also accepts unsigned fields, which the logs of earlier Indoubt versions contain. Empty if the name is not that of a Uid.
+std::string uid_of_name(std::string_view name) {
+    std::string uid;
+    for (const std::size_t size : uid_fields) {
+        const bool negative = name.starts_with('-');
+        const std::string_view digits = name.substr(0, name.find('_')).substr(negative ? 1 : 0);
+        std::uint64_t field = 0;
+        const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), field, 16);
+        if (error != std::errc() || end != digits.data() + digits.size()) return {};
+        if (negative) field = ~field + 1;
+        for (std::size_t at = size; at-- > 0;) uid += static_cast<char>(field >> (8 * at));
+        name.remove_prefix(std::min(name.size(), digits.size() + (negative ? 2 : 1)));
+    }
+    return name.empty() ? uid : std::string();
+}
+
 void narayana(const XaId& id, Maker& maker) {
-    if (id.global.size() < uid_bytes) return;
-    maker.record = uid_name(std::string_view(id.global).substr(0, uid_bytes));
-    maker.instance = readable(std::string_view(id.global).substr(uid_bytes));
+    if (id.global.size() < narayana_uid_bytes) return;
+    maker.record = uid_name(std::string_view(id.global).substr(0, narayana_uid_bytes));
+    maker.instance = readable(std::string_view(id.global).substr(narayana_uid_bytes));
     maker.global = maker.record;
 }
 
@@ -86,15 +106,17 @@ void seata(const XaId& id, Maker& maker) {
     if (at != std::string::npos) maker.instance = readable(std::string_view(id.global).substr(0, at));
 }
 
+constexpr std::int32_t atomikos_format = 1096044365;  // "ATOM"
+
 Manager by_format(std::int32_t format) {
     switch (format) {
         case 131072:
-        case 131077:
+        case narayana_format:
         case 131080:
         case 131081:
             return Manager::narayana;
-        case 1096044365:
-            return Manager::atomikos;  // "ATOM"
+        case atomikos_format:
+            return Manager::atomikos;
         case 1114926712:
             return Manager::bitronix;  // "Btnx"
         case 9752:
@@ -186,6 +208,18 @@ Maker maker_of(const XaId& id) {
     if (maker.global.empty()) maker.global = readable(id.global);
     maker.group = std::to_string(id.format) + ":" + id.global + (maker.alone ? ":" + id.branch : "");
     return maker;
+}
+
+Maker maker_of_name(Manager manager, const std::string& global) {
+    if (manager == Manager::atomikos) return maker_of({atomikos_format, global, {}});
+    const std::string uid = manager == Manager::narayana ? uid_of_name(global) : std::string();
+    return uid.empty() ? Maker{.manager = manager, .global = global} : maker_of({narayana_format, uid, {}});
+}
+
+bool has_unique_ids(Manager manager) {
+    using enum Manager;
+    constexpr std::array unique{narayana, atomikos, seata, sqlalchemy, websphere, msdtc, weblogic};
+    return std::find(unique.begin(), unique.end(), manager) != unique.end();
 }
 
 Maker maker_of_gid(std::string_view gid) {

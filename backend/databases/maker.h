@@ -47,5 +47,10 @@ struct Maker {
 // A branch as a PostgreSQL server lists it, and as a MariaDB server does.
 Maker maker_of_gid(std::string_view gid);
 Maker maker_of(const XaId& id);
+// Recovers what Maker::global says about a transaction of Narayana or Atomikos.
+Maker maker_of_name(Manager manager, const std::string& global);
+
+// Whether this manager never gives two transactions the same id. Citus, for example, restarts its numbers with the server.
+bool has_unique_ids(Manager manager);
 
 }  // namespace indoubt::databases

@@ -2,6 +2,7 @@
 // The id that a transaction manager gives to one branch (X/Open XA): a format, the global transaction's id and the branch's own.
 // MariaDB keeps the three apart. PostgreSQL knows one text, and drivers write the three into it. Pure functions; any thread.
 #pragma once
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -14,6 +15,10 @@ struct XaId {
     std::string global, branch;  // bytes: 1 to 64 and 0 to 64
     friend bool operator==(const XaId&, const XaId&) = default;
 };
+
+// Narayana's format id for JTA, and the size of the Uid that its global ids and branch ids start with.
+inline constexpr std::int32_t narayana_format = 131077;
+inline constexpr std::size_t narayana_uid_bytes = 28;
 
 // A gid of pg_prepared_xacts as pgjdbc and psycopg write it: format_base64(global)_base64(branch). Nothing: a plain text.
 std::optional<XaId> xa_of_gid(std::string_view gid);

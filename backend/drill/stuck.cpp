@@ -9,6 +9,7 @@
 
 #include "databases/mariadb_connection.h"
 #include "databases/postgres_connection.h"
+#include "drill/manager_logs.h"
 
 namespace indoubt::drill {
 
@@ -56,12 +57,6 @@ std::uint64_t seconds_now() {
 XaId atomikos(std::uint64_t n, int branch) {
     const std::string manager = "shop-1";
     return {1096044365, manager + padded(seconds_now() * 1000 - 400'000, 13) + padded(n, 5), manager + std::to_string(branch)};
-}
-XaId narayana(std::uint64_t n, std::uint64_t branch) {
-    const auto uid = [started = seconds_now() - 3600](std::uint64_t number) {
-        return big_endian(0, 8) + big_endian(0xffff7f000001, 8) + big_endian(0xa4ab, 4) + big_endian(started, 4) + big_endian(number, 4);
-    };
-    return {131077, uid(n) + "payroll", uid(n + branch) + big_endian(0, 8)};
 }
 XaId bitronix(std::uint64_t n, std::uint64_t branch) {
     const std::string manager = "tickets-2";
@@ -147,24 +142,18 @@ Result<> Stuck::leave_behind() {
     if (const auto done = both([&](int branch) { return XaId{decided.format, decided.global, "shop-1" + std::to_string(branch)}; }); !done)
         return done;
     files::create_directories(m_logs / "atomikos");
-    std::ofstream(m_logs / "atomikos/tmlog0.log") << decided.global << "|COMMITTING|" << (seconds_now() + 300) * 1000 << "|domain|\n";
+    const std::int64_t began_ms = databases::maker_of(decided).made_ms;
+    std::ofstream(m_logs / "atomikos/tmlog0.log") << atomikos_line(decided.global, "COMMITTING", began_ms + 10'000, "shop-1");
     // Not decided: it ended before.
-    const XaId lost = narayana(2, 0);
-    if (const auto done = both([&](int branch) {
-            return XaId{lost.format, lost.global, narayana(2, static_cast<std::uint64_t>(branch)).branch};
-        });
+    const NarayanaProcess payroll{"payroll", 0xa4ab, began_ms / 1000 - 3600};
+    if (const auto done = both([&](int branch) { return narayana_branch(payroll, 20, 20 + 3 * static_cast<std::uint32_t>(branch)); });
         !done)
         return done;
-    const XaId kept = narayana(9, 0);
-    if (const auto done = both([&](int branch) {
-            return XaId{kept.format, kept.global, narayana(9, static_cast<std::uint64_t>(branch)).branch};
-        });
-        !done)
-        return done;
-    const files::path decisions =
-        m_logs / "narayana/ObjectStore/ShadowNoFileLockStore/defaultStore/StateManager/BasicAction/TwoPhaseCoordinator/AtomicAction";
-    files::create_directories(decisions);
-    std::ofstream(decisions / databases::maker_of(kept).record) << "decision";
+    const auto kept = [&](int branch) { return narayana_branch(payroll, 9, 9 + 3 * static_cast<std::uint32_t>(branch)); };
+    if (const auto done = both(kept); !done) return done;
+    const files::path records = m_logs / "narayana/ObjectStore" / narayana_records;
+    files::create_directories(records);
+    std::ofstream(records / databases::maker_of(kept(1)).record) << narayana_record({kept(1), kept(2)}, databases::Way::commit, began_ms);
     // Nobody here has the log of this one.
     if (const auto done = both([](int branch) { return bitronix(3, static_cast<std::uint64_t>(branch)); }); !done) return done;
     // A script that died, and a subscription that will go on by itself.

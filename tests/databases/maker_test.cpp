@@ -99,6 +99,12 @@ class MakerTest : public QObject {
             maker_of_gid("131077_AAAAAAAAAAAAAP//fwAAAQAApKtrJwv+AAAAAm5vZGUx_AAAAAAAAAAAAAP//fwAAAQAApKtrJwv+AAAABgAAAAAAAAAA");
         QCOMPARE(narayana.record, std::string("0_ffff7f000001_a4ab_6b270bfe_2"));
     }
+
+    void a_narayana_name_is_signed_and_its_unsigned_form_is_still_understood() {
+        const std::string name = "0_ffff7f000001_-1079544f_6b2f49e8_0";
+        QCOMPARE(maker_of_name(Manager::narayana, name).record, name);
+        QCOMPARE(maker_of_name(Manager::narayana, "0_ffff7f000001_ef86abb1_6b2f49e8_0").record, name);
+    }
 };
 
 INDOUBT_TEST(MakerTest);
