@@ -23,6 +23,7 @@ using namespace std::chrono_literals;
 
 constexpr auto between_server_looks = 1s;
 constexpr auto settles_itself = 5s;  // a manager that is well has settled its branch by then
+constexpr auto check_timeout = 5s;
 constexpr int failures_until_down = 2;
 constexpr std::chrono::seconds told_anew = 1min, waits_told_anew = 10s;
 
@@ -68,12 +69,28 @@ void DatabaseNode::stop() {
     m_wake.notify_all();
 }
 
-void DatabaseNode::order(runtime::OperatorOrder order, operators::AnswerCallback answer) {
+void DatabaseNode::enqueue(std::function<void()> job) {
     {
         std::lock_guard lock(m_mutex);
-        m_jobs.push_back({std::move(order), std::move(answer)});
+        m_jobs.push_back(std::move(job));
     }
     m_wake.notify_all();
+}
+
+void DatabaseNode::order(runtime::OperatorOrder order, operators::AnswerCallback answer) {
+    enqueue([this, job = Job{std::move(order), std::move(answer)}] { settle(job); });
+}
+
+std::future<DatabaseNode::Checked> DatabaseNode::check(const base::Xid& xid, OrderKind kind, bool listed) {
+    auto checked = std::make_shared<std::promise<Checked>>();
+    auto answer = checked->get_future();
+    enqueue([this, xid, kind, listed, checked] {
+        auto found = listed ? objection(xid, kind) : unlisted_branch(xid);
+        const auto held = m_held.find(xid);
+        const bool alone = held != m_held.end() && !held->second.branches.empty() && held->second.branches.front().maker.alone;
+        checked->set_value({std::move(found), alone});
+    });
+    return answer;
 }
 
 void DatabaseNode::look_at(const base::Xid& xid) {
@@ -91,10 +108,10 @@ void DatabaseNode::run() {
     std::unique_lock lock(m_mutex);
     while (!m_stopping) {
         if (!m_jobs.empty()) {
-            Job job = std::move(m_jobs.front());
+            const auto job = std::move(m_jobs.front());
             m_jobs.pop_front();
             lock.unlock();
-            settle(std::move(job));
+            job();
         } else if (std::chrono::steady_clock::now() >= next_look) {
             lock.unlock();
             static_cast<void>(look());
@@ -133,6 +150,8 @@ base::Result<> DatabaseNode::look() {
         const events::OperatorNote note{"Indoubt", "the server answers again", "", "", ""};
         if (auto started = m_parts.control.control(m_id, operators::NodeAction::start, note, true); !started) return started.error();
     }
+    if (!m_recalled) recall();
+    if (!m_recalled) return base::unavailable("the log of " + m_attached.name + " is still being read");
     take(look->branches);
     return base::Ok{};
 }
@@ -148,7 +167,6 @@ base::Error DatabaseNode::unreachable(const base::Error& why) {
 }
 
 void DatabaseNode::take(const std::vector<databases::Branch>& branches) {
-    if (!m_recalled) recall();
     const auto now = std::chrono::steady_clock::now();
     HeldByXid listed;
     for (const auto& branch : branches) {
@@ -220,10 +238,15 @@ void DatabaseNode::join_earlier(const base::Xid& xid) {
     const auto earlier = m_parts.transactions.earlier(xid);
     if (!earlier || earlier->outcome == events::Outcome::none) return;
     const auto& branches = m_held.at(xid).branches;
-    const bool once = branches.front().maker.manager != databases::Manager::unknown;  // no manager uses an id twice
-    const bool before = branches.front().prepared_ms != 0 && branches.front().prepared_ms * 1'000'000 <= earlier->ended_ns;
+    // The earlier transaction is known to have been open for this long; its end may have been noticed much later.
+    const std::int64_t open_until_ns = std::min(earlier->prepared_ns + std::chrono::nanoseconds(settles_itself).count(), earlier->ended_ns);
+    const auto belongs = [&](const databases::Branch& branch) {
+        const bool unique = databases::has_unique_ids(branch.maker.manager);
+        if (branch.prepared_ms == 0) return unique;
+        return branch.prepared_ms * 1'000'000 <= (unique && !earlier->had_branch ? earlier->ended_ns : open_until_ns);
+    };
     const std::string how = earlier->outcome == events::Outcome::commit ? "committed" : "rolled back";
-    if (!once && !before)
+    if (!std::all_of(branches.begin(), branches.end(), belongs))
         return note(xid, "a transaction of the same name was " + how + " before. If this branch belongs to it, it is to end so, too");
     events::OperatorNote by;
     by.actor = m_attached.name;
@@ -234,9 +257,7 @@ void DatabaseNode::join_earlier(const base::Xid& xid) {
 // Branches that stand in the log of before this start, and may have been settled meanwhile.
 void DatabaseNode::recall() {
     const auto life = m_parts.members.reach(m_id);
-    if (!life) return;
-    m_recalled = true;
-    m_parts.hub.catch_up();
+    if (!life || !m_parts.hub.catch_up()) return;
     std::vector<base::Xid> open;
     m_parts.hub.with_view([&](const view::View& view) {
         for (const auto& xid : view.open_transactions()) {
@@ -245,6 +266,9 @@ void DatabaseNode::recall() {
             if (branch && branch->phase == view::BranchPhase::prepared) open.push_back(xid);
         }
     });
+    // The index may lack the last records before a stop. Without their transaction numbers, a reused id looks like the old branch.
+    if (!open.empty() && !(*life)->log().catch_up(std::chrono::milliseconds(check_timeout).count())) return;
+    m_recalled = true;
     for (const auto& xid : open) {
         const auto read = (*life)->log().payment(xid);
         if (!read) continue;
@@ -353,11 +377,16 @@ void DatabaseNode::explain(const base::Xid& xid) {
     const auto found = m_held.find(xid);
     const auto life = m_parts.members.reach(m_id);
     if (found == m_held.end() || !m_server || m_replica || !life) return;
-    const auto told = ask_about(*m_server, found->second.branches, m_now_ms, [this] {
+    auto told = ask_about(*m_server, found->second.branches, m_now_ms, [this] {
         std::lock_guard lock(m_mutex);
         return m_stopping;
     });
     if (told.empty()) return;
+    for (const auto known : {m_parts.transactions.consult(xid), m_parts.transactions.decision(xid).outcome})
+        for (events::AtServer& one : told) {
+            if (known == events::Outcome::commit) one.rollback.clear();
+            if (known == events::Outcome::abort) one.commit.clear();
+        }
     // Whoever looks at one transaction after the other, and back, has read this.
     const auto now = std::chrono::steady_clock::now();
     std::string still = events::without_ages(told);
@@ -366,6 +395,54 @@ void DatabaseNode::explain(const base::Xid& xid) {
     found->second.told = std::move(still);
     found->second.told_at = now;
     (*life)->post(runtime::Seen{xid, events::text(told)});
+}
+
+// Why this server must not be sent the order now. It is asked before anything is decided, so that a rejected order binds nobody.
+std::optional<base::Error> DatabaseNode::objection(const base::Xid& xid, OrderKind kind) {
+    if (xid.coordinator == base::NodeId::of(databases::node_name(databases::Manager::subscription)))
+        return base::failed_precondition(
+            "it belongs to a subscription, which settles it by itself and stops for good if somebody else does: leave it alone");
+    if (const auto looked = look(); !looked) return base::Error{looked.error().code, looked.error().message + ". Nothing was sent to it"};
+    const auto found = m_held.find(xid);
+    if (found == m_held.end()) return std::nullopt;
+    HeldBranches& held = found->second;
+    if (held.unclear && !held.told_unclear) {
+        held.told_unclear = true;
+        return base::failed_precondition(
+            m_attached.name +
+            " no longer holds a branch of it, and nobody knows how that ended. Look at its data there. Then give "
+            "the order that fits the data, and it is written down as you say");
+    }
+    if (!held.hidden.empty())
+        return base::failed_precondition(
+            m_attached.name +
+            " has said OK and done nothing: the branch keeps its locks and is listed again after the server's next "
+            "restart. It can be settled then");
+    for (const auto& branch : held.branches)
+        if (const auto why = m_server->refuses(branch)) return base::failed_precondition(m_attached.name + ": " + *why);
+    const auto outcome = commits(kind) ? events::Outcome::commit : events::Outcome::abort;
+    const auto logged = m_parts.transactions.consult(xid);
+    const bool as_data_say = held.unclear && held.branches.empty();
+    if (logged == events::Outcome::none || logged == outcome || as_data_say || m_parts.transactions.decision(xid).outcome == logged ||
+        m_parts.transactions.carried_out(xid, outcome))
+        return std::nullopt;
+    return base::failed_precondition(
+        logged == events::Outcome::commit
+            ? "its manager has decided to commit it, and a person to roll it back, which no server is known to have done. Look at its "
+              "data at every server that does not answer here"
+            : "its manager has decided to roll it back, and no server is known to have committed it. Check its data at every server that "
+              "does not answer");
+}
+
+// The order does not cover this server, so it must not hold a branch of the transaction.
+std::optional<base::Error> DatabaseNode::unlisted_branch(const base::Xid& xid) {
+    const auto looked = look();
+    if (!looked && m_replica) return std::nullopt;  // its primary has the branches
+    if (!looked) return base::Error{looked.error().code, looked.error().message + ". It may hold a branch of this transaction"};
+    const auto found = m_held.find(xid);
+    if (found == m_held.end() || found->second.branches.empty()) return std::nullopt;
+    return base::failed_precondition(
+        m_attached.name + " has a branch that was only just found, so its manager may still be running. Try again in a few seconds");
 }
 
 void DatabaseNode::settle(Job job) {
@@ -378,39 +455,15 @@ void DatabaseNode::settle(Job job) {
     };
     if (!settles(job.order.kind)) return job.answer(tell(std::move(job.order)));
     const base::Xid xid = job.order.xid;
-    if (xid.coordinator == base::NodeId::of(databases::node_name(databases::Manager::subscription)))
-        return fail(base::ErrorCode::failed_precondition,
-                    "it belongs to a subscription, which settles it by itself and stops for good if somebody else does: leave it alone");
-    if (const auto looked = look(); !looked) return fail(looked.error().code, looked.error().message + ". Nothing was sent to it");
+    if (const auto why = objection(xid, job.order.kind)) return fail(why->code, why->message);
     const auto found = m_held.find(xid);
     if (found == m_held.end()) return job.answer(tell(std::move(job.order)));  // it has ended here, as the node's log says
     HeldBranches& held = found->second;
-    if (held.unclear && !held.told_unclear) {
-        held.told_unclear = true;
-        return fail(base::ErrorCode::failed_precondition,
-                    m_attached.name +
-                        " no longer holds a branch of it, and nobody knows how that ended. Look at its data there. Then give "
-                        "the order that fits the data, and it is written down as you say");
-    }
-    if (!held.hidden.empty())
-        return fail(base::ErrorCode::failed_precondition,
-                    m_attached.name +
-                        " has said OK and done nothing: the branch keeps its locks and is listed again after the server's next "
-                        "restart. It can be settled then");
 
     const events::OperatorNote by = job.order.note ? *job.order.note : events::OperatorNote{};
     const Way way = commits(job.order.kind) ? Way::commit : Way::rollback;
     const auto outcome = way == Way::commit ? events::Outcome::commit : events::Outcome::abort;
     const bool as_data_say = held.unclear && held.branches.empty();
-    // Before anything is decided: what no server does binds nobody.
-    for (const auto& branch : held.branches)
-        if (const auto why = m_server->refuses(branch)) return fail(base::ErrorCode::failed_precondition, m_attached.name + ": " + *why);
-    if (m_parts.transactions.consult(xid) == events::Outcome::commit && way == Way::rollback && !as_data_say &&
-        m_parts.transactions.decision(xid).outcome == outcome && !m_parts.transactions.carried_out(xid, outcome))
-        return fail(
-            base::ErrorCode::failed_precondition,
-            "its manager has decided to commit it, and a person to roll it back, which no server is known to have done. Look at its "
-            "data at every server that does not answer here");
     const bool delivers = job.order.kind == OrderKind::deliver_commit || job.order.kind == OrderKind::deliver_abort;
     events::OperatorNote says = by;
     if (as_data_say) says.reason = events::by_word(says.reason, m_attached.name);
@@ -467,6 +520,39 @@ DatabaseNodes::~DatabaseNodes() {
 
 void DatabaseNodes::look_at(const base::Xid& xid) const {
     for (const auto& node : m_nodes) node->look_at(xid);
+}
+
+base::Result<> DatabaseNodes::check(const base::Xid& xid, OrderKind kind, const std::vector<base::NodeId>& servers) const {
+    if (!settles(kind)) return base::Ok{};
+    // A new decision also binds branches that have not been found yet, so it needs an answer from every server.
+    const bool decides = kind == OrderKind::force_commit || kind == OrderKind::force_rollback;
+    struct Asked {
+        base::NodeId server;
+        bool listed;
+        std::future<DatabaseNode::Checked> answer;
+    };
+    std::vector<Asked> asked;
+    for (const bool listed : {true, false})
+        for (const auto& node : m_nodes)
+            if (listed == (std::find(servers.begin(), servers.end(), node->id()) != servers.end()) && (listed || decides))
+                asked.push_back({node->id(), listed, node->check(xid, kind, listed)});
+    const auto until = std::chrono::steady_clock::now() + check_timeout;
+    std::optional<base::Error> objections;
+    bool alone = false;
+    for (Asked& one : asked) {
+        if (alone && !one.listed) break;
+        const auto checked = one.answer.wait_until(until) == std::future_status::ready
+                                 ? one.answer.get()
+                                 : DatabaseNode::Checked{base::unavailable(one.server.name() + " did not answer in time")};
+        alone = alone || checked.alone;
+        if (!checked.objection) continue;
+        if (!objections)
+            objections = checked.objection;
+        else if (objections->message != checked.objection->message)
+            objections->message += "; " + checked.objection->message;
+    }
+    if (!objections) return base::Ok{};
+    return base::Error{objections->code, "no branch was resolved: " + objections->message};
 }
 
 DatabaseNode* DatabaseNodes::find(base::NodeId id) const {

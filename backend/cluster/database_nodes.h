@@ -9,8 +9,11 @@
 #include <chrono>
 #include <condition_variable>
 #include <deque>
+#include <functional>
+#include <future>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <set>
 #include <string>
 #include <thread>
@@ -38,6 +41,12 @@ class DatabaseNode {
     base::NodeId id() const { return m_id; }
     // Quick; the answer comes once the server has been asked again what it holds.
     void order(runtime::OperatorOrder order, operators::AnswerCallback answer);
+    // Asks the server whether it would carry out such an order now, without sending it. Quick. `listed`: the order is meant for it.
+    struct Checked {
+        std::optional<base::Error> objection;
+        bool alone = false;  // the id of its branch cannot match one on another server
+    };
+    std::future<Checked> check(const base::Xid& xid, commit::OrderKind kind, bool listed);
     // Somebody reads of this transaction: what it has locked, and who waits for it, is told as events. Quick.
     void look_at(const base::Xid& xid);
 
@@ -55,6 +64,9 @@ class DatabaseNode {
     void end(const GoneBranch& gone);
     runtime::OutAnswer finish(const base::Xid& xid, events::OperatorNote by);
     void recall();
+    std::optional<base::Error> objection(const base::Xid& xid, commit::OrderKind kind);
+    std::optional<base::Error> unlisted_branch(const base::Xid& xid);
+    void enqueue(std::function<void()> job);
     void settle(Job job);
     void explain(const base::Xid& xid);
     base::Error unreachable(const base::Error& why);
@@ -75,7 +87,7 @@ class DatabaseNode {
 
     std::mutex m_mutex;
     std::condition_variable m_wake;
-    std::deque<Job> m_jobs;
+    std::deque<std::function<void()>> m_jobs;
     std::set<base::Xid> m_read;  // somebody reads of these
     bool m_stopping = false;
     std::thread m_thread;
@@ -89,6 +101,8 @@ class DatabaseNodes {
     ~DatabaseNodes();
     DatabaseNode* find(base::NodeId id) const;  // null: this node stands for no server
     void look_at(const base::Xid& xid) const;
+    // Fails if any server objects to an order that would resolve the transaction at `servers`. Waits for their answers.
+    base::Result<> check(const base::Xid& xid, commit::OrderKind kind, const std::vector<base::NodeId>& servers) const;
 
   private:
     ForeignTransactions m_transactions;

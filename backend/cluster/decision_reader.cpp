@@ -17,13 +17,13 @@ namespace {
 
 constexpr auto between_readings = std::chrono::seconds(5);
 
-// Of which nobody has decided how they end, or a person has said ROLLBACK and no server has done it: their manager may know better.
+// Transactions without a decision, or with one that no server has carried out and that their manager's log may still correct.
 std::vector<base::Xid> undecided(const operators::Hub& hub) {
     return hub.with_view([&](const view::View& view) {
         std::vector<base::Xid> found;
         for (const auto& xid : view.open_transactions()) {
             const auto payment = view.find(xid);
-            if (!payment || payment->decision == events::Outcome::commit) continue;
+            if (!payment) continue;
             if (payment->decision == events::Outcome::none ||
                 std::all_of(payment->branches.begin(), payment->branches.end(), [](const auto& branch) { return branch.in_doubt(); }))
                 found.push_back(xid);
@@ -61,29 +61,36 @@ events::Outcome DecisionReader::read_for(const base::Xid& xid) { return read({xi
 
 events::Outcome DecisionReader::read(const std::vector<base::Xid>& waiting) {
     events::Outcome decided = events::Outcome::none;
+    const auto manager_of = [](const base::Xid& xid) {
+        for (const auto manager : {databases::Manager::narayana, databases::Manager::atomikos})
+            if (xid.coordinator == base::NodeId::of(databases::node_name(manager))) return manager;
+        return databases::Manager::unknown;
+    };
+    if (std::all_of(waiting.begin(), waiting.end(), [&](const auto& xid) { return manager_of(xid) == databases::Manager::unknown; }))
+        return decided;
+    std::lock_guard lock(m_reading);  // an older reading must not be recorded after a newer one
     const auto attached = databases::Attached::read(databases::Attached::file());
-    if (!attached || attached->decisions().empty() || waiting.empty()) return decided;
+    if (!attached) return decided;
     std::vector<databases::Decisions> logs;
-    for (const auto& directory : attached->decisions())
-        if (auto found = databases::Decisions::read(directory)) std::move(found->begin(), found->end(), std::back_inserter(logs));
-    std::lock_guard lock(m_reading);
+    for (const auto& directory : attached->decisions()) {
+        if (auto found = databases::Decisions::read(directory))
+            std::move(found->begin(), found->end(), std::back_inserter(logs));
+        else
+            logs.push_back(databases::Decisions::unreadable(directory));
+    }
     for (const auto& xid : waiting) {
-        const auto log = std::find_if(logs.begin(), logs.end(), [&](const auto& one) {
-            return xid.coordinator == base::NodeId::of(databases::node_name(one.manager()));
-        });
+        const auto manager = manager_of(xid);
         const auto payment = m_hub.with_view([&](const view::View& view) { return view.find(xid); });
-        if (log == logs.end() || !payment || !payment->payment) continue;
-        const std::string& name = payment->payment->refs.reference;  // as either manager has it in its log
-        databases::Global transaction;
-        databases::Maker& maker = transaction.places.emplace_back().branch.maker;
-        maker.manager = log->manager();
-        maker.global = maker.record = name;
-        const auto judgement = databases::judge(transaction, logs);
+        if (manager == databases::Manager::unknown || !payment || !payment->payment) continue;
+        // Without a log there is nothing to note, except to withdraw the advice of one that is no longer read.
+        const bool has_log = std::any_of(logs.begin(), logs.end(), [&](const auto& log) { return log.manager() == manager; });
+        if (!has_log && payment->reason.empty()) continue;
+        const auto judgement = databases::judge(databases::maker_of_name(manager, payment->payment->refs.reference), logs);
         events::OperatorNote by;
         by.actor = xid.coordinator.name();
         by.reason = judgement.why;
         if (judgement.sure == databases::Judgement::Sure::certain) {
-            decided = events::Outcome::commit;
+            decided = judgement.way == databases::Way::commit ? events::Outcome::commit : events::Outcome::abort;
             static_cast<void>(m_transactions.decide(xid, decided, by));
             continue;
         }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Reads what transaction managers have written down (databases/decisions.h), in the directories that the user has named, and tells it of
-// the transactions that wait here. A decision to commit is one from then on; that there is none is a note, for its manager may still be at
+// the transactions that wait here. A recorded decision is one from then on; that there is none is a note, for its manager may still be at
 // it.
 #pragma once
 #include <condition_variable>
@@ -18,7 +18,7 @@ class DecisionReader {
   public:
     DecisionReader(const Members& members, operators::Hub& hub, ForeignTransactions& transactions);
     ~DecisionReader();
-    events::Outcome read_for(const base::Xid& xid);  // now, for this one: COMMIT is a decision, and nothing else
+    events::Outcome read_for(const base::Xid& xid);  // reads the logs now; none unless they record a decision
 
   private:
     void run();

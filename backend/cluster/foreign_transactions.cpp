@@ -30,7 +30,7 @@ base::Xid ForeignTransactions::name(const std::string& server, const databases::
     const std::uint64_t counter = base::Hasher().add(group).value() & base::xid_counter_max;
     base::Xid xid{base::NodeId::of(databases::node_name(branch.maker.manager)), 1, counter, m_members.shape().tag()};
     std::optional<Earlier> before;
-    for (auto ended = over(xid, node); ended; ended = over(xid, node)) {
+    for (auto ended = over(xid, node, branch); ended; ended = over(xid, node, branch)) {
         before = ended;
         ++xid.incarnation;
     }
@@ -59,8 +59,8 @@ bool ForeignTransactions::carried_out(const base::Xid& xid, events::Outcome outc
     });
 }
 
-// Only a person has decided so, and no server has carried it out.
-bool ForeignTransactions::may_change(const base::Xid& xid, const Decision& known, base::NodeId ended) const {
+// No server has carried it out, and a person decided so, or a new reading of the manager's log (`from_log`) corrects an earlier one.
+bool ForeignTransactions::may_change(const base::Xid& xid, const Decision& known, base::NodeId ended, bool from_log) const {
     const auto payment = m_hub.with_view([&](const view::View& view) { return view.find(xid); });
     if (!payment) return false;
     {
@@ -71,12 +71,15 @@ bool ForeignTransactions::may_change(const base::Xid& xid, const Decision& known
                 (branch.node != ended && (whole == m_whole.end() || !whole->second.contains(branch.node))))
                 return false;
     }
+    constexpr std::int64_t index_timeout_ms = 1000;
     const auto life = m_members.coordinator().reach();
-    const auto read = life ? (*life)->log().payment(xid) : base::Result<storage::FoundRecords>(life.error());
+    if (!life || !(*life)->log().catch_up(index_timeout_ms)) return false;
+    const auto read = (*life)->log().payment(xid);
     if (!read) return false;
     return std::any_of(read->events.begin(), read->events.end(), [&](const events::Event& event) {
         const auto* record = event.record();
-        return event.lsn == known.lsn && record && record->order && !record->order->action.empty();
+        return event.lsn == known.lsn && record && record->order &&
+               (!record->order->action.empty() || (from_log && record->order->actor == xid.coordinator.name()));
     });
 }
 
@@ -95,7 +98,8 @@ bool ForeignTransactions::is_over(const base::Xid& xid, base::NodeId server) con
 }
 
 // How a transaction ended, there or everywhere; nothing: it is open, or there was none. What the view has no room for stands in the log.
-std::optional<ForeignTransactions::Earlier> ForeignTransactions::over(const base::Xid& xid, base::NodeId server) {
+std::optional<ForeignTransactions::Earlier> ForeignTransactions::over(const base::Xid& xid, base::NodeId server,
+                                                                      const databases::Branch& found) {
     bool known = false;
     std::optional<Earlier> over;
     m_hub.with_view([&](const view::View& view) {
@@ -103,10 +107,15 @@ std::optional<ForeignTransactions::Earlier> ForeignTransactions::over(const base
         known = payment != nullptr;
         if (!payment) return;
         const auto* branch = payment->branch(server);
+        const std::int64_t prepared_ns = branch ? branch->prepared_hlc : payment->begun_hlc;
+        const bool reused = !branch && payment->decision != events::Outcome::none && !databases::has_unique_ids(found.maker.manager) &&
+                            found.prepared_ms * 1'000'000 > payment->decided_hlc;
         if (!payment->open())
-            over = Earlier{payment->decision, payment->ended_hlc};
+            over = Earlier{payment->decision, payment->ended_hlc, prepared_ns, branch != nullptr};
         else if (branch && ended(*branch))
-            over = Earlier{payment->decision, branch->decided_hlc};
+            over = Earlier{payment->decision, branch->decided_hlc, prepared_ns, true};
+        else if (reused)
+            over = Earlier{payment->decision, payment->decided_hlc, prepared_ns, false};
     });
     if (known) return over;
     const auto life = m_members.coordinator().reach();
@@ -132,7 +141,8 @@ base::Result<ForeignTransactions::Decision> ForeignTransactions::decide(const ba
                                                                         const events::OperatorNote& by, DecidedAt at) {
     std::lock_guard lock(m_deciding);
     const Decision known = decision(xid);
-    const bool stands = known.lsn != 0 && (known.outcome == outcome || at.stays || !may_change(xid, known, at.ended));
+    const bool from_log = by.action.empty() && by.actor == xid.coordinator.name();
+    const bool stands = known.lsn != 0 && (known.outcome == outcome || at.stays || !may_change(xid, known, at.ended, from_log));
     {
         std::lock_guard also(m_mutex);
         auto& whole = m_whole[xid];

@@ -48,6 +48,8 @@ class ForeignTransactions {
     struct Earlier {
         events::Outcome outcome = events::Outcome::none;
         std::int64_t ended_ns = 0;
+        std::int64_t prepared_ns = 0;  // of its branch at this server, else of its first branch; 0: not known
+        bool had_branch = false;       // at this server
     };
     std::optional<Earlier> earlier(const base::Xid& xid) const;
 
@@ -57,8 +59,8 @@ class ForeignTransactions {
     void set_consults(Consults consults) { m_consults = std::move(consults); }  // before the first order
 
   private:
-    std::optional<Earlier> over(const base::Xid& xid, base::NodeId server);
-    bool may_change(const base::Xid& xid, const Decision& known, base::NodeId ended) const;
+    std::optional<Earlier> over(const base::Xid& xid, base::NodeId server, const databases::Branch& found);
+    bool may_change(const base::Xid& xid, const Decision& known, base::NodeId ended, bool from_log) const;
 
     const Members& m_members;
     operators::Hub& m_hub;

@@ -29,6 +29,13 @@ std::vector<GoneBranch> take_listed(HeldByXid& held, HeldByXid listed) {
         if (before.stands)
             for (const auto& branch : before.branches)
                 if (!is_among(branch, one.branches)) gone.push_back({xid, branch, before.identity});
+        // Once a branch has ended, its id is free for another transaction. A new branch waits until this one is over, and is then named
+        // anew.
+        if (before.begun || (!gone.empty() && gone.back().xid == xid))
+            std::erase_if(one.branches, [&](const databases::Branch& branch) {
+                const bool may_be_other = branch.transaction != 0 || !databases::has_unique_ids(branch.maker.manager);
+                return may_be_other && !is_among(branch, before.branches) && !is_among(branch, before.hidden);
+            });
         std::erase_if(before.hidden, [&](const auto& branch) { return is_among(branch, one.branches); });
         std::swap(before.branches, one.branches);  // and everything else is as it was
         if (!one.identity.empty()) before.identity = one.identity;

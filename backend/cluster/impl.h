@@ -45,6 +45,9 @@ class Cluster::Impl : public operators::Host {
     base::Result<> withdraw_parked(const std::string& idempotency_key, const events::OperatorNote& note,
                                    operators::AnswerCallback answer) override;
     base::Result<> order(base::NodeId node, runtime::OperatorOrder order, operators::AnswerCallback answer) override;
+    base::Result<> check_order(const base::Xid& xid, events::OrderKind kind, const std::vector<base::NodeId>& nodes) override {
+        return m_databases ? m_databases->check(xid, kind, nodes) : base::Result<>(base::Ok{});
+    }
     base::Result<> open_accounts(base::NodeId node, std::vector<events::AccountLine> lines, const events::OperatorNote& note,
                                  operators::AnswerCallback answer) override;
     base::Result<> set_account(base::NodeId node, const std::string& account, const events::AccountSettings& settings,

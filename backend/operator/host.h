@@ -63,6 +63,9 @@ class Host {
     virtual Result<> open_accounts(NodeId node, std::vector<events::AccountLine> lines, const events::OperatorNote& note, AnswerCallback answer) = 0;
     virtual Result<> set_account(NodeId node, const std::string& account, const events::AccountSettings& settings, const events::OperatorNote& note, AnswerCallback answer) = 0;
 
+    // Asked before an order for all branches of a transaction is sent to `nodes`. After an error it is sent to none of them.
+    virtual Result<> check_order(const Xid& /*xid*/, events::OrderKind /*kind*/, const std::vector<NodeId>& /*nodes*/) { return base::Ok{}; }
+
     // Quick. The payment that waits under this key is not to begin any more. The answer comes once that is on disk; `duplicate`: it was withdrawn before.
     virtual Result<> withdraw_parked(const std::string& idempotency_key, const events::OperatorNote& note, AnswerCallback answer) = 0;
 

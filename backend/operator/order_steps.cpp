@@ -80,6 +80,12 @@ grpc::Status tell(Host& host, Action action, const std::vector<OrderStep>& done,
 
 grpc::Status carry_out(Host& host, Action action, const events::OperatorNote& note, const view::Transaction& transaction,
                        const OrderPlan& plan, v1::OrderReply& reply) {
+    if (!plan.one_branch && !plan.steps.empty()) {
+        std::vector<NodeId> nodes = plan.missed;
+        for (const auto& step : plan.steps) nodes.push_back(step.node);
+        if (const auto checked = host.check_order(transaction.xid, plan.steps.front().kind, nodes); !checked)
+            return to_status(checked.error());
+    }
     // All leave before any is waited for. What cannot leave does not take back what has left.
     std::vector<Sent> sent;
     const bool proved = std::any_of(plan.steps.begin(), plan.steps.end(), [](const OrderStep& step) { return step.proof_lsn > 0; });

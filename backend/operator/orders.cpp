@@ -191,6 +191,7 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
     const auto reachable = std::count_if(steps.begin(), steps.end(), [&](const OrderStep& step) { return up(nodes, step.node); });
     if (reachable == 0) return unreachable(nodes, steps.front().node, "the order goes to the node that owns the branch");
     OrderPlan plan;
+    plan.one_branch = branch.has_value();
     for (auto& step : steps) {
         if (up(nodes, step.node)) plan.steps.push_back(std::move(step));
         else plan.missed.push_back(step.node);

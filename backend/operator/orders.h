@@ -23,6 +23,7 @@ struct OrderStep {
 struct OrderPlan {
     std::vector<OrderStep> steps;  // at least one
     std::vector<NodeId> missed;    // branches it concerns too, whose nodes are not up
+    bool one_branch = false;       // the caller named the branch
 };
 
 // What a client orders by `action`. Programs of the first release ask for a compensation as for a delivery to the branch that was forced.

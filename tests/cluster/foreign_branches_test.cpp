@@ -165,6 +165,29 @@ class ForeignBranchesTest : public QObject {
         QVERIFY(ends(xid, PaymentState::committed));
     }
 
+    void an_objection_of_one_server_stops_the_order_at_all() {
+        m_orders->prepare("t1", "o");
+        m_stock->prepare("t1", "s");
+        const base::Xid xid = found("t1");
+        QTRY_COMPARE_WITH_TIMEOUT(m_live->show(xid)->branches.size(), std::size_t{2}, 10'000);
+        m_stock->change([](FakeDatabase& it) { it.refuses = "its connection is still open"; });
+        const auto refused = order(xid, Action::force_rollback);
+        QVERIFY(!refused && refused.error().message.find("stock: its connection is still open") != std::string::npos);
+        QCOMPARE(m_orders->count(&FakeDatabase::told), 0);
+        QCOMPARE(m_live->show(xid)->decision, events::Outcome::none);
+    }
+
+    void a_server_that_may_hold_an_unseen_branch_stops_a_new_decision() {
+        m_orders->prepare("t1", "o");
+        const base::Xid xid = found("t1");
+        m_stock->change([](FakeDatabase& it) { it.answers = false; });
+        const auto refused = order(xid, Action::force_rollback);
+        QVERIFY(!refused && refused.error().message.find("stock does not answer") != std::string::npos);
+        QCOMPARE(m_orders->count(&FakeDatabase::told), 0);
+        m_stock->change([](FakeDatabase& it) { it.answers = it.replica = true; });
+        QVERIFY(order(xid, Action::force_rollback));
+    }
+
     // A person has said so, and the server has refused at the last moment. A restart of this program changes nothing of that.
     void what_no_server_has_carried_out_is_decided_anew() {
         m_orders->prepare("t1", "o");
@@ -268,7 +291,7 @@ class ForeignBranchesTest : public QObject {
         m_stock->prepare("t1", "s");
         const base::Xid first = found("t1");
         QTRY_COMPARE_WITH_TIMEOUT(m_live->show(first)->branches.size(), std::size_t{2}, 10'000);
-        m_stock->change([](FakeDatabase& it) { it.refuses = "not now"; });
+        m_stock->change([](FakeDatabase& it) { it.settles = {Settled::End::refused, {}, "not now"}; });
         static_cast<void>(order(first, Action::force_commit));
         QCOMPARE(m_orders->count(&FakeDatabase::told), 1);
         m_orders->prepare("t1", "o");
@@ -285,7 +308,7 @@ class ForeignBranchesTest : public QObject {
         QCOMPARE(m_orders->count(&FakeDatabase::told), 2);
         QVERIFY(ends(back, PaymentState::committed));
         QVERIFY(m_live->show(first)->open());
-        m_stock->change([](FakeDatabase& it) { it.refuses.reset(); });
+        m_stock->change([](FakeDatabase& it) { it.settles = {Settled::End::done, {}, "done"}; });
         QVERIFY(order(first, Action::deliver));
         QVERIFY(ends(first, PaymentState::committed));
     }

@@ -50,6 +50,7 @@ class HeldBranchesTest : public QObject {
         const auto gone = cluster::take_listed(all, {{m_xid, held({branch("a", 200)}, false)}});
         QCOMPARE(gone.size(), std::size_t{1});
         QCOMPARE(gone.front().branch.transaction, std::uint64_t{100});
+        QVERIFY(all.at(m_xid).branches.empty());
     }
 
     void a_hidden_branch_is_not_over_until_it_is_listed_again() {
