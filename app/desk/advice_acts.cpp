@@ -81,6 +81,16 @@ void AdvicePane::send(const base::Xid& xid, client::Action action, std::optional
     m_context.executor->run(
         this, what, [request](client::OperatorClient& c) { return c.order(request); },
         [this, what, request](const base::Result<client::OrderReply>& reply) {
+            if (reply.ok() && !reply->missed.empty() && m_context.session->databases()) {
+                QStringList left;
+                for (const base::NodeId server : reply->missed) left << qs(server.name());
+                const QString text = tr("Not resolved at %1 (%2).").arg(left.join(QStringLiteral(", ")), feed::said(reply->text));
+                if (request.xid != m_xid) return sayOf(request.xid, text, true);
+                m_order.reset();
+                showResult(theme::Glyph::Crash, text);
+                m_resultStays = true;
+                return;
+            }
             if (request.xid != m_xid) {
                 return sayOf(request.xid, reply.ok() ? feed::said(reply->text) : feed::errorText(reply.error()), !reply.ok());
             }

@@ -50,8 +50,11 @@ CellRow foreignRow(const view::Transaction& t) {
     const QString kept = feed::said(advice::kept_where(t));
     CellRow row;
     if (const auto log = advice::in_its_log(t); !log.place.empty()) {
-        const Cell says = log.commit ? Cell{tr("COMMIT"), Tone::Text, Glyph::Committed} : Cell{tr("no decision"), Tone::Text, Glyph::Undetermined};
-        const QString means = log.commit ? tr("proves the decision") : tr("most likely ROLLBACK");
+        const bool decided = log.decision != events::Outcome::none;
+        const Cell says = log.decision == events::Outcome::commit ? Cell{tr("COMMIT"), Tone::Text, Glyph::Committed}
+                          : decided                               ? Cell{QStringLiteral("ROLLBACK"), Tone::Text, Glyph::Aborted}
+                                                                  : Cell{tr("no decision"), Tone::Text, Glyph::Undetermined};
+        const QString means = decided ? tr("proves the decision") : tr("most likely ROLLBACK");
         row.cells = {plate(node), text(qs(node.name())), says, text(qs(log.place)), text(means, Tone::Muted), text(tr("its log"), Tone::Muted)};
         return row;
     }

@@ -69,11 +69,8 @@ QList<ServersPane::Line> ServersPane::linesOf(const view::Transaction& t, const 
         else if (there == told.end())
             lines << Line{Line::Kind::Words, tr("state"), tr("The server is being asked..."), {}};
         if (!prepared || there == told.end()) continue;
-        for (events::AtServer one : there->branches) {
-            // What is decided has one way left.
-            if (t.decision == events::Outcome::commit) one.rollback.clear();
-            if (t.decision == events::Outcome::abort) one.commit.clear();
-            for (const auto& fact : advice::facts_of(one, now - there->hlc)) {
+        for (const events::AtServer& one : there->branches) {
+            for (const auto& fact : advice::facts_of(one, t.decision, now - there->hlc)) {
                 using Kind = advice::ServerFact::Kind;
                 lines << Line{fact.kind == Kind::command ? Line::Kind::Command : Line::Kind::Words,
                               feed::said(fact.name),

@@ -4,6 +4,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 
+#include "advice/foreign.h"
 #include "feed/said.h"
 #include "feed/wording.h"
 
@@ -11,21 +12,6 @@ namespace indoubt::console::desk {
 
 using feed::qs;
 using widgets::Markup;
-
-namespace {
-
-// What was read in its manager's log, whatever people have said since.
-QString readInLog(const feed::Feed& feed, const base::Xid& xid) {
-    QString read;
-    for (const auto& event : feed.eventsOf(xid)) {
-        const auto* record = event.record();
-        if (record && record->kind == events::RecordKind::order && record->order && record->order->actor == xid.coordinator.name())
-            read = feed::said(record->order->reason);
-    }
-    return read;
-}
-
-}  // namespace
 
 SettleDialog::SettleDialog(const feed::Context& context, const base::Xid& xid, events::Outcome outcome, QWidget* parent)
     : DialogFrame(context.session->environment(), context.session->cluster(),
@@ -43,8 +29,8 @@ SettleDialog::SettleDialog(const feed::Context& context, const base::Xid& xid, e
             if (branch.in_doubt())
                 addConsequence(commits ? theme::Glyph::Check : theme::Glyph::Aborted, qs(branch.node.name()),
                                commits ? tr("will keep its changes, and free its locks") : tr("will undo its changes, and free its locks"));
-    if (const QString read = readInLog(*context.feed, xid); commits && !read.isEmpty())
-        addConsequence(theme::Glyph::Damage, tr("Its manager says otherwise"), read);
+    if (commits && transaction && !advice::in_its_log(*transaction).place.empty() && transaction->decision != outcome)
+        addConsequence(theme::Glyph::Damage, tr("Its manager says otherwise"), feed::said(transaction->reason));
     beginRow();
     auto* reason = addField(tr("Reason: how you know"));
     reason->setObjectName(QStringLiteral("settleReason"));

@@ -6,6 +6,7 @@
 #include "feed/cause_filter.h"
 #include "feed/cause_words.h"
 #include "feed/filter_hint.h"
+#include "feed/nodes_shown.h"
 #include "feed/said.h"
 #include "feed/wording.h"
 #include "view/obstacles.h"
@@ -30,6 +31,8 @@ void PaymentsPane::showEmpty() {
     const auto asked = feed::askedCause(m_context, m_filter);
     if (ofNow && !notKnown.isEmpty())
         m_empty->setText(notKnown, {}, theme::Glyph::Undetermined);
+    else if (ofNow && m_context.session->databases() && !feed::silentNodes(*m_context.feed).empty())
+        m_empty->setText(tr("Not known: a server cannot be checked."), {}, theme::Glyph::Undetermined);
     else if (m_context.feed->isPast() && m_filter.isEmpty())
         m_empty->setText(tr("No payment had begun."));
     else if (m_filter.isEmpty())

@@ -45,7 +45,8 @@ std::vector<ToldThere> told_at_servers(const std::vector<events::Event>& events)
     return told;
 }
 
-std::vector<ServerFact> facts_of(const events::AtServer& branch, std::int64_t later_ns) {  // translated: people read each
+std::vector<ServerFact> facts_of(const events::AtServer& branch, events::Outcome decision,
+                                 std::int64_t later_ns) {  // translated: people read each
     using Kind = ServerFact::Kind;
     std::vector<ServerFact> facts;
     std::string last;
@@ -63,8 +64,8 @@ std::vector<ServerFact> facts_of(const events::AtServer& branch, std::int64_t la
     if (branch.waiters.empty()) add("waits for it", branch.looked ? "nobody" : "not known");
     for (const std::string& session : branch.connected) add("still connected", session, Kind::data);
     for (const std::string& missing : branch.missing) add("not told", missing);
-    if (!branch.commit.empty()) add("to commit", branch.commit, Kind::command);
-    if (!branch.rollback.empty()) add("to roll back", branch.rollback, Kind::command);
+    if (!branch.commit.empty() && decision != events::Outcome::abort) add("to commit", branch.commit, Kind::command);
+    if (!branch.rollback.empty() && decision != events::Outcome::commit) add("to roll back", branch.rollback, Kind::command);
     return facts;
 }
 

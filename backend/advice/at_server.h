@@ -23,7 +23,7 @@ struct ServerFact {
     std::string name;                                             // "has locked"; empty: that of the line before
     std::string text;                                             // "orders, 2 rows"
 };
-// `later_ns`: since the server was asked; the branch has grown older by that.
-std::vector<ServerFact> facts_of(const events::AtServer& branch, std::int64_t later_ns = 0);
+// The statement that contradicts `decision` is left out. `later_ns`: since the server was asked; the branch has grown older by that.
+std::vector<ServerFact> facts_of(const events::AtServer& branch, events::Outcome decision, std::int64_t later_ns);
 
 }  // namespace indoubt::advice

@@ -41,7 +41,7 @@ Ending ending_of(const view::View& view, const view::Transaction& t) {
     if (t.decision == events::Outcome::abort) return Ending::roll_back;
     if (t.xid.coordinator == base::NodeId::of("pg-subs")) return Ending::leave_alone;
     // As cluster/decision_reader.cpp notes it.
-    return t.reason.find("holds no decision") != std::string::npos ? Ending::likely_roll_back : Ending::not_known;
+    return !in_its_log(t).place.empty() ? Ending::likely_roll_back : Ending::not_known;
 }
 
 std::vector<std::string> where_it_stands(const Kept& kept) {
@@ -60,10 +60,13 @@ std::string kept_where(const view::Transaction& t) { return kept_of(t).where; }
 
 // untranslated: the beginnings of what databases/judge.cpp says
 InItsLog in_its_log(const view::Transaction& t) {
-    const bool commit = t.reason.starts_with("its manager decided to commit");
     const std::size_t colon = t.reason.find(": ");
-    if (colon == std::string::npos || !(commit || t.reason.starts_with("its manager's log holds no decision"))) return {};
-    return {commit, t.reason.substr(colon + 2)};
+    if (colon == std::string::npos) return {};
+    const std::string place = t.reason.substr(colon + 2);
+    if (t.reason.starts_with("its manager decided to commit")) return {events::Outcome::commit, place};
+    if (t.reason.starts_with("its manager decided to roll back")) return {events::Outcome::abort, place};
+    if (t.reason.starts_with("its manager's log holds no decision")) return {events::Outcome::none, place};
+    return {};
 }
 
 ForeignAdvice foreign_advice(const view::View& view, const view::Transaction& t) {

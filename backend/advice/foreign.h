@@ -35,8 +35,8 @@ std::string kept_where(const view::Transaction& transaction);
 
 // What this program has found in its manager's log, as long as no person has said something since.
 struct InItsLog {
-    bool commit = false;  // else no decision
-    std::string place;    // the file or directory; empty: none was read
+    events::Outcome decision = events::Outcome::none;
+    std::string place;  // the file or directory; empty: none was read
 };
 InItsLog in_its_log(const view::Transaction& transaction);
 

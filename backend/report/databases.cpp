@@ -69,7 +69,7 @@ Table servers_table(const KnownPayment& known, const view::Transaction& t, const
         if (!branch || !branch->in_doubt()) continue;  // what it had said is over
         std::string server = there.node.name();
         for (const auto& one : there.branches)
-            for (const auto& fact : advice::facts_of(one, reader.now_hlc - there.hlc))
+            for (const auto& fact : advice::facts_of(one, t.decision, reader.now_hlc - there.hlc))
                 table.rows.push_back({std::exchange(server, ""), fact.name, fact.text});
     }
     return table;
@@ -148,7 +148,12 @@ base::Result<Report> of_databases(client::OperatorClient& client, const char* ti
     Report report;
     report.title = title;
     report.subject = span_text(span, reader.zone);
-    report.summary = {stuck_text(open)};
+    const auto info = client.info();
+    if (!info) return info.error();
+    for (const auto& node : info->nodes)
+        if (node.state != "up")
+            report.summary.push_back("The server " + node.node.name() + " cannot be checked, so more transactions may be stuck there.");
+    if (open > 0 || report.summary.empty()) report.summary.insert(report.summary.begin(), stuck_text(open));
     if (found.size() > open) report.summary.push_back(settled_text(found.size() - open));
     if (!listed->missing.empty()) report.summary.push_back(listed->missing);
     report.facts = {{"from", time_text(span.from_hlc, reader.zone), Of::as_is},
