@@ -2,7 +2,9 @@
 // branches list|show|resolve: what is prepared at the attached databases, whose it is, and what to do with it.
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <memory>
+#include <set>
 
 #include "branch_filter.h"
 #include "branch_known.h"
@@ -30,8 +32,40 @@ struct BranchOptions {
 struct AllPrepared {
     std::vector<databases::Surveyed> servers;
     std::vector<databases::Decisions> decisions;
+    std::multimap<std::string, RecordedDecision> recorded;
     std::vector<Global> transactions;
+    std::vector<std::string> unchecked;  // servers whose branches are not known
 };
+
+// A replica's branches are those of its primary. MariaDB has no identifier that the two share, so any primary is taken for it.
+bool is_checked(const databases::Surveyed& one, const std::vector<databases::Surveyed>& servers) {
+    if (!one.look || !one.look->replica) return one.look.ok();
+    const auto& about = one.server->about();
+    return std::any_of(servers.begin(), servers.end(), [&](const databases::Surveyed& other) {
+        return other.look && !other.look->replica && other.server->about().engine == about.engine &&
+               (about.engine == databases::Engine::mariadb || other.server->about().identity == about.identity);
+    });
+}
+
+// The manager's log, together with the decision that `indoubtd --databases` has recorded.
+Judgement judged(const Global& global, const AllPrepared& all) {
+    using Sure = Judgement::Sure;
+    Judgement judgement = judge(global, all.decisions);
+    if (judgement.sure == Sure::leave_alone || judgement.conflict) return judgement;
+    for (auto [entry, end] = all.recorded.equal_range(global.id); entry != end; ++entry) {
+        const RecordedDecision& recorded = entry->second;
+        const auto covered = [&](const databases::Place& place) { return recorded.servers.contains(place.server); };
+        if (std::none_of(global.places.begin(), global.places.end(), covered)) continue;
+        const Way way = recorded.commits ? Way::commit : Way::rollback;
+        const std::string why = std::string(word(way)) + " is the recorded decision (" + recorded.reason + ")";
+        if (judgement.sure == Sure::certain && judgement.way != way) return {Sure::unknown, {}, why + ", but " + judgement.why, true};
+        if (judgement.sure == Sure::certain) continue;
+        if (!std::all_of(global.places.begin(), global.places.end(), covered))
+            return {Sure::unknown, {}, why + " for only some of these branches; the others may belong to a later use of the id", true};
+        judgement = {Sure::certain, way, why};
+    }
+    return judgement;
+}
 
 std::optional<AllPrepared> all_prepared(Context& context, const BranchOptions& options) {
     AllPrepared all;
@@ -45,14 +79,18 @@ std::optional<AllPrepared> all_prepared(Context& context, const BranchOptions& o
     const auto attached = databases::Attached::read(databases::Attached::file());
     for (const std::string& directory : attached ? attached->decisions() : std::vector<std::string>{}) {
         auto read = databases::Decisions::read(directory);
-        if (read)
+        if (read) {
             std::move(read->begin(), read->end(), std::back_inserter(all.decisions));
-        else
-            context.message(read.error().message + ". `indoubtctl database decisions --forget " + directory + "` ends this message");
+            continue;
+        }
+        all.decisions.push_back(databases::Decisions::unreadable(directory));
+        context.message(read.error().message + ". `indoubtctl database decisions --forget " + directory + "` ends this message");
     }
     all.servers = std::move(*servers);
     all.transactions = databases::together(all.servers);
+    if (!all.transactions.empty()) all.recorded = recorded_decisions(context);
     for (const auto& one : all.servers) {
+        if (!is_checked(one, all.servers)) all.unchecked.push_back(one.attached.name);
         if (!one.look)
             context.message("not everything is known: " + one.attached.name + " does not answer: " + one.look.error().message);
         else if (one.look->replica)
@@ -75,7 +113,7 @@ const databases::Surveyed& server_of(const AllPrepared& all, const databases::Pl
     return *std::find_if(all.servers.begin(), all.servers.end(), [&](const auto& one) { return one.attached.name == place.server; });
 }
 
-Json branch_json(const databases::Place& place, const databases::Server& server) {
+Json branch_json(const databases::Place& place, const databases::Server& server, const Judgement& judgement) {
     const auto& branch = place.branch;
     Json json{{"server", place.server},
               {"engine", databases::name(place.engine)},
@@ -84,8 +122,8 @@ Json branch_json(const databases::Place& place, const databases::Server& server)
               {"owner", branch.owner},
               {"prepared_at", nullable(branch.prepared_ms * 1'000'000)},
               {"transactions_since", branch.horizon_age}};
-    if (!branch.maker.leave_alone)
-        json["commands"] = {{"commit", server.command(branch, Way::commit)}, {"rollback", server.command(branch, Way::rollback)}};
+    const auto command = [&](Way way) { return judgement.offers(way) ? Json(server.command(branch, way)) : Json(); };
+    if (!branch.maker.leave_alone) json["commands"] = {{"commit", command(Way::commit)}, {"rollback", command(Way::rollback)}};
     return json;
 }
 
@@ -113,11 +151,11 @@ Json held_json(const databases::Place& place, databases::Server& server) {
 }
 
 Json transaction_json(const Global& global, const AllPrepared& all, bool whole) {
-    const Judgement judgement = judge(global, all.decisions);
+    const Judgement judgement = judged(global, all);
     const auto kept = databases::keeping(global.maker());
     const auto branch = [&](const databases::Place& place) {
         auto& server = *server_of(all, place).server;
-        Json json = branch_json(place, server);
+        Json json = branch_json(place, server, judgement);
         if (whole) json["held"] = held_json(place, server);
         return json;
     };
@@ -134,6 +172,7 @@ Json transaction_json(const Global& global, const AllPrepared& all, bool whole) 
 }
 
 void show_prepared(const AllPrepared& all, bool none, const std::string& filter) {
+    if (all.transactions.empty() && !all.unchecked.empty()) return;
     if (none) return say("Nothing is prepared at {}.\n", counted(all.servers.size(), "server"));
     if (all.transactions.empty()) return say("Nothing that is prepared fits {}.\n", filter);
     Table table({{"ID"}, {"MANAGER", Align::left, 44}, {"AGE", Align::right}, {"PREPARED AT", Align::left, 40}, {"WHAT TO DO"}});
@@ -142,12 +181,16 @@ void show_prepared(const AllPrepared& all, bool none, const std::string& filter)
         std::vector<std::string> places;
         for (const auto& place : global.places)
             if (places.empty() || places.back() != place.server) places.push_back(place.server);
-        const Judgement judgement = judge(global, all.decisions);
+        const Judgement judgement = judged(global, all);
         table.row({global.id, whose(global.maker()), global.since_ms == 0 ? "not known" : age(now - global.since_ms * 1'000'000),
                    join(places, ", "), advice(judgement)});
     }
     table.print();
     say("\n`indoubtctl branches show ID` explains one of them.\n");
+}
+
+void say_unchecked(const AllPrepared& all) {
+    if (!all.unchecked.empty()) say("Incomplete: it is not known what is prepared at {}.\n", join(all.unchecked, ", "));
 }
 
 void list_branches(Context& context, const BranchOptions& options) {
@@ -156,12 +199,15 @@ void list_branches(Context& context, const BranchOptions& options) {
     const bool none = all->transactions.empty();
     if (const auto fit = keep_fitting(all->transactions, options.filter, now_ns()); !fit) return context.fail(fit.error());
     const auto apart = ended_apart(context);
+    if (!all->unchecked.empty()) context.fail_expectation();
     if (context.json)
         return context.print(
             {{"transactions", list_of(all->transactions, [&](const Global& global) { return transaction_json(global, *all, false); })},
              {"ended_both_ways", list_of(apart, apart_json)},
-             {"databases", list_of(all->servers, server_json)}});
+             {"databases", list_of(all->servers, server_json)},
+             {"unchecked", all->unchecked}});
     show_prepared(*all, none, options.filter);
+    say_unchecked(*all);
     std::for_each(apart.begin(), apart.end(), say_apart);
 }
 
@@ -183,9 +229,8 @@ void show_place(const databases::Place& place, const databases::Surveyed& at, co
         for (const auto& session : held->connected) say("  still connected: {}\n", databases::told(session));
         for (const auto& missing : held->missing) say("  ({})\n", missing);
     }
-    if (judgement.sure == Judgement::Sure::leave_alone) return;
     for (const Way way : {Way::commit, Way::rollback})
-        if (!judgement.way || *judgement.way == way) say("  {}\n", at.server->command(branch, way));
+        if (judgement.offers(way) && judgement.way.value_or(way) == way) say("  {}\n", at.server->command(branch, way));
 }
 
 // The one that the options name; null: the user was told.
@@ -198,6 +243,10 @@ const Global* find(Context& context, const AllPrepared& all, const std::string& 
                std::any_of(global.places.begin(), global.places.end(), [&](const auto& place) { return place.branch.listed == id; });
     };
     const auto found = std::find_if(all.transactions.begin(), all.transactions.end(), fits);
+    if (found == all.transactions.end() && !all.unchecked.empty()) {
+        context.fail(base::failed_precondition(typed + " was not found, but it may be prepared at " + join(all.unchecked, ", ")));
+        return nullptr;
+    }
     if (found == all.transactions.end()) {
         const auto apart = ended_apart(context);
         const bool known = std::any_of(apart.begin(), apart.end(), [&](const EndedApart& one) { return one.id == id || one.name == id; });
@@ -214,9 +263,15 @@ void show_branch(Context& context, const BranchOptions& options) {
     const auto all = all_prepared(context, options);
     const Global* const found = all ? find(context, *all, options.id) : nullptr;
     if (!found) return;
-    if (context.json) return context.print(transaction_json(*found, *all, true));
+    const bool complete = all->unchecked.empty() || found->maker().alone;
+    if (!complete) context.fail_expectation();
+    if (context.json) {
+        Json json = transaction_json(*found, *all, true);
+        json["unchecked"] = all->unchecked;
+        return context.print(json);
+    }
 
-    const Judgement judgement = judge(*found, all->decisions);
+    const Judgement judgement = judged(*found, *all);
     const auto kept = databases::keeping(found->maker());
     say("Transaction {}  {}\n  its manager's name for it: {}\n", found->id, whose(found->maker()), found->maker().global);
     if (found->since_ms != 0)
@@ -228,26 +283,51 @@ void show_branch(Context& context, const BranchOptions& options) {
         say("  Nobody here knows whether that manager still runs. Make sure that it is stopped, or has given up this transaction.\n");
     }
     for (const auto& place : found->places) show_place(place, server_of(*all, place), judgement);
+    if (!complete) say_unchecked(*all);
     for (const EndedApart& one : ended_apart(context))
         if (one.id == found->id) say_apart(one);
 }
 
 // As the program that stands for the servers names it. Another manager may have given the same id, and a plain name is one server's own.
-base::Result<base::Xid> named_there(client::OperatorClient& client, const Global& found) {
+base::Result<view::TransactionPtr> named_there(client::OperatorClient& client, const Global& found) {
     constexpr std::size_t most = 1000;
     const std::string& name = found.maker().global;
     const auto manager = base::NodeId::of(databases::node_name(found.maker().manager));
-    const auto all = client.list(name.empty() ? "is:open" : "is:open ref:" + quoted(name), most);
-    if (!all) return all.error();
-    for (const auto& transaction : all->transactions) {
-        const auto& payment = transaction->payment;
-        if (!payment || transaction->xid.coordinator != manager || (!name.empty() && payment->refs.reference != name)) continue;
-        for (const auto& place : found.places)
-            // One that has ended there and is listed again is another transaction, though the first may still be open elsewhere.
-            if (const auto* branch = transaction->branch(base::NodeId::of(place.server)); branch && branch->in_doubt())
-                return transaction->xid;
+    // The second filter finds a Narayana transaction that an earlier version recorded under its unsigned name.
+    for (const std::string& filter : {name.empty() ? "is:open" : "is:open ref:" + quoted(name), std::string("is:open")}) {
+        const auto all = client.list(filter, most);
+        if (!all) return all.error();
+        for (const auto& transaction : all->transactions) {
+            if (transaction->xid.coordinator != manager || id_of(transaction->xid) != found.id) continue;
+            for (const auto& place : found.places)
+                // One that has ended there and is listed again is another transaction, though the first may still be open elsewhere.
+                if (const auto* branch = transaction->branch(base::NodeId::of(place.server)); branch && branch->in_doubt())
+                    return transaction;
+        }
     }
     return base::unavailable("the program that stands for your databases does not list it: it waits 5 seconds for its manager. Try again");
+}
+
+// The service checks the servers that it watches. This covers those that it does not: they were attached later or to another environment.
+base::Result<> covers_all_servers(const view::Transaction& transaction, const Global& found, const AllPrepared& all) {
+    const std::string& environment = server_of(all, found.places.front()).attached.environment;
+    for (const auto& one : all.servers)
+        if (!one.look && !found.maker().alone && one.attached.environment == environment)
+            return base::failed_precondition("no branch was resolved: " + one.attached.name +
+                                             " does not answer and may hold one. Use --server to resolve a single server regardless");
+    for (const auto& place : found.places)
+        if (const auto* branch = transaction.branch(base::NodeId::of(place.server)); !branch || !branch->in_doubt())
+            return base::failed_precondition("no branch was resolved: the service does not list the branch at " + place.server +
+                                             ". Try again in a few seconds, or restart the service if it does not watch that server");
+    return base::Ok{};
+}
+
+// Asks the server again. If it does not answer, the service's own read-back counts.
+bool is_still_prepared(const databases::Place& place, const AllPrepared& all) {
+    const auto look = server_of(all, place).server->look();
+    return look && std::any_of(look->branches.begin(), look->branches.end(), [&](const databases::Branch& branch) {
+               return branch.listed == place.branch.listed && branch.transaction == place.branch.transaction;
+           });
 }
 
 // By the program that stands for the servers: it writes down who settles what and why, and reads back what came of it.
@@ -263,10 +343,18 @@ void resolve_branch(Context& context, const BranchOptions& options) {
         return context.fail(base::failed_precondition(
             "the cluster " + info->shape.name +
             " has no databases. Start `indoubt --databases` or `indoubtd --databases`, and name it with --connect"));
-    auto xid = named_there(*client, *found);
-    if (!context.take(xid)) return;
+    auto named = named_there(*client, *found);
+    if (!context.take(named)) return;
+    const view::Transaction& transaction = **named;
+    // The service may read another list of log directories than this command does.
+    const Judgement logged = judge(*found, all->decisions);
+    if (transaction.decision == events::Outcome::none && logged.sure == Judgement::Sure::certain &&
+        !logged.offers(options.commit ? Way::commit : Way::rollback))
+        return context.fail(base::failed_precondition("no branch was resolved: " + logged.why));
+    if (options.server.empty())
+        if (const auto covered = covers_all_servers(transaction, *found, *all); !covered) return context.fail(covered.error());
     client::OrderRequest request;
-    request.xid = *xid;
+    request.xid = transaction.xid;
     request.action = options.commit ? client::Action::force_commit : client::Action::force_rollback;
     if (!options.server.empty()) {
         auto node = base::NodeId::parse(options.server);
@@ -279,12 +367,20 @@ void resolve_branch(Context& context, const BranchOptions& options) {
     request.idempotency_key = Context::new_key();
     auto reply = client->order(request);
     if (!context.take(reply)) return;
-    if (context.json) return context.print(with_coverage({{"xid", xid->text()}, {"text", reply->text}}, reply->coverage));
+    std::set<std::string> unresolved;
+    for (const auto& server : reply->missed) unresolved.insert(server.name());
+    for (const auto& place : found->places)
+        if (is_still_prepared(place, *all)) unresolved.insert(place.server);
+    if (options.server.empty() ? !unresolved.empty() : unresolved.contains(options.server)) context.fail_expectation();
+    const std::vector<std::string> left(unresolved.begin(), unresolved.end());
+    if (context.json)
+        return context.print(with_coverage({{"xid", transaction.xid.text()}, {"text", reply->text}, {"left", left}}, reply->coverage));
     // Nothing is forced there: who settles it stands in for a manager that does not, or carries out what that one has decided.
     std::string text = reply->text;
     constexpr std::string_view forced = "forced ";
     if (const auto at = text.find(forced); at != std::string::npos) text.erase(at, forced.size());
     say("{}  {}\n", found->id, text);
+    if (!left.empty()) context.message("Not resolved at " + join(left, ", ") + ". Repeat the command for what is left.");
 }
 
 }  // namespace

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "branch_known.h"
 
+#include <utility>
+
 #include "find_payment.h"
 #include "json.h"
 #include "render.h"
@@ -8,8 +10,6 @@
 #include "view/foreign.h"
 
 namespace indoubt::cli {
-
-namespace {
 
 // Both are made of the same hash: the xid has 40 bits of it as its counter, and the list writes the lowest digit first.
 std::string id_of(const base::Xid& xid) {
@@ -20,13 +20,42 @@ std::string id_of(const base::Xid& xid) {
     return id;
 }
 
+namespace {
+
 bool is_short(const std::string& typed) {
     constexpr std::size_t shown = 4, between = 2;
     return typed.size() == shown + between + shown && typed.find("..") == shown &&
            typed.find_first_not_of("0123456789abcdefABCDEF.") == std::string::npos;
 }
 
+client::OperatorClient* databases_client(Context& context) {
+    const auto client = context.client_if_any();
+    const auto info = client ? (*client)->info() : base::Result<client::ClusterInfo>(client.error());
+    return info && view::has_databases(info->shape) ? *client : nullptr;
+}
+
 }  // namespace
+
+std::multimap<std::string, RecordedDecision> recorded_decisions(Context& context) {
+    constexpr std::size_t most = 100'000;
+    std::multimap<std::string, RecordedDecision> all;
+    auto* const client = databases_client(context);
+    if (!client) return all;
+    const auto open = client->list("is:open", most);
+    if (!open) {
+        context.message("the recorded decisions could not be read: " + open.error().message);
+        context.fail_expectation();
+        return all;
+    }
+    for (const auto& t : open->transactions) {
+        if (t->decision == events::Outcome::none) continue;
+        RecordedDecision one{t->decision == events::Outcome::commit, t->reason, {}};
+        for (const auto& branch : t->branches)
+            if (branch.in_doubt()) one.servers.insert(branch.node.name());
+        all.emplace(id_of(t->xid), std::move(one));
+    }
+    return all;
+}
 
 base::Result<std::string> listed_id(Context& context, const std::string& typed) {
     if (const auto whole = base::Xid::parse(typed)) return id_of(*whole);
@@ -41,10 +70,9 @@ base::Result<std::string> listed_id(Context& context, const std::string& typed) 
 std::vector<EndedApart> ended_apart(Context& context) {
     constexpr std::size_t most = 100;
     std::vector<EndedApart> all;
-    const auto client = context.client_if_any();
-    const auto info = client ? (*client)->info() : base::Result<client::ClusterInfo>(client.error());
-    if (!info || !view::has_databases(info->shape)) return all;
-    const auto found = (*client)->list("is:uncorrected", most);
+    auto* const client = databases_client(context);
+    if (!client) return all;
+    const auto found = client->list("is:uncorrected", most);
     if (!found) return all;
     for (const auto& t : found->transactions) {
         EndedApart one{

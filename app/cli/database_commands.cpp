@@ -56,7 +56,7 @@ void add_database(Context& context, DatabaseOptions options) {
     for (const auto& remark : found.remarks) context.message(server.name + ": " + remark);
     say("{} is attached: {} {}{}, {} prepared. `indoubtctl branches list` shows them.\n", server.name,
         databases::name(open->about().engine), open->about().version, look->replica ? std::string(", a replica") : std::string(),
-        counted(look->branches.size(), "branch"));
+        count_text(look->branches.size()) + (look->branches.size() == 1 ? " branch" : " branches"));
 }
 
 void list_databases(Context& context) {

@@ -43,7 +43,9 @@ class BranchesJsonTest : public QObject {
             for (const auto& at : shown.value("branches").toArray()) {
                 const QJsonObject branch = at.toObject(), held = branch.value("held").toObject();
                 QVERIFY2(branch.contains("transactions_since"), answer.text());
-                QCOMPARE(branch.value("commands").toObject().value("rollback").toString().contains("ROLLBACK"), !alone);
+                QCOMPARE(branch.value("commands").toObject().value("commit").toString().contains("COMMIT"), !alone);
+                QCOMPARE(branch.value("commands").toObject().value("rollback").toString().contains("ROLLBACK"),
+                         !alone && shown.value("sure").toString() != "certain");
                 for (const char* key : {"tables", "waiters", "connected", "missing"}) QVERIFY2(held.value(key).isArray(), answer.text());
                 if (branch.value("engine").toString() == "PostgreSQL")
                     QCOMPARE(held.value("tables").toArray().at(0).toObject().value("name").toString(), QString("orders"));
