@@ -15,9 +15,11 @@
 #include "csv_lists.h"
 #include "json.h"
 #include "base/account_number.h"
+#include "base/wide_sum.h"
 #include "open_account.h"
 #include "payments_at.h"
 #include "render.h"
+#include "sum_json.h"
 #include "time_given.h"
 #include "view/account_choice.h"
 #include "view/balance_at.h"
@@ -58,7 +60,7 @@ std::string unclear_bank(const view::AccountRow& row) {
 // All accounts together, per currency. Legs of a payment sum to zero: what is posted is what was opened, unless a payment is applied
 // at one bank and not yet at another, or an operator forced a branch against the decision.
 struct Sum {
-    std::int64_t posted = 0, held = 0, opened = 0;
+    base::WideSum posted = 0, held = 0, opened = 0;
     bool known = true;  // false: what one of the accounts was opened with is lost
 };
 using Sums = std::map<base::Currency, Sum>;
@@ -83,9 +85,9 @@ Json sums_json(const Sums& sums) {
     Json list = Json::array();
     for (const auto& [currency, sum] : sums)
         list.push_back({{"currency", currency.code()},
-                        {"posted_minor", sum.posted},
-                        {"held_minor", sum.held},
-                        {"opening_minor", sum.opened},
+                        {"posted_minor", wide_sum_json(sum.posted)},
+                        {"held_minor", wide_sum_json(sum.held)},
+                        {"opening_minor", wide_sum_json(sum.opened)},
                         {"known", sum.known},
                         {"agrees", sum.known && sum.posted == sum.opened}});
     return list;
@@ -93,15 +95,16 @@ Json sums_json(const Sums& sums) {
 
 void print_sums(const Sums& sums) {
     for (const auto& [currency, sum] : sums) {
-        const std::string held = sum.held ? ", " + money(sum.held, currency) + " of it on hold" : "";
+        const std::string posted = base::wide_sum_text(sum.posted, currency);
+        const std::string held = sum.held ? ", " + base::wide_sum_text(sum.held, currency) + " of it on hold" : "";
         if (!sum.known) {
-            say("Sum {}{}: openings are lost, so nobody can tell whether the sums agree\n", money(sum.posted, currency), held);
+            say("Sum {}{}: openings are lost, so nobody can tell whether the sums agree\n", posted, held);
         } else if (sum.posted == sum.opened) {
-            say("Sum {}{}: sums agree with what the accounts were opened with\n", money(sum.posted, currency), held);
+            say("Sum {}{}: sums agree with what the accounts were opened with\n", posted, held);
         } else {
-            const std::int64_t off = sum.posted - sum.opened;
+            const base::WideSum off = sum.posted - sum.opened;
             say("Sum {}{}: {} {} than the accounts were opened with; a payment is half applied, or was forced against its decision\n",
-                       money(sum.posted, currency), held, money(off < 0 ? -off : off, currency), off < 0 ? "less" : "more");
+                       posted, held, base::wide_sum_text(off < 0 ? -off : off, currency), off < 0 ? "less" : "more");
         }
     }
 }

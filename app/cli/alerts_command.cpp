@@ -13,6 +13,7 @@
 #include "events/schedule_alert_rule.h"
 #include "json.h"
 #include "render.h"
+#include "sum_json.h"
 #include "view/cause_text.h"
 #include "view/obstacles.h"
 #include "view/other_program.h"
@@ -93,7 +94,8 @@ Json prospects_json(const batch::Prospects& all) {
 Json alert_json(const view::View& view, const view::Cause& cause, const std::string& actor) {
     Json payments = Json::array(), held = Json::array();
     for (const auto& xid : cause.payments) payments.push_back(xid.text());
-    for (const auto& [currency, minor] : cause.held_minor) held.push_back({{"amount_minor", minor}, {"currency", currency.code()}});
+    for (const auto& [currency, minor] : cause.held_minor)
+        held.push_back({{"amount_minor", total_json(minor)}, {"currency", currency.code()}});
     return {{"id", cause.id()},
             {"kind", std::string(view::word(cause.kind))},
             {"node", cause.node.name()},

@@ -6,6 +6,7 @@
 
 #include "import_command.h"
 #include "render.h"
+#include "sum_json.h"
 #include "workload/account_places.h"
 #include "workload/preview.h"
 
@@ -38,7 +39,7 @@ const char* name_of(Fate fate) {
 
 Json sums_json(const events::Sums& sums) {
     Json json = Json::object();
-    for (const auto& [currency, minor] : sums) json[currency.code()] = minor;
+    for (const auto& [currency, minor] : sums) json[currency.code()] = total_json(minor);
     return json;
 }
 

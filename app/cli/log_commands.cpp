@@ -5,10 +5,12 @@
 #include <chrono>
 #include <filesystem>
 
+#include "base/wide_sum.h"
 #include "client/cut.h"
 #include "context.h"
 #include "logs.h"
 #include "render.h"
+#include "sum_json.h"
 #include "upkeep/at_rest.h"
 #include "upkeep/backup.h"
 #include "upkeep/verify.h"
@@ -54,11 +56,11 @@ Json verdict_json(const upkeep::Verdict& verdict) {
                          {"problems", node.problems}});
     for (const auto& sum : verdict.sums)
         sums.push_back({{"currency", sum.currency.code()},
-                        {"posted_minor", sum.posted},
-                        {"opened_minor", sum.money.opened},
-                        {"on_its_way_minor", sum.money.on_its_way},
-                        {"forced_minor", sum.money.forced},
-                        {"unbooked_minor", sum.money.unbooked},
+                        {"posted_minor", wide_sum_json(sum.posted)},
+                        {"opened_minor", wide_sum_json(sum.money.opened)},
+                        {"on_its_way_minor", wide_sum_json(sum.money.on_its_way)},
+                        {"forced_minor", wide_sum_json(sum.money.forced)},
+                        {"unbooked_minor", wide_sum_json(sum.money.unbooked)},
                         {"accounts_without_opening", sum.unopened},
                         {"known", sum.known()},
                         {"agrees", sum.agrees()}});
@@ -66,18 +68,18 @@ Json verdict_json(const upkeep::Verdict& verdict) {
 }
 
 std::string sum_line(const upkeep::SumVerdict& sum) {
-    std::string line = money(sum.posted, sum.currency) + " on all accounts";
-    if (sum.money.on_its_way != 0) line += ", " + money(sum.money.on_its_way, sum.currency) + " on the way between two";
-    if (sum.money.forced != 0)
-        line += ", " + money(sum.money.forced, sum.currency) + " of it by forced outcomes that contradict the decision";
+    const auto text = [&sum](base::WideSum minor) { return base::wide_sum_text(minor, sum.currency); };
+    std::string line = text(sum.posted) + " on all accounts";
+    if (sum.money.on_its_way != 0) line += ", " + text(sum.money.on_its_way) + " on the way between two";
+    if (sum.money.forced != 0) line += ", " + text(sum.money.forced) + " of it by forced outcomes that contradict the decision";
     if (!sum.known()) {
-        if (sum.money.unbooked != 0) line += ", " + money(sum.money.unbooked, sum.currency) + " lost and not booked again";
+        if (sum.money.unbooked != 0) line += ", " + text(sum.money.unbooked) + " lost and not booked again";
         if (sum.unopened > 0)
             line += fmt::format(", {} of them without what {} opened with", sum.unopened, sum.unopened == 1 ? "it was" : "they were");
         return line + ": whether the sums agree cannot be known";
     }
-    const std::int64_t more = sum.posted + sum.money.on_its_way - sum.money.opened - sum.money.forced;
-    return line + (more == 0 ? ": sums agree" : ": SUMS DO NOT AGREE, it should be " + money(sum.posted - more, sum.currency));
+    const base::WideSum more = sum.posted + sum.money.on_its_way - sum.money.opened - sum.money.forced;
+    return line + (more == 0 ? ": sums agree" : ": SUMS DO NOT AGREE, it should be " + text(sum.posted - more));
 }
 
 std::string state_of(const upkeep::NodeVerdict& node) {

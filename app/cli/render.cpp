@@ -13,6 +13,7 @@
 
 #include "base/plain_text.h"
 #include "base/utf8.h"
+#include "base/wide_sum.h"
 #include "view/timeline_model.h"
 #include "workload/text.h"
 
@@ -99,7 +100,8 @@ std::string money(std::int64_t minor, base::Currency currency) {
 
 std::string amounts(const events::Sums& sums) {
     std::vector<std::string> parts;
-    for (const auto& [currency, minor] : sums) parts.push_back(money(minor, currency));
+    for (const auto& [currency, minor] : sums)
+        parts.push_back(base::is_saturated(minor) ? base::total_text({minor, currency}) : money(minor, currency));
     return join(parts, " and ");
 }
 

@@ -24,8 +24,8 @@ namespace {
 
 // What has been applied of payments that are not yet applied everywhere: money "under way". A heuristic or damaged one counts
 // for as long as the view keeps it open.
-std::map<base::Currency, std::int64_t> underWay(const view::View& view) {
-    std::map<base::Currency, std::int64_t> sum;
+CurrencySums underWay(const view::View& view) {
+    CurrencySums sum;
     for (const auto& xid : view.open_transactions()) {
         const auto t = view.find(xid);
         if (!t || !t->payment) continue;
@@ -38,8 +38,8 @@ std::map<base::Currency, std::int64_t> underWay(const view::View& view) {
 }
 
 // What is known to be wrong: the opposite of what branches that were forced against the decision still have to book.
-std::map<base::Currency, std::int64_t> damaged(const view::View& view) {
-    std::map<base::Currency, std::int64_t> sum;
+CurrencySums damaged(const view::View& view) {
+    CurrencySums sum;
     for (const auto& cause : view.causes(view.last_hlc())) {
         if (cause.kind != view::Cause::Kind::damage && cause.kind != view::Cause::Kind::heuristic) continue;
         for (const auto& xid : cause.payments)
@@ -99,7 +99,7 @@ AccountScan scanAccounts(const view::View& view, const QString& words, bool mask
     view.visit_accounts({}, {}, [&](const view::AccountRow& row) {
         scan.sums.posted[row.currency] += row.posted_minor;
         scan.sums.held[row.currency] += row.held_minor;
-        scan.sums.off[row.currency] += row.posted_minor - row.opening_minor;
+        scan.sums.off[row.currency] += base::WideSum{row.posted_minor} - row.opening_minor;
         ++scan.sums.accounts;
         const bool own = row.kind > events::AccountKind::loan, listed = whose == Whose::All || own == (whose == Whose::Banks);
         scan.matching.anyOwn = scan.matching.anyOwn || own;

@@ -4,6 +4,7 @@
 #include <QElapsedTimer>
 #include <stop_token>
 
+#include "base/wide_sum.h"
 #include "feed/column_sort.h"
 #include "feed/csv_file.h"
 #include "feed/place.h"
@@ -17,12 +18,14 @@ struct AccountKey {
     friend bool operator==(const AccountKey&, const AccountKey&) = default;
 };
 
+using CurrencySums = std::map<base::Currency, base::WideSum>;
+
 // The worker's answer: who matches, and whether the money adds up (see `Sums`).
 struct Sums {
-    std::map<base::Currency, std::int64_t> posted, held;
-    std::map<base::Currency, std::int64_t> off;      // posted minus opening minus what is under way; 0 = agrees
-    std::map<base::Currency, std::int64_t> damaged;  // of `off`: what forced branches did against their decisions, and nobody has made good
-    std::map<base::Currency, std::int64_t> underWay; // applied at some branches of a payment and not yet at others
+    CurrencySums posted, held;
+    CurrencySums off;      // posted minus opening minus what is under way; 0 = agrees
+    CurrencySums damaged;  // of `off`: what forced branches did against their decisions, and nobody has made good
+    CurrencySums underWay; // applied at some branches of a payment and not yet at others
     std::size_t accounts = 0;
     bool special = false;  // some have a state or bounds to be told
     std::map<base::Currency, std::size_t> unopened;  // accounts of which nobody knows what they were opened with: their sums say nothing
@@ -81,7 +84,7 @@ class AccountsModel : public widgets::ColumnsModel<widgets::TextColumn<view::Acc
     void show(std::vector<AccountKey> keys);
     std::vector<AccountKey> m_keys, m_next;
     Sums m_sums;
-    std::map<base::Currency, std::int64_t> m_baseline;
+    CurrencySums m_baseline;
     QString m_filter;
     Whose m_whose = Whose::All;
     Matching m_matching;

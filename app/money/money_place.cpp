@@ -9,6 +9,7 @@
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
+#include "base/wide_sum.h"
 #include "feed/may_order.h"
 #include "feed/off_by.h"
 #include "feed/row_language.h"
@@ -378,15 +379,20 @@ void MoneyPlace::showSums() {
     std::vector<Line> lines;
     bool agree = true;
     for (const auto& [currency, posted] : sums.posted) {
-        const auto value = [&currency](const std::map<base::Currency, std::int64_t>& map) {
+        const auto value = [&currency](const CurrencySums& map) {
             const auto it = map.find(currency);
-            return it == map.end() ? std::int64_t{0} : it->second;
+            return it == map.end() ? base::WideSum{0} : it->second;
         };
-        const std::int64_t off = value(sums.off), way = value(sums.underWay);
+        const auto sumCell = [&currency](base::WideSum sum) {
+            const auto minor = base::narrowed(sum);
+            return minor ? amountCell(*minor, currency) : Cell{tr("too large to show"), Tone::Muted};
+        };
+        const base::WideSum off = value(sums.off), way = value(sums.underWay);
         agree = agree && off == 0 && !sums.unopened.contains(currency);
+        const QString offText = base::narrowed(off < 0 ? -off : off) ? feed::offByText(base::saturated(off), currency) : tr("sums do not agree");
         Line line;
-        line.cells = {{qs(currency.code()), Tone::Reference}, amountCell(posted, currency), amountCell(value(sums.held), currency), amountCell(way, currency), amountCell(off, currency),
-                      {off != 0 ? feed::offByText(off, currency) : way ? tr("under way, not yet everywhere") : tr("sums agree"), off ? Tone::Strong : Tone::Text,
+        line.cells = {{qs(currency.code()), Tone::Reference}, sumCell(posted), sumCell(value(sums.held)), sumCell(way), sumCell(off),
+                      {off != 0 ? offText : way ? tr("under way, not yet everywhere") : tr("sums agree"), off ? Tone::Strong : Tone::Text,
                        off ? theme::Glyph::Damage : way ? theme::Glyph::Committing : theme::Glyph::Check}};
         if (sums.unopened.contains(currency)) line.cells.back() = {tr("not known: openings are lost"), Tone::Strong};
         lines.push_back(std::move(line));

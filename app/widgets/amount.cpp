@@ -5,6 +5,7 @@
 #include <QPainter>
 #include <algorithm>
 #include <cmath>
+#include <limits>
 
 #include "theme/metrics.h"
 #include "theme/theme.h"
@@ -29,6 +30,8 @@ Parts partsOf(const Amount& amount, bool sign) {
     for (int at = static_cast<int>(parts.whole.size()) - 3; at > 0; at -= 3) parts.whole.insert(at, QLatin1Char(','));
     if (amount.minor < 0)
         parts.whole.prepend(QChar(0x2212));
+    else if (amount.minor == std::numeric_limits<qint64>::max())  // a total that overflowed stops here, and is only a lower bound
+        parts.whole.prepend(QStringLiteral("\u2265 "));
     else if (sign && amount.minor > 0)
         parts.whole.prepend(QLatin1Char('+'));
     return parts;

@@ -7,6 +7,7 @@
 #include <set>
 #include <tuple>
 
+#include "base/wide_sum.h"
 #include "checks/account_lines.h"
 #include "checks/checkers.h"
 #include "checks/rules.h"
@@ -246,10 +247,10 @@ class Books {
         Sums all;
         for (const Story& story : m_trace.stories())
             if (const auto apart = m_apart.find(story.xid); apart != m_apart.end() && !story.damages.empty())
-                for (const auto& [currency, minor] : apart->second) all[currency] += std::abs(minor);
+                for (const auto& [currency, minor] : apart->second) all[currency] += minor < 0 ? -minor : minor;
         std::string sums;
         for (const auto& [currency, minor] : all)
-            if (minor != 0) sums += (sums.empty() ? "" : ", ") + base::text({minor, currency});
+            if (minor != 0) sums += (sums.empty() ? "" : ", ") + base::wide_sum_text(minor, currency);
         return sums;
     }
 
@@ -259,13 +260,13 @@ class Books {
         std::int64_t balance = 0;
         bool opened = false;
     };
-    using Sums = std::map<Currency, std::int64_t>;
+    using Sums = std::map<Currency, base::WideSum>;
 
     bool balanced(Currency& which) const {
         for (const auto& [currency, sum] : m_posted) {
             auto of = [c = currency](const Sums& m) {
                 const auto at = m.find(c);
-                return at == m.end() ? std::int64_t{0} : at->second;
+                return at == m.end() ? base::WideSum{0} : at->second;
             };
             which = currency;
             if (sum + of(m_pending) != of(m_openings) + of(m_forced)) return false;

@@ -11,6 +11,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "base/wide_sum.h"
 #include "events/event.h"
 #include "events/stake.h"
 #include "runtime/expected.h"
@@ -28,10 +29,10 @@ class CrossCheck {
     void finish();  // once all have ended
 
     struct Money {
-        std::int64_t opened = 0;      // with the accounts
-        std::int64_t on_its_way = 0;  // debited at one node and not yet credited at another, or the other way round
-        std::int64_t forced = 0;      // more (or less) than was opened, because an operator forced a branch against the decision
-        std::int64_t unbooked = 0;    // by payments that a node has lost, and not booked again
+        base::WideSum opened = 0;      // with the accounts
+        base::WideSum on_its_way = 0;  // debited at one node and not yet credited at another, or the other way round
+        base::WideSum forced = 0;      // more (or less) than was opened, because an operator forced a branch against the decision
+        base::WideSum unbooked = 0;    // by payments that a node has lost, and not booked again
     };
     const std::map<events::Currency, Money>& money() const { return m_money; }
     // What a node's log lacks and another proves, in words. Of one that says itself that records are gone: with the amounts.

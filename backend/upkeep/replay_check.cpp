@@ -75,7 +75,7 @@ void ReplayCheck::replay() {
         return;
     }
     m_balances.clear();
-    for (const auto& line : core->books().lines()) events::add(m_balances, line.currency, line.posted_minor);
+    for (const auto& line : core->books().lines()) m_balances[line.currency] += line.posted_minor;
     m_unopened = core->losses().unopened();
     m_part.snapshot = core->snapshot();
     m_part.snapshot_lsn = m_part.last_lsn;

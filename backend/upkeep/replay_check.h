@@ -6,12 +6,14 @@
 #include <string>
 #include <vector>
 
-#include "events/stake.h"
+#include "base/wide_sum.h"
 #include "ports/ports.h"
 #include "runtime/core.h"
 #include "storage/log_reader.h"
 
 namespace indoubt::upkeep {
+
+using Balances = std::map<base::Currency, base::WideSum>;
 
 class ReplayCheck {
   public:
@@ -21,7 +23,7 @@ class ReplayCheck {
     void finish();
     const std::vector<std::string>& problems() const { return m_problems; }
     // What all accounts hold after the last record; only where everything could be replayed.
-    const events::Sums& balances() const { return m_balances; }
+    const Balances& balances() const { return m_balances; }
     bool replayed() const { return !m_stuck; }
     // Whose openings are among lost records, by events::account_name: their balances lack what they were opened with.
     const std::map<std::string, events::AccountLine>& unopened() const { return m_unopened; }
@@ -36,7 +38,7 @@ class ReplayCheck {
     ports::Recovered m_part;  // the state so far, as a snapshot, and the records since
     std::size_t m_part_most = 0;
     std::vector<std::string> m_problems;
-    events::Sums m_balances;
+    Balances m_balances;
     std::map<std::string, events::AccountLine> m_unopened;
     bool m_stuck = false;
 };

@@ -58,7 +58,7 @@ class Stream {
                                          std::to_string(m_verdict.snapshot_lsn));
     }
     NodeVerdict& verdict() { return m_verdict; }
-    const events::Sums* balances() const {
+    const Balances* balances() const {
         return m_replay && m_replay->replayed() && m_verdict.readable && !m_short ? &m_replay->balances() : nullptr;
     }
     // Per currency, how many accounts lack their opening. It is a problem, too.
@@ -199,7 +199,7 @@ Verdict verify(const std::vector<LogFile>& logs, const VerifyOptions& options) {
     for (const NodeId node : missing)
         verdict.problems.push_back("the log of node " + node.name() + " is missing: there is no " + node.name() + ".db");
     compare_identities(streams, verdict.problems);
-    events::Sums posted;
+    Balances posted;
     std::map<events::Currency, std::uint64_t> unopened;
     bool known = verdict.problems.empty();
     for (const auto& stream : streams) {
@@ -207,16 +207,15 @@ Verdict verify(const std::vector<LogFile>& logs, const VerifyOptions& options) {
         for (const auto& [currency, accounts] : stream->unopened()) unopened[currency] += accounts;
         NodeVerdict& node = stream->verdict();
         for (auto& lack : together.lacks(node.node)) node.problems.push_back(std::move(lack));
-        if (const events::Sums* balances = stream->balances())
-            for (const auto& [currency, minor] : *balances) events::add(posted, currency, minor);
+        if (const Balances* balances = stream->balances())
+            for (const auto& [currency, minor] : *balances) posted[currency] += minor;
         else
             known = false;
         verdict.nodes.push_back(std::move(node));
     }
     for (const auto& contradiction : together.contradictions()) verdict.problems.push_back(contradiction);
     if (!known) return verdict;
-    for (const auto& [currency, money] : together.money())
-        verdict.sums.push_back({currency, events::in(posted, currency), money, unopened[currency]});
+    for (const auto& [currency, money] : together.money()) verdict.sums.push_back({currency, posted[currency], money, unopened[currency]});
     return verdict;
 }
 

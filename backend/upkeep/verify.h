@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "base/wide_sum.h"
 #include "upkeep/cross_check.h"
 
 namespace indoubt::upkeep {
@@ -33,7 +34,7 @@ struct NodeVerdict {
 
 struct SumVerdict {
     events::Currency currency;
-    std::int64_t posted = 0;  // on all accounts
+    base::WideSum posted = 0;  // on all accounts
     CrossCheck::Money money;
     std::uint64_t unopened = 0;  // accounts of which nobody knows what they were opened with
     // Otherwise nobody can tell.

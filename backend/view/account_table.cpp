@@ -64,6 +64,12 @@ void AccountTable::set(NodeId node, const events::AccountLine& line, std::int64_
     m_sums[row.currency] += row.posted_minor;
 }
 
+std::map<Currency, std::int64_t> AccountTable::sums() const {
+    std::map<Currency, std::int64_t> sums;
+    for (const auto& [currency, sum] : m_sums) sums[currency] = base::saturated(sum);
+    return sums;
+}
+
 void AccountTable::settle(NodeId node, std::string_view account, const events::AccountLine& line, std::int64_t hlc) {
     const std::uint64_t slot = slot_of(node, account);
     if (slot == CowIndex::none) return;

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/wide_sum.h"
 #include "view/account_order.h"
 #include "view/cow.h"
 #include "view/view.h"
@@ -46,7 +47,7 @@ class AccountTable {
     std::vector<AccountRow> at_banks(NodeId node, std::string_view number) const;
     std::vector<AccountRow> by_alias(std::string_view alias) const;  // one, if nobody made a mistake
     bool has_other_names() const { return !m_at_banks.unused() || !m_aliases.unused(); }
-    std::map<Currency, std::int64_t> sums() const { return m_sums; }
+    std::map<Currency, std::int64_t> sums() const;  // saturated where they do not fit
 
   private:
     struct Entry {
@@ -61,7 +62,7 @@ class AccountTable {
     CowIndex m_at_banks;  // by node and bare number: each payment asks, and a search in the sorted list would cost it twenty comparisons
     CowIndex m_aliases;   // by the hash of each that an account has or had
     AccountOrder m_order;
-    std::map<Currency, std::int64_t> m_sums;
+    std::map<Currency, base::WideSum> m_sums;
 };
 
 }  // namespace indoubt::view

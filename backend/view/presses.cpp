@@ -6,6 +6,8 @@
 #include <map>
 #include <set>
 
+#include "base/wide_sum.h"
+#include "events/stake.h"
 #include "view/order_filter.h"
 #include "view/order_result.h"
 
@@ -20,13 +22,13 @@ std::size_t refused_until(const GivenOrder& order) { return is_refused(order) ? 
 
 void count_in(Press& press, const std::vector<GivenOrder>& orders) {
     std::set<base::Xid> payments;
-    std::map<base::Currency, std::int64_t> money;
+    events::Sums money;
     std::map<std::string, std::size_t> results;
     for (const std::uint32_t place : press.orders) {
         const GivenOrder& order = orders[place];
         press.all = std::max(press.all, refused_until(order));
         if (!payments.insert(order.xid).second) continue;
-        if (!order.amount.currency.empty()) (void)base::add_minor(money[order.amount.currency], order.amount.minor);
+        if (!order.amount.currency.empty()) events::add(money, order.amount);
         ++results[shown_result(order)];
     }
     press.payments = payments.size();
@@ -74,7 +76,7 @@ std::string subject_of(const Press& press) {  // untranslated: the console has w
     std::string text = counted(std::max(press.all, press.payments)) + " payments";
     if (!whole) text += ", " + counted(press.payments) + " listed";
     for (std::size_t i = 0; i < press.money.size(); ++i)
-        text += (i == 0 ? (whole ? ", " : ": ") : i + 1 == press.money.size() ? " and " : ", ") + base::text(press.money[i], true);
+        text += (i == 0 ? (whole ? ", " : ": ") : i + 1 == press.money.size() ? " and " : ", ") + base::total_text(press.money[i]);
     return text;
 }
 

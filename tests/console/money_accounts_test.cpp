@@ -123,7 +123,7 @@ class MoneyAccountsTest : public QObject {
         force.idempotency_key = "M-3 forced";
         QTRY_VERIFY_WITH_TIMEOUT(client.order(force).ok(), 8000);
         QVERIFY(client.node(base::NodeId::of("T"), client::NodeAction::restart, "test").ok());
-        const auto off = [](const AccountsModel& model) { return model.sums().off.at(base::Currency::of("EUR")); };
+        const auto off = [](const AccountsModel& model) { return base::saturated(model.sums().off.at(base::Currency::of("EUR"))); };
         const auto refreshed = [&] { return m_model->refresh(), off(*m_model); };  // as the place does, second by second
         QTRY_COMPARE_WITH_TIMEOUT(refreshed(), std::int64_t{4990}, 8000);
         AccountsModel late(m_fed.context(), nullptr);

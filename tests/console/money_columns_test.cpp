@@ -3,6 +3,8 @@
 #include <QScrollBar>
 
 #include "console/story_support.h"
+#include "events/stake.h"
+#include "feed/wording.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "theme/metrics.h"
@@ -15,6 +17,23 @@ using namespace indoubt::console;
 class MoneyColumnsTest : public QObject {
     Q_OBJECT
   private slots:
+    void a_sum_beyond_64_bits_is_shown_as_too_large() {
+        tests::ConsoleUnderTest console(false, theme::ThemeChoice::Light, QSize(1440, 900));
+        QVERIFY(console.untilLive());
+        std::vector<events::AccountLine> lines;
+        for (const char* name : {"BIG-1", "BIG-2", "BIG-3"})
+            lines.push_back({name, "Holder", base::Currency::of("CHF"), 4'000'000'000'000'000'000, -1});
+        QVERIFY(console.client().open_accounts(base::NodeId::of("A"), lines, "ana").ok());
+        console.go(5);
+        QTRY_COMPARE_WITH_TIMEOUT(console.row(QStringLiteral("sumsTable"), QStringLiteral("CHF |")),
+                                  QStringLiteral("CHF | too large to show | 0.00 CHF | 0.00 CHF | 0.00 CHF | sums agree"), 15'000);
+    }
+    void a_total_that_overflowed_is_shown_as_a_lower_bound() {
+        events::Sums total;
+        for (int i = 0; i < 3; ++i) events::add(total, base::Currency::of("CHF"), 4'000'000'000'000'000'000);
+        QCOMPARE(feed::amountsText(total), QStringLiteral("≥ 92,233,720,368,547,758.07 CHF"));
+    }
+
     void decimal_points_stand_in_one_line_data() {
         QTest::addColumn<QSize>("size");
         QTest::newRow("1280") << QSize(1280, 720);
