@@ -2,6 +2,7 @@
 #include "operator/rule_trial.h"
 
 #include <algorithm>
+#include <map>
 
 #include "operator/log_cursor.h"
 #include "operator/moment.h"
@@ -46,10 +47,16 @@ class Trial {
         m_view.set_retained_max(payments_kept);
     }
 
-    // It is on disk: no sync comes that makes it so.
+    // A record from a log is on disk already, so it takes effect at once.
     void fold(events::Event event) {
         event.durable = false;
         m_view.fold(event);
+        if (event.kind != events::EventKind::append) return;
+        events::Event& sync = m_syncs[event.node];
+        sync.kind = events::EventKind::durable;
+        sync.node = event.node;
+        sync.lsn = std::max(sync.lsn, event.lsn);
+        sync.hlc = std::max(sync.hlc, event.hlc);
     }
     void turned_away(const events::Event& mark) {
         m_gauge.turned_away(mark.hlc, view::turned_away(mark));
@@ -57,6 +64,9 @@ class Trial {
     }
     std::uint64_t not_asked() const { return m_not_asked; }  // payments that the filter may mean, or not
     void judge(std::int64_t told_ns) {
+        // The view keeps each record until a sync covers it, and logs contain no sync events.
+        for (const auto& [node, sync] : m_syncs) m_view.fold(sync);
+        m_syncs.clear();
         for (const auto& xid : m_view.take_changed()) {
             const auto payment = m_view.find(xid);
             if (!payment) continue;
@@ -82,6 +92,7 @@ class Trial {
 
   private:
     view::View m_view;
+    std::map<NodeId, events::Event> m_syncs;  // per node, covers the records since the last judge()
     rules::PaymentEnds m_ends;
     rules::Gauge m_gauge;
     const std::size_t m_most;

@@ -2,8 +2,10 @@
 // A rule on a long past: every record is read once, and no more of them once nobody waits.
 #include "operator/rule_trial.h"
 
+#include <algorithm>
 #include <thread>
 
+#include "base/process_memory.h"
 #include "operator/endless_logs.h"
 #include "support/test_main.h"
 
@@ -14,16 +16,19 @@ namespace {
 struct Tried {
     base::Result<operators::RuleTrial> trial;
     std::uint64_t records = 0;  // read for it; the keyframes read them, too, on a thread of their own
+    std::size_t memory = 0;     // the most that the process used meanwhile, in bytes
 };
 
 Tried try_on(std::uint64_t payments, std::uint64_t give_up_after = 0) {
     tests::EndlessLogs host(payments);
     std::atomic<bool> gone = false;
     std::uint64_t records = 0;
+    std::size_t memory = 0;
     const auto here = std::this_thread::get_id();
     host.was_read = [&](std::size_t count) {
         if (std::this_thread::get_id() != here) return;
         records += count;
+        if (count > 1) memory = std::max(memory, base::memory_use().used());
         if (give_up_after != 0 && records >= give_up_after) gone = true;
     };
     rules::Rule rule;
@@ -33,7 +38,7 @@ Tried try_on(std::uint64_t payments, std::uint64_t give_up_after = 0) {
     const operators::Keyframes keyframes(host, {});
     auto trial = operators::try_rule(
         host, keyframes, rules::valid(rule).value(), {}, [](double) {}, gone);
-    return {std::move(trial), records};
+    return {std::move(trial), records, memory};
 }
 
 }  // namespace
@@ -49,6 +54,13 @@ class RuleTrialTest : public QObject {
         QCOMPARE(two.trial->payments, 2 * payments);
         QCOMPARE(two.trial->count, std::uint64_t{1});
         QVERIFY2(two.records < 2 * one.records + one.records / 10, qPrintable(QString("%1 and %2").arg(one.records).arg(two.records)));
+    }
+    void memory_does_not_grow_with_the_number_of_payments() {
+        const Tried few = try_on(8'000), many = try_on(24'000);
+        QVERIFY(few.trial.ok() && many.trial.ok());
+        QCOMPARE(many.trial->payments, std::uint64_t{24'000});
+        qInfo("%zu MB with 8,000 payments, %zu MB with 24,000", few.memory / 1'000'000, many.memory / 1'000'000);
+        QVERIFY(many.memory < few.memory + 30'000'000);
     }
     void it_ends_soon_when_nobody_waits() {
         constexpr std::uint64_t read_by_then = 50'000;
