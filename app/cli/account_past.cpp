@@ -2,6 +2,7 @@
 #include "account_past.h"
 
 #include <algorithm>
+#include <limits>
 
 #include "base/account_number.h"
 #include "view/order_filter.h"
@@ -11,6 +12,7 @@ namespace indoubt::cli {
 std::vector<view::GivenOrder> account_changes(Context& context, client::OperatorClient& client, const view::AccountRow& row) {
     client::OrderQuestion question;
     question.filter = "account:\"" + base::parts_of(row.account).number + "\"";
+    question.limit = std::numeric_limits<std::size_t>::max();
     auto found = client.orders(question);
     if (!found) {
         if (found.error().code != base::ErrorCode::unimplemented)

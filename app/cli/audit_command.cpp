@@ -74,6 +74,7 @@ void list_audit(Context& context, const AuditOptions& options) {
                               {"more", found->more},
                               {"missing", found->missing},
                               {"coverage", to_json(found->coverage)}});
+    if (options.csv && found->more) context.message("The export stopped at --limit; more operator actions may match.");
     if (options.csv) return print_csv(found->orders);
     if (found->orders.empty()) {
         say("{}\n", options.filter.empty() ? "Nobody has ordered anything yet." : "No such order was given.");

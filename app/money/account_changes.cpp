@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "money/account_changes.h"
 
+#include <limits>
+
 #include "base/account_number.h"
 #include "view/account_line.h"
 #include "view/order_filter.h"
@@ -16,6 +18,7 @@ void AccountChanges::show(const view::AccountRow& row) {
     m_node = row.node;
     client::OrderQuestion question;
     question.filter = "account:\"" + base::parts_of(row.account).number + "\"";
+    question.limit = std::numeric_limits<std::size_t>::max();
     const auto ask = [question](client::OperatorClient& c) { return c.orders(question); };
     m_context.executor->run(this, {}, ask, [this, line, node = row.node](const base::Result<client::OrderList>& found) {
         if (!found.ok() || m_line != line || m_node != node) return;  // the bookings are there all the same

@@ -124,7 +124,8 @@ operators::Host::Orders GivenOrders::newest(const events::Position& before, std:
         const auto until = Clock::now() + orders_question_most;
         auto known = follow(**life, id, orders_step);
         while (known && !known->all && Clock::now() < until) known = follow(**life, id, orders_step);
-        auto found = known ? (*index)->newest(id, from_hlc, before.hlc, most + 1) : known.error();
+        // One extra place shows whether there are more. Another is needed for the last action of the previous page, which is dropped below.
+        auto found = known ? (*index)->newest(id, from_hlc, before.hlc, most + 2) : known.error();
         if (!found) {
             orders.unasked.push_back(id);
             continue;
