@@ -24,8 +24,7 @@ void print_payments_csv(Context& context, client::OperatorClient& client, const 
     request.filter = filter;
     std::unordered_set<base::Xid, base::IdHash>
         told;  // between two pages a payment may leave the service's memory, and its log tells it again
-    std::string missing;
-    std::int64_t indexed_hlc = 0, now_hlc = 0;
+    std::string missing, unindexed;
     do {
         request.limit = most == 0 ? page_most : std::min(page_most, most - told.size());
         auto page = client.page(request);
@@ -35,11 +34,11 @@ void print_payments_csv(Context& context, client::OperatorClient& client, const 
             if (told.insert(payment->xid).second) say("{}\n", view::csv_row(view::payment_cells(*payment, local_times)));
         request.from = page->next;
         if (!page->missing.empty()) missing = page->missing;
-        indexed_hlc = page->indexed_hlc;
-        now_hlc = page->now_hlc;
+        if (unindexed.empty()) unindexed = still_indexed(page->indexed_hlc, page->now_hlc);
     } while (!request.from.empty() && (most == 0 || told.size() < most));
     context.message(missing);
-    context.message(still_indexed(indexed_hlc, now_hlc));
+    context.message(unindexed);
+    if (!request.from.empty()) context.message("The export stopped at --limit; more payments may match.");
 }
 
 std::string still_indexed(std::int64_t indexed_hlc, std::int64_t now_hlc) {

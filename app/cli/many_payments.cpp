@@ -15,6 +15,7 @@
 #include "import_progress.h"
 #include "json.h"
 #include "render.h"
+#include "sum_json.h"
 
 namespace indoubt::cli {
 
@@ -96,15 +97,20 @@ std::string next_command(const batch::Group& group, const std::string& filter) {
     return fmt::format("indoubtctl tx {} {}", command, group.payments.front().xid.short_text());
 }
 
+bool is_complete(const batch::Summary& summary) { return summary.over_before_exact && summary.missing.empty(); }
+
 void print(const batch::Summary& summary, const std::string& filter) {
-    if (summary.payments() + summary.over_before == 0) return say("No payment matches.\n");
+    if (summary.payments() + summary.over_before == 0)
+        return say("{}\n", is_complete(summary) ? "No payment matches." : "No payment was found, but the search is incomplete.");
     Table table({{"PAYMENTS", Align::right}, {"AMOUNT", Align::right}, {"WHAT"}, {"WHY", Align::left, 0}});
     for (const bool ordered : {true, false})
         for (const batch::Group& group : summary.groups())
             if (group.order.has_value() == ordered)
                 table.row({count_text(group.payments.size()), group.money.empty() ? "-" : amounts(group.money), what_becomes(group),
                            reasons_text(group)});
-    if (summary.over_before > 0) table.row({count_text(summary.over_before), "-", "left out", "over before, nothing is left to do"});
+    if (summary.over_before > 0)
+        table.row({(summary.over_before_exact ? "" : "at least ") + count_text(summary.over_before), "-", "left out",
+                   "over before, nothing is left to do"});
     table.print();
     for (const batch::Group& group : summary.groups())
         if (const std::string next = next_command(group, filter); !next.empty())
@@ -113,7 +119,7 @@ void print(const batch::Summary& summary, const std::string& filter) {
 
 Json money_json(const events::Sums& money) {
     Json all = Json::array();
-    for (const auto& [currency, minor] : money) all.push_back({{"currency", currency.code()}, {"amount_minor", minor}});
+    for (const auto& [currency, minor] : money) all.push_back({{"currency", currency.code()}, {"amount_minor", total_json(minor)}});
     return all;
 }
 
@@ -131,10 +137,8 @@ Json summary_json(const batch::Summary& summary, const std::string& filter) {
                           {"amounts", money_json(group.money)},
                           {"xids", list_of(group.payments, [](const batch::Member& one) { return one.xid.text(); })}});
     }
-    return {{"payments", summary.payments()},
-            {"over_before", summary.over_before},
-            {"amounts", money_json(summary.money())},
-            {"groups", groups}};
+    return {{"payments", summary.payments()}, {"over_before", summary.over_before},     {"complete", is_complete(summary)},
+            {"missing", summary.missing},     {"amounts", money_json(summary.money())}, {"groups", groups}};
 }
 
 // A person says yes, once. Nobody is asked who cannot answer.

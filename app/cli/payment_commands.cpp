@@ -265,6 +265,7 @@ std::sig_atomic_t g_stopped = 0;
 struct Became {
     std::uint64_t committed = 0, aborted = 0, open = 0;
     bool indexing = false;  // the newest ones cannot be found yet
+    bool exact = true;      // false: the counts are lower bounds
     std::uint64_t all() const { return committed + aborted + open; }
 };
 Became became_now(client::OperatorClient& client, const std::string& run) {
@@ -272,6 +273,7 @@ Became became_now(client::OperatorClient& client, const std::string& run) {
     const auto count = [&](const char* state) {
         const auto found = client.list("ref:" + run + " " + state, 1);
         now.indexing |= found && found->indexed_hlc != 0;
+        now.exact = now.exact && found && found->complete;
         return found ? found->matched : 0;
     };
     now.committed = count("state:committed"), now.aborted = count("state:aborted"), now.open = count("is:open");
@@ -344,13 +346,14 @@ void traffic(Context& context, workload::TrafficRun::Options options, double sec
                               {"failed", counts.failed},
                               {"in_flight", counts.in_flight},
                               {"held_up", counts.held_up},
-                              {"now", {{"committed", now.committed}, {"aborted", now.aborted}, {"open", now.open}}},
+                              {"now", {{"committed", now.committed}, {"aborted", now.aborted}, {"open", now.open}, {"complete", now.exact}}},
                               {"reference", run_reference}});
     say("{} sent: {} committed, {} aborted, {} without an answer{}\n", counted(counts.sent, "payment"), counts.committed, counts.aborted,
                unanswered, (counts.problem.empty() ? "" : "; " + counts.problem) + held_up_text(counts));
     if (unanswered == 0) return;
+    const char* rest = now.indexing ? "still being indexed" : now.exact ? "not known to the nodes that answer" : "not counted (these counts are lower bounds)";
     say("What became of all of them by now: {} committed, {} aborted, {} open{}\n", now.committed, now.aborted, now.open,
-        now.all() < counts.sent ? fmt::format(", {} {}", counts.sent - now.all(), now.indexing ? "still being indexed" : "not known to the nodes that answer") : "");
+        now.all() < counts.sent ? fmt::format(", {} {}", counts.sent - now.all(), rest) : "");
     say("They are listed by: indoubtctl tx list --filter 'ref:{}'\n", run_reference);
 }
 

@@ -60,7 +60,8 @@ void list(Context& context, const PaymentOptions& options) {
     auto found = *at == 0 ? client->list(filter, options.limit) : payments_at(*client, filter, options.limit, *at, broken);
     if (!context.take(found)) return;
     if (*at != 0) context.message(found->missing);
-    if (*at == 0) context.message(still_indexed(found->indexed_hlc, found->now_hlc));
+    const std::string unindexed = still_indexed(found->indexed_hlc, found->now_hlc);
+    context.message(unindexed);
     if (*at == 0) broken = batch::broken_around(*client, found->coverage, found->transactions);
     if (context.json) {
         const Json rows = list_of(found->transactions, [&](const auto& tx) { return to_json(*tx, found->now_hlc, broken); });
@@ -85,21 +86,25 @@ void list(Context& context, const PaymentOptions& options) {
                    age(tx->age_ns(found->now_hlc)), tx->held_minor() ? money(tx->held_minor(), payment.amount.currency) : "-",
                    tx->open() || tx->reason.empty() ? view::why(*tx, broken) : view::why_aborted(*tx)});
     }
-    if (table.empty())
+    const std::size_t rows = found->transactions.size();
+    const bool gaps = !found->missing.empty() || !unindexed.empty();
+    if (table.empty() && gaps)
+        say("No payment was found, but the search is incomplete.\n");
+    else if (table.empty())
         say("{}\n", options.filter.empty() ? "No payments yet. Make one: indoubtctl submit --first" : "No payment matches.");
     else
         table.print();
-    if (found->matched > found->transactions.size())
-        say("{} of {}; --limit shows more\n", count_text(found->transactions.size()), count_text(found->matched));
+    if (found->matched > rows)
+        say("{} of {}{}; --limit shows more\n", count_text(rows), found->complete ? "" : "at least ", count_text(found->matched));
+    else if (!found->complete && rows == options.limit)
+        say("{0} of at least {0}; --limit may show more\n", count_text(rows));
     const bool all_reached = std::all_of(found->coverage.begin(), found->coverage.end(), [](const auto& one) { return one.reached; });
-    const bool given_up = found->looked_back_hlc != 0 && found->transactions.size() < options.limit;  // the search, after a few seconds
     if (!found->complete && all_reached && *at != 0 && found->missing.empty())
         context.message("Payments that were over long before then are not among them.");
     else if (!found->complete && all_reached && *at == 0 && !found->missing.empty())
         context.message(found->missing);
-    else if (!found->complete && all_reached && *at == 0 && (found->indexed_hlc == 0 || given_up))
-        context.message("Not every payment that only the nodes' logs still hold was looked at: that would have taken more than a few seconds. Narrow it with ref:, e2e:, "
-                        "account: or party:, which are found at once.");
+    else if (!found->complete && all_reached && *at == 0 && found->indexed_hlc == 0 && rows < options.limit)
+        context.message("The logs could not be searched to their end, so older payments may be missing.");
     context.message(missing_coverage(found->coverage));
 }
 

@@ -21,6 +21,7 @@ constexpr const char* still_open = "state:active,preparing,in-doubt,blocked,comm
 constexpr const char* forced = "is:uncompared,uncorrected";
 constexpr const char* forced_or_awaited = "is:uncompared,uncorrected,to-tell,look-again";
 constexpr std::uint32_t forced_within_ms = 500;
+constexpr std::int64_t index_lag_ns = 1'000'000'000;  // the service still has newer payments in memory
 
 Judgement leave(Judgement judged, Left why, std::string reason) {
     judged.order.reset();
@@ -170,6 +171,8 @@ base::Result<Summary> summarize(client::OperatorClient& client, const view::View
         for (const auto& payment : page->transactions)
             if (known.insert(payment->xid).second) summary.add(nodes, *payment);
         if (!page->missing.empty()) missing = page->missing;
+        if (missing.empty() && page->indexed_hlc != 0 && page->indexed_hlc + index_lag_ns <= page->now_hlc)
+            missing = "The newest payments are still being indexed, and some may be missing.";
         request.from = page->next;
         if (!found(summary.payments())) return base::unavailable("given up while payments were looked for");
     } while (!request.from.empty());
@@ -192,8 +195,9 @@ base::Result<Summary> summarize(client::OperatorClient& client, const view::View
     client::PageRequest count;
     count.filter = named;
     count.limit = 1;
-    if (const auto matched = client.page(count))
-        summary.over_before = matched->matched - std::min<std::uint64_t>(matched->matched, summary.payments());
+    const auto matched = client.page(count);
+    if (matched) summary.over_before = matched->matched - std::min<std::uint64_t>(matched->matched, summary.payments());
+    summary.over_before_exact = matched && matched->complete;
     return summary;
 }
 

@@ -75,8 +75,9 @@ class Summary {
     std::size_t ordered() const;
     bool rest_is_over() const;
 
-    std::size_t over_before = 0;  // they fit the filter too, and were over before anybody looked: they are in no group
-    std::string missing;          // in words: who could not be asked for further payments; empty: all were
+    std::size_t over_before = 0;    // they fit the filter too, and were over before anybody looked: they are in no group
+    bool over_before_exact = true;  // false: over_before is a lower bound
+    std::string missing;            // in words: who could not be asked for further payments; empty: all were
 
   private:
     Wanted m_wanted;

@@ -328,10 +328,12 @@ Result<TransactionList> GrpcClient::list(const std::string& filter, std::size_t 
     TransactionList list;
     // Between two pages a payment may leave the service's memory: then the logs tell it again.
     std::unordered_set<Xid, base::IdHash> known;
+    bool gaps = false;  // some page lacked a log, or payments that were not indexed yet
     v1::ListTransactionsRequest request;
     request.set_limit(limit);
     auto done = filtered_pages<v1::ListTransactionsRequest, v1::ListTransactionsReply>(&Stub::ListTransactions, request, filter, [&](const auto& reply) -> Result<bool> {
-        if (request.page_token().empty()) {
+        const bool first = request.page_token().empty(), last = reply.next_page_token().empty();
+        if (first) {
             list.matched = reply.matched();
             list.now_hlc = reply.now_hlc();
         }
@@ -340,13 +342,17 @@ Result<TransactionList> GrpcClient::list(const std::string& filter, std::size_t 
         const auto again = std::remove_if(list.transactions.begin() + before, list.transactions.end(), [&](const auto& one) { return !known.insert(one->xid).second; });
         list.transactions.erase(again, list.transactions.end());
         list.coverage = from_message(reply.coverage());
-        list.complete = list.complete && !reply.incomplete();
+        // The total is known after the last page, or from a full first page that counted every match.
+        const std::size_t rows = list.transactions.size();
+        gaps = gaps || (reply.incomplete() && (!reply.missing().empty() || reply.indexed_hlc() != 0));
+        list.complete = !gaps && !reply.incomplete() && (last || (first && rows >= limit));
+        if (!first) list.matched = last ? rows : std::max<std::uint64_t>(list.matched, rows);
         list.looked_back_hlc = reply.looked_back_hlc();
-        list.missing = reply.missing();
+        if (!reply.missing().empty()) list.missing = reply.missing();
         if (reply.indexed_hlc() != 0) list.indexed_hlc = list.indexed_hlc == 0 ? reply.indexed_hlc() : std::min<std::int64_t>(list.indexed_hlc, reply.indexed_hlc());
         request.set_limit(limit - std::min(limit, list.transactions.size()));
-        // The service has searched the logs for a few seconds, and says so. Who wants more asks for something narrower.
-        return list.transactions.size() < limit && !reply.incomplete();
+        // A page may be short because its time ran out. Only one that made no progress ends the search early.
+        return rows < limit && reply.next_page_token() != request.page_token();
     });
     if (!done) return done.error();
     return list;

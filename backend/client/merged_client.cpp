@@ -271,14 +271,16 @@ Result<ClusterInfo> MergedClient::info() {
 
 Result<TransactionList> MergedClient::list(const std::string& filter, std::size_t limit) {
     std::optional<base::Error> refused;  // the filter: the same everywhere
+    bool all_answered = true;
     auto merged = together<TransactionList>([&](OperatorClient& part) {
         auto list = part.list(filter, limit);
+        all_answered = all_answered && list.ok();
         if (!list && list.error().code == base::ErrorCode::invalid_argument) refused = list.error();
         return list;
     });
     if (refused) return *refused;
     if (!merged) return merged;
-    merged->matched = std::max<std::uint64_t>(merged->matched, merged->transactions.size());
+    merged->complete = merged->complete && all_answered;
     if (limit > 0 && merged->transactions.size() > limit) merged->transactions.resize(limit);
     return merged;
 }

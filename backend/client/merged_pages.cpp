@@ -36,6 +36,8 @@ TransactionList merged(std::vector<TransactionList>&& parts) {
     TransactionList all;
     std::map<Xid, view::TransactionPtr> found;
     for (TransactionList& part : parts) {
+        // Payments that a service counted but did not list may differ from those of the others.
+        if (parts.size() > 1 && part.matched > part.transactions.size()) all.complete = false;
         for (auto& transaction : part.transactions) {
             auto& known = found[transaction->xid];
             if (!known || better(*transaction, *known)) known = std::move(transaction);
@@ -49,6 +51,7 @@ TransactionList merged(std::vector<TransactionList>&& parts) {
         if (all.missing.empty()) all.missing = std::move(part.missing);
     }
     for (auto& [xid, transaction] : found) all.transactions.push_back(std::move(transaction));
+    all.matched = std::max<std::uint64_t>(all.matched, all.transactions.size());
     std::stable_sort(all.transactions.begin(), all.transactions.end(),
                      [](const auto& a, const auto& b) { return a->begun_hlc > b->begun_hlc; });
     return all;

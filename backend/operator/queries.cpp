@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
+#include <utility>
 
 #include "base/account_number.h"
 #include "operator/convert.h"
@@ -24,6 +25,7 @@ constexpr std::size_t list_default = 1000;
 constexpr std::size_t list_most = 100000;
 constexpr std::size_t records_most = 20000;
 constexpr auto search_most = std::chrono::milliseconds(3000);  // then the page is what was found so far
+constexpr auto probe_most = std::chrono::milliseconds(300);     // to find out whether the logs add to a total
 constexpr int numbers_most = 10000;
 constexpr std::size_t reply_bytes_max = 3u << 20;  // gRPC's receive cap is 4 MiB
 
@@ -95,6 +97,13 @@ std::vector<Xid> past_places_of(const std::string& token) {
     while (!reader.rest().empty())
         if (const auto xid = Xid::parse(reader.word())) places.push_back(*xid);
     return places;
+}
+
+// False only if the logs were searched to their end and have no match that `view` lacks.
+bool logs_may_match(Host& host, const view::View& view, const view::Filter& filter, const Patience& patience) {
+    if (patience.hurried) return true;
+    const auto past = past_matches(host, view, filter, 1, {}, {std::chrono::steady_clock::now() + probe_most, patience.given_up, true});
+    return !past.complete || !past.found.empty() || !past.left.empty();
 }
 
 }  // namespace
@@ -169,9 +178,13 @@ Status list_transactions(Host& host, const v1::ListTransactionsRequest& request,
             bytes += added->ByteSizeLong();
             ++matched;
         }
+        if (first_page && !past.left.empty() && std::cmp_equal(reply.transactions_size(), limit)) reply.set_incomplete(true);
         if (!past.left.empty()) reply.set_next_page_token(std::string(past_word));
         for (const Xid& xid : past.left) *reply.mutable_next_page_token() += " " + xid.text();
     }
+    // A first page that ends within the view has not counted the logs. If they may add to it, `matched` is a lower bound.
+    if (first_page && (told >= limit || (hurried && !reply.next_page_token().empty())))
+        reply.set_incomplete(logs_may_match(host, view, *filter, patience));
     // Full, and nothing more in the view: the logs are the next page.
     if (reply.next_page_token().empty() && told >= limit && last) reply.set_next_page_token(place_of(*last));
     reply.set_matched(matched);

@@ -198,7 +198,7 @@ class PaymentsTest : public QObject {
         for (int i = 1; i <= 3; ++i) told += became.captured(i).toLongLong();
         // The last of them may reach T after the command has counted, or never: then the command says that, too.
         QVERIFY2(told > 0 && listed >= told && listed <= said.out.section(' ', 0, 0).toLongLong(), said.text() + QByteArray::number(listed));
-        QVERIFY2(told == said.out.section(' ', 0, 0).toLongLong() || said.out.contains("not known to the nodes") || said.out.contains("still being indexed"), said.text());
+        QVERIFY2(told == said.out.section(' ', 0, 0).toLongLong() || said.out.contains("not known to the nodes") || said.out.contains("not counted") || said.out.contains("still being indexed"), said.text());
     }
 
     void traffic_waits_for_the_answers_to_its_last_payments() {

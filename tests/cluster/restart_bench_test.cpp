@@ -237,7 +237,7 @@ class RestartBenchTest : public QObject {
         };
         while (timer.elapsed() < indexed_within_ms) {
             const auto page = ask("M-1");
-            if (page.ok() && page->indexed_hlc == 0 && page->complete) break;
+            if (page.ok() && page->indexed_hlc == 0 && page->missing.empty()) break;
             QTest::qWait(500);
         }
         std::uintmax_t bytes = 0;

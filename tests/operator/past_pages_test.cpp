@@ -78,6 +78,35 @@ class PastPagesTest : public QObject {
         QCOMPARE(told, wanted);
     }
 
+    void a_total_is_exact_or_flagged_data() {
+        QTest::addColumn<QString>("filter");
+        QTest::addColumn<int>("limit");
+        QTest::addColumn<int>("matched");
+        QTest::addColumn<bool>("incomplete");
+        QTest::newRow("the page ends in memory, and the logs have more") << "" << 2 << 5 << true;
+        QTest::newRow("the page ends with the memory") << "" << 5 << 5 << true;
+        QTest::newRow("the page ends in the logs") << "" << 7 << 7 << true;
+        QTest::newRow("the page holds everything") << "" << 100 << 12 << false;
+        QTest::newRow("the logs have no further match") << "ref:NEW" << 2 << 5 << false;
+    }
+    void a_total_is_exact_or_flagged() {
+        QFETCH(QString, filter);
+        QFETCH(int, limit);
+        FakeHost host(keeps(5));
+        for (std::uint64_t i = 1; i <= 12; ++i) {
+            const auto payment = tests::committed(i, (i <= 7 ? "OLD-" : "NEW-") + std::to_string(i));
+            host.feed(payment);
+            keep(host, payment, host.now_ns());
+        }
+        v1::ListTransactionsRequest request;
+        request.set_filter(filter.toStdString());
+        request.set_limit(static_cast<std::uint64_t>(limit));
+        v1::ListTransactionsReply reply;
+        QVERIFY(operators::list_transactions(host, request, reply).ok());
+        QTEST(static_cast<int>(reply.matched()), "matched");
+        QTEST(reply.incomplete(), "incomplete");
+    }
+
     void a_filter_knows_of_what_cluster_the_logs_are() {
         FakeHost host;
         auto record = std::make_shared<events::Record>();
