@@ -2,6 +2,7 @@
 #include "report/alerts.h"
 
 #include <algorithm>
+#include <limits>
 
 #include "events/alert.h"
 #include "events/test_alert.h"
@@ -59,7 +60,7 @@ std::vector<PastCause> alerts_in(client::OperatorClient& client, const view::Vie
     const auto alerts_between = [&](std::int64_t from_hlc, std::int64_t until_hlc) {
         client::OrderQuestion question;
         question.filter = "alert";  // untranslated: a filter
-        question.limit = 10'000;
+        question.limit = std::numeric_limits<std::size_t>::max();
         question.from_hlc = from_hlc;
         question.until_hlc = until_hlc;
         auto found = client.orders(question);

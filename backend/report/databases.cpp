@@ -155,6 +155,8 @@ base::Result<Report> of_databases(client::OperatorClient& client, const char* ti
             report.summary.push_back("The server " + node.node.name() + " cannot be checked, so more transactions may be stuck there.");
     if (open > 0 || report.summary.empty()) report.summary.insert(report.summary.begin(), stuck_text(open));
     if (found.size() > open) report.summary.push_back(settled_text(found.size() - open));
+    if (listed->transactions.size() == transactions_most)
+        report.summary.push_back("Only the newest " + count_text(transactions_most) + " transactions are counted.");
     if (!listed->missing.empty()) report.summary.push_back(listed->missing);
     report.facts = {{"from", time_text(span.from_hlc, reader.zone), Of::as_is},
                     {"until", time_text(span.until_hlc, reader.zone), Of::as_is}};

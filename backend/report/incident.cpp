@@ -17,7 +17,7 @@ namespace indoubt::report {  // translated: people read each word of a report
 
 namespace {
 
-constexpr std::size_t payments_shown = 25, causes_shown = 30;
+constexpr std::size_t payments_shown = 25, causes_shown = 30, actions_counted_most = 100'000;
 
 struct Figure {
     std::size_t count = 0;
@@ -174,6 +174,7 @@ void add_plots(Report& report, const Waited& waited, Span span, const Reader& re
 
 client::OrderList orders_given(client::OperatorClient& client, Span span) {
     client::OrderQuestion question;
+    question.limit = actions_counted_most;
     question.from_hlc = span.from_hlc;
     question.until_hlc = span.until_hlc + 1;
     auto orders = client.orders(question);
@@ -239,6 +240,7 @@ void add_figures(const Waited& waited, Report& report) {
     add_row(table, "committed", committed);
     for (const auto& [why, figure] : refusals) add_row(table, "not carried out: " + why, figure);
     add_row(table, "open", open);
+    if (!waited.paid.complete) table.remarks.emplace_back("These counts and sums are lower bounds.");
     report.tables.insert(report.tables.begin(), std::move(table));
 }
 

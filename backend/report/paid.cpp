@@ -78,6 +78,7 @@ base::Result<Paid> paid_in(client::OperatorClient& client, Span span, const std:
     if (paid.begun.size() == paid_most)
         for (const auto& payment : paid.begun)
             if (paid.since_hlc == span.from_hlc || payment->begun_hlc < paid.since_hlc) paid.since_hlc = payment->begun_hlc;
+    paid.complete = found->complete && paid.begun.size() < paid_most;
     add_missing_of(*found, paid, reader);
     std::vector<base::Xid> known;
     for (const auto& payment : paid.begun) known.push_back(payment->xid);

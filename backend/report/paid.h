@@ -10,6 +10,7 @@ struct Paid {
     std::vector<view::TransactionPtr> begun;   // that began in it, newest first
     std::vector<view::TransactionPtr> before;  // that were open when it began
     std::int64_t since_hlc = 0;                // all that began from here on are there: its begin, or later if there were too many
+    bool complete = true;                      // false: `begun` may lack payments
     std::vector<std::string> missing;          // a sentence each: what could not be read
 };
 

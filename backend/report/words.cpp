@@ -7,6 +7,7 @@
 #include <map>
 #include <tuple>
 
+#include "base/wide_sum.h"
 #include "view/damage.h"
 #include "view/forced_ways.h"
 #include "view/order_filter.h"
@@ -62,7 +63,7 @@ std::string joined(const std::vector<std::string>& parts, const std::string& bet
 
 std::string amounts_text(const events::Sums& sums) {
     std::vector<std::string> parts;
-    for (const auto& [currency, minor] : sums) parts.push_back(base::text({minor, currency}, true));
+    for (const auto& [currency, minor] : sums) parts.push_back(base::total_text({minor, currency}));
     return joined(parts, " + ");
 }
 
@@ -263,6 +264,7 @@ Table orders_table(const client::OrderList& found, std::int64_t known_ns, const 
         for (const std::string& text : {order.reason, order.ticket, result_of(one)}) table.rows.back().push_back(text);
     }
     if (more) table.remarks.push_back("The last " + std::to_string(done.size()) + " only: the audit has all.");
+    if (found.more) table.remarks.push_back("Only the newest " + count_text(found.orders.size()) + " operator actions are counted.");
     if (!found.missing.empty()) table.remarks.push_back(found.missing);
     if (table.rows.empty() && table.remarks.empty()) table.remarks.emplace_back("Nobody has ordered or noted anything.");
     return table;
