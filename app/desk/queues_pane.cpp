@@ -395,7 +395,7 @@ void QueuesPane::chooseAll() {
 void QueuesPane::showFound() {
     const bool settled = m_model->settled(), looksFor = this->looksFor();
     const std::size_t known = m_model->matching(), matching = known + m_model->older().gone(), listed = static_cast<std::size_t>(m_model->belonging());
-    m_filter->setCountText(feed::countText(matching) + (settled ? QString() : QStringLiteral("+")));
+    m_filter->setCountText(feed::countText(matching) + (settled && !m_model->older().lacksLog() ? QString() : QStringLiteral("+")));
     if (m_findingAll && m_model->foundAll()) chooseMany(m_model->everything());
     else if (m_findingAll) m_model->findAll();  // the logs may have been asked anew
     QStringList words;

@@ -10,6 +10,7 @@
 #include "feed/said.h"
 #include "feed/wording.h"
 #include "view/filter.h"
+#include "view/written_time.h"
 
 namespace indoubt::console::feed {
 
@@ -26,32 +27,15 @@ std::int64_t utcNow() {
 
 }  // namespace
 
-// Payments leave in the order of their end: whatever left had ended, and so begun, before the end of any that is still there.
-base::Xid edgeOf(const view::View& view) {
-    constexpr std::size_t looked_at = 64;
-    std::int64_t ended = std::numeric_limits<std::int64_t>::max();
-    std::size_t seen = 0, i = 0;
-    for (; i < view.size() && seen < looked_at; ++i) {
-        const auto& t = view.at(i);
-        const bool leaves = !t.open() && t.ended_hlc != 0 && t.heuristic == view::Heuristic::none && !t.damage;
-        if (!leaves) continue;
-        ended = std::min(ended, t.ended_hlc);
-        ++seen;
-    }
-    if (seen == 0) return {};
-    // With several managers numbers say nothing of time.
-    if (view.at(view.size() - 1).xid.coordinator != view.at(i - 1).xid.coordinator) return {};
-    if (std::count_if(view.nodes().begin(), view.nodes().end(), [](const view::NodeRow& node) { return node.coordinator; }) > 1) return {};
-    for (i = 0; i < view.size(); ++i)
-        if (view.at(i).begun_hlc > ended) return view.at(i).xid;
-    return {};
-}
-
 client::PageRequest olderThanShown(const Context& context, const QString& filter) {
     client::PageRequest request;
     request.filter = view::filter_naming(view::filter_in_utc(filter.toStdString(), clockOf(context.session->zone()), utcNow()),
                                          context.session->actor());
-    request.below = edgeOf(context.feed->view());
+    // A view of the past needs none of the payments that began later, and there may be millions of them.
+    if (const std::int64_t last = context.feed->view().last_hlc(); context.feed->isPast() && last != 0) {
+        const std::string begun = "at:" + view::utc_text(0) + ".." + view::utc_text(last + 1);
+        request.filter = filter.trimmed().isEmpty() ? begun : "(" + request.filter + ") and " + begun;
+    }
     return request;
 }
 
@@ -162,9 +146,12 @@ void OlderPayments::next() {
     m_busy = true;
     m_since.start();
     m_stop = {};
-    m_request.limit = all()   ? page_of_all
-                      : m_gap ? page_most
-                              : std::clamp(m_wanted - std::min(m_wanted, m_found.size()), page_least, page_most);
+    // The first pages repeat what the view holds. Until something else comes, each is twice as long as the one before.
+    const bool skipping = !m_request.from.empty() && m_found.empty();
+    m_request.limit = all()      ? page_of_all
+                      : skipping ? std::min(2 * m_request.limit, page_of_all)
+                      : m_gap    ? page_most
+                                 : std::clamp(m_wanted - std::min(m_wanted, m_found.size()), page_least, page_most);
     if (m_request.from.empty()) m_gone = 0;  // those are found again
     m_request.within_ms = m_request.from.empty() ? first_ms : later_ms;
     m_context.executor->run(

@@ -16,10 +16,8 @@
 
 namespace indoubt::console::feed {
 
-// Every payment that left this view is older than this one. Empty: nobody can tell, or none has ended.
-base::Xid edgeOf(const view::View& view);
-
-// Asks the cluster for payments that match and have left the console's view, the newest first.
+// Asks the cluster for all payments that match, the newest first. The caller skips those that the view holds: payments do not leave
+// the view in the order of their age, so no part of the list can be left out.
 client::PageRequest olderThanShown(const Context& context, const QString& filter);
 
 class OlderPayments : public QObject {
@@ -50,7 +48,8 @@ class OlderPayments : public QObject {
     const std::deque<view::TransactionPtr>& found() const { return m_found; }  // newest first
     bool asked() const { return m_asked; }
     bool searching() const { return m_asked && (m_busy || (m_again.isActive() && m_trouble.isEmpty())); }
-    bool whole() const { return m_whole; }  // the history was searched to its beginning, as far as the logs could be asked
+    bool whole() const { return m_whole; }                  // the history was searched to its beginning, as far as the logs could be asked
+    bool lacksLog() const { return !m_missing.isEmpty(); }  // a log could not be asked, so found() may lack payments
     // What the list does not say by itself: "looked back to 12 December, still searching". Empty: nothing.
     QString words() const;
 

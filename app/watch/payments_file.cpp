@@ -4,6 +4,7 @@
 #include <QCoreApplication>
 #include <chrono>
 #include <thread>
+#include <unordered_set>
 
 #include "feed/older_payments.h"
 #include "feed/said.h"
@@ -49,15 +50,17 @@ feed::CsvTable paymentsTable(const feed::Context& context, const Predicate& matc
         if (!client) return PaymentsFile::tr("Older ones are not in it: there is no contact with the cluster");
         QStringList missing;
         std::int64_t indexed = 0;
+        // A payment that leaves the service's memory between two pages is listed again from the logs.
+        std::unordered_set<base::Xid, base::IdHash> written;
         for (client::PageRequest request = older; !stop.stop_requested();) {
             const auto page = politePage(*client, request, stop);
             if (!page) return page.error();
             for (const auto& payment : page->transactions)
                 if (payment && (shown.last_hlc() == 0 || payment->begun_hlc <= shown.last_hlc()) &&
-                    shown.index_of(payment->xid) == view::View::npos)
+                    shown.index_of(payment->xid) == view::View::npos && written.insert(payment->xid).second)
                     add(view::payment_cells(*payment, look));
             if (const QString words = feed::said(page->missing); !words.isEmpty() && !missing.contains(words)) missing << words;
-            indexed = page->indexed_hlc;
+            if (indexed == 0) indexed = page->indexed_hlc;
             request.from = page->next;
             if (page->next.empty()) break;
         }

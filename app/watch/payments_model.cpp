@@ -218,7 +218,8 @@ void PaymentsModel::askOlder() {
     const int wanted = m_shownTo + ahead - localRows();
     if (m_building || (wanted <= 0 && !m_sort) || !goesOn()) return;
     if (!m_older->asked()) {
-        m_older->ask(m_text);
+        // A payment that has left the view may still have its row, and must not be counted twice.
+        m_older->ask(m_text, [this](const view::Transaction& t) { return m_sort || !m_known.contains(t.xid); });
         m_before = m_context.feed->view();
     }
     if (m_sort) m_older->wantAll();

@@ -336,7 +336,7 @@ void PaymentsPane::showCounts() {
     if (here == 0 && (partly || (m_filter.isEmpty() && !begun))) m_count->setText(QStringLiteral("?"));
     else if (m_filter.isEmpty() && begun) m_count->setText(feed::countText(std::max(*begun, here)));
     else if (part && (m_filter.isEmpty() || !m_model->older().asked())) m_count->setText(tr("newest %1", "so many payments").arg(feed::countText(here)));
-    else m_count->setText(feed::countText(here));
+    else m_count->setText(feed::countText(here) + (part || m_model->older().lacksLog() ? QStringLiteral("+") : QString()));
     const bool ofAll = !partly && !part && !m_model->older().asked() && (begun || !older);
     const quint64 all = std::max(begun.value_or(0), m_model->total()), listed = m_filter.isEmpty() && begun ? std::max(*begun, here) : here;
     m_countWords->setText(m_filter.isEmpty() ? (listed == 1 ? tr("payment") : tr("payments")) : ofAll ? feed::counted(all, tr("of 1 payment"), tr("of %1 payments match")) : tr("match"));

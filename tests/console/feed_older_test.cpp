@@ -75,6 +75,7 @@ class FeedOlderTest : public QObject {
         m_older->ask({});
         m_older->want(30);
         QTRY_VERIFY(m_older->words().contains(QStringLiteral("T is not up")));
+        QVERIFY(m_older->lacksLog());
         QTRY_VERIFY(!m_older->searching());
         const std::size_t found = m_older->found().size();
         m_cluster->one_is_down = false;
