@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "manual_commands.h"
 
-#include <iostream>
-#include <iterator>
+#include <unistd.h>
 
+#include "base/bounded_read.h"
 #include "completion.h"
 #include "man_page.h"
 #include "say.h"
@@ -25,12 +25,16 @@ void collect(const CLI::App& app, const std::string& path, std::vector<HelpText>
 }
 
 // Our own from the commands there are, another program's from its help on stdin.
-std::vector<HelpText> helps_of(const CLI::App& program, const std::string& name) {
+base::Result<std::vector<HelpText>> helps_of(const CLI::App& program, const std::string& name) {
+    constexpr std::size_t help_bytes_max = std::size_t{1} << 20;
     std::vector<HelpText> helps;
-    if (name == "indoubtctl")
+    if (name == "indoubtctl") {
         collect(program, "", helps);
-    else
-        helps.push_back(read_help(std::string(std::istreambuf_iterator<char>(std::cin), {})));
+    } else if (name != "indoubt-filter") {
+        const auto help = base::read_to_end(STDIN_FILENO, "standard input", help_bytes_max);
+        if (!help) return help.error();
+        helps.push_back(read_help(*help));
+    }
     return helps;
 }
 
@@ -53,9 +57,10 @@ void add_manual_commands(CLI::App& program, Context& context) {
         ->check(CLI::IsMember({"indoubtctl", "indoubtd", "indoubt", "indoubt-filter"}))
         ->capture_default_str();
     manual->callback([&program, &context, options] {
-        const std::string text = options->page == "indoubt-filter"
-                                     ? filter_man_page()
-                                     : man_page(options->page, helps_of(program, options->page), others_of(options->page));
+        const auto helps = helps_of(program, options->page);
+        if (!context.take(helps)) return;
+        const std::string text =
+            options->page == "indoubt-filter" ? filter_man_page() : man_page(options->page, *helps, others_of(options->page));
         if (context.json) return context.print({{"page", options->page}, {"text", text}});
         say("{}", Lines{text});
     });
@@ -71,7 +76,9 @@ void add_manual_commands(CLI::App& program, Context& context) {
         ->check(programs)
         ->capture_default_str();
     complete->callback([&program, &context, options] {
-        const std::string text = completion(options->shell, options->program, helps_of(program, options->program));
+        const auto helps = helps_of(program, options->program);
+        if (!context.take(helps)) return;
+        const std::string text = completion(options->shell, options->program, *helps);
         if (context.json) return context.print({{"shell", options->shell}, {"text", text}});
         say("{}", Lines{text});
     });

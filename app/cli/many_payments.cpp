@@ -9,8 +9,8 @@
 #include <array>
 #include <cctype>
 #include <csignal>
-#include <iostream>
 
+#include "base/bounded_read.h"
 #include "batch/run.h"
 #include "import_progress.h"
 #include "json.h"
@@ -144,9 +144,9 @@ Json summary_json(const batch::Summary& summary, const std::string& filter) {
 // A person says yes, once. Nobody is asked who cannot answer.
 bool agreed(const std::string& question) {
     tell("{}? y/N ", question);
-    std::string answer;
-    std::getline(std::cin, answer);
-    return answer == "y" || answer == "Y" || answer == "yes";
+    constexpr std::size_t answer_bytes_max = 4096;
+    const auto answer = base::read_line(STDIN_FILENO, "standard input", answer_bytes_max);
+    return answer && (*answer == "y" || *answer == "Y" || *answer == "yes");
 }
 
 struct Results {

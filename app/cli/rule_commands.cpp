@@ -3,8 +3,8 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <iostream>
 
+#include "base/bounded_read.h"
 #include "client/rule_calls.h"
 #include "json.h"
 #include "render.h"
@@ -240,8 +240,10 @@ void print_ways(Context& context, const rules::WaySettings& ways) {
 base::Result<std::string> line_of(const std::string& option, const std::string& given) {
     if (given != "-") return given;
     if (::isatty(STDIN_FILENO) != 0) tell("{}: ", option);
-    std::string line;
-    std::getline(std::cin, line);
+    constexpr std::size_t line_bytes_max = std::size_t{64} << 10;
+    auto read = base::read_line(STDIN_FILENO, "standard input", line_bytes_max);
+    if (!read) return base::invalid_argument(option + " -: " + read.error().message);
+    std::string line = std::move(read).value();
     const auto blank = [](char c) { return c == ' ' || c == '\t' || c == '\r'; };
     while (!line.empty() && blank(line.back())) line.pop_back();
     if (line.empty()) return base::invalid_argument(option + " -: standard input holds no line for it; '' in place of - takes it away");

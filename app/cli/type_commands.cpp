@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // type list|load: what kinds of payments there are, as lines of legs.
-#include <fstream>
-#include <iterator>
-
+#include "base/bounded_read.h"
 #include "client/type_calls.h"
 #include "context.h"
+#include "types/file.h"
 #include "workload/charset.h"
 
 namespace indoubt::cli {
@@ -35,13 +34,12 @@ void list_types(Context& context, const std::string& filter) {
 }
 
 void load_types(Context& context, const std::string& path, const std::string& reason) {
+    const auto bytes = base::read_file(path, 2 * types::file_bytes_max);  // UTF-16 takes twice the space of the text that is loaded
+    if (!context.take(bytes)) return;
+    const auto text = workload::decode_guessed(*bytes);
+    if (!text) return context.fail(base::invalid_argument(path + ": " + text.error().message));
     auto* client = context.client();
     if (!client) return;
-    std::ifstream file(path, std::ios::binary);
-    if (!file) return context.fail(base::invalid_argument("cannot read " + path));
-    const std::string bytes(std::istreambuf_iterator<char>(file), {});
-    const auto text = workload::decode_guessed(bytes);
-    if (!text) return context.fail(base::invalid_argument(path + ": " + text.error().message));
     auto types = client->rules().types().load(text->utf8, {context.actor, reason, Context::new_key()});
     if (!types) return context.fail({types.error().code, path + ": " + types.error().message});
     print_types(context, *types);

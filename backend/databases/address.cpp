@@ -7,9 +7,11 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <memory>
+#include <sstream>
 #include <string_view>
+
+#include "base/bounded_read.h"
 
 namespace indoubt::databases {
 
@@ -150,7 +152,10 @@ std::vector<std::string> known_services() {
     if (general.empty()) general = "/etc/postgresql-common";
     std::vector<std::string> names;
     for (const std::string& file : {own, general + "/pg_service.conf"}) {
-        std::ifstream input(file);
+        constexpr std::size_t service_file_bytes_max = std::size_t{1} << 20;
+        const auto text = base::read_file(file, service_file_bytes_max);
+        if (!text) continue;  // libpq reports the problem when a service is used
+        std::istringstream input(*text);
         for (std::string line; std::getline(input, line);)
             if (const std::size_t end = line.find(']'); line.starts_with('[') && end != std::string::npos) {
                 const std::string name = line.substr(1, end - 1);

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
-#include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "base/bounded_read.h"
 #include "base/ids.h"
 #include "databases/drill_directory.h"
 #include "security/files.h"
@@ -49,9 +49,10 @@ Result<Attached> Attached::read(const files::path& file) {
     attached.m_file = file;
     std::error_code error;
     if (!files::exists(file, error)) return attached;
-    std::ifstream input(file);
-    if (!input) return base::unavailable(file.string() + " cannot be read");
-    const Json document = Json::parse(input, nullptr, false);
+    constexpr std::size_t list_bytes_max = std::size_t{4} << 20;
+    const auto text = base::read_file(file.string(), list_bytes_max);
+    if (!text) return base::unavailable(text.error().message);
+    const Json document = Json::parse(*text, nullptr, false);
     const auto damaged = [&](const std::string& why) {
         return base::data_loss(file.string() + " is damaged: " + why + ". Mend or remove it");
     };

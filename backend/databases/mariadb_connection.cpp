@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "base/bounded_read.h"
 #include "databases/address.h"
 #include "databases/typed_passwords.h"
 
@@ -55,6 +56,11 @@ base::Error MariadbConnection::error() {
 Result<MariadbConnection> MariadbConnection::open(const Opening& opening, std::string& password) {
     const auto address = mariadb_address(opening.uri);
     if (!address) return address.error();
+    if (!address->option_file.empty()) {  // the client library reads it without a limit
+        constexpr std::size_t option_file_bytes_max = std::size_t{1} << 20;
+        const auto options = base::read_file(address->option_file, option_file_bytes_max);
+        if (!options && options.error().code == ErrorCode::invalid_argument) return options.error();
+    }
     const unsigned seconds = static_cast<unsigned>(std::max(1, (opening.timeout_ms + 999) / 1000));
     const auto attempt = [&](const std::string& known, TypedPasswords::Try& last) -> Result<MariadbConnection> {
         MariadbConnection connection(mysql_init(nullptr));

@@ -8,6 +8,7 @@
 #include <cerrno>
 #include <cstring>
 
+#include "base/bounded_read.h"
 #include "base/no_room.h"
 
 namespace indoubt::security {
@@ -81,6 +82,7 @@ base::Result<std::string> read_private_file(const std::filesystem::path& path, s
     if (!file.valid()) return system_error("cannot read " + path.string(), errno);
     struct stat info {};
     if (::fstat(file.get(), &info) != 0) return system_error("cannot read " + path.string(), errno);
+    if (!S_ISREG(info.st_mode) && !S_ISFIFO(info.st_mode)) return base::invalid_argument(path.string() + " is not a regular file");
     if (info.st_uid != ::geteuid() && info.st_uid != 0)
         return base::Error{base::ErrorCode::permission_denied, path.string() + " belongs to another user"};
     if ((info.st_mode & 077) != 0 && holds == Holds::settings)
@@ -88,17 +90,8 @@ base::Result<std::string> read_private_file(const std::filesystem::path& path, s
     if ((info.st_mode & 077) != 0)
         return base::Error{base::ErrorCode::permission_denied,
                            path.string() + " can be read or written by others, so it keeps no secret; remove it and restart the cluster (chmod 600 only if nobody has read it)"};
-    std::string content(most + 1, '\0');
-    std::size_t filled = 0;
-    while (filled < content.size()) {
-        const ssize_t got = ::read(file.get(), content.data() + filled, content.size() - filled);
-        if (got < 0 && errno == EINTR) continue;
-        if (got < 0) return system_error("cannot read " + path.string(), errno);
-        if (got == 0) break;
-        filled += static_cast<std::size_t>(got);
-    }
-    if (filled > most) return base::data_loss(path.string() + " is larger than such a file can be");
-    content.resize(filled);
+    auto content = base::read_to_end(file.get(), path.string(), most);
+    if (!content) return base::data_loss(content.error().message);
     return content;
 }
 

@@ -2,10 +2,9 @@
 #include "simulation/scenario.h"
 
 #include <algorithm>
-#include <fstream>
 #include <optional>
-#include <sstream>
 
+#include "base/bounded_read.h"
 #include "simulation/labels.h"
 #include "simulation/scenario_judge.h"
 #include "simulation/scenario_plan.h"
@@ -215,12 +214,11 @@ base::Result<ScenarioResult> run_scenario(std::string_view textproto, const std:
 }
 
 base::Result<ScenarioResult> run_scenario_file(const std::string& path, const ScenarioOptions& options) {
-    std::ifstream file(path, std::ios::binary);
-    std::stringstream text;
-    text << file.rdbuf();
-    if (!file) return base::not_found("cannot read the scenario " + path);
+    constexpr std::size_t scenario_bytes_max = std::size_t{4} << 20;
+    const auto text = base::read_file(path, scenario_bytes_max);
+    if (!text) return text.error();
     std::string name = path.substr(path.find_last_of('/') + 1);
-    return run_scenario(text.str(), name, options);
+    return run_scenario(*text, name, options);
 }
 
 bool ScenarioResult::good() const {

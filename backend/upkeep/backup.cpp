@@ -2,11 +2,10 @@
 #include "upkeep/backup.h"
 
 #include <algorithm>
-#include <fstream>
-#include <iterator>
 #include <optional>
 #include <utility>
 
+#include "base/bounded_read.h"
 #include "base/no_room.h"
 #include "rules/book.h"
 #include "security/files.h"
@@ -149,9 +148,10 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
     if (!is_backup(directory))
         return base::data_loss("there is no backup in " + directory.string() + ": the file " + storage::manifest_file +
                                ", which is written last, is missing; it was not finished, or is another directory");
-    std::ifstream in(directory / storage::manifest_file, std::ios::binary);
-    const std::string told(std::istreambuf_iterator<char>(in), {});
-    auto manifest = parse_manifest(told);
+    constexpr std::size_t manifest_bytes_max = std::size_t{1} << 20;
+    const auto text = base::read_file((directory / storage::manifest_file).string(), manifest_bytes_max);
+    if (!text) return base::data_loss(text.error().message);
+    auto manifest = parse_manifest(*text);
     if (!manifest) return base::Error{manifest.error().code, directory.string() + ": " + manifest.error().message};
     for (const SavedLog& log : manifest->logs) {
         if (!log.saved()) continue;

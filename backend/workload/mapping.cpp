@@ -2,9 +2,9 @@
 #include "workload/mapping.h"
 
 #include <algorithm>
-#include <fstream>
 #include <sstream>
 
+#include "base/bounded_read.h"
 #include "base/hash.h"
 #include "workload/text.h"
 
@@ -58,11 +58,10 @@ base::Result<> Mapping::read(std::string_view text) {
 }
 
 base::Result<> Mapping::read_file(const std::string& path) {
-    std::ifstream in(path, std::ios::binary);
-    if (!in) return base::not_found("cannot open the mapping file " + path);
-    std::ostringstream text;
-    text << in.rdbuf();
-    return read(text.str());
+    constexpr std::size_t mapping_bytes_max = std::size_t{4} << 20;
+    const auto text = base::read_file(path, mapping_bytes_max);
+    if (!text) return text.error();
+    return read(*text);
 }
 
 Mapping::Key Mapping::key_of(const events::Party& party) { return {party.account, bank_code(party.bic)}; }

@@ -3,8 +3,8 @@
 
 #include <chrono>
 #include <filesystem>
-#include <fstream>
 
+#include "base/bounded_read.h"
 #include "base/limits.h"
 #include "base/utf8.h"
 #include "workload/text.h"
@@ -59,21 +59,10 @@ std::string_view word(Readings::Dates order) {
 }
 
 Result<PaymentFile> read_payment_file(const std::string& path, FileRefusal* refusal, const Readings& readings) {
-    namespace fs = std::filesystem;
-    std::error_code error;
-    if (fs::is_directory(path, error)) return base::invalid_argument(path + " is a directory; give a pain.001 or CSV file");
-    std::ifstream in(path, std::ios::binary);
-    if (!in) return base::not_found("cannot open " + path + "; is the name right, and may you read it?");
-    // Read with the limit, not trusting a size that a pipe or a growing file does not have.
-    std::string bytes;
-    char chunk[65536];
-    while (in.read(chunk, sizeof chunk) || in.gcount() > 0) {
-        bytes.append(chunk, static_cast<std::size_t>(in.gcount()));
-        if (bytes.size() > base::limits::import_file_bytes_max)
-            return base::invalid_argument(path + " is larger than " + std::to_string(base::limits::import_file_bytes_max >> 20) +
-                                          " MiB; split it");
-    }
-    std::string name = fs::path(path).filename().string();
+    const auto content = base::read_file(path, base::limits::import_file_bytes_max);
+    if (!content) return content.error();
+    const std::string& bytes = *content;
+    std::string name = std::filesystem::path(path).filename().string();
     if (!base::valid_utf8(name)) name = "payments";
     if (bytes.find_first_not_of("\xef\xbb\xbf \t\r\n") == bytes.npos) return base::invalid_argument("line 1: the file is empty");
     if (const std::string what = kind_of_program_file(bytes); !what.empty())
