@@ -4,6 +4,7 @@
 #include "operator/act_parts.h"
 #include "operator/convert.h"
 #include "operator/coverage.h"
+#include "operator/type_checks.h"
 #include "types/asked_for.h"
 #include "view/row_filter.h"
 #include "wire/codec.h"
@@ -47,6 +48,11 @@ grpc::Status load_types(Host& host, TypeDesk& desk, const v1::LoadTypesRequest& 
     auto by = note_of(request, {});
     if (!by) return to_status(by.error());
     if (by->reason.empty()) return to_status(base::invalid_argument("reason: say why the types change; the audit keeps it"));
+    const auto book = types::read_types(request.text(), types::built_in());
+    if (!book) return to_status(book.error());
+    host.hub().catch_up();
+    const view::View view = host.hub().with_view([](const view::View& now) { return now; });
+    if (auto checked = check_type_accounts(*book, host.facts().shape, view); !checked) return to_status(checked.error());
     if (auto loaded = desk.load(request.text(), std::move(by).value()); !loaded) return to_status(loaded.error());
     return tell_types(host, desk, reply);
 }
