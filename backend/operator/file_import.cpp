@@ -83,7 +83,7 @@ Progress answer_of(const Judged& judged) {
 }
 
 std::vector<Judged> FileImport::judge_file(const std::vector<Likeness>& file, Earlier&& earlier, events::Day today) {
-    const auto verdicts = find_repeats(file, earlier, today, m_file_repeats);
+    const auto verdicts = find_repeats(file, earlier, today, m_repeated_files);
     m_whole_file = true;
     for (const EarlierPayment& one : earlier) is_news(one);
     std::vector<Judged> result(file.size());
@@ -133,7 +133,7 @@ std::vector<Judged> FileImport::judge(const std::vector<Likeness>& rows, const s
             std::move(left.mapped().begin(), left.mapped().end(), std::back_inserter(earlier));
     }
     if (earlier.empty()) return result;
-    const auto verdicts = find_repeats(open, earlier, today, m_file_repeats);
+    const auto verdicts = find_repeats(open, earlier, today, m_repeated_files);
     std::vector<bool> repeated(earlier.size());
     for (std::size_t i = 0; i < open.size(); ++i) {
         if (verdicts[i].repeat == Repeat::none || verdicts[i].repeat == Repeat::tried_before) continue;

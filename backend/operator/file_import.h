@@ -37,7 +37,8 @@ class FileImport {
     bool may_be_paid(const std::string& key, bool allowed) const;
 
   private:
-    bool m_whole_file = false, m_file_repeats = false;
+    bool m_whole_file = false;
+    RepeatedFiles m_repeated_files;
     std::unordered_map<std::string, Judged> m_judged;                     // rows of the whole file, by key
     std::unordered_map<std::string, std::set<base::NodeId>> m_looked_up;  // by money
     std::unordered_map<std::string, Earlier> m_left;                      // by money: payments that no row has repeated yet

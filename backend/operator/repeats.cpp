@@ -40,19 +40,19 @@ class Pairing {
         m_left = m_likely.size();
     }
 
-    std::vector<Verdict> run(bool& file_repeats) {
+    std::vector<Verdict> run(RepeatedFiles& files) {
         for (const Made made : {Made::paid, Made::withdrawn}) {
             m_made = made;
             find_the_same();
         }
-        file_repeats = file_repeats || m_found;
+        add_matched_files(0, files);
         for (const Made made : {Made::paid, Made::withdrawn}) {
             m_made = made;
             m_at_any_bank = false;
-            suspect(file_repeats);
+            suspect(files);
             // One number at several banks, and one of the two does not say which is meant: whose money it was, nobody can tell from that.
             m_at_any_bank = !m_several_payers.empty() || !m_several_payees.empty();
-            if (m_at_any_bank) suspect(file_repeats);
+            if (m_at_any_bank) suspect(files);
         }
         m_made = Made::in_vain;
         m_at_any_bank = false;
@@ -99,7 +99,13 @@ class Pairing {
         step(Repeat::paid_before, "", {-any, any}, By::ids, undated, recent);
     }
 
-    void suspect(bool& file_repeats) {
+    // The files of the payments that were paired since `from` of them were.
+    void add_matched_files(std::size_t from, RepeatedFiles& files) const {
+        for (std::size_t i = from; i < m_matched.size(); ++i)
+            if (const std::string& message = m_paid[m_matched[i]].like.message_id; !message.empty()) files.insert(message);
+    }
+
+    void suspect(RepeatedFiles& files) {
         constexpr Window close{-events::repeat_days, events::repeat_days}, whenever{-any, any};
         const auto all = [](const auto&) { return true; };
         const auto dated = [](const Likeness& row) { return row.date.has_value(); };
@@ -135,9 +141,9 @@ class Pairing {
         const auto nameless = [&](const Likeness& like) { return no_ids(like) && no_reference(like); };
         const auto paid = [](auto fits) { return [fits](const EarlierPayment& one) { return fits(one.like); }; };
         // Rows without ids are known by their references: one that was paid says as much of its file as ids would.
-        const std::size_t left = m_left;
+        const std::size_t matched = m_matched.size();
         step(Repeat::suspected, reference, close, By::reference, no_ids, paid(no_ids));
-        file_repeats = file_repeats || m_left < left;
+        add_matched_files(matched, files);
         step(Repeat::suspected, reference, close, By::reference, all, all);
         step(Repeat::suspected, reference, close, By::end_to_end_id, no_reference, all);
         step(Repeat::suspected, reference, close, By::end_to_end_id, refers, paid(no_reference));
@@ -147,12 +153,12 @@ class Pairing {
         step(Repeat::suspected, nothing, close, By::money, nameless, in_file(no_ids));
         step(Repeat::suspected, nothing, close, By::money, all, in_file(nameless));
         if (m_left == 0) return;
+        // Only the payments of a repeated file count: equal amounts in the files of other days are no sign of a duplicate.
         std::unordered_set<std::string_view> messages;
-        for (const EarlierPayment& one : m_paid)
-            if (!one.like.message_id.empty()) messages.insert(one.like.message_id);
-        step(
-            Repeat::suspected, repeated, close, By::money,
-            [&](const Likeness& row) { return file_repeats || messages.contains(row.message_id); }, all);
+        for (const Likeness& row : m_rows)
+            if (!row.message_id.empty()) messages.insert(row.message_id);
+        step(Repeat::suspected, repeated, close, By::money, all,
+             [&](const EarlierPayment& one) { return files.contains(one.like.message_id) || messages.contains(one.like.message_id); });
     }
 
     struct Item {
@@ -265,7 +271,7 @@ class Pairing {
             if (next->who() != row.who() || next->day - row.day > window.to) continue;
             m_verdicts[row.index] = {repeat, next->index, why};
             m_taken[next->index] = true;
-            m_found = true;
+            m_matched.push_back(next->index);
             --m_left;
             ++next;
         }
@@ -280,16 +286,17 @@ class Pairing {
     std::size_t m_left = 0;             // of these, the ones that repeat none yet
     std::array<bool, 3> m_there{};      // which kinds of payments there are
     Made m_made = Made::paid;
-    bool m_found = false;
-    bool m_at_any_bank = false;  // from here on banks are not compared
+    std::vector<std::size_t> m_matched;  // payments, in the order in which they were paired
+    bool m_at_any_bank = false;          // from here on banks are not compared
     std::unordered_set<std::string_view> m_several_payers, m_several_payees;
     std::unordered_multimap<std::string_view, std::string_view> m_references;  // of payments without ids, by the row that the key names
 };
 
 }  // namespace
 
-std::vector<Verdict> find_repeats(std::span<const Likeness> rows, std::span<const EarlierPayment> paid, Day today, bool& file_repeats) {
-    return Pairing(rows, paid, today).run(file_repeats);
+std::vector<Verdict> find_repeats(std::span<const Likeness> rows, std::span<const EarlierPayment> paid, Day today,
+                                  RepeatedFiles& repeated) {
+    return Pairing(rows, paid, today).run(repeated);
 }
 
 }  // namespace indoubt::operators

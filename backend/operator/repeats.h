@@ -6,7 +6,8 @@
 //                        ids, and paid within 5 days
 //   suspected duplicate  the same ids, and an execution date up to 5 days away, or none and paid longer ago; or other ids within 5 days, if
 //                        the reference is the same too, if a row of an earlier file had neither ids nor a reference, or if the
-//                        file repeats an earlier one (the same message id, or a row paid before; without ids, one with the same reference);
+//                        payment is from a file that this one repeats (the same message id, or a row paid before; without ids, one with
+//                        the same reference);
 //                        or the same row of the same file, whose dates were read the other way then
 //   new                  everything else: two equal invoices in one file, next month's wages with the same ids and a new date
 // Where one account number is known at several banks, the banks have to be the same too; if one of the two names none, whatever fits but
@@ -20,6 +21,8 @@
 // Payments of importers that did not store the execution date count as dated on the day they were paid. They paid late what was due
 // earlier, so a row with the same ids and an earlier date is suspected however far away it is.
 #pragma once
+#include <functional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -42,9 +45,11 @@ struct Verdict {
     const char* why = "";        // in words, behind "suspected duplicate: "
 };
 
-// `rows`: of one file, all of them or those that came together. `today` dates the rows that name no day. `file_repeats`: whether a row of
-// the same file was found to be paid before; set when one is.
+using RepeatedFiles = std::set<std::string, std::less<>>;  // message ids
+
+// `rows`: of one file, all of them or those that came together. `today` dates the rows that name no day. `repeated`: the earlier files
+// that this file is known to repeat; those found now are added.
 std::vector<Verdict> find_repeats(std::span<const events::Likeness> rows, std::span<const events::EarlierPayment> paid, events::Day today,
-                                  bool& file_repeats);
+                                  RepeatedFiles& repeated);
 
 }  // namespace indoubt::operators

@@ -76,7 +76,7 @@ events::EarlierPayment of_the_namesake() {
 QString letters_of(const std::vector<Payment>& file, std::vector<events::EarlierPayment> made) {
     std::vector<events::Likeness> rows;
     for (const Payment& one : file) rows.push_back(events::likeness_of(one));
-    bool repeats = false;
+    operators::RepeatedFiles repeats;
     QString text;
     for (const auto& verdict : operators::find_repeats(rows, made, *events::day_of("2026-12-20"), repeats))
         text += verdict.repeat == operators::Repeat::paid_before ? 'P' : verdict.repeat == operators::Repeat::suspected ? 'S' : 'N';

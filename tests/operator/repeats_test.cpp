@@ -64,7 +64,7 @@ events::EarlierPayment in_vain(const Said& said, events::ParkedEnd end, std::str
 
 // One letter a row: Paid before, Suspected, Tried before, New.
 QString judged(const std::vector<events::Likeness>& rows, const std::vector<events::EarlierPayment>& made) {
-    bool repeats = false;
+    RepeatedFiles repeats;
     QString text;
     std::vector<std::size_t> used;
     for (const Verdict& verdict : find_repeats(rows, made, today, repeats)) {
@@ -268,7 +268,7 @@ class RepeatsTest : public QObject {
     void the_same_row_of_the_same_file_comes_first_of_all() {
         Said first, second;
         first.key = "import-row-1", second.key = "import-row-2";
-        bool repeats = false;
+        RepeatedFiles repeats;
         const std::vector<events::EarlierPayment> made{paid(second), paid(first)};
         const auto verdicts = find_repeats(std::vector{row(first), row(second)}, made, today, repeats);
         QCOMPARE(verdicts[0].earlier, std::size_t{1});
@@ -283,11 +283,22 @@ class RepeatsTest : public QObject {
         QCOMPARE(judged({row(other)}, {paid(earlier), paid(known)}), QString("N"));
         QCOMPARE(judged({row(other), row(known)}, {paid(earlier), paid(known)}), QString("SP"));
         // Rows that come one by one: what was known of the file stays known.
-        bool repeats = false;
+        RepeatedFiles repeats;
         const std::vector<events::EarlierPayment> made{paid(earlier), paid(known)};
         QVERIFY(find_repeats(std::vector{row(known)}, made, today, repeats)[0].repeat == Repeat::paid_before);
-        QVERIFY(repeats);
+        QVERIFY(repeats == RepeatedFiles{"M-1"});
         QVERIFY(find_repeats(std::vector{row(other)}, made, today, repeats)[0].repeat == Repeat::suspected);
+    }
+
+    void unpaid_rows_of_a_file_imported_again_are_not_duplicates_of_another_file() {
+        const auto said = [](const char* id, const char* message, std::int64_t minor) {
+            Said one;
+            one.id = one.reference = id, one.message = message, one.minor = minor;
+            return one;
+        };
+        const Said monday = said("MON-1", "MONDAY", 10000), done = said("TUE-1", "TUESDAY", 500), failed = said("TUE-2", "TUESDAY", 10000);
+        QCOMPARE(judged({row(done), row(failed)}, {paid(monday)}), QString("NN"));
+        QCOMPARE(judged({row(done), row(failed)}, {paid(monday), paid(done)}), QString("PN"));
     }
 
     void a_suspicion_alone_makes_no_repeated_file() {
@@ -301,7 +312,7 @@ class RepeatsTest : public QObject {
     void every_suspicion_says_why() {
         Said later;
         later.date = "2026-12-20";
-        bool repeats = false;
+        RepeatedFiles repeats;
         const auto verdict = find_repeats(std::vector{row(later)}, std::vector{paid(Said{})}, today, repeats).front();
         QVERIFY(verdict.repeat == Repeat::suspected && std::string_view(verdict.why).find("execution date") != std::string_view::npos);
     }
@@ -319,7 +330,7 @@ class RepeatsTest : public QObject {
             started.start();
             return started;
         }();
-        bool repeats = false;
+        RepeatedFiles repeats;
         const auto verdicts = find_repeats(rows, made, today, repeats);
         qInfo("%lld ms for %zu equal rows", static_cast<long long>(timer.elapsed()), count);
         const auto of = [&](Repeat repeat) {
