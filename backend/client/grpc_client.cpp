@@ -15,6 +15,7 @@
 #include "client/settlement_target.h"
 #include "client/sources.h"
 #include "client/watch.h"
+#include "view/account_line.h"
 #include "view/filter.h"
 
 namespace indoubt::client {
@@ -445,7 +446,9 @@ Result<AccountList> GrpcClient::accounts_of(const std::vector<std::string>& numb
         auto row = from_message(message);
         if (!row) return row.error();
         // An older service does not know the question, and answers with all accounts.
-        if (!asked.contains(row->account) && !asked.contains(base::parts_of(row->account).number)) continue;
+        const auto aliases = view::aliases_of(row->aliases);
+        const bool by_alias = std::any_of(aliases.begin(), aliases.end(), [&](std::string_view alias) { return asked.contains(alias); });
+        if (!by_alias && !asked.contains(row->account) && !asked.contains(base::parts_of(row->account).number)) continue;
         list.accounts.push_back(std::move(row).value());
     }
     list.matched = list.accounts.size();

@@ -7,6 +7,7 @@
 #include "events/likeness.h"
 #include "ledger/wording.h"
 #include "operator/act_parts.h"
+#include "operator/aliases.h"
 #include "operator/client_legs.h"
 #include "operator/convert.h"
 
@@ -67,6 +68,10 @@ Result<NamedPayment> name_accounts(const view::View& view, const events::Cluster
             leg.bank.clear();
             continue;
         }
+        const auto node = node_of_name(view, *changed, leg);
+        if (!node) return node.error();
+        if (*node != leg.node) leg.bank.clear();
+        leg.node = *node;
         const NamedBank bank = bank_of(leg, *changed, shape);
         const auto rows = view::accounts_of(view, leg.node, leg.account);
         auto chosen = view::choose_account(rows, bank.code);

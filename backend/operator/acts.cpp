@@ -8,6 +8,7 @@
 #include "operator/account_desk.h"
 #include "operator/account_settings.h"
 #include "operator/act_parts.h"
+#include "operator/aliases.h"
 #include "operator/convert.h"
 #include "operator/coverage.h"
 #include "operator/queries.h"
@@ -79,7 +80,7 @@ static Result<> fit_to_open(Host& host, NodeId node, std::vector<events::Account
         if (!alone || !view::banks_of(*alone).empty() || view.account(node, line.name())) continue;
         if (auto settled = settle_bank(host, *alone, line.bank); !settled) return settled;
     }
-    return base::Ok{};
+    return check_new_names(view, node, lines);
 }
 
 Status open_accounts(Host& host, const v1::OpenAccountsRequest& request, v1::OpenAccountsReply& reply) {
@@ -134,6 +135,8 @@ Status set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAcco
         if (auto none = has_nothing_authorised(host, *row, from_ns); !none) return to_status(none.error());
     if (settings.aliases)
         if (auto free = host.hub().with_view([&](const view::View& view) { return are_free(view, row->node, row->account, *settings.aliases); }); !free) return to_status(free.error());
+    if (settings.aliases)
+        if (auto free = host.hub().with_view([&](const view::View& view) { return check_new_aliases(view, row->node, row->account, *settings.aliases); }); !free) return to_status(free.error());
     if (settings.bank)
         if (auto fits = host.hub().with_view([&](const view::View& view) { return may_be_at(view, *row, *settings.bank); }); !fits) return to_status(fits.error());
     auto first = first_answer();

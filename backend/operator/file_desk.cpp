@@ -5,6 +5,8 @@
 #include <chrono>
 #include <thread>
 
+#include "operator/aliases.h"
+#include "operator/client_legs.h"
 #include "operator/replaced.h"
 
 namespace indoubt::operators {
@@ -29,6 +31,13 @@ base::NodeId payer_of(const events::Payment& payment) {
     for (const auto& leg : payment.legs)
         if (leg.kind == events::LegKind::debit) return leg.node;
     return {};
+}
+
+// What the service would reject when the row is submitted, so that a preview shows it too.
+base::Result<> check_admission(Host& host, const view::View& view, const events::Payment& payment) {
+    for (const events::Leg& leg : payment.legs)
+        if (const auto node = node_of_name(view, payment, leg); !node) return node.error();
+    return client_may_pay(host, payment);
 }
 
 std::vector<Likeness> likes_of(const std::vector<FileRow>& rows) {
@@ -151,9 +160,12 @@ void FileDesk::judge_file(Import& import, std::vector<FileRow> file) {
     const std::vector<Likeness> likes = likes_of(file);
     const auto judged = import.rows.judge_file(likes, std::move(found.earlier), m_host.today());
     const auto replaced = perhaps_replaced(m_host.hub(), likes, judged, m_host.today());
+    const view::View view = m_host.hub().with_view([](const view::View& now) { return now; });
     for (std::size_t i = 0; i < file.size(); ++i) {
         Progress answer = answer_of(judged[i]);
         if (!replaced[i].empty()) answer.text = replaced[i];
+        if (judged[i].repeat == Repeat::none || judged[i].repeat == Repeat::tried_before)
+            if (const auto admitted = check_admission(m_host, view, *file[i].payment); !admitted) answer = failure(admitted.error());
         file[i].progress(answer);
     }
 }

@@ -14,10 +14,12 @@ std::vector<AccountRow> accounts_of(const View& view, NodeId node, std::string_v
         if (auto alone = view.account(at.node, number)) found.push_back(std::move(*alone));
         for (auto& row : view.accounts_at_banks(at.node, number)) found.push_back(std::move(row));
     }
-    if (!found.empty()) return found;
-    found = view.accounts_by_alias(number);
-    std::erase_if(found, [&](const AccountRow& row) { return !node.empty() && row.node != node; });
-    return found;
+    // A closed account does not hide an alias of the same name.
+    const auto is_closed = [](const AccountRow& row) { return row.state == events::AccountState::closed; };
+    if (!std::all_of(found.begin(), found.end(), is_closed)) return found;
+    auto aliased = view.accounts_by_alias(number);
+    std::erase_if(aliased, [&](const AccountRow& row) { return !node.empty() && row.node != node; });
+    return aliased.empty() ? found : aliased;
 }
 
 bool is_other_spelling(const View& view, NodeId node, const std::string& number) {
