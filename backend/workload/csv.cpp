@@ -14,9 +14,11 @@
 #include "base/limits.h"
 #include "base/utf8.h"
 #include "workload/charset.h"
+#include "workload/csv_kinds.h"
 #include "workload/csv_marks.h"
 #include "workload/csv_settle.h"
 #include "workload/currency_words.h"
+#include "workload/execution_time.h"
 #include "workload/letters.h"
 #include "workload/payment_file.h"
 #include "workload/text.h"
@@ -246,8 +248,9 @@ class CsvReader {
         if (out.size() > kExactDigits + 1 && out.find_first_not_of("0123456789") == out.npos &&
             out.find_first_not_of('0', kExactDigits) == out.npos)
             m_rounded.push_back(row.line);
-        return out.size() <= kAccountMost ||
-               fail(row, column, "has " + std::to_string(out.size()) + " bytes, at most " + std::to_string(kAccountMost) + " are allowed");
+        const std::size_t most = out.find_first_of(":@") == out.npos ? kAccountMost : limits::text_bytes_max;  // an alias may be longer
+        return out.size() <= most ||
+               fail(row, column, "has " + std::to_string(out.size()) + " bytes, at most " + std::to_string(most) + " are allowed");
     }
 
     // `branch`: the column with a national bank code, which tells apart accounts of one number that are no IBANs.
@@ -309,6 +312,10 @@ class CsvReader {
                             "AM12");
         if (open.date_written.empty() || stands_for_nothing(open.date_written)) open.date_written = m_header.execution_date.text;
         if (!open.date_written.empty()) open.date = read_date(open.date_written);
+        order.execution_time = time_in(open.date_written);
+        if (m_header.time && !open.date_written.empty() && is_start_of_day(order.execution_time))
+            if (const std::string time = collapse(row.fields[*m_header.time]); !stands_for_nothing(time))
+                order.execution_time = fitted(time, 60);
         open.line = row.line;
         refs.file = fitted(m_file.name, limits::text_bytes_max);
         order.position = static_cast<std::uint32_t>(m_file.orders.size() + 1);
@@ -317,6 +324,10 @@ class CsvReader {
             order.withheld = "the column \"" + fitted(m_header.written[*column], 60) + "\" says \"" +
                              fitted(tidy(row.fields[*column]), 40) + "\"; delete that if it is to be paid";
             m_marking.insert(*column);
+        } else if (const auto type = other_type_in(m_header, row)) {
+            order.withheld = "the column \"" + fitted(m_header.written[*type], 60) + "\" says \"" + fitted(tidy(row.fields[*type]), 40) +
+                             "\", and an import only makes credit transfers; if this is one, write \"transfer\" there";
+            m_marking.insert(*type);
         }
         return true;
     }
@@ -356,6 +367,8 @@ class CsvReader {
     }
 
     void tell_unused() {
+        m_marking.insert(m_header.types.begin(), m_header.types.end());
+        if (m_header.time) m_marking.insert(*m_header.time);
         std::string names;
         std::size_t unused = 0;
         for (const std::size_t i : m_header.unused) {
@@ -376,7 +389,7 @@ class CsvReader {
     CsvRowsRead m_rows;
     std::optional<base::Error> m_error;
     std::vector<std::size_t> m_rounded;  // lines
-    std::set<std::size_t> m_marking;     // columns that say of a row that it is not to be paid
+    std::set<std::size_t> m_marking;     // columns that decide whether or when a row is paid
     bool m_gap = false;                  // an empty row or a sum was seen
 };
 

@@ -7,6 +7,7 @@
 
 #include "base/account_number.h"
 #include "base/plain_text.h"
+#include "workload/csv_kinds.h"
 #include "workload/currency_words.h"
 #include "workload/letters.h"
 #include "workload/text.h"
@@ -42,6 +43,10 @@ const char* meant_by(CsvColumn column) {
 bool is_read_as_one(CsvColumn column) { return column == reference || column == creditor_name || column == debtor_name; }
 
 std::string quoted_name(const std::string& name) { return "\"" + fitted(name, 60) + "\""; }
+
+base::Error direct_debit_list(std::size_t line, const std::string& evidence) {
+    return CsvRows::error(line, evidence + " marks a list of direct debits, which collect money; an import only makes credit transfers");
+}
 
 bool is_chinese(std::string_view text) {
     for (std::size_t at = 0; at < text.size();)
@@ -79,6 +84,7 @@ class HeaderRow {
         for (std::size_t i = 0; i < m_names.size(); ++i) {
             ColumnName& name = m_names[i];
             header.chinese = header.chinese || is_chinese(m_written[i]);
+            if (is_direct_debit_column(m_written[i])) return direct_debit_list(m_line, "the column " + quoted_name(m_written[i]));
             if (name.of_bookings && !m_own)
                 return CsvRows::error(
                     m_line,
@@ -94,8 +100,16 @@ class HeaderRow {
             if (auto alone = check_account(*below, header); !alone) return alone.error();
         if (below && !header.has(currency))
             if (auto found = find_currency(*below, header); !found) return found.error();
-        for (std::size_t i = 0; i < m_names.size(); ++i)
-            if (!is_used(header, i) && !m_written[i].empty()) header.unused.push_back(i);
+        if (names_only_payers(header))
+            return CsvRows::error(m_line, "the column " + quoted_name(header.name_of(debtor_name)) +
+                                              " names who pays and no column names who is paid, as in a list of direct debits; if " +
+                                              quoted_name(header.name_of(creditor_account)) + " is to be paid, name it creditor_account");
+        for (std::size_t i = 0; i < m_names.size(); ++i) {
+            if (is_used(header, i) || m_written[i].empty()) continue;
+            if (is_type_column(m_written[i])) header.types.push_back(i);
+            if (is_time_column(m_written[i]) && header.has(execution_date)) header.time = i;
+            header.unused.push_back(i);
+        }
         return header;
     }
 
@@ -103,6 +117,12 @@ class HeaderRow {
     bool is_there(CsvColumn column, bool own) const {
         return std::any_of(m_names.begin(), m_names.end(),
                            [&](const ColumnName& name) { return name.column == column && (!own || name.own); });
+    }
+
+    // "Debtor, IBAN, Amount": the account is that of the named debtor, so it must not be paid.
+    bool names_only_payers(const CsvHeader& header) const {
+        return header.has(debtor_name) && header.has(creditor_account) && !m_names[header.at[creditor_account].front()].whose &&
+               !header.has(debtor_account) && !header.has(creditor_name) && !header.has(first_name) && !header.has(last_name);
     }
 
     // Whatever it is called: a column with "USD" in it says what the amounts are, and to guess another currency would be wrong.
@@ -288,7 +308,11 @@ Result<CsvTable> find_table(std::string_view text) {
     auto header = HeaderRow(*best.header).read(next_row(*best.rows));
     if (!header) return header.error();
     const base::Currency of_amounts = std::exchange(header->currency, {});
-    for (const CsvRow& row : best.above) read_title(row, *header);
+    for (const CsvRow& row : best.above) {
+        for (const std::string& field : row.fields)
+            if (mentions_direct_debit(field)) return direct_debit_list(row.line, "the title " + quoted_name(tidy(field)));
+        read_title(row, *header);
+    }
     if (!of_amounts.empty() || header->several_currencies) header->currency = of_amounts;
     return CsvTable{std::move(*header), *best.rows};
 }

@@ -3,6 +3,7 @@
 // such as "Debit account: DE24..." that hold for every row. Pure functions; any thread.
 #pragma once
 #include <array>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -23,6 +24,8 @@ struct CsvHeader {
     std::vector<std::string> written;                      // the names, tidy
     std::array<std::vector<std::size_t>, csv_columns> at;  // where a column is; several are read as one text, in their order
     std::vector<std::size_t> unused;                       // columns that say nothing about a payment, or less surely than another one
+    std::vector<std::size_t> types;                        // columns that name the type or method of a payment
+    std::optional<std::size_t> time;                       // a column with the time of day of the execution date
     std::string_view debtor_clearing, creditor_clearing;   // "DEBLZ": whose numbers the columns of branches hold
     SaidAbove debtor_account, execution_date;
     bool several_currencies = false;  // in the titles: then none of them counts

@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "base/utf8.h"
 #include "workload/csv_dates.h"
+#include "workload/execution_time.h"
 #include "workload/message_names.h"
 #include "workload/payment_file.h"
 #include "workload/remittance.h"
@@ -110,6 +111,8 @@ class Pain001Reader {
         if (uri.empty())
             return fail(root, "the Document has no namespace, which names the message and its version, such as xmlns=\"urn:iso:std:iso:20022:tech:xsd:pain.001.001.09\"");
         if (m_file.version.empty()) return fail(root, "the Document is not of ISO 20022: its namespace is \"" + fitted(uri, 80) + "\"");
+        if (m_file.version.starts_with("pain.008"))
+            return fail(root, "is " + m_file.version + ", a list of direct debits, which collect money; only credit transfers can be imported");
         if (!can_be_imported(m_file.version)) return fail(root, "is " + m_file.version + "; what can be imported is " + std::string(importable));
         const pugi::xml_node initiation = Xml::child(root, "CstmrCdtTrfInitn");
         if (!initiation) return fail(root, "CstmrCdtTrfInitn is missing");
@@ -172,7 +175,7 @@ class Pain001Reader {
         common.refs.payment_information_id = batch.id;
         common.refs.file = fitted(m_file.name, limits::text_bytes_max);
         common.batch = static_cast<std::uint32_t>(m_file.batches.size());
-        if (!read_date(node, common.execution_date) || !read_party(node, "Dbtr", common.debtor, {common.debtor_number, common.debtor_currency, common.debtor_written, common.remark}) ||
+        if (!read_date(node, common) || !read_party(node, "Dbtr", common.debtor, {common.debtor_number, common.debtor_currency, common.debtor_written, common.remark}) ||
             !optional(node, "ChrgBr", common.charge_bearer, 4))
             return false;
 
@@ -186,7 +189,7 @@ class Pain001Reader {
         return agree(node, declared, transfers.size(), batch.control_sum, sum);
     }
 
-    bool read_date(const pugi::xml_node& batch, std::string& out) {
+    bool read_date(const pugi::xml_node& batch, PaymentOrder& out) {
         const pugi::xml_node node = Xml::child(batch, "ReqdExctnDt");
         if (!node) return fail(batch, "ReqdExctnDt is missing", "DT01");
         pugi::xml_node value = Xml::child(node, "Dt");
@@ -194,7 +197,8 @@ class Pain001Reader {
         const std::string text = Xml::text(value ? value : node);
         const auto date = parse_date(text);
         if (!date) return fail(node, not_a_date(text), "DT01");
-        out = *date;
+        out.execution_date = *date;
+        out.execution_time = time_in(text);
         return true;
     }
 
@@ -227,8 +231,10 @@ class Pain001Reader {
 
     bool read_account(const pugi::xml_node& account, std::string& out, AccountFacts facts) {
         const pugi::xml_node id = Xml::child(account, "Id");
-        if (const pugi::xml_node proxy = Xml::child(account, "Prxy"); !id && proxy)
-            return fail(proxy, "\"" + fitted(Xml::text(Xml::child(proxy, "Id")), 60) + "\" stands for an account that only its bank can look up; give the IBAN or Othr/Id", "AC01");
+        if (const pugi::xml_node proxy = Xml::child(account, "Prxy"); !id && proxy) {
+            facts.kind = NumberKind::alias;
+            return required(proxy, "Id", out, limits::text_bytes_max);
+        }
         if (!id) return fail(account, "Id is missing");
         const pugi::xml_node iban = Xml::child(id, "IBAN"), other = Xml::child(id, "Othr");
         if (!iban && !other) return fail(id, "holds neither IBAN nor Othr/Id");
@@ -286,6 +292,7 @@ class Pain001Reader {
         order.position = static_cast<std::uint32_t>(m_file.orders.size() + 1);
         order.where = "line " + std::to_string(m_xml.line(node)) + ", PmtInf[" + std::to_string(common.batch + 1) + "]/CdtTrfTxInf[" +
                       std::to_string(number) + "]";
+        if (const pugi::xml_node cheque = Xml::child(node, "ChqInstr")) return fail(cheque, "asks for a cheque; only credit transfers can be paid");
         const pugi::xml_node ids = Xml::child(node, "PmtId");
         if (!ids) return fail(node, "PmtId is missing");
         if (!required(ids, "EndToEndId", order.refs.end_to_end_id) || !identifier(ids, "EndToEndId", order.refs.end_to_end_id, order.end_to_end_written) ||

@@ -17,7 +17,8 @@ namespace indoubt::workload {
 using base::Result;
 
 // What the file says that a number is. An IBAN names an account alone, any other number together with its bank.
-enum class NumberKind : std::uint8_t { unsaid, iban, other };
+// An alias (pain.001 Prxy) is a phone number, mail address or token that stands for an existing account.
+enum class NumberKind : std::uint8_t { unsaid, iban, other, alias };
 
 struct PaymentOrder {
     events::References refs;
@@ -27,6 +28,7 @@ struct PaymentOrder {
     std::string debtor_written, creditor_written;  // as compact_account() gives the number, if that is another spelling
     events::Amount amount;       // positive
     std::string execution_date;  // YYYY-MM-DD, or empty: today
+    std::string execution_time;  // as written with the date, or empty (execution_time.h)
     std::string charge_bearer;   // DEBT, CRED, SHAR, SLEV, or empty
     std::uint32_t position = 0;  // in the file, from 1
     std::uint32_t batch = 0;     // index into PaymentFile::batches

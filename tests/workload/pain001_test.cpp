@@ -208,9 +208,12 @@ class Pain001Test : public QObject {
         QTest::newRow("other namespace") << "urn:iso:std:iso:20022:tech:xsd:pain.001.001.03"
                                          << "urn:example:orders"
                                          << "its namespace is \"urn:example:orders\"";
-        QTest::newRow("proxy in place of an account") << "<CdtrAcct><Id><IBAN>"
-                                                      << "<CdtrAcct><Prxy><Tp><Cd>TELE</Cd></Tp><Id>+352-621</Id></Prxy></CdtrAcct><CdtrAcct><Id><IBAN>"
-                                                      << "\"+352-621\" stands for an account that only its bank can look up";
+        QTest::newRow("direct debit") << "pain.001.001.03"
+                                      << "pain.008.001.02"
+                                      << "a list of direct debits";
+        QTest::newRow("cheque instruction") << "</Amt>"
+                                            << "</Amt><ChqInstr><ChqTp>BCHQ</ChqTp></ChqInstr>"
+                                            << "asks for a cheque";
         QTest::newRow("withdrawn currency") << "Ccy=\"EUR\""
                                             << "Ccy=\"BGN\""
                                             << "BGN is no currency any more; EUR took its place";
