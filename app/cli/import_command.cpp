@@ -333,6 +333,8 @@ void add_import(CLI::App& app, Context& context) {
         "currency cannot hold, or can be read in two ways. What was paid before is not paid again, also when the file was sorted or saved\n"
         "anew; a suspected duplicate is listed beside the earlier payment and not paid. A row whose amount was corrected is paid, and what\n"
         "was paid before stays paid: the row names it, so look with --check first. Rows that a list marks as cancelled or paid are rejected.\n"
+        "Only credit transfers are made: a list of direct debits is refused, and a row of another type or with an execution time later today\n"
+        "is rejected. An account may be named by its alias. Where funds or limits do not cover all rows, they are paid in the file's order.\n"
         "Exit code 1: some payments were rejected, suspected to be duplicates, or are not decided yet. With --check it is 0 for\n"
         "every file that can be read.");
     command->callback([&context, options] { options->check_only ? check_file(context, *options) : import(context, *options); });

@@ -2,10 +2,14 @@
 #include "workload/account_places.h"
 
 #include <algorithm>
+#include <functional>
+#include <initializer_list>
 #include <map>
+#include <optional>
 #include <set>
 
 #include "view/account_choice.h"
+#include "view/account_line.h"
 #include "workload/text.h"
 
 namespace indoubt::workload {
@@ -15,7 +19,7 @@ namespace {
 constexpr std::size_t numbers_of_a_question = 1000;
 
 bool is_meant_as_iban(const events::Party& party, NumberKind kind) {
-    if (kind == NumberKind::iban) return true;
+    if (kind == NumberKind::iban || kind == NumberKind::alias) return kind == NumberKind::iban;
     return kind == NumberKind::other ? base::is_iban(party.account) : base::means_iban(party.account, party.bic);
 }
 
@@ -35,6 +39,45 @@ std::string digits_of_groups(const std::string& account) {
             return {};
     }
     return digits.size() < account.size() && digits.size() >= grouped_digits_least ? digits : std::string();
+}
+
+bool starts_with_any(std::string_view text, std::initializer_list<std::string_view> prefixes) {
+    return std::any_of(prefixes.begin(), prefixes.end(), [text](std::string_view prefix) { return text.starts_with(prefix); });
+}
+
+// One in ten ordinary account numbers has a valid Luhn check digit too, so the prefix and the length must fit a card scheme.
+bool is_card_number(std::string digits) {
+    std::erase_if(digits, [](char c) { return c == ' ' || c == '-' || c == '.'; });
+    const std::size_t size = digits.size();
+    if (size < 13 || size > 19 || digits.find_first_not_of("0123456789") != std::string::npos) return false;
+    const bool of_scheme = size == 13   ? digits.starts_with('4')
+                           : size == 14 ? starts_with_any(digits, {"30", "36", "38", "39"})
+                           : size == 15 ? starts_with_any(digits, {"34", "37"})
+                           : size == 16 ? digits[0] >= '2' && digits[0] <= '6'
+                                        : digits.starts_with('6') || (size == 19 && starts_with_any(digits, {"35", "4", "5"}));
+    int sum = 0;
+    for (std::size_t i = 0; i < size; ++i) {
+        const int value = (digits[size - 1 - i] - '0') * (i % 2 == 1 ? 2 : 1);
+        sum += value > 9 ? value - 9 : value;
+    }
+    return of_scheme && sum % 10 == 0;
+}
+
+// Why a name that matches no account must not become one; empty: it may.
+std::string why_never_opened(const std::string& name, NumberKind kind) {
+    if (is_card_number(name.substr(name.find(':') + 1)))
+        return "it is a full card number, which is never stored; give the account number or an alias such as card:4471";
+    const bool alias = kind == NumberKind::alias || starts_with_any(name, {"mail:", "phone:", "card:"});
+    return alias ? "no account has this alias" : "";
+}
+
+// A pain.001 proxy is written without our prefixes, and a phone number has hyphens there: +49-40-123.
+std::vector<std::string> spellings_of(const std::string& name, NumberKind kind) {
+    if (kind != NumberKind::alias) return {name};
+    if (!name.starts_with('+')) return {name, "mail:" + name};
+    std::string phone = name;
+    std::erase_if(phone, [](char c) { return c == '-' || c == '(' || c == ')' || c == ' '; });
+    return {name, "phone:" + name, phone, "phone:" + phone};
 }
 
 struct Named {
@@ -59,7 +102,8 @@ using ByNumber = std::map<std::string, std::vector<view::AccountRow>>;
 base::Result<ByNumber> accounts_there_are(client::OperatorClient& client, const std::vector<Named>& parties) {
     std::set<std::string> numbers;
     for (const Named& one : parties) {
-        numbers.insert(one.party->account);
+        for (std::string& name : spellings_of(one.party->account, one.kind)) numbers.insert(std::move(name));
+        numbers.insert(base::parts_of(one.party->account).number);
         if (std::string digits = digits_of_groups(one.party->account); !digits.empty()) numbers.insert(std::move(digits));
     }
     ByNumber known;
@@ -68,7 +112,26 @@ base::Result<ByNumber> accounts_there_are(client::OperatorClient& client, const 
         for (; next != numbers.end() && some.size() < numbers_of_a_question; ++next) some.push_back(*next);
         auto found = client.accounts_of(some);
         if (!found) return found.error();
-        for (auto& row : found->accounts) known[base::parts_of(row.account).number].push_back(std::move(row));
+        // An account comes once for each of its names that was asked for.
+        for (const auto& row : found->accounts) {
+            const auto add = [&](const std::string& name) {
+                if (!std::binary_search(some.begin(), some.end(), name)) return;
+                auto& rows = known[name];
+                const auto same = [&row](const view::AccountRow& other) { return other.node == row.node && other.account == row.account; };
+                if (std::none_of(rows.begin(), rows.end(), same)) rows.push_back(row);
+            };
+            add(base::parts_of(row.account).number);
+            for (const std::string_view alias : view::aliases_of(row.aliases)) add(std::string(alias));
+        }
+    }
+    // As in view::accounts_of, a number comes before an alias unless its account is closed.
+    for (auto& [name, rows] : known) {
+        const auto by_number = [&asked = name](const view::AccountRow& row) { return base::parts_of(row.account).number == asked; };
+        const auto hides_alias = [&](const view::AccountRow& row) { return by_number(row) && row.state != events::AccountState::closed; };
+        if (std::any_of(rows.begin(), rows.end(), hides_alias))
+            std::erase_if(rows, std::not_fn(by_number));
+        else if (!std::all_of(rows.begin(), rows.end(), by_number))
+            std::erase_if(rows, by_number);
     }
     return known;
 }
@@ -82,6 +145,7 @@ class Places {
     void settle(const Named& written) {
         events::Party party = *written.party;
         party.account = number_in_books(party.account);
+        if (auto place = of_other_name(party, written.kind)) return m_mapping.place(*written.party, std::move(*place));
         const Named one{&party, written.kind};
         std::vector<view::AccountRow> rows;
         if (const auto found = m_known.find(one.party->account); found != m_known.end()) rows = found->second;
@@ -89,6 +153,7 @@ class Places {
         const auto by_rule = m_mapping.node_of(*one.party);
         std::stable_partition(rows.begin(), rows.end(), [&](const view::AccountRow& row) { return by_rule && row.node == *by_rule; });
         Mapping::Place place = is_meant_as_iban(*one.party, one.kind) ? of_iban(one, rows) : of_number(*one.party, rows);
+        if (!place.account && place.refusal.empty()) place.refusal = why_never_opened(party.account, written.kind);
         if (party.account != written.party->account) {
             place.number = party.account;
             if (place.node.empty()) place.node = m_mapping.node_of(party).value_or(base::NodeId{});
@@ -103,6 +168,28 @@ class Places {
         if (digits.empty() || m_known.contains(account)) return account;
         const bool is_same = m_known.contains(digits) || m_numbers.contains(digits) || account.find('-') == account.npos;
         return is_same ? digits : account;
+    }
+
+    // An alias, or NUMBER@BANK as lists print it. Nothing: the name is to be taken as a plain number.
+    std::optional<Mapping::Place> of_other_name(const events::Party& party, NumberKind kind) const {
+        std::vector<view::AccountRow> rows;
+        for (const std::string& name : spellings_of(party.account, kind))
+            if (const auto found = m_known.find(name);
+                rows.empty() && found != m_known.end() && base::parts_of(found->second.front().account).number != name)
+                rows = found->second;
+        if (const auto parts = base::parts_of(party.account); rows.empty() && !parts.bank.empty() && m_known.contains(parts.number))
+            for (const view::AccountRow& row : m_known.at(parts.number))
+                if (view::full_name(row) == party.account) rows.push_back(row);
+        if (rows.empty() && kind != NumberKind::alias) return std::nullopt;
+        if (rows.empty()) return Mapping::Place{{}, "", why_never_opened(party.account, kind)};
+        const auto chosen = view::choose_account(rows, "");
+        if (!chosen.row) return Mapping::Place{{}, "", chosen.unclear};
+        const auto banks = view::banks_of(*chosen.row);
+        if (const std::string bank = bank_code(party.bic);
+            !bank.empty() && !banks.empty() && std::find(banks.begin(), banks.end(), bank) == banks.end())
+            return Mapping::Place{{}, "", "it stands for " + view::full_name(*chosen.row) + ", which is not at the bank " + bank};
+        const auto name = base::parts_of(chosen.row->account);
+        return Mapping::Place{chosen.row->node, name.bank, "", std::make_shared<const view::AccountRow>(*chosen.row), name.number, true};
     }
 
     Mapping::Place of_iban(const Named& one, const std::vector<view::AccountRow>& rows) {
@@ -142,6 +229,11 @@ class Places {
 };
 
 }  // namespace
+
+std::string shown_account(const std::string& name) {
+    constexpr std::size_t last_digits = 4;
+    return is_card_number(name.substr(name.find(':') + 1)) ? "****" + name.substr(name.size() - last_digits) : name;
+}
 
 std::string bank_of(const events::Party& party, NumberKind kind) { return is_meant_as_iban(party, kind) ? "" : bank_code(party.bic); }
 

@@ -12,6 +12,7 @@
 #include "view/account_choice.h"
 #include "workload/account_places.h"
 #include "workload/currency_words.h"
+#include "workload/execution_time.h"
 #include "workload/text.h"
 
 namespace indoubt::workload {
@@ -24,20 +25,6 @@ using events::Payment;
 
 const events::Party& party_of(const Payment& payment, const events::Leg& leg) {
     return leg.kind == LegKind::debit ? payment.debtor : payment.creditor;
-}
-
-// The account as the cluster has it; null: nobody has it.
-const view::AccountRow* account_of(const Plan& plan, const Payment& payment, const events::Leg& leg) {
-    const Mapping::Place* place = plan.mapping.placed(party_of(payment, leg));
-    return place ? place->account.get() : nullptr;
-}
-
-// The line that would open it.
-const AccountLine* opening_of(const Plan& plan, const events::Leg& leg) {
-    const auto at = plan.to_open.find(leg.node);
-    if (at == plan.to_open.end()) return nullptr;
-    const auto line = at->second.find(leg.name());
-    return line == at->second.end() ? nullptr : &line->second;
 }
 
 // In what an account is kept, as far as the file tells: it may say so beside another payment. Else the money of the account's country is
@@ -61,14 +48,14 @@ class AccountCurrencies {
 };
 
 // One whose opening is lost is opened again: its participant adds the amount.
-bool is_there(const Plan& plan, const Payment& payment, const events::Leg& leg) {
-    const view::AccountRow* known = account_of(plan, payment, leg);
+bool is_there(const Plan& plan, const events::Leg& leg) {
+    const view::AccountRow* known = plan.account_of(leg);
     return known && !known->unopened;
 }
 
 bool payer_is_there(const Plan& plan, const Payment& payment) {
     return std::all_of(payment.legs.begin(), payment.legs.end(),
-                       [&](const events::Leg& leg) { return leg.kind != LegKind::debit || is_there(plan, payment, leg); });
+                       [&](const events::Leg& leg) { return leg.kind != LegKind::debit || is_there(plan, leg); });
 }
 
 // Accounts that the file names and nobody has, each once.
@@ -83,7 +70,7 @@ base::Result<Openings> find_accounts_to_open(const std::vector<PaymentOrder>& or
         const auto& payment = plan.payments[i];
         if (!payment || (of_payees && !payer_is_there(plan, *payment))) continue;
         for (const events::Leg& leg : payment->legs) {
-            if (is_there(plan, *payment, leg) || openings[leg.node].contains(leg.name())) continue;
+            if (is_there(plan, leg) || openings[leg.node].contains(leg.name())) continue;
             const events::Currency currency = currencies.of(leg);
             const auto opening = base::typed_amount(amount, currency);
             if (!opening) return base::invalid_argument("--open-accounts: " + opening.error().message);
@@ -115,20 +102,36 @@ std::map<std::size_t, std::size_t> said_twice(const std::vector<PaymentOrder>& o
     return again;
 }
 
-ledger::Verdict verdict_on(const Plan& plan, const Payment& payment, const events::Leg& leg) {
+ledger::Verdict verdict_on(const Plan& plan, const events::Leg& leg) {
     namespace wording = ledger::wording;
-    const view::AccountRow* account = account_of(plan, payment, leg);
+    const view::AccountRow* account = plan.account_of(leg);
     if (!account) {
-        const AccountLine* opening = opening_of(plan, leg);
+        const AccountLine* opening = plan.opening_of(leg);
         if (!opening) return wording::unknown_account(leg.name());
         return opening->currency == leg.amount.currency ? ledger::Verdict{}
                                                         : wording::wrong_currency(leg.name(), opening->currency, leg.amount.currency);
     }
     if (!leg.bank.empty() && view::banks_of(*account).size() > 1) return wording::bank_unclear(leg.account, account->bank);
     if (account->currency != leg.amount.currency) return wording::wrong_currency(leg.name(), account->currency, leg.amount.currency);
+    if (account->state == events::AccountState::closed) return wording::account_closed(leg.name(), false);
     if (leg.kind == LegKind::debit && account->limit_minor >= 0 && leg.amount.minor > account->limit_minor)
         return wording::over_limit(leg.name(), account->limit_minor, leg.amount.minor, account->currency);
     return {};
+}
+
+// A scheduled payment reaches the participants only on its day, so what they would certainly reject is rejected now.
+std::optional<OrderResult> rejection_before_its_day(const Plan& plan, const PaymentOrder& order, const Payment& payment) {
+    for (const events::Leg& leg : payment.legs)
+        if (const ledger::Verdict verdict = verdict_on(plan, leg); verdict.vote == events::Vote::no)
+            return rejection_of(order, events::iso_reason(verdict.refusal), verdict.text);
+    return std::nullopt;
+}
+
+std::optional<OrderResult> rejection_before_its_time(const PaymentOrder& order, std::int64_t now_ns) {
+    if (is_start_of_day(order.execution_time) || execution_ns(order.execution_date, order.execution_time) <= now_ns) return std::nullopt;
+    return rejection_of(order, "DT01",
+                        "the execution time " + order.execution_time + " may still be ahead, and payments are scheduled only by day; " +
+                            "import the file again after that time, or remove the time to pay now");
 }
 
 std::string purpose_of(const Payment& payment) {
@@ -152,6 +155,8 @@ void tell_of_cancelled_that_wait(client::OperatorClient& client, const PaymentFi
         payment.refs = order.refs;
         payment.debtor = order.debtor;
         payment.creditor = order.creditor;
+        for (events::Party* party : {&payment.debtor, &payment.creditor})
+            if (const auto* place = plan.mapping.placed(*party); place && place->by_alias) party->account = place->number;
         payment.amount = order.amount;
         if (const auto day = days.find(purpose_of(payment)); day != days.end())
             plan.results[i].reason =
@@ -161,13 +166,32 @@ void tell_of_cancelled_that_wait(client::OperatorClient& client, const PaymentFi
 
 }  // namespace
 
+const view::AccountRow* Plan::account_of(const events::Leg& leg) const {
+    const auto found = accounts.find({leg.node, leg.name()});
+    return found == accounts.end() ? nullptr : found->second.get();
+}
+
+const AccountLine* Plan::opening_of(const events::Leg& leg) const {
+    const auto at = to_open.find(leg.node);
+    if (at == to_open.end()) return nullptr;
+    const auto line = at->second.find(leg.name());
+    return line == at->second.end() ? nullptr : &line->second;
+}
+
 base::Result<Plan> plan_of(client::OperatorClient& client, const PaymentFile& file, const Mapping& mapping, const ImportOptions& options) {
     Plan plan{mapping, {}, {}, {}, {}, {}, said_twice(file.orders)};
     if (auto placed = place_accounts(client, file, plan.mapping); !placed) return placed.error();
     plan.payments.resize(file.orders.size());
     plan.results.resize(file.orders.size());
-    for (std::size_t i = 0; i < file.orders.size(); ++i)
-        plan.payments[i] = payment_of(file.orders[i], plan.mapping, options.now_ns, plan.results[i]);
+    for (std::size_t i = 0; i < file.orders.size(); ++i) {
+        const PaymentOrder& order = file.orders[i];
+        const auto& payment = plan.payments[i] = payment_of(order, plan.mapping, options.now_ns, plan.results[i]);
+        if (!payment) continue;
+        for (const events::Leg& leg : payment->legs)
+            if (const auto* place = plan.mapping.placed(leg.kind == LegKind::debit ? order.debtor : order.creditor);
+                place && place->account)
+                plan.accounts.try_emplace({leg.node, leg.name()}, place->account);
+    }
     tell_of_cancelled_that_wait(client, file, plan);
     if (options.open_accounts) {
         auto found = find_accounts_to_open(file.orders, *options.open_accounts, false, plan);
@@ -215,11 +239,11 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& 
         plan.results[i] = std::move(result);
         answered.push_back(i);
     }
-    // Of one that waits for its day the participants hear nothing until then: what they would refuse now is told now.
     const std::string today = date_of_ns(options.now_ns);
     for (std::size_t i = 0; i < plan.payments.size(); ++i) {
-        if (!plan.payments[i] || plan.payments[i]->execution_date <= today) continue;
-        auto refused = foreseen_refusal(plan, i);
+        if (!plan.payments[i]) continue;
+        auto refused = plan.payments[i]->execution_date > today ? rejection_before_its_day(plan, file.orders[i], *plan.payments[i])
+                                                                : rejection_before_its_time(file.orders[i], options.now_ns);
         if (!refused) continue;
         plan.payments[i].reset();
         plan.results[i] = std::move(*refused);
@@ -228,19 +252,13 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& 
     return answered;
 }
 
-std::optional<OrderResult> foreseen_refusal(const Plan& plan, std::size_t order) {
-    const Payment& payment = *plan.payments[order];
-    for (const events::Leg& leg : payment.legs) {
-        const ledger::Verdict verdict = verdict_on(plan, payment, leg);
-        if (verdict.vote != events::Vote::no) continue;
-        OrderResult result;
-        result.position = plan.results[order].position;
-        result.outcome = OrderOutcome::rejected;
-        result.code = events::iso_reason(verdict.refusal);
-        result.reason = verdict.text;
-        return result;
-    }
-    return std::nullopt;
+OrderResult rejection_of(const PaymentOrder& order, std::string_view code, std::string reason) {
+    OrderResult result;
+    result.position = order.position;
+    result.outcome = OrderOutcome::rejected;
+    result.code = code;
+    result.reason = std::move(reason);
+    return result;
 }
 
 OrderResult result_of(const Payment& payment, std::uint32_t position, const base::Result<client::SubmitReply>& reply) {

@@ -5,6 +5,7 @@
 // Blocking; any thread.
 #pragma once
 #include <map>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -22,6 +23,11 @@ struct Plan {
     std::map<std::size_t, std::string> tries;              // of orders that were tried before: what came of it
     Openings to_open;                                      // nobody has them yet
     std::map<std::size_t, std::size_t> again;              // orders that name the same payment as an earlier one of the file, and that one
+    // The existing accounts that the payments name, by participant and events::Leg::name.
+    std::map<std::pair<base::NodeId, std::string>, std::shared_ptr<const view::AccountRow>> accounts = {};
+
+    const view::AccountRow* account_of(const events::Leg& leg) const;     // null: it does not exist
+    const events::AccountLine* opening_of(const events::Leg& leg) const;  // null: the import does not open it
 };
 
 // Errors: nobody could be asked, or an opening amount that a currency cannot hold.
@@ -31,15 +37,13 @@ base::Result<Plan> plan_of(client::OperatorClient& client, const PaymentFile& fi
 // alone would help nobody. Before the comparison, which takes payments out of the plan.
 Openings accounts_of_new_payees(const PaymentFile& file, const Plan& plan);
 
-// Takes out of the plan what was paid before, what is suspected to have been, and what waits for a day on which it could only be refused.
-// Returns the rows that have their answer now.
+// Takes out of the plan what was paid before, what is suspected to have been, what waits for a day on which it could only be refused,
+// and what is due later today. Returns the rows that have their answer now.
 base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& session, const PaymentFile& file,
                                                          const ImportOptions& options, Plan& plan);
 
-// What the participants would say to a payment of the plan, as their accounts are now; rejected, or nothing is in its way. Whether there is
-// enough money is for them alone to say.
-std::optional<OrderResult> foreseen_refusal(const Plan& plan, std::size_t order);
-
+// The result of a row that is rejected without being submitted.
+OrderResult rejection_of(const PaymentOrder& order, std::string_view code, std::string reason);
 // What became of a payment that was submitted or compared.
 OrderResult result_of(const events::Payment& payment, std::uint32_t position, const base::Result<client::SubmitReply>& reply);
 // "paid too, though end-to-end id, parties and amount are those of line 2"; empty: the file names it once.

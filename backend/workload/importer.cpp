@@ -8,6 +8,7 @@
 #include <deque>
 #include <map>
 #include <mutex>
+#include <set>
 #include <thread>
 
 #include "base/hash.h"
@@ -15,6 +16,8 @@
 #include "events/likeness.h"
 #include "view/iso_status.h"
 #include "workload/account_places.h"
+#include "workload/execution_time.h"
+#include "workload/forecast.h"
 #include "workload/import_plan.h"
 #include "workload/patient_session.h"
 #include "workload/text.h"
@@ -28,9 +31,11 @@ using events::Payment;
 
 constexpr std::size_t kOpenBatch = 1000;
 constexpr int kJoinedAbortsMost = 3;  // a key may join an abort under way once or twice; then it runs as its own
+constexpr std::int64_t kBookedMostMs = 2000;  // how long a row waits until the rows that it depends on are booked
 
 struct Answer {
     std::size_t index;
+    int attempt;
     base::Result<client::SubmitReply> reply;
 };
 
@@ -112,36 +117,51 @@ class Import {
         const auto answered = compare_with_paid(*session, m_file, m_options, m_plan);
         if (!answered) return answered.error();
         for (const std::size_t i : *answered) settle(i, std::move(m_plan.results[i]));
+        const std::vector<Forecast> forecasts = forecast_rows(m_client, m_plan, date_of_ns(m_options.now_ns));
+        for (std::size_t i = 0; i < forecasts.size(); ++i) {
+            if (!forecasts[i].skipped) continue;
+            m_plan.payments[i].reset();
+            settle(i, rejection_of(m_file.orders[i], events::iso_reason(forecasts[i].refusal), forecasts[i].reason));
+        }
         // Those that are not allowed have their answer.
         if (m_options.allow_duplicates || !m_plan.allowed.empty()) session->allow_duplicates();
         begin(ImportStage::paying);
         sign_file();
+        std::vector<int> attempts(m_plan.payments.size(), 0);
         const auto send = [&](std::size_t index) {
-            session->submit(*m_plan.payments[index], client::Wait::decided,
-                            [answers = m_answers, index](const base::Result<client::SubmitReply>& reply) {
-                                answers->put({index, reply});
+            session->submit(*m_plan.payments[index], forecasts[index].ordered ? client::Wait::applied : client::Wait::decided,
+                            [answers = m_answers, index, attempt = ++attempts[index]](const base::Result<client::SubmitReply>& reply) {
+                                answers->put({index, attempt, reply});
                             });
         };
         std::size_t next = 0, flying = 0;
         std::vector<bool> open(m_plan.payments.size(), false);
-        std::map<std::size_t, int> joined;
+        std::set<std::size_t> unfinished;  // ordered rows that were sent and are neither booked nor rejected
         for (;;) {
             for (; next < m_plan.payments.size() && flying < m_options.in_flight_max && !m_options.stop.stop_requested(); ++next) {
                 if (!m_plan.payments[next]) continue;
+                if (forecasts[next].waits && !unfinished.empty()) break;
+                if (forecasts[next].ordered) unfinished.insert(next);
                 open[next] = true;
                 ++flying;
                 send(next);
             }
-            if (flying == 0) break;
-            auto answer = m_answers->take(m_options.patience_ms);
-            if (!answer) break;
-            if (!open[answer->index]) continue;  // decided twice told: the first was taken
+            if (flying == 0 && (next == m_plan.payments.size() || m_options.stop.stop_requested())) break;
+            auto answer = m_answers->take(flying == 0 ? kBookedMostMs : m_options.patience_ms);
+            if (!answer && flying > 0) break;
+            if (!answer) {
+                unfinished.clear();
+                continue;
+            }
+            if (answer->attempt != attempts[answer->index]) continue;
             // The same payment was being aborted for an earlier import: nothing moved, so it may run now.
-            if (answer->reply && answer->reply->duplicate && answer->reply->outcome == events::Outcome::abort &&
-                ++joined[answer->index] <= kJoinedAbortsMost) {
+            if (open[answer->index] && answer->reply && answer->reply->duplicate && answer->reply->outcome == events::Outcome::abort &&
+                answer->attempt <= kJoinedAbortsMost) {
                 send(answer->index);
                 continue;
             }
+            if (!answer->reply || answer->reply->applied || answer->reply->outcome != events::Outcome::commit) unfinished.erase(answer->index);
+            if (!open[answer->index]) continue;  // decided twice told: the first was taken
             open[answer->index] = false;
             --flying;
             settle(answer->index, result_of(*m_plan.payments[answer->index], m_file.orders[answer->index].position, answer->reply));
@@ -305,7 +325,7 @@ std::optional<Payment> payment_of(const PaymentOrder& order, const Mapping& mapp
     };
     for (const events::Party* party : {&order.debtor, &order.creditor})
         if (const Mapping::Place* known = mapping.placed(*party); known && !known->refusal.empty())
-            return reject(rejection, "AC01", "no account " + party->account + ": " + known->refusal + " (" + order.where + ")");
+            return reject(rejection, "AC01", "no account " + shown_account(party->account) + ": " + known->refusal + " (" + order.where + ")");
     const events::Leg debit = leg(*debit_at, LegKind::debit, order.debtor, order.debtor_number), credit = leg(*credit_at, LegKind::credit, order.creditor, order.creditor_number);
     if (debit.node == credit.node && debit.name() == credit.name())  // however its bank was spelt
         return reject(rejection, "AC03", "debtor and creditor are the same account");
@@ -314,12 +334,17 @@ std::optional<Payment> payment_of(const PaymentOrder& order, const Mapping& mapp
     payment.refs = order.refs;
     payment.debtor = order.debtor;
     payment.creditor = order.creditor;
+    // Earlier payments are stored, and so compared, under the account's number.
+    for (events::Party* party : {&payment.debtor, &payment.creditor})
+        if (const Mapping::Place* known = mapping.placed(*party); known && known->by_alias) party->account = known->number;
     payment.amount = order.amount;
     payment.execution_date = order.execution_date;
     payment.legs = {debit, credit};
     payment.remark = order.remark;
     if (!order.execution_date.empty() && order.execution_date < today)
         payment.remark += (order.remark.empty() ? "" : "; ") + ("execution date " + order.execution_date + " is past: paid today");
+    if (order.execution_date > today && !is_start_of_day(order.execution_time))
+        payment.remark += (order.remark.empty() ? "" : "; ") + ("paid when its day begins, not at " + order.execution_time);
     if (order.execution_date >= today) payment.due_at_ns = end_of_day_ns(order.execution_date);
     rejection.remark = payment.remark;
     return events::with_date(payment);

@@ -44,6 +44,7 @@ class Mapping {
         std::string refusal;  // no payment can name this account, and why: as the end of a sentence
         std::shared_ptr<const view::AccountRow> account = nullptr;  // null: nobody has it yet
         std::string number = {};  // if books have it in another way than the file: 6222000099990001234 for "6222 0000 9999 0001 234"
+        bool by_alias = false;    // the file gives another name for `number`
     };
     void place(const events::Party& party, Place place) { m_placed.insert_or_assign(key_of(party), std::move(place)); }
     const Place* placed(const events::Party& party) const;

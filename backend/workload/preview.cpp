@@ -8,6 +8,7 @@
 
 #include "events/iso_status.h"
 #include "view/view.h"
+#include "workload/forecast.h"
 #include "workload/import_plan.h"
 #include "workload/text.h"
 
@@ -35,9 +36,16 @@ PreviewRow row_of(OrderResult result) {
             waits};
 }
 
-PreviewRow row_to_pay(const Plan& plan, const PaymentFile& file, std::size_t i, const std::string& today) {
-    if (auto refused = foreseen_refusal(plan, i)) return row_of(std::move(*refused));
+PreviewRow row_to_pay(const Plan& plan, const PaymentFile& file, std::size_t i, const std::string& today, const Forecast& forecast) {
     PreviewRow row;
+    row.reason = forecast.reason;
+    if (forecast.result == Forecast::Result::rejected) {
+        row.fate = Fate::refused;
+        row.code = events::iso_reason(forecast.refusal);
+    } else if (forecast.result == Forecast::Result::unknown) {
+        row.fate = Fate::unknown;
+        row.attempted = true;
+    }
     if (const std::string& date = plan.payments[i]->execution_date; date > today) {
         row.fate = Fate::ahead;
         row.paid_on = date;
@@ -52,18 +60,19 @@ PreviewRow row_to_pay(const Plan& plan, const PaymentFile& file, std::size_t i, 
         add(allowed->second.reason);
     }
     if (const auto before = plan.tries.find(i); before != plan.tries.end()) add(before->second);
-    add(remark_on_twin(plan, file, i));
+    if (row.fate != Fate::refused) add(remark_on_twin(plan, file, i));
     return row;
 }
 
 // Who pays more today than there is.
 class Funds {
   public:
-    void take(const Plan& plan, const events::Payment& payment) {
+    void take(const Plan& plan, const events::Payment& payment, bool lacks_funds) {
         for (const events::Leg& leg : payment.legs) {
             if (leg.kind != events::LegKind::debit) continue;
             Account& account = m_accounts[{leg.node, leg.name()}];
-            if (account.takes.currency.empty()) account = {{0, leg.amount.currency}, available(plan, payment, leg)};
+            if (account.takes.currency.empty()) account = {{0, leg.amount.currency}, available(plan, leg)};
+            account.lacks_funds = account.lacks_funds || lacks_funds;
             // What no number can hold is more than anybody has.
             if (!base::add_minor(account.takes.minor, leg.amount.minor)) account.takes.minor = std::numeric_limits<std::int64_t>::max();
         }
@@ -71,8 +80,7 @@ class Funds {
     std::vector<ShortOfMoney> too_little() const {
         std::vector<ShortOfMoney> found;
         for (const auto& [name, account] : m_accounts)
-            if (account.takes.minor > account.available_minor)
-                found.push_back({name.second, account.takes, {account.available_minor, account.takes.currency}});
+            if (account.lacks_funds) found.push_back({name.second, account.takes, {account.available_minor, account.takes.currency}});
         return found;
     }
 
@@ -80,13 +88,12 @@ class Funds {
     struct Account {
         events::Amount takes;
         std::int64_t available_minor = 0;
+        bool lacks_funds = false;
     };
-    static std::int64_t available(const Plan& plan, const events::Payment& payment, const events::Leg& leg) {
-        const Mapping::Place* place = plan.mapping.placed(payment.debtor);
-        std::int64_t minor = place && place->account ? place->account->available_minor() : 0;
-        if (const auto at = plan.to_open.find(leg.node); at != plan.to_open.end())
-            if (const auto line = at->second.find(leg.name()); line != at->second.end()) minor += line->second.posted_minor;
-        return minor;
+    static std::int64_t available(const Plan& plan, const events::Leg& leg) {
+        const view::AccountRow* account = plan.account_of(leg);
+        const events::AccountLine* opening = plan.opening_of(leg);
+        return (account ? account->available_minor() : 0) + (opening ? opening->posted_minor : 0);
     }
     std::map<std::pair<base::NodeId, std::string>, Account> m_accounts;
 };
@@ -137,12 +144,14 @@ base::Result<Preview> preview_file(client::OperatorClient& client, const Payment
     const auto session = client.submit_session();
     if (const auto compared = compare_with_paid(*session, file, options, *plan); !compared) return compared.error();
     const std::string today = date_of_ns(options.now_ns);
+    const std::vector<Forecast> forecasts = forecast_rows(client, *plan, today);
     Funds funds;
     for (std::size_t i = 0; i < file.orders.size(); ++i) {
         const auto& payment = plan->payments[i];
-        preview.rows.push_back(payment ? row_to_pay(*plan, file, i, today) : row_of(std::move(plan->results[i])));
+        preview.rows.push_back(payment ? row_to_pay(*plan, file, i, today, forecasts[i]) : row_of(std::move(plan->results[i])));
         const PreviewRow& row = preview.rows.back();
-        if (row.fate == Fate::now) funds.take(*plan, *payment);
+        const bool lacks_funds = forecasts[i].refusal == events::Refusal::insufficient_funds;
+        if (row.fate == Fate::now || row.attempted || lacks_funds) funds.take(*plan, *payment, lacks_funds);
         preview.strangers += names_stranger(*plan, file.orders[i], row);
         FateTotal& total = preview.totals[static_cast<std::size_t>(row.fate)];
         ++total.payments;

@@ -2,8 +2,7 @@
 // What an import would do with each row of a payment file, before it does it. Nothing is paid, opened or kept for this.
 //
 // The cluster is asked the same questions in the same way as by import_payments(): whose the accounts are, what each row becomes, and
-// which rows were paid before. What only the payer's bank can say once it is asked to pay (its funds and limits at that moment) stays
-// open; where an account has less today than the file takes from it, that is a warning and no refusal.
+// which rows were paid before. Account states, funds and limits are applied row by row, as they are now (forecast.h).
 //
 // Blocking; any thread.
 #pragma once
@@ -37,9 +36,10 @@ struct PreviewRow {
     std::string paid_on;                                 // ahead: "2027-01-03"
     std::optional<client::EarlierPayment> earlier = {};  // paid_before, suspected: the payment that it repeats
     bool waits = false;                                  // ahead: an earlier import has brought it, and it waits for its day
+    bool attempted = false;                              // unknown: the import submits it, so it may be paid
 };
 
-// An account that has less than this file takes from it today. Money may still come in, or go out, before it pays.
+// An account for whose lack of funds rows are, or may be, rejected. `available`: before the import.
 struct ShortOfMoney {
     std::string account;
     events::Amount takes, available;

@@ -80,12 +80,17 @@ class FakeCluster : public client::OperatorClient {
             reply.text = "kept until " + reply.parked_until + ", and paid on that day";
             return reply;
         }
-        for (const auto& leg : payment.legs) {
-            const auto found = accounts_open.find({leg.node, leg.name()});
-            if (found == accounts_open.end())
-                return refuse(reply, events::Refusal::unknown_account, leg.account + " is not known at " + leg.node.name());
-            if (found->second.currency != leg.amount.currency) return refuse(reply, events::Refusal::wrong_currency, "");
-            if (found->second.minor + leg.signed_minor() < 0) return refuse(reply, events::Refusal::insufficient_funds, "");
+        for (const auto& booked : payment.legs) {
+            // A participant checks all its accounts before it checks funds.
+            for (const auto& leg : payment.legs) {
+                if (leg.node != booked.node) continue;
+                const auto found = accounts_open.find({leg.node, leg.name()});
+                if (found == accounts_open.end())
+                    return refuse(reply, events::Refusal::unknown_account, leg.account + " is not known at " + leg.node.name());
+                if (found->second.currency != leg.amount.currency) return refuse(reply, events::Refusal::wrong_currency, "");
+            }
+            if (accounts_open.at({booked.node, booked.name()}).minor + booked.signed_minor() < 0)
+                return refuse(reply, events::Refusal::insufficient_funds, "");
         }
         for (const auto& leg : payment.legs) accounts_open[{leg.node, leg.name()}].minor += leg.signed_minor();
         paid[payment.idempotency_key] = reply.xid;

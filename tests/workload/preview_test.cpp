@@ -2,6 +2,8 @@
 // What is shown of a file before it pays is what the import then does.
 #include "workload/preview.h"
 
+#include <functional>
+
 #include "base/account_number.h"
 #include "base/prng.h"
 #include "support/test_main.h"
@@ -137,7 +139,7 @@ class PreviewTest : public QObject {
     void what_it_says_is_what_the_import_does() {
         for (std::uint64_t seed = 1; seed <= 60; ++seed) {
             base::Prng prng(seed);
-            FakeCluster cluster = cluster_for_preview();
+            FakeCluster cluster = cluster_for_preview(seed % 7 < 3 ? 500 : 1'000'000);
             std::vector<int> kinds;
             kinds.reserve(20);
             for (int i = 0; i < 20; ++i) kinds.push_back(static_cast<int>(prng.below(row_kinds)));
@@ -240,13 +242,53 @@ class PreviewTest : public QObject {
         QCOMPARE(cluster.total(), money);  // it only moved
     }
 
-    // A warning: money may come in before it is paid, so nothing is refused for it.
+    void account_settings_and_holds_decide_the_fate_of_a_row() {
+        struct Adjusted : FakeCluster {
+            std::function<void(view::AccountRow&)> adjust;
+            base::Result<client::AccountList> accounts_of(const std::vector<std::string>& numbers) override {
+                auto list = FakeCluster::accounts_of(numbers);
+                for (view::AccountRow& row : list->accounts)
+                    if (row.account == payer) adjust(row);
+                return list;
+            }
+        };
+        // The rows take 1.01, 1.02 and 1.03 from 2.50.
+        const auto fates = [](std::function<void(view::AccountRow&)> adjust) {
+            Adjusted cluster;
+            cluster.accounts_open = cluster_for_preview(250).accounts_open;
+            cluster.adjust = std::move(adjust);
+            const auto preview = preview_file(cluster, file_of_kinds({0, 0, 0}, cluster), mapping_for_preview(), options_for_preview());
+            QStringList words;
+            for (const PreviewRow& row : preview->rows)
+                words << QString::fromStdString(row.code.empty() ? std::string(word(row.fate)) : row.code);
+            return words.join(", ");
+        };
+        QCOMPARE(fates([](auto& row) { row.limit_minor = 101; }), QString("paid now, AM02, AM02"));
+        QCOMPARE(fates([](auto& row) { row.floor_minor = -56; }), QString("paid now, paid now, paid now"));
+        QCOMPARE(fates([](auto& row) { row.floor_minor = -55; }), QString("paid now, paid now, AM04"));
+        QCOMPARE(fates([](auto& row) { row.state = events::AccountState::closing; }), QString("AC04, AC04, AC04"));
+        QCOMPARE(fates([](auto& row) { row.held_minor = 100; }), QString("paid now, not clear, not clear"));
+        // This cluster does not tell what was spent today.
+        QCOMPARE(fates([](auto& row) { row.day_limit_minor = 102; }), QString("not clear, not clear, AM14"));
+    }
+
+    void a_row_that_will_be_rejected_reserves_no_money_that_later_rows_need() {
+        FakeCluster cluster = cluster_for_preview(250);
+        PaymentFile file = file_of_kinds({0, 5, 0}, cluster);
+        file.orders[1].creditor.bic = "KSTLNLA0XXX";
+        const auto report = import_payments(cluster, file, mapping_for_preview(), options_for_preview());
+        QVERIFY(report.ok() && report->committed == 2);
+        QCOMPARE(report->results[1].code, std::string("AC01"));
+        QCOMPARE(cluster.seen.size(), std::size_t{2});
+    }
+
     void it_says_who_pays_more_today_than_there_is() {
         FakeCluster cluster = cluster_for_preview(250);
         const PaymentFile file = file_of_kinds({0, 0, 0, 4}, cluster);
         const auto preview = preview_file(cluster, file, mapping_for_preview(), options_for_preview());
         QVERIFY(preview.ok());
-        QCOMPARE(preview->total(Fate::now).payments, std::uint64_t{3});
+        QCOMPARE(preview->total(Fate::now).payments, std::uint64_t{2});
+        QCOMPARE(preview->rows[2].code, std::string("AM04"));
         QCOMPARE(preview->short_of_money.size(), std::size_t{1});
         const ShortOfMoney& one = preview->short_of_money[0];
         QVERIFY(one.account == payer && one.takes.minor == 306 && one.available.minor == 250);
