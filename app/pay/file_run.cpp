@@ -106,7 +106,7 @@ void FileRun::forget() {
     m_opensPayees = false;
     m_refusal = {};
     m_error = {};
-    m_done = 0;
+    m_done = m_uncertain = 0;
 }
 
 void FileRun::open(const QStringList& paths) {
@@ -176,7 +176,11 @@ void FileRun::take(std::shared_ptr<const workload::Preview> preview) {
     m_preview = std::move(preview);
     const std::size_t rows = m_file->orders.size();
     m_standings.resize(rows);
-    for (std::size_t i = 0; i < rows; ++i) m_standings[i] = standingOf(m_preview->rows[i]);
+    m_uncertain = 0;
+    for (std::size_t i = 0; i < rows; ++i) {
+        m_standings[i] = standingOf(m_preview->rows[i]);
+        m_uncertain += m_preview->rows[i].attempted;
+    }
     tally();
     std::erase_if(m_allowed, [this](std::size_t i) { return i >= m_standings.size() || m_standings[i] != Standing::Suspected; });
     setStage(Stage::Ready);
@@ -219,6 +223,7 @@ Doing FileRun::doing() const {
     doing.now = in(m_totals, Standing::Now).payments;
     doing.ahead = in(m_totals, Standing::Ahead).payments;
     doing.suspected = m_allowed.size();
+    doing.uncertain = m_uncertain;
     doing.accounts = m_preview ? m_preview->accounts_to_open : 0;
     if (!m_preview || doing.ahead == 0) return doing;
     bool one = true;
@@ -233,7 +238,7 @@ Doing FileRun::doing() const {
 
 std::uint64_t FileRun::toDo() const {
     if (m_stage != Stage::Ready) return m_toDo;
-    return in(m_totals, Standing::Now).payments + in(m_totals, Standing::Ahead).payments + m_allowed.size();
+    return in(m_totals, Standing::Now).payments + in(m_totals, Standing::Ahead).payments + m_uncertain + m_allowed.size();
 }
 
 std::uint64_t FileRun::left() const {
@@ -309,7 +314,7 @@ void FileRun::takeResults() {
     if (results.empty()) return;
     for (auto& [order, result] : results) {
         const Standing before = m_standings[order];
-        m_done += before == Standing::Now || before == Standing::Ahead || m_allowed.contains(order);
+        m_done += before == Standing::Now || before == Standing::Ahead || m_preview->rows[order].attempted || m_allowed.contains(order);
         m_standings[order] = standingOf(result);
         m_results[order] = std::move(result);
     }

@@ -116,6 +116,7 @@ class FileRun : public QObject {
     std::stop_source m_stop;
     QTimer m_drain;
     std::uint64_t m_toDo = 0, m_done = 0;
+    std::uint64_t m_uncertain = 0;  // rows that are submitted although their result cannot be predicted
     bool m_comparing = false, m_opensPayees = false;
     int m_round = 0;  // answers of an earlier one are late
 };

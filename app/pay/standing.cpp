@@ -144,6 +144,9 @@ QString payWords(const Doing& doing) {
         words = words.isEmpty() ? PaymentFile::tr("Pay %1").arg(suspected)
                                 : PaymentFile::tr("%1, and %2", "Pay 28 now, and 2 suspected duplicates").arg(words, suspected);
     }
+    if (doing.uncertain)
+        words = words.isEmpty() ? PaymentFile::tr("Try to pay %1").arg(countText(doing.uncertain))
+                                : PaymentFile::tr("%1, try %2 more", "Pay 28 now, try 2 more").arg(words, countText(doing.uncertain));
     if (words.isEmpty()) return PaymentFile::tr("Nothing to pay");
     if (doing.accounts)
         words = PaymentFile::tr("%1, open %2", "Pay 28 now, open 2 accounts")

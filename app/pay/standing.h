@@ -37,6 +37,7 @@ struct Doing {
     std::uint64_t accounts = 0;                       // opened for payees that have none
     std::string day;                                  // of all that are kept, if it is one
     QString where;
+    std::uint64_t uncertain = 0;  // submitted, although the preview cannot predict their result
 };
 QString payWords(const Doing& doing);
 

@@ -178,6 +178,14 @@ class PayFileTest : public QObject {
         QTRY_VERIFY(account().size() == 1 && account().front().posted_minor == 500);
     }
 
+    void rows_that_may_be_paid_are_counted_on_the_button() {
+        console::pay::Doing doing;
+        doing.uncertain = 2;
+        QCOMPARE(console::pay::payWords(doing), QStringLiteral("Try to pay 2"));
+        doing.now = 3;
+        QCOMPARE(console::pay::payWords(doing), QStringLiteral("Pay 3 now, try 2 more"));
+    }
+
     void what_is_no_payment_file_pays_nothing_and_says_why() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
