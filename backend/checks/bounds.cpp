@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // 21. No YES leads out of an account's bounds as they were at that vote. A frozen account moves only by what was prepared before, and a
-// closed one has nothing and never moves again.
+// closed one has nothing and never moves again. Exempt legs of a follow-up, which give money back, are outside the limits
+// (events/payment.h).
+#include <algorithm>
 #include <map>
 
 #include "checks/account_lines.h"
@@ -76,9 +78,15 @@ class BoundsJudge {
         const bool takes = events::takes(note.leg), gives = events::gives(note.leg);
         if (line.state != AccountState::open || line.floor_minor != 0 || line.ceiling_minor != 0) m_finding.exercised();
         if (line.state == AccountState::closed) broken(i, note.account, "has a lock for " + event.xid.short_text() + ", and is closed");
-        if (line.state == AccountState::frozen || (takes && line.state == AccountState::no_payments_out))
+        const auto& payment = m_trace.story(event.xid)->payment;
+        const auto is_exempt = [&](const events::Leg& leg) {
+            return leg.exempt && leg.kind == note.leg && leg.node == event.node && leg.name() == note.account;
+        };
+        const bool gives_back =
+            gives && payment && !payment->follows.empty() && std::any_of(payment->legs.begin(), payment->legs.end(), is_exempt);
+        if ((line.state == AccountState::frozen && !gives_back) || (takes && line.state == AccountState::no_payments_out))
             broken(i, note.account, "has a lock for " + event.xid.short_text() + ", and is frozen");
-        if (line.state == AccountState::closing && !(takes && note.held_minor == note.balance_minor))
+        if (line.state == AccountState::closing && !gives_back && !(takes && note.held_minor == note.balance_minor))
             broken(i, note.account, "is closing, and has a lock for something else than all that is left");
         if (takes && note.held_minor > note.balance_minor - m_lines.floor(event.node, note.account))
             broken(i, note.account, "would fall below its floor");
@@ -88,8 +96,7 @@ class BoundsJudge {
         std::int64_t most = note.balance_minor;
         for (const auto& [xid, minor] : expected) most += minor;
         // A cap holds against customers' payments. A bank that has spent what it is owed must still be paid.
-        const auto& payment = m_trace.story(event.xid)->payment;
-        if (payment && events::is_of_clearing(*payment)) return;
+        if (gives_back || (payment && events::is_of_clearing(*payment))) return;
         if (line.ceiling_minor != 0 && most > line.ceiling_minor) broken(i, note.account, "would rise above its ceiling");
     }
 
@@ -112,7 +119,7 @@ class BoundsJudge {
                 if (place.first == event.node) spent.erase(event.xid);
         if (record.kind != RecordKind::prepared || record.text.empty() || !record.payment) return;
         for (const events::Leg& leg : record.payment->legs) {
-            if (!events::takes(leg.kind)) continue;
+            if (!events::takes(leg.kind) || (leg.exempt && !record.payment->follows.empty())) continue;
             auto& spent = m_spent[{event.node, leg.name()}];
             Spent& own = spent[event.xid];
             own = {i, record.text, own.minor + leg.amount.minor};

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Payments that continue another one (a capture, refunds, a return) never take more than it was, all together; and they continue only what
 // was paid. The money that a bank keeps for open authorisations is what is left of these.
+#include <algorithm>
 #include <map>
 #include <optional>
 
@@ -47,6 +48,15 @@ CheckResult check_follow_ups(const Trace& trace, const CheckContext&) {
         if (was == true) paid[story.payment->idempotency_key] = &story;
     }
     std::map<std::string, std::int64_t> taken;
+    // A refund that was returned took nothing. A capture, which is paid from reserved money, stays taken.
+    for (const auto& [key, story] : paid) {
+        const auto refund = story->payment->type == "return" ? paid.find(story->payment->follows) : paid.end();
+        if (refund == paid.end()) continue;
+        const events::Payment& undone = *refund->second->payment;
+        const auto from_reserved = [](const events::Leg& leg) { return leg.account.find(reserved) != std::string::npos; };
+        if (!undone.follows.empty() && std::none_of(undone.legs.begin(), undone.legs.end(), from_reserved))
+            taken[undone.follows] -= story->payment->amount.minor;
+    }
     std::map<std::pair<NodeId, std::string>, std::int64_t> open;  // what the legs have left in the accounts for authorisations
     for (const auto& [key, story] : paid) {
         const events::Payment& payment = *story->payment;
@@ -65,7 +75,9 @@ CheckResult check_follow_ups(const Trace& trace, const CheckContext&) {
         const events::Amount whole = before->second->payment->amount;
         std::int64_t& sum = taken[payment.follows];
         sum += takes_of_it(payment, whole.currency);
-        if (sum > whole.minor)
+        if (sum > whole.minor && (forced || !trace.whole()) && payment.type == "refund")
+            finding.untraced();  // the return of an earlier refund may be missing here
+        else if (sum > whole.minor)
             finding.broken(trace, story->events.front(),
                            "payments that continue " + payment.follows + " take " + base::text({sum, whole.currency}) + ", and it was " +
                                base::text(whole));

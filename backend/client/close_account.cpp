@@ -81,6 +81,8 @@ Result<ClosePlan> plan_to_close(OperatorClient& client, const std::string& accou
     if (closing.kind != Kind::current && closing.kind != Kind::wallet && closing.kind != Kind::loan)
         return base::failed_precondition(closing.account +
                                          " is the bank's own account, and is never closed: payments and settlement need it");
+    if (closing.state == AccountState::frozen || closing.state == AccountState::no_payments_out)
+        return base::failed_precondition(name + " is frozen and cannot be closed; unfreeze it first");
     if (closing.posted_minor < 0)
         return base::failed_precondition(name + " is " + base::text({-closing.posted_minor, closing.currency}) +
                                          " below zero; that has to be paid back before it is closed");
@@ -100,7 +102,8 @@ Result<ClosePlan> plan_to_close(OperatorClient& client, const std::string& accou
     plan.under_way = under_way_at(client, closing);
     if (const auto parked = client.parked(filter_for(closing), named_most))
         for (const auto& one : parked->payments)
-            if (one.payment && touches(*one.payment, closing)) plan.parked.push_back(events::best_reference(*one.payment));
+            if (one.state == "waiting" && one.payment && touches(*one.payment, closing))
+                plan.parked.push_back(events::best_reference(*one.payment));
     return plan;
 }
 

@@ -20,6 +20,7 @@ namespace {
 bool debits(const Leg& leg) { return events::takes(leg.kind) && leg.amount.minor != 0; }
 bool credits(const Leg& leg) { return events::gives(leg.kind) && leg.amount.minor != 0; }
 bool checks(const Leg& leg) { return leg.kind == LegKind::check; }
+bool spends(const Leg& leg) { return debits(leg) && !leg.exempt; }  // counts towards the payment limit and the daily limit
 bool takes_lock(const Leg& leg) { return debits(leg) || credits(leg) || checks(leg); }
 
 bool names_bank(const std::string& name, const Account& account) { return !account.bank.empty() && name.ends_with("@" + account.bank); }
@@ -41,6 +42,14 @@ Verdict state_refusal(const std::string& name, const Account& account, std::int6
 // Capped, so that a hostile sum cannot wrap.
 void add_capped(std::int64_t& sum, std::int64_t minor) {
     if (!add_minor(sum, minor)) sum = std::numeric_limits<std::int64_t>::max();
+}
+
+// What an operator can do when the money that a compensation must debit has been spent. Only current accounts can have an overdraft.
+std::string funds_for_compensation(const std::string& name, const Account& account, std::int64_t debit_minor) {
+    if (account.kind != events::AccountKind::current) return "Pay money into the account, then compensate again";
+    const std::int64_t overdraft = debit_minor - (account.posted_minor - account.held_minor);
+    return "Grant an overdraft, then compensate again: indoubtctl account set " + name + " --overdraft " +
+           base::decimal_text(std::max<std::int64_t>(overdraft, 0), account.currency.minor_digits()) + " --reason TEXT";
 }
 
 }  // namespace
@@ -92,6 +101,9 @@ base::Result<> Ledger::may_set(const std::string& name, const AccountLine& line)
     const std::string who = "account " + wording::tail(name);
     if (account->state == AccountState::closed) return base::failed_precondition(who + " is closed for good; open another one");
     if (line.state != AccountState::closed && line.state != AccountState::closing) return base::Ok{};
+    // Closing pays out the balance, which is exactly what a freeze forbids.
+    if (account->state == AccountState::frozen || account->state == AccountState::no_payments_out)
+        return base::failed_precondition(who + " is frozen and cannot be closed; unfreeze it first");
     if (account->posted_minor < 0)
         return base::failed_precondition(who + " is " + base::text({-account->posted_minor, account->currency}) + " below zero; that has to be paid back before it is closed");
     if (line.state == AccountState::closing) return base::Ok{};
@@ -132,6 +144,8 @@ std::vector<Ledger::Want> Ledger::wants(const Payment& branch) {
         if (want == list.end()) want = list.insert(list.end(), Want{std::move(name)});
         if (debits(leg)) add_capped(want->debit_minor, leg.amount.minor);
         if (credits(leg)) add_capped(want->credit_minor, leg.amount.minor);
+        if (spends(leg)) add_capped(want->limited_debit_minor, leg.amount.minor);
+        if (credits(leg) && !leg.exempt) add_capped(want->limited_credit_minor, leg.amount.minor);
         want->checks = want->checks || checks(leg);
         want->position = want->position || events::keeps_position(leg);
         if (debits(leg) && events::is_at_agent(leg)) add_capped(paid_minor, leg.amount.minor);
@@ -176,10 +190,11 @@ Verdict Ledger::refusal(const Payment& branch, const std::vector<Want>& wants, b
         }
         if (account->currency != leg.amount.currency) return wording::wrong_currency(name, account->currency, leg.amount.currency);
         const auto want = std::find_if(wants.begin(), wants.end(), [&](const Want& one) { return one.name == name; });
+        const bool restricted = limited && !(leg.exempt && credits(leg));
         if (account->state != AccountState::open && takes_lock(leg))
-            if (Verdict barred = state_refusal(name, *account, want->debit_minor, want->credit_minor, limited); barred.vote != Vote::none) return barred;
+            if (Verdict barred = state_refusal(name, *account, want->debit_minor, want->credit_minor, restricted); barred.vote != Vote::none) return barred;
         if (account->limit_minor < 0 || !limited || account->state == AccountState::closing) continue;  // one that closes gives all at once
-        const std::int64_t asked = checks(leg) ? leg.amount.minor : want->debit_minor;
+        const std::int64_t asked = checks(leg) ? leg.amount.minor : want->limited_debit_minor;
         if (asked > account->limit_minor) return wording::over_limit(name, account->limit_minor, asked, account->currency);
     }
     return {};
@@ -191,17 +206,21 @@ Verdict Ledger::judge(const std::vector<Want>& wants, bool limited) const {
     for (const Want& want : wants) {
         const Account& account = m_accounts.at(want.name);
         const Answer found = answer(account, locks_of(want.name), want.debit_minor, want.checks);
-        if (found == Answer::no) return wording::insufficient_funds(want.name, account.available_minor(), want.debit_minor, account.currency);
-        if (limited && account.day_limit_minor != 0 && want.debit_minor != 0 && account.state != AccountState::closing) {
+        if (found == Answer::no) {
+            Verdict verdict = wording::insufficient_funds(want.name, account.available_minor(), want.debit_minor, account.currency);
+            if (!limited) verdict.text += ". " + funds_for_compensation(want.name, account, want.debit_minor);
+            return verdict;
+        }
+        if (limited && account.day_limit_minor != 0 && want.limited_debit_minor != 0 && account.state != AccountState::closing) {
             const std::int64_t spent = spent_today(want.name, account);
-            if (want.debit_minor > account.day_limit_minor - spent)
-                return wording::over_day_limit(want.name, account.day_limit_minor, spent, want.debit_minor, account.currency);
+            if (want.limited_debit_minor > account.day_limit_minor - spent)
+                return wording::over_day_limit(want.name, account.day_limit_minor, spent, want.limited_debit_minor, account.currency);
         }
         if (found == Answer::waits && !waits) waits = &want;
         std::int64_t balance = account.posted_minor;
         const bool fits = add_minor(balance, account.expected_minor) && add_minor(balance, want.credit_minor);
         if (want.credit_minor != 0 && (!fits || balance > balance_most)) return wording::balance_overflow(want.name);
-        if (limited && want.credit_minor > want.paid_minor && account.ceiling_minor != 0 && balance > account.ceiling_minor)
+        if (limited && want.limited_credit_minor > want.paid_minor && account.ceiling_minor != 0 && balance > account.ceiling_minor)
             return (want.position ? wording::over_cap : wording::over_ceiling)(want.name, account.ceiling_minor, balance - want.credit_minor, want.credit_minor, account.currency);
     }
     Verdict verdict;
@@ -218,7 +237,7 @@ std::int64_t Ledger::spent_today(const std::string& name, const Account& account
         const Branch& branch = m_branches.at(xid);
         if (branch.day != m_today.day) continue;
         for (const Leg& leg : branch.payment->legs)
-            if (debits(leg) && leg.name() == name) add_capped(spent, leg.amount.minor);
+            if (spends(leg) && leg.name() == name) add_capped(spent, leg.amount.minor);
     }
     return spent;
 }
@@ -229,7 +248,7 @@ events::Day Ledger::counts_on(const Xid& xid) const {
 }
 
 events::Day Ledger::day_of(const Payment& branch) const {
-    const bool counts = std::any_of(branch.legs.begin(), branch.legs.end(), [this](const Leg& leg) { return debits(leg) && find(leg.name())->day_limit_minor != 0; });
+    const bool counts = std::any_of(branch.legs.begin(), branch.legs.end(), [this](const Leg& leg) { return spends(leg) && find(leg.name())->day_limit_minor != 0; });
     return counts ? m_today.day : 0;
 }
 
@@ -370,7 +389,7 @@ std::vector<Touch> Ledger::release(const Xid& xid, bool post, std::vector<Grante
         if (post) {
             amount.minor = leg.signed_minor();
             INDOUBT_CHECK(add_minor(account.posted_minor, amount.minor), "a posting overflows although its prepare was checked");
-            if (day != 0 && debits(leg)) account.spend(leg.amount.minor, day);
+            if (day != 0 && spends(leg)) account.spend(leg.amount.minor, day);
         }
         touched.push_back({std::move(name), leg.kind, amount, account.posted_minor, account.held_minor});
     }

@@ -149,6 +149,7 @@ class Ledger {
     struct Want {
         std::string name;
         std::int64_t debit_minor = 0, credit_minor = 0;
+        std::int64_t limited_debit_minor = 0, limited_credit_minor = 0;  // the same without exempt legs
         bool checks = false;
         bool position = false;       // what the bank owes the others (events/clearing_leg.h)
         std::int64_t paid_minor = 0;  // of that, what it is paid at the agent: no cap is in the way of it

@@ -27,6 +27,13 @@ events::Leg leg_at(const Place& place, LegKind kind, const Asked& asked) {
     return {bank, kind, own_account(bank, place.own), {}};
 }
 
+// Reserved money that goes back to the payer, and the debit of a return. An account's restrictions would otherwise trap that money.
+bool gives_back(const Type& type, const LegRule& leg) {
+    if (type.begins()) return false;
+    if (leg.kind == LegKind::credit) return leg.place.of == Of::payer && type.takes_reserved();
+    return leg.kind == LegKind::debit && leg.place.of == Of::payee && type.name == return_type;
+}
+
 // A refund comes from whoever was paid. Where a bank's own account pays or is paid, it stands for the party that nobody named.
 void name_parties(events::Payment& payment, const Type& type, const Asked& asked) {
     const bool goes_back = type.goes_back();
@@ -92,6 +99,7 @@ base::Result<events::Payment> fill(const Type& type, Asked asked) {
         const auto& [kind, place, share] = type.legs[i];
         events::Leg leg = leg_at(place, kind, asked);
         leg.amount = {0, payment.amount.currency};
+        leg.exempt = gives_back(type, type.legs[i]);
         if (share.is == Is::fixed && share.currency != payment.amount.currency)
             return invalid_argument(type.name + " has a sum in " + share.currency.code() + ", and this payment is in " +
                                     payment.amount.currency.code());

@@ -4,10 +4,12 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdio>
+#include <set>
 
 #include "base/hash.h"
 #include "base/limits.h"
 #include "events/clearing_leg.h"
+#include "types/type.h"
 
 namespace indoubt::types {
 
@@ -41,6 +43,17 @@ std::optional<std::uint32_t> follow_up_number(std::string_view key, const std::s
     return number;
 }
 
+bool is_numbered_key(std::string_view key) {
+    const std::size_t digits = key.find_last_not_of("0123456789") + 1;
+    return digits < key.size() && key.substr(0, digits).ends_with(behind);
+}
+
+bool reverses(const events::Payment& follow_up, const events::Payment& continued) {
+    return std::any_of(follow_up.legs.begin(), follow_up.legs.end(), [&](const events::Leg& leg) {
+        return leg.kind == events::LegKind::debit && leg.account == continued.creditor.account;
+    });
+}
+
 std::int64_t taken_by(const events::Payment& follow_up, base::Currency currency) {
     std::int64_t taken = follow_up.amount.currency == currency ? follow_up.amount.minor : 0;
     for (const events::Leg& leg : follow_up.legs)
@@ -52,11 +65,18 @@ std::int64_t taken_by(const events::Payment& follow_up, base::Currency currency)
 // An aborted one took nothing, and keeps its number: whoever has not heard of the next one yet shall not use its key again.
 Remainder remainder_of(events::PaymentPtr payment, std::span<const FollowUp> follow_ups) {
     Remainder left{{}, payment->amount.minor, 1};
+    std::set<std::string_view> refunds;
     for (const FollowUp& one : follow_ups) {
         if (!one.payment || one.payment->follows != payment->idempotency_key) continue;
         left.next = std::max(left.next, follow_up_number(one.payment->idempotency_key, payment->idempotency_key).value_or(0) + 1);
-        if (one.outcome != events::Outcome::abort) left.left_minor -= taken_by(*one.payment, payment->amount.currency);
+        if (one.outcome == events::Outcome::abort) continue;
+        left.left_minor -= taken_by(*one.payment, payment->amount.currency);
+        if (reverses(*one.payment, *payment)) refunds.insert(one.payment->idempotency_key);
     }
+    for (const FollowUp& one : follow_ups)
+        if (one.payment && one.outcome == events::Outcome::commit && one.payment->type == return_type &&
+            refunds.contains(one.payment->follows))
+            left.left_minor += taken_by(*one.payment, payment->amount.currency);
     left.payment = std::move(payment);
     return left;
 }

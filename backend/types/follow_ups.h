@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is left of a payment: its follow-ups (a capture, refunds, a return) together never take more than it was.
 //
-// They are numbered, and the number is part of the idempotency key: "INV-2050/after/2". Of two clerks who continue a payment at once, both
-// as its second follow-up, one gets the other's answer or is refused, and no lock is needed. Pure functions.
+// A follow-up has an idempotency key of the caller's own, or a numbered one such as "INV-2050/after/2". Two operators who both submit the
+// second follow-up use the same numbered key, so one of them gets the other's answer or is rejected. Pure functions.
 #pragma once
 #include <cstdint>
 #include <optional>
@@ -26,6 +26,12 @@ std::string follow_up_beginning(const std::string& continued);  // how the keys 
 // Nothing: the key is none of a follow-up of that payment.
 std::optional<std::uint32_t> follow_up_number(std::string_view key, const std::string& continued);
 
+// Whether the key has the form of a numbered follow-up of any payment.
+bool is_numbered_key(std::string_view key);
+
+// Whether the follow-up takes money back from the payee of the payment that it continues, as a refund does and a capture does not.
+bool reverses(const events::Payment& follow_up, const events::Payment& continued);
+
 // What a follow-up takes of the payment that it continues: what it is about, and what it moves back at once between the bank's own
 // accounts.
 std::int64_t taken_by(const events::Payment& follow_up, base::Currency currency);
@@ -36,7 +42,7 @@ struct Remainder {
     std::uint32_t next = 1;  // number of the next follow-up
     std::string next_key() const { return follow_up_key(payment->idempotency_key, next); }
 };
-// Among `follow_ups` those of other payments do not count.
+// Among `follow_ups` those of other payments do not count, except that a committed return of a refund adds its amount again.
 Remainder remainder_of(events::PaymentPtr payment, std::span<const FollowUp> follow_ups);
 
 }  // namespace indoubt::types

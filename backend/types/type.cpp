@@ -46,6 +46,20 @@ bool Type::goes_back() const {
                                     [](const LegRule& leg) { return leg.kind == events::LegKind::debit && leg.place.of == Of::payee; });
 }
 
+bool Type::reserves() const {
+    return std::any_of(legs.begin(), legs.end(),
+                       [](const LegRule& leg) { return events::gives(leg.kind) && is_for_authorisations(leg.place.own); });
+}
+
+bool Type::takes_reserved() const {
+    return std::any_of(legs.begin(), legs.end(),
+                       [](const LegRule& leg) { return events::takes(leg.kind) && is_for_authorisations(leg.place.own); });
+}
+
+bool Type::releases() const {
+    return !begins() && !asks_amount() && takes_reserved() && names_one_of(*this, {Of::payer}) && !names_one_of(*this, {Of::payee});
+}
+
 bool is_reason_code(std::string_view code) {
     constexpr std::size_t letters = 4;
     return code.empty() || (code.size() == letters &&
@@ -72,7 +86,9 @@ const Type* Book::find(std::string_view written) const {
 }
 
 bool stays_paid(const events::Payment& first, const events::Payment& one) {
-    return one.idempotency_key == first.idempotency_key || (one.creditor.account == first.creditor.account && paid_its_payee(one));
+    if (one.idempotency_key == first.idempotency_key) return true;
+    // The return of a refund is already part of what is left of the refunded payment.
+    return one.type != return_type && one.creditor.account == first.creditor.account && paid_its_payee(one);
 }
 
 bool continues(const Type& type, const events::Payment& payment) {

@@ -54,6 +54,9 @@ struct Type {
     bool asks_payee() const;   // ...and who is paid
     bool asks_amount() const;  // else it moves all that is left
     bool goes_back() const;    // it continues a payment, and takes from whoever that has paid
+    bool reserves() const;     // it is an authorisation: it moves money to a bank's reserved account
+    bool takes_reserved() const;
+    bool releases() const;  // it gives all that is left of an authorisation back to the payer
     friend bool operator==(const Type&, const Type&) = default;
 };
 
@@ -65,7 +68,7 @@ struct Book {
     const Type* find(std::string_view name) const;  // as anybody writes it; null: there is none
 };
 
-inline constexpr std::string_view any_type = "any", transfer = "transfer";
+inline constexpr std::string_view any_type = "any", transfer = "transfer", return_type = "return";
 // Of a payment that names none: it was made before there were types, or by hand.
 inline std::string_view type_of(const events::Payment& payment) { return payment.type.empty() ? transfer : std::string_view(payment.type); }
 
