@@ -86,6 +86,22 @@ class GrpcClient final : public OperatorClient, public HasSettlement {
         if (!reply) return reply.error();
         return from_message(reply->xid());
     }
+    Result<std::vector<Xid>> exact_matches(const std::string& text) override {
+        v1::ResolveReferenceRequest request;
+        request.set_text(text);
+        request.set_exact(true);
+        const auto reply = ask(&Stub::ResolveReference, request, question_most);
+        if (!reply) return reply.error();
+        if (reply->matches().empty())
+            return base::Error{base::ErrorCode::unimplemented, "this cluster runs an older version that cannot match exactly; name the payment by its XID"};
+        std::vector<Xid> matches;
+        for (const auto& match : reply->matches()) {
+            const Result<Xid> xid = from_message(match);
+            if (!xid) return xid.error();
+            matches.push_back(*xid);
+        }
+        return matches;
+    }
     Result<view::TransactionPtr> show(const Xid& xid, Coverages* coverage) override {
         v1::GetTransactionRequest request;
         to_message(xid, *request.mutable_xid());

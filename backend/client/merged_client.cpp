@@ -63,6 +63,7 @@ class MergedClient final : public OperatorClient, public HasSettlement {
         return page_of_all(m_parts, request, stop);
     }
     Result<Xid> resolve_reference(const std::string& text) override;
+    Result<std::vector<Xid>> exact_matches(const std::string& text) override;
     Result<view::TransactionPtr> show(const Xid& xid, Coverages* coverage) override;
     Result<std::vector<events::Event>> timeline(const Xid& xid, Coverages* coverage) override;
     Result<std::vector<events::Event>> records(NodeId node, std::uint64_t from_lsn, std::size_t most, Coverages* coverage) override {
@@ -291,6 +292,16 @@ Result<Xid> MergedClient::resolve_reference(const std::string& text) {
     const std::set<Xid> found(answers->begin(), answers->end());
     if (found.size() == 1) return *found.begin();
     return base::failed_precondition("'" + text + "' fits more than one payment: " + found.begin()->text() + ", " + std::next(found.begin())->text());
+}
+
+Result<std::vector<Xid>> MergedClient::exact_matches(const std::string& text) {
+    const auto answers = everyone<std::vector<Xid>>(nullptr, [&](OperatorClient& part, Coverages*) { return part.exact_matches(text); });
+    if (!answers) return answers.error();
+    std::vector<Xid> all;
+    for (const auto& matches : *answers)
+        for (const Xid& xid : matches)
+            if (std::find(all.begin(), all.end(), xid) == all.end()) all.push_back(xid);
+    return all;
 }
 
 Result<view::TransactionPtr> MergedClient::show(const Xid& xid, Coverages* coverage) {

@@ -37,6 +37,9 @@ std::string search_key(std::string_view text);
 std::string amount_key(std::string_view decimal);
 std::string amount_key(const Amount& amount);
 
+// Indexed for each authorisation that has an expiry, so that the service finds them all after a restart.
+inline const std::string expiry_marker = "expires_at_ns";
+
 // Every text of a payment that people search for.
 template <class Take>
 void each_searched_text(const Payment& payment, const Take& take) {
@@ -45,6 +48,7 @@ void each_searched_text(const Payment& payment, const Take& take) {
     take(payment.remark);
     take(payment.type);
     take(payment.follows);
+    if (payment.expires_at_ns != 0) take(expiry_marker);
     for (const Party* party : {&payment.debtor, &payment.creditor}) {
         take(party->name);
         take(party->account);

@@ -5,6 +5,7 @@
 #include <cstdlib>
 
 #include "base/account_number.h"
+#include "base/card_number.h"
 #include "base/limits.h"
 #include "base/utf8.h"
 #include "operator/chain.h"
@@ -19,12 +20,32 @@ namespace {
 constexpr std::int64_t bound_most = std::int64_t{1} << 60;
 constexpr std::size_t authorisations_named = 10;
 
-Result<> kind_allows(events::AccountKind kind, const std::string& name, const std::string& aliases, std::int64_t floor_minor) {
-    if (is_of_bank(kind) && !aliases.empty())
+// `changes`: the settings that the account is to get, without those that stay as they are.
+Result<> kind_allows(events::AccountKind kind, NodeId node, const std::string& name, const events::AccountSettings& changes) {
+    if (is_of_bank(kind) && !changes.aliases.value_or("").empty())
         return base::failed_precondition("aliases: " + name + " is the bank's own account, and has no other name");
-    if (kind == events::AccountKind::wallet && floor_minor < 0)
+    if (kind == events::AccountKind::wallet && changes.floor_minor.value_or(0) < 0)
         return base::failed_precondition("floor_minor: " + name + " is a wallet, and has no credit line; a current account can have one");
+    if (!is_of_bank(kind)) return base::Ok{};
+    // Other customers' payments pass through these accounts. The two exceptions are what `settle credit` and `settle cap` set.
+    const bool may_have_floor = kind == events::AccountKind::settlement;
+    const bool may_have_ceiling = types::purpose_of(node, name).starts_with("clearing");
+    if (changes.state.value_or(events::AccountState::open) != events::AccountState::open)
+        return base::failed_precondition("state: " + name + " is the bank's own account and cannot be frozen");
+    if (changes.floor_minor.value_or(0) != 0 && !may_have_floor)
+        return base::failed_precondition("floor_minor: " + name +
+                                         " is the bank's own account and cannot have an overdraft or a minimum balance");
+    if (changes.ceiling_minor.value_or(0) != 0 && !may_have_ceiling)
+        return base::failed_precondition("ceiling_minor: " + name + " is the bank's own account and cannot have a maximum balance");
+    if (changes.day_limit_minor.value_or(0) != 0)
+        return base::failed_precondition("day_limit_minor: " + name + " is the bank's own account and cannot have a daily limit");
     return base::Ok{};
+}
+
+// The message does not repeat the number, because rejected requests are written to the audit log.
+Result<> names_no_card(const std::string& aliases) {
+    if (!base::holds_card_number(aliases)) return base::Ok{};
+    return base::invalid_argument("aliases: a full card number must not be stored; use a token or the last four digits, such as card:4471");
 }
 
 }  // namespace
@@ -94,13 +115,22 @@ Result<> fit_together(const events::AccountLine& line) {
 Result<> fits_its_kind(NodeId node, const events::AccountLine& line) {
     if (is_of_bank(line.kind) && types::purpose_of(node, line.account).empty())
         return base::invalid_argument("kind: it is one of a bank's own accounts, whose names begin with " + node.name() + "/");
-    return kind_allows(line.kind, line.account, line.aliases, line.floor_minor);
+    if (auto none = names_no_card(line.aliases); !none) return none;
+    if (is_of_bank(line.kind) && line.limit_minor >= 0)
+        return base::failed_precondition("limit_minor: " + line.account + " is the bank's own account and cannot have a payment limit");
+    return kind_allows(line.kind, node, line.account,
+                       {.state = line.state,
+                        .floor_minor = line.floor_minor,
+                        .ceiling_minor = line.ceiling_minor,
+                        .day_limit_minor = line.day_limit_minor,
+                        .aliases = line.aliases});
 }
 
 Result<> fits_its_kind(const view::AccountRow& row, const events::AccountSettings& settings) {
     if (is_of_bank(row.kind) && closes(settings))
         return base::failed_precondition(row.account + " is the bank's own account, and is never closed: payments and settlement need it");
-    return kind_allows(row.kind, row.account, settings.aliases.value_or(""), settings.floor_minor.value_or(0));
+    if (auto none = names_no_card(settings.aliases.value_or("")); !none) return none;
+    return kind_allows(row.kind, row.node, row.account, settings);
 }
 
 Result<> has_nothing_authorised(Host& host, const view::AccountRow& row, std::int64_t from_ns) {

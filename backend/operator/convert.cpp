@@ -89,6 +89,12 @@ Result<events::PaymentPtr> payment_from(const v1::Payment& payment) {
     const bool wants_legs = decoded->legs.empty() && !decoded->type.empty();  // the service makes them: operator/type_desk.h
     if (!decoded->follows.empty() && !wants_legs)
         return base::invalid_argument("payment.follows: name the type, and leave out the legs; they are made of what is left of the other payment");
+    if (wants_legs && payment.has_amount() && decoded->amount.minor <= 0)
+        return base::invalid_argument("payment.amount: must be more than zero; a follow-up without an amount takes all that is left");
+    if (decoded->expires_at_ns != 0 && !wants_legs)
+        return base::invalid_argument("payment.expires_at_ns: only an authorisation that can be released may have an expiry");
+    for (const events::Leg& leg : decoded->legs)
+        if (leg.exempt) return base::invalid_argument("payment.legs: only the service may mark a leg as exempt");
     if (auto valid = wants_legs ? Result<>(base::Ok{}) : events::validate(*decoded); !valid) return valid.error();
     if (const std::string& date = decoded->execution_date; !date.empty() && !events::day_of(date))  // else it would be paid at once
         return base::invalid_argument("payment.execution_date: \"" + date + "\" is no day; write it as YYYY-MM-DD, such as 2026-12-31");

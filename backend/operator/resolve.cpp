@@ -2,9 +2,13 @@
 // Which payment is meant by an XID, whole or short, or by a reference.
 #include <algorithm>
 #include <cctype>
+#include <chrono>
 #include <set>
 
+#include "base/spelling.h"
+#include "events/references.h"
 #include "events/xid_reference.h"
+#include "operator/chain.h"
 #include "operator/convert.h"
 #include "operator/past.h"
 #include "operator/queries.h"
@@ -15,7 +19,8 @@ namespace {
 
 using grpc::Status;
 
-constexpr std::size_t named_most = 8, looked_at_most = 100;
+constexpr std::size_t named_most = 8, looked_at_most = 100, exact_matches_max = 1000;
+constexpr auto exact_search_max = std::chrono::seconds(3);
 
 // "7f3a..91c2": a beginning and an end. Among millions of payments many may have both.
 std::optional<XidEnds> ends_of(std::string_view text) {
@@ -58,6 +63,8 @@ Status only_one(Host& host, const std::string& text, const std::vector<Xid>& fou
 Status resolve_ends(Host& host, const std::string& text, const XidEnds& ends, v1::ResolveReferenceReply& reply, const GivenUp& given_up) {
     constexpr std::size_t enough = 2;
     auto found = host.hub().with_view([&](const view::View& view) { return view.search(text, named_most); });
+    // The search also finds payments that only quote the short XID in a remark.
+    std::erase_if(found, [&](const Xid& xid) { return !xid.text().starts_with(ends.head) || !xid.text().ends_with(ends.tail); });
     if (found.size() < enough) {
         const auto past = past_with_ends(host, ends, found, enough - found.size(), given_up);
         found.insert(found.end(), past.xids.begin(), past.xids.end());
@@ -77,6 +84,75 @@ void keep_first_of_chains(const view::View& view, std::vector<Xid>& found) {
     });
 }
 
+bool equal_but_for_case(std::string_view a, std::string_view b) {
+    return std::equal(a.begin(), a.end(), b.begin(), b.end(), [](char x, char y) { return base::spelled(x) == base::spelled(y); });
+}
+
+template <class Equal>
+bool has_name(const events::Payment& payment, std::string_view text, const Equal& equal) {
+    return equal(payment.idempotency_key, text) ||
+           std::any_of(events::reference_kinds.begin(), events::reference_kinds.end(),
+                       [&](const events::ReferenceKind& kind) { return kind.of_one && equal(payment.refs.*kind.text, text); });
+}
+
+struct ExactMatches {
+    std::vector<view::TransactionPtr> payments;  // newest first
+    bool complete = true;
+};
+
+// The payments whose whole key or reference is `text`. Letter case counts only where it tells payments apart. The logs are searched if
+// `all` is set or memory has no match.
+ExactMatches exact_matches(Host& host, const std::string& text, bool all, const GivenUp& given_up) {
+    ExactMatches found;
+    auto& payments = found.payments;
+    const auto fits = [&](const view::Transaction& one) { return one.payment && has_name(*one.payment, text, equal_but_for_case); };
+    const auto same_case = [&](const view::TransactionPtr& one) { return has_name(*one->payment, text, std::equal_to<>()); };
+    const view::View seen = host.hub().with_view([](const view::View& now) { return now; });
+    for (std::size_t i = seen.size(); i-- > 0;)
+        if (const auto& one = seen.at(i); (payments.size() < exact_matches_max || one.open() || one.forced_open()) && fits(one))
+            payments.push_back(seen.find(one.xid));
+    if (all || std::none_of(payments.begin(), payments.end(), same_case)) {
+        const Patience patience{std::chrono::steady_clock::now() + exact_search_max, given_up};
+        const auto enough = [&] { return payments.size() >= exact_matches_max || patience.over(); };
+        found.complete = each_logged_payment(host, seen, whole_text(text), 0, enough, [&](view::TransactionPtr one) {
+            if (fits(*one)) payments.push_back(std::move(one));
+        });
+    }
+    const auto keep_if_any = [&](const auto& wanted) {
+        if (std::any_of(payments.begin(), payments.end(), wanted)) std::erase_if(payments, [&](const auto& one) { return !wanted(one); });
+    };
+    keep_if_any(same_case);
+    keep_if_any([](const view::TransactionPtr& one) { return !one->repeats_another(); });
+    std::stable_sort(payments.begin(), payments.end(), [](const auto& a, const auto& b) { return a->begun_hlc > b->begun_hlc; });
+    return found;
+}
+
+Status list_exact(Host& host, const std::string& text, v1::ResolveReferenceReply& reply, const GivenUp& given_up) {
+    host.hub().catch_up();
+    const ExactMatches found = exact_matches(host, text, true, given_up);
+    if (found.payments.empty())
+        return to_status(found.complete ? base::not_found("no payment has exactly the XID, key or reference '" + text + "'")
+                                        : not_all_asked(host));
+    for (const auto& one : found.payments) to_message(one->xid, *reply.add_matches());
+    *reply.mutable_xid() = reply.matches(0);
+    return Status::OK;
+}
+
+// The exact matches that continue no other one of them.
+std::vector<Xid> first_of_exact(Host& host, const std::string& text, const GivenUp& given_up) {
+    const ExactMatches found = exact_matches(host, text, false, given_up);
+    std::set<std::string_view> keys;
+    for (const auto& one : found.payments) keys.insert(one->payment->idempotency_key);
+    std::vector<Xid> first;
+    for (const auto& one : found.payments)
+        if (first.size() < named_most && (one->payment->follows.empty() || !keys.contains(one->payment->follows)))
+            first.push_back(one->xid);
+    return first;
+}
+
+// A short XID as lists print it has four digits on each side.
+bool is_whole_short_xid(const XidEnds& ends) { return ends.head.size() >= 4 && ends.tail.size() >= 4; }
+
 }  // namespace
 
 Status resolve_reference(Host& host, const v1::ResolveReferenceRequest& request, v1::ResolveReferenceReply& reply,
@@ -85,12 +161,22 @@ Status resolve_reference(Host& host, const v1::ResolveReferenceRequest& request,
     if (text.empty())
         return to_status(base::invalid_argument(
             "text: name a payment by its XID, whole or short (7f3a..91c2), or by a reference that fits one payment"));
+    const auto only_match = [&](const Status& status) {
+        if (status.ok() && request.exact()) *reply.add_matches() = reply.xid();
+        return status;
+    };
     if (const auto named = events::xid_named(text, host.facts().shape)) {
         to_message(*named, *reply.mutable_xid());
-        return Status::OK;
+        return only_match(Status::OK);
     }
-    if (const auto ends = ends_of(text)) return resolve_ends(host, text, *ends, reply, given_up);
+    if (const auto ends = ends_of(text); ends && (!request.exact() || is_whole_short_xid(*ends)))
+        return only_match(resolve_ends(host, text, *ends, reply, given_up));
     const auto whole = Xid::parse(text);
+    if (request.exact()) {
+        const Status status = list_exact(host, text, reply, given_up);
+        return !status.ok() && whole ? to_status(of_another_cluster(*whole, host.facts().shape)) : status;
+    }
+    if (const auto exact = first_of_exact(host, text, given_up); !exact.empty()) return only_one(host, text, exact, reply);
     std::vector<Xid> repetitions;
     auto found = host.hub().with_view([&](const view::View& view) {
         auto all = view.search(text, looked_at_most);

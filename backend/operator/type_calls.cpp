@@ -76,7 +76,7 @@ grpc::Status get_follow_ups(Host& host, TypeDesk& desk, const v1::GetFollowUpsRe
         out.set_next_key(link.left.next_key());
         if (outcome != events::Outcome::commit || link.left.left_minor <= 0) continue;
         for (const types::Type& type : book->types)
-            if (types::continues(type, payment) && types::left_for(type, link.left) > 0) out.add_types(type.name);
+            if (may_continue(type, *link.transaction, host.now_ns()) && types::left_for(type, link.left) > 0) out.add_types(type.name);
     }
     cover(host, *reply.mutable_coverage());
     return grpc::Status::OK;

@@ -2,6 +2,8 @@
 #include "operator/type_desk.h"
 
 #include <algorithm>
+#include <atomic>
+#include <cstdlib>
 #include <filesystem>
 
 #include "base/account_number.h"
@@ -82,11 +84,46 @@ bool is_party_of(const view::View& view, const events::Party& asked, const event
     return account->party.account == party.account && (!then || (then->node == account->node && then->bank == account->bank));
 }
 
-// What was left before the follow-up with that key.
-types::Remainder left_before(const view::TransactionPtr& continued, std::vector<view::TransactionPtr> follow_ups, const std::string& key) {
-    const auto number = [&](const std::string& of) { return types::follow_up_number(of, continued->payment->idempotency_key); };
-    std::erase_if(follow_ups, [&](const auto& one) { return number(one->payment->idempotency_key) >= number(key); });
+// A retry that gives its expiry as a duration arrives with a later time than the first call did.
+bool has_same_expiry(const events::Payment& asked, const view::Transaction& made, std::int64_t now_ns) {
+    constexpr std::int64_t tolerance_ns = 30'000'000'000;
+    const std::int64_t known = made.payment->expires_at_ns;
+    if (asked.expires_at_ns == 0 || known == 0 || asked.expires_at_ns == known) return asked.expires_at_ns == known;
+    return std::abs((asked.expires_at_ns - now_ns) - (known - made.begun_hlc)) <= tolerance_ns;
+}
+
+// What was left before that follow-up began.
+types::Remainder left_before(const view::TransactionPtr& continued, std::vector<view::TransactionPtr> follow_ups,
+                             const view::Transaction& follow_up) {
+    std::erase_if(follow_ups, [&](const auto& one) { return one->begun_hlc >= follow_up.begun_hlc; });
     return with_rest(continued, follow_ups).left;
+}
+
+base::Error key_was_used(const std::string& key, const Xid& other) {
+    return base::invalid_argument("idempotency_key: \"" + key + "\" was used for another payment, " + other.short_text() +
+                                  "; nothing was paid now. Look at that one before you pay again under a new key");
+}
+
+// The type that releases authorisations of the given type, or null.
+const types::Type* release_type(const types::Book& book, std::string_view authorisation) {
+    const auto found = std::find_if(book.types.begin(), book.types.end(), [&](const types::Type& type) {
+        return type.releases() && std::find(type.after.begin(), type.after.end(), authorisation) != type.after.end();
+    });
+    return found == book.types.end() ? nullptr : &*found;
+}
+
+// Rejects fields of the request that the type would otherwise ignore.
+Result<> uses_all_fields(const types::Book& book, const types::Type& type, const events::Payment& payment) {
+    if (type.begins() && !type.asks_payer() && !payment.debtor.account.empty())
+        return base::invalid_argument("payment.debtor.account: the type " + type.name + " has no payer; leave it out");
+    if (type.begins() && !type.asks_payee() && !payment.creditor.account.empty())
+        return base::invalid_argument("payment.creditor.account: the type " + type.name + " has no payee; leave it out");
+    if (payment.expires_at_ns == 0) return base::Ok{};
+    if (!type.begins() || !type.reserves() || !release_type(book, type.name))
+        return base::invalid_argument("payment.expires_at_ns: only an authorisation that can be released may have an expiry");
+    if (!payment.execution_date.empty())
+        return base::invalid_argument("payment.expires_at_ns: an authorisation cannot have both an execution date and an expiry");
+    return base::Ok{};
 }
 
 // Why the type is not allowed on these accounts; empty: it is.
@@ -111,6 +148,17 @@ void name_the_scheme(types::Type& type, const events::ClusterShape& shape) {
     }
 }
 
+// A future that becomes ready at the first answer, and the callback that passes every answer on to `progress`.
+std::pair<std::future<void>, ProgressCallback> first_progress(ProgressCallback progress) {
+    auto answered = std::make_shared<std::promise<void>>();
+    auto future = answered->get_future();
+    auto first = std::make_shared<std::atomic<bool>>(true);
+    return {std::move(future), [answered, first, progress = std::move(progress)](const Progress& one) {
+                if (progress) progress(one);
+                if (first->exchange(false)) answered->set_value();
+            }};
+}
+
 constexpr auto by_type = AccountDesk::LegsBy::service;
 
 }  // namespace
@@ -122,6 +170,7 @@ TypeDesk::TypeDesk(Host& host, AccountDesk& accounts)
       m_started_ns(host.now_ns()) {}
 
 void TypeDesk::stop() {
+    m_expiry.stop();
     m_worker.stop();
     m_follow_ups.stop();
 }
@@ -185,6 +234,7 @@ void TypeDesk::submit(events::Payment payment, std::optional<events::ProtocolCho
     if (type->begins() != payment.follows.empty())
         return turn_away(progress, type->begins() ? base::invalid_argument(type->name + " continues no payment")
                                                   : base::invalid_argument(type->name + " continues a payment: say which"));
+    if (const auto used = uses_all_fields(*types, *type, payment); !used) return turn_away(progress, used.error());
     Worker& worker = type->begins() ? m_worker : m_follow_ups;
     const bool begins = type->begins();
     const bool queued = worker.run([this, begins, payment = std::move(payment), protocol = std::move(protocol), progress]() mutable {
@@ -209,12 +259,12 @@ Result<> TypeDesk::begin(events::Payment payment, std::optional<events::Protocol
             return (!type->asks_payer() || is_party_of(view, payment.debtor, made, made.debtor)) &&
                    (!type->asks_payee() || is_party_of(view, payment.creditor, made, made.creditor));
         });
-        if (same_parties && is_repeated(*type, payment, **known, std::nullopt))
+        if (same_parties && is_repeated(*type, payment, **known, std::nullopt) && has_same_expiry(payment, **known, m_host.now_ns()))
             return m_accounts.submit((*known)->payment, std::move(protocol), progress, by_type);
-        return base::invalid_argument("idempotency_key: \"" + payment.idempotency_key + "\" was used for another payment, " +
-                                      (*known)->xid.short_text() +
-                                      "; nothing was paid now. Look at that one before you pay again under a new key");
+        return key_was_used(payment.idempotency_key, (*known)->xid);
     }
+    if (payment.expires_at_ns != 0 && payment.expires_at_ns <= m_host.now_ns())
+        return base::invalid_argument("payment.expires_at_ns: the expiry is in the past");
     types::Asked asked;
     const auto person = [&](bool wanted, const events::Party& party, const char* field, std::optional<types::Account>& into) -> Result<> {
         if (!wanted) return base::Ok{};
@@ -236,14 +286,43 @@ Result<> TypeDesk::begin(events::Payment payment, std::optional<events::Protocol
     asked.payment = std::move(payment);
     const auto filled = types::fill(*type, asked);
     if (!filled) return filled.error();
-    return pay(*filled, *type, std::move(asked), std::move(protocol), progress);
+    auto sent = pay(*filled, *type, std::move(asked), std::move(protocol), progress);
+    if (sent && filled->expires_at_ns != 0) m_expiry.add(*filled);
+    return sent;
+}
+
+void TypeDesk::release_expired(const ChainLink& authorisation) {
+    const auto types = book();
+    const types::Type* type = types ? release_type(*types, authorisation.transaction->payment->type) : nullptr;
+    if (!type) return;
+    events::Payment release;
+    release.type = type->name;
+    release.follows = authorisation.transaction->payment->idempotency_key;
+    release.idempotency_key = authorisation.left.next_key();
+    release.remark = "the authorisation expired";
+    auto [answered, notify] = first_progress({});
+    submit(std::move(release), std::nullopt, notify);
+    answered.wait_for(taken_most);  // one at a time, so that operators' follow-ups do not queue behind many releases
+}
+
+Result<> TypeDesk::start_follow_up(const std::string& follows, const ProgressCallback& progress,
+                                   const std::function<Result<>(const ProgressCallback&)>& start) {
+    auto [answered, notify] = first_progress(progress);
+    if (auto sent = start(notify); !sent) return sent;
+    if (answered.wait_for(taken_most) != std::future_status::ready) m_unaccepted[follows] = std::move(answered);
+    return base::Ok{};
 }
 
 Result<> TypeDesk::go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
     // One that waits for its day has not begun, so nobody would count it, and the rest could be taken twice.
     if (const auto day = events::day_of(payment.execution_date); day && *day > m_host.today())
         return base::invalid_argument("execution_date: a payment that continues another one is made at once; leave out the date");
-    m_host.hub().catch_up();
+    // What is left can be counted only from a view that shows every follow-up that was started.
+    std::erase_if(m_unaccepted, [](const auto& one) { return one.second.wait_for(std::chrono::seconds(0)) == std::future_status::ready; });
+    if (m_unaccepted.contains(payment.follows))
+        return base::unavailable("an earlier follow-up of this payment still waits for the coordinator; try again");
+    const auto number = types::follow_up_number(payment.idempotency_key, payment.follows);
+    if (!m_host.hub().catch_up() && !number) return base::unavailable("the service is behind with its events; try again");
     const auto before = payment_with_key(m_host, payment.follows);
     if (!before) return before.error();
     if (!*before) return base::not_found("follows: no payment has the idempotency key \"" + payment.follows + "\"");
@@ -253,25 +332,37 @@ Result<> TypeDesk::go_on(events::Payment payment, std::optional<events::Protocol
     if (!types) return types.error();
     const types::Type* type = types->find(payment.type);
     if (!type) return base::failed_precondition("the payment types have just changed; try again");
+    const std::string follows = payment.follows;
     for (const auto& one : *follow_ups) {
         if (one->payment->idempotency_key != payment.idempotency_key || outcome_of(*one) == events::Outcome::abort) continue;
-        if (is_repeated(*type, payment, *one, left_before(*before, *follow_ups, payment.idempotency_key)))
-            return m_accounts.submit(one->payment, std::move(protocol), progress, by_type);
-        return base::failed_precondition(
-            "somebody has continued this payment at the same moment; look at what is left of it, and try again");
+        if (!is_repeated(*type, payment, *one, left_before(*before, *follow_ups, *one)))
+            return number ? base::failed_precondition(
+                                "somebody has continued this payment at the same moment; look at what is left of it, and try again")
+                          : key_was_used(payment.idempotency_key, one->xid);
+        const auto as_duplicate = [progress, xid = one->xid](Progress answer) {
+            answer.duplicate = answer.duplicate || answer.xid == xid;
+            progress(answer);
+        };
+        return start_follow_up(follows, as_duplicate,
+                               [&](const ProgressCallback& told) { return m_accounts.submit(one->payment, protocol, told, by_type); });
     }
     const ChainLink link = with_rest(*before, *follow_ups);
-    const auto number = types::follow_up_number(payment.idempotency_key, payment.follows);
-    if (!number || *number > link.left.next)
+    if (types::is_numbered_key(payment.idempotency_key) && (!number || *number > link.left.next))
         return base::invalid_argument("payment.idempotency_key: the next payment that continues this one has the key \"" +
                                       link.left.next_key() + "\"");
+    if (!number) {
+        const auto other = payment_with_key(m_host, payment.idempotency_key);
+        if (!other) return other.error();
+        if (*other && outcome_of(**other) != events::Outcome::abort) return key_was_used(payment.idempotency_key, (*other)->xid);
+    }
+    if (auto may = may_continue(*type, **before, m_host.now_ns()); !may) return may;
     const events::Payment& continued = *(*before)->payment;
-    if (!types::continues(*type, continued))
-        return base::failed_precondition(type->name + " cannot continue a payment of the type " + std::string(types::type_of(continued)));
-    if (outcome_of(**before) != events::Outcome::commit)
-        return base::failed_precondition(outcome_of(**before) == events::Outcome::abort
-                                             ? "the payment that it continues was not paid"
-                                             : "the payment that it continues is not decided yet");
+    const bool back = type->goes_back();
+    for (const auto& [given, known] : {std::pair(&payment.debtor, back ? &continued.creditor : &continued.debtor),
+                                       std::pair(&payment.creditor, back ? &continued.debtor : &continued.creditor)})
+        if (!given->account.empty() && given->account != known->account)
+            return base::invalid_argument("payment.follows: a follow-up uses the accounts of the payment that it continues, not " +
+                                          given->account);
     if (payment.amount.currency.empty()) payment.amount.currency = continued.amount.currency;
     if (payment.refs.reference.empty()) payment.refs.reference = continued.refs.reference;
     types::Asked asked;
@@ -288,17 +379,7 @@ Result<> TypeDesk::go_on(events::Payment payment, std::optional<events::Protocol
         return base::Ok{};
     }
     if (!filled) return filled.error();
-
-    // The next one is counted once this has begun.
-    auto taken = std::make_shared<std::promise<void>>();
-    auto begun = taken->get_future();
-    auto told = [taken, progress, first = std::make_shared<std::atomic<bool>>(true)](const Progress& one) {
-        progress(one);
-        if (first->exchange(false)) taken->set_value();
-    };
-    if (auto sent = pay(*filled, *type, std::move(asked), std::move(protocol), told); !sent) return sent;
-    begun.wait_for(taken_most);
-    return base::Ok{};
+    return start_follow_up(follows, progress, [&](const ProgressCallback& told) { return pay(*filled, *type, asked, protocol, told); });
 }
 
 Result<> TypeDesk::pay(const events::Payment& payment, types::Type type, types::Asked asked, std::optional<events::ProtocolChoice> protocol,

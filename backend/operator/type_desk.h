@@ -4,10 +4,13 @@
 //
 // Follow-ups are made one after the other: what is left of a payment is counted with all that came before. Any thread.
 #pragma once
+#include <future>
+#include <map>
 #include <mutex>
 #include <string>
 
 #include "operator/account_desk.h"
+#include "operator/authorisation_expiry.h"
 #include "operator/chain.h"
 #include "operator/worker.h"
 #include "types/file.h"
@@ -37,6 +40,10 @@ class TypeDesk {
     // `payment`: what that type makes of what is asked. Opens the accounts of banks that it needs.
     Result<> pay(const events::Payment& payment, types::Type type, types::Asked asked, std::optional<events::ProtocolChoice> protocol,
                  const ProgressCallback& progress);
+    // Wraps `progress`, calls `start` with it, and waits briefly for the first answer, so that the next follow-up counts this one.
+    Result<> start_follow_up(const std::string& follows, const ProgressCallback& progress,
+                             const std::function<Result<>(const ProgressCallback&)>& start);
+    void release_expired(const ChainLink& authorisation);
     Result<types::Book> read();  // m_mutex
 
     Host& m_host;
@@ -45,8 +52,11 @@ class TypeDesk {
     const std::int64_t m_started_ns;
     std::mutex m_mutex;
     std::optional<types::Book> m_loaded;  // m_mutex; nothing: not read yet, or it could not be
+    // By the key that they continue: follow-ups that the coordinator had not yet accepted when the wait ended. Only m_follow_ups uses it.
+    std::map<std::string, std::future<void>> m_unaccepted;
     Worker m_worker{"operator-type"};
     Worker m_follow_ups{"operator-after"};
+    AuthorisationExpiry m_expiry{m_host, [this](const ChainLink& authorisation) { release_expired(authorisation); }};
 };
 
 }  // namespace indoubt::operators

@@ -180,6 +180,35 @@ class TypedPaymentsTest : public QObject {
         QCOMPARE(orders->orders.front().reason, std::string("no fee any more"));
     }
 
+    void only_an_absent_amount_means_all_that_is_left() {
+        Cards cards;
+        QVERIFY(cards.start().ok());
+        const std::int64_t before = cards.posted(Cards::mara);
+        const auto transfer = cards.begin("transfer", "INV-1", 10'000);
+        QVERIFY(paid(transfer));
+        for (const std::int64_t minor : {0, -100}) {
+            const auto reply = cards.go_on(transfer->xid, "return", minor);
+            QVERIFY(!reply.ok() && reply.error().code == base::ErrorCode::invalid_argument);
+        }
+        events::Payment all = Cards::after(cards.chain(transfer->xid).front(), "return", 0);
+        all.amount = {};
+        events::Payment elsewhere = all;
+        elsewhere.creditor.account = "NL36KSTL0000471300";
+        QVERIFY(!cards.client().submit(elsewhere, std::nullopt, Wait::applied).ok());
+        QCOMPARE(cards.posted(Cards::mara), before - 10'000);
+        QVERIFY(paid(cards.client().submit(all, std::nullopt, Wait::applied)));
+        QCOMPARE(cards.posted(Cards::mara), before);
+    }
+
+    void a_client_cannot_exempt_its_own_legs_from_limits() {
+        Cards cards;
+        QVERIFY(cards.start().ok());
+        events::Payment payment = tests::story_payment("X-6");
+        payment.legs.front().exempt = true;
+        const auto reply = cards.client().submit(payment, std::nullopt, Wait::applied);
+        QVERIFY(!reply.ok() && reply.error().code == base::ErrorCode::invalid_argument);
+    }
+
     void what_is_asked_for_wrongly_is_said() {
         Cards cards;
         QVERIFY(cards.start().ok());
