@@ -76,20 +76,36 @@ std::string being_settled(const view::View& view, const view::Transaction& t) {
     }
 }
 
-// Who has paid again already must not hear that they may: that one may still go through.
-bool paid_again(const view::View& view, const view::Transaction& t) {
+// Why the customer must not repeat a payment that failed; empty if they may.
+std::string reason_not_to_repeat(const view::View& view, const view::Transaction& t) {
+    if (!t.payment) return {};
+    const events::Payment& failed = *t.payment;
+    bool attempt_open = false;
+    for (std::size_t i = 0; i < view.size(); ++i) {
+        const view::Transaction& other = view.at(i);
+        if (other.xid == t.xid || !other.payment || other.state == view::PaymentState::aborted) continue;
+        const bool same_key = !failed.idempotency_key.empty() && other.payment->idempotency_key == failed.idempotency_key;
+        const bool sent_again = other.begun_hlc > t.begun_hlc && !failed.refs.reference.empty() &&
+                                other.payment->refs.reference == failed.refs.reference && view::repeats(t, other);
+        if (!same_key && !sent_again) continue;
+        if (other.state == view::PaymentState::committed || other.state == view::PaymentState::committing)
+            return "Another attempt went through, for " + base::text(other.payment->amount) + ": please do not pay again.";
+        attempt_open = true;
+    }
     const auto others = view::open_of_same_payer(view, t);
-    return std::any_of(others.begin(), others.end(), [&](const view::TransactionPtr& other) { return view::repeats(t, *other); });
-}
-
-std::string not_again() {
-    return "Another payment of the same amount to the same payee is not settled yet: please do not pay again until we confirm.";
+    if (std::any_of(others.begin(), others.end(), [&](const view::TransactionPtr& other) { return view::repeats(t, *other); }))
+        return "Another payment of the same amount to the same payee is not settled yet: please do not pay again until we confirm.";
+    if (attempt_open) return "Another attempt is still in progress: please do not pay again until we confirm.";
+    if (const auto scheduled = view.parked(failed.idempotency_key); scheduled && !scheduled->over)
+        return "It is still scheduled and will be tried again: please do not pay again.";
+    return {};
 }
 
 // What the payments that continue one have made of it.
 struct Later {
     std::int64_t taken = 0, back = 0;  // of an authorisation; what went the other way, and stayed there
     bool released = false;             // an authorisation reserves nothing any more
+    bool expired = false;              // it was released after its expiry
 };
 
 // A follow-up begins after what it continues is decided, so one walk finds the whole chain.
@@ -108,6 +124,7 @@ Later later_of(const view::View& view, const view::Transaction& t) {
         const bool back = !of_card && one.debtor.account == first.creditor.account && one.creditor.account == first.debtor.account;
         if (of_card && one.type != "card-release") later.taken += one.amount.minor;
         if (of_card && (one.type == "card-release" || one.type == "card-capture")) later.released = true;
+        if (of_card && first.expires_at_ns != 0 && other.begun_hlc >= first.expires_at_ns) later.expired = true;
         if (back != before->second) later.back += back ? one.amount.minor : -one.amount.minor;
         went_back[one.idempotency_key] = back;
     }
@@ -120,6 +137,7 @@ Sentences committed(const view::View& view, const view::Transaction& t) {
     const Later later = later_of(view, t);
     const auto money = [&](std::int64_t minor) { return base::text({minor, t.payment->amount.currency}); };
     const std::int64_t whole = t.payment->amount.minor;
+    if (later.expired && later.taken == 0) return {"The authorisation has expired, and the amount is no longer reserved."};
     if (type == "card-release" || (later.released && later.taken == 0)) return {"The shop has given the money back before taking it."};
     if (type == "refund" || type == "return") {
         if (later.back <= 0) return {"An amount of " + money(whole) + " was sent back."};
@@ -144,7 +162,7 @@ Sentences committed(const view::View& view, const view::Transaction& t) {
 
 Sentences settled(const view::View& view, const view::Transaction& t) {
     if (t.decision == events::Outcome::commit || t.state == view::PaymentState::committed) return committed(view, t);
-    if (paid_again(view, t)) return {"Your payment was not carried out.", not_again()};
+    if (std::string why = reason_not_to_repeat(view, t); !why.empty()) return {"Your payment was not carried out.", std::move(why)};
     return {"Your payment was not carried out. You may pay again."};
 }
 
@@ -166,7 +184,8 @@ Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view
             if (hold_at_payer(view, t) == Hold::unknown)
                 return {
                     "Your payment will not be carried out. The amount may still be reserved; please do not pay again until we confirm."};
-            if (paid_again(view, t)) return {"Your payment was not carried out. The amount is released.", not_again()};
+            if (std::string why = reason_not_to_repeat(view, t); !why.empty())
+                return {"Your payment was not carried out. The amount is released.", std::move(why)};
             return {"Your payment was not carried out. The amount is released; you may pay again."};
         case commit::Verdict::settled:
             break;
