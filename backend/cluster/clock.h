@@ -31,7 +31,16 @@ class HostClock : public ports::Clock {
     }
     std::int64_t cluster_ns() const override { return steady_ns(); }
     events::Day today() const override { return events::day_of_ns(now_ns()); }
-    std::int64_t today_until_ns() const override { return steady_ns() + 10'000'000'000; }  // people set clocks, and computers sleep
+    // Until midnight, so that all nodes change the day together, and for at most 10 s, because people set clocks and computers sleep. The
+    // search begins a second ago, in case today() was read just before midnight.
+    std::int64_t today_until_ns() const override {
+        constexpr std::int64_t second_ns = 1'000'000'000, trusted_ns = 10 * second_ns, shortest_ns = 1'000'000;
+        const std::int64_t steady = steady_ns(), now = now_ns();
+        const events::Day before = events::day_of_ns(now - second_ns);
+        std::int64_t until = now / second_ns * second_ns;
+        while (until < now + trusted_ns && events::day_of_ns(until) == before) until += second_ns;
+        return steady + std::clamp(until - now, shortest_ns, trusted_ns);
+    }
     static std::chrono::steady_clock::time_point at_cluster_ns(std::int64_t ns) { return std::chrono::steady_clock::time_point(std::chrono::nanoseconds(ns)); }
 
   private:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // People set the computer's clock, and it runs on while the computer sleeps: what is told of times is right at once, and what rests on the
 // order of events never suffers.
+#include <QDateTime>
 #include <atomic>
 #include <chrono>
 
@@ -88,6 +89,14 @@ class SetClockTest : public QObject {
         QVERIFY(events.ok() && !events->empty());
         QVERIFY(std::abs(events->back().at_ns - wall.now()) < 60 * second);
         QVERIFY(std::abs(events->back().hlc - wall.now()) < 60 * second);
+    }
+
+    // Otherwise a bank would check a payment that is scheduled for today against yesterday's daily limit.
+    void a_node_does_not_trust_its_date_beyond_midnight() {
+        const std::int64_t midnight = QDate(2027, 1, 5).startOfDay().toSecsSinceEpoch() * second;
+        const cluster::HostClock clock([midnight] { return midnight - 3 * second; });
+        const std::int64_t until = clock.today_until_ns();
+        QVERIFY(until - clock.cluster_ns() <= 3 * second);
     }
 
     // A clock that was an hour ahead and is put right: what happens then is dated by it, and nothing comes before what came before.
