@@ -10,6 +10,7 @@
 #include "advice/remedy.h"
 #include "advice/told.h"
 #include "advise_foreign.h"
+#include "compensation.h"
 #include "batch/surroundings.h"
 #include "find_payment.h"
 #include "json.h"
@@ -102,7 +103,7 @@ std::optional<std::string> told_reason(Context& context, const std::string& refe
     if (!words.empty()) return advice::told_note({words});
     auto* client = context.client();
     if (!client) return std::nullopt;
-    auto xid = find_payment(context, *client, reference, For::acting, key);
+    auto xid = find_payment(context, *client, reference, For::annotating, key);
     if (!context.take(xid)) return std::nullopt;
     const auto asked = ask(context, *xid);
     if (!asked) return std::nullopt;
@@ -144,7 +145,7 @@ void advise(Context& context, const base::Xid& xid) {
         settled.front() = 'A';  // "An answer from T"
         say("{} would settle it. How long it has waited is no evidence.\n", settled);
     }
-    if (payment->damage_open()) say("To make it good, by booking there what was decided: {}\n", next);
+    if (payment->damage_open()) say("To make it good, by booking there what was decided: {}\n{}\n", next, overdraft_hint);
     else if (!safe.empty()) say("Next, and nothing is forced by it: {}\n", safe);
     else if (advice.ground == Ground::records_lost) say("To force it: {}\n", next);
     else if (advice.ground == Ground::ended_apart) print_apart(*payment);

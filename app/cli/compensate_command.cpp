@@ -41,7 +41,8 @@ void preview(Context& context, const CompensateOptions& options) {
         return;
     }
     print_owed_table(owed);
-    say("Nothing is booked yet. To book it: indoubtctl tx compensate {} --reason TEXT [--ticket CASE]\n", tx.xid.text());
+    say("Nothing is booked yet. To book it: indoubtctl tx compensate {} --reason TEXT [--ticket CASE]\n{}\n", tx.xid.text(),
+        overdraft_hint);
 }
 
 // Every damaged branch, or the one named, books what was decided: an order each.
@@ -96,7 +97,9 @@ void add_compensate(CLI::App* tx, Context& context) {
     auto options = std::make_shared<CompensateOptions>();
     auto* command =
         tx->add_subcommand("compensate", "damage: show which accounts are wrong by how much; with --reason, book there what was decided");
-    command->add_option("payment", options->reference, "its xid (whole or as shown), or any reference")->required()->type_name("XID");
+    command->add_option("payment", options->reference, "its XID (whole or as listed), key or whole reference")
+        ->required()
+        ->type_name("XID");
     command->add_option("--branch", options->branch, "only at this participant")->type_name("NODE");
     command->add_option("--reason", options->reason, "why; it is recorded with your name. Without it nothing is booked")->type_name("TEXT");
     command->add_option("--ticket", options->ticket, "the case it belongs to");

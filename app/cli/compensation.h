@@ -19,4 +19,7 @@ Json to_json(const std::vector<Owed>& owed);
 void print_owed(client::OperatorClient& client, const view::Transaction& tx);  // nothing where nothing is owed
 std::string damage_word(const view::Transaction& tx);  // " DAMAGE", " damage compensated"; empty: none
 
+inline const std::string overdraft_hint =
+    "If an account has already spent that money, first grant it an overdraft (indoubtctl account set ACCOUNT --overdraft AMOUNT) or pay money in.";
+
 }  // namespace indoubt::cli

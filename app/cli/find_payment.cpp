@@ -5,8 +5,8 @@
 
 #include <algorithm>
 #include <cctype>
+#include <set>
 
-#include "events/references.h"
 #include "render.h"
 
 namespace indoubt::cli {
@@ -16,12 +16,48 @@ namespace {
 constexpr std::size_t looked_at_most = 1000, named_most = 5;
 
 // "7f3a..91c2": every payment of a cluster begins alike, and among many thousands some end alike.
-bool is_short_xid(const std::string& reference) {
+bool is_short_xid(const std::string& reference, std::size_t digits_min) {
     const std::size_t dots = reference.find("..");
-    const auto digits = [](std::string_view text) {
-        return !text.empty() && std::all_of(text.begin(), text.end(), [](unsigned char c) { return std::isxdigit(c) != 0; });
+    const auto digits = [&](std::string_view text) {
+        return text.size() >= digits_min && std::all_of(text.begin(), text.end(), [](unsigned char c) { return std::isxdigit(c) != 0; });
     };
     return dots != std::string::npos && digits(std::string_view(reference).substr(0, dots)) && digits(std::string_view(reference).substr(dots + 2));
+}
+
+using Candidates = std::vector<view::TransactionPtr>;  // newest first
+
+bool needs_operator(const view::TransactionPtr& tx) { return tx->open() || tx->forced_open(); }
+bool has_failed(const view::TransactionPtr& tx) { return tx->state == view::PaymentState::aborted || tx->state == view::PaymentState::aborting; }
+
+base::Result<Candidates> named_exactly(client::OperatorClient& client, const std::string& name) {
+    const auto matches = client.exact_matches(name);
+    if (!matches) return matches.error();
+    Candidates found;
+    for (const base::Xid& xid : *matches) {
+        auto one = client.show(xid);
+        if (!one) return one.error();
+        found.push_back(std::move(*one));
+    }
+    return found;
+}
+
+// Follow-ups inherit the reference of their original, and that reference means the original. `keep_open` keeps a follow-up that is stuck.
+void drop_follow_ups(Candidates& candidates, bool keep_open) {
+    std::set<std::string> keys;
+    for (const auto& tx : candidates)
+        if (tx->payment && !tx->payment->idempotency_key.empty()) keys.insert(tx->payment->idempotency_key);
+    std::erase_if(candidates, [&](const auto& tx) { return tx->payment && keys.contains(tx->payment->follows) && !(keep_open && needs_operator(tx)); });
+}
+
+// Only an attempt that was paid, or may still be, can be continued. If all have failed, the newest stays and is rejected as unpaid.
+void drop_failed_attempts(Candidates& candidates) {
+    if (std::all_of(candidates.begin(), candidates.end(), has_failed)) return candidates.resize(1);
+    std::set<std::string> paid;
+    for (const auto& tx : candidates)
+        if (tx->payment && tx->decision == events::Outcome::commit) paid.insert(tx->payment->idempotency_key);
+    std::erase_if(candidates, [&](const auto& tx) {
+        return has_failed(tx) || (tx->payment && tx->decision != events::Outcome::commit && paid.contains(tx->payment->idempotency_key));
+    });
 }
 
 }  // namespace
@@ -47,34 +83,51 @@ std::vector<base::NodeId> ordered_before(client::OperatorClient& client, const b
 
 base::Result<base::Xid> find_payment(const Context& context, client::OperatorClient& client, const std::string& reference, For purpose, const std::string& key) {
     if (reference.empty()) return base::invalid_argument("name the payment: by its XID, whole or short (7f3a..91c2), or by a reference");
-    auto only = client.resolve_reference(reference);
-    if (only || only.error().code != base::ErrorCode::failed_precondition) return only;
-    const bool by_xid = is_short_xid(reference);
-    // Whoever looks needs to know that a short XID fits others, and not how many among millions.
-    const std::size_t most = by_xid && purpose == For::looking ? 2 : looked_at_most;
-    auto all = client.list(by_xid ? "xid:" + reference : "ref:" + quoted(reference), most);
-    if (!all) return only;
-    auto& called = all->transactions;  // newest first
-    if (!by_xid) std::erase_if(called, [&](const auto& tx) { return !tx->payment || !events::is_named(tx->payment->refs, reference) || tx->repeats_another(); });
-    if (called.empty()) return only;
-    const std::string several = by_xid && purpose == For::looking ? "the XID " + reference + " fits other payments, too"
-                                                                  : fmt::format("{} payments {} {}", count_text(called.size()), by_xid ? "have the XID" : "are called", reference);
-    const auto needs_somebody = [](const auto& tx) { return tx->open() || tx->forced_open(); };
-    const bool one = std::count_if(called.begin(), called.end(), needs_somebody) == 1;
-    if (purpose == For::advising && one && called.size() > 1) {
-        const auto& tx = *std::find_if(called.begin(), called.end(), needs_somebody);
+    const bool exact = purpose == For::telling || purpose == For::acting || purpose == For::continuing;
+    const bool by_xid = is_short_xid(reference, exact ? 4 : 1) || base::Xid::parse(reference).ok();
+    Candidates called;
+    if (!by_xid && (exact || purpose == For::advising)) {
+        auto named = named_exactly(client, reference);
+        if (named) called = std::move(*named);
+        else if (exact && named.error().code == base::ErrorCode::not_found)
+            return base::not_found(named.error().message + "; this command does not accept a part of one");
+        else if (exact) return named.error();
+    }
+    if (called.empty()) {
+        auto only = client.resolve_reference(reference);
+        if (only || only.error().code != base::ErrorCode::failed_precondition) return only;
+        if (by_xid) {
+            // A query only needs to know that a short XID fits others, and not how many among millions.
+            if (auto all = client.list("xid:" + reference, purpose == For::looking ? 2 : looked_at_most)) called = std::move(all->transactions);
+        } else if (auto named = named_exactly(client, reference)) {
+            called = std::move(*named);
+        }
+        // With one candidate for a short XID, the service knows of another and has named both.
+        if (called.empty() || (by_xid && called.size() == 1 && purpose != For::looking && purpose != For::advising)) return only;
+    }
+    const bool cut_short = called.size() >= looked_at_most;
+    if (!by_xid) {
+        drop_follow_ups(called, purpose != For::looking && purpose != For::continuing);
+        if (purpose == For::continuing && !cut_short) drop_failed_attempts(called);
+    }
+    if (called.size() == 1 && !cut_short) return called.front()->xid;
+    const std::string several = by_xid && purpose == For::looking
+                                    ? "the XID " + reference + " fits other payments, too"
+                                    : fmt::format("{}{} payments {} {}", cut_short ? "at least " : "", count_text(called.size()), by_xid ? "have the XID" : "are called", reference);
+    const bool one = std::count_if(called.begin(), called.end(), needs_operator) == 1;
+    if (purpose == For::advising && one) {
+        const auto& tx = *std::find_if(called.begin(), called.end(), needs_operator);
         context.message(fmt::format("{}; this is the one that still needs somebody, {}", several, tx->xid.text()));
         return tx->xid;
     }
     if (purpose == For::looking || purpose == For::advising) {
-        if (called.size() > 1) context.message(fmt::format("{}; this is the newest, {}", several, called.front()->xid.text()));
+        context.message(fmt::format("{}; this is the newest, {}", several, called.front()->xid.text()));
         return called.front()->xid;
     }
     if (!key.empty())  // an order that is repeated is for the payment that it was for
         for (const auto& tx : called)
             if (!ordered_before(client, tx->xid, key).empty()) return tx->xid;
-    if (one && !(by_xid && purpose == For::acting)) return (*std::find_if(called.begin(), called.end(), needs_somebody))->xid;
-    if (called.size() == 1) return only;  // the service knows of another, and names both
+    if (one && purpose != For::continuing && (!by_xid || purpose == For::telling)) return (*std::find_if(called.begin(), called.end(), needs_operator))->xid;
     std::string list;
     for (std::size_t i = 0; i < std::min(called.size(), named_most); ++i)
         list += fmt::format("{}{} ({}, begun {})", i == 0 ? "" : ", ", called[i]->xid.text(), view::word(called[i]->state), local_time(called[i]->begun_hlc));

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Which payment is meant by what a person typed: an xid, or a reference. Customers use a reference again, a tour is taken twice, and among
-// many thousands of payments some have the same short xid. Of several, whoever looks gets the newest and is told so; whoever acts gets the
-// only one that still needs somebody, or has to say which; and who asks what to do is told of the one that still needs somebody.
+// Finds the payment that a typed XID, key or reference names. An exact match always wins, and whatever moves money accepts nothing else.
 //
-// A short xid was read somewhere, of one payment. That one may be over by now, and another open: only what does no harm there goes to it.
+// Several payments can have the same reference, key or short XID. A query then gets the newest, and advice gets the one that still needs
+// an operator. An action gets the only one that still needs an operator, or fails and lists them.
+//
+// A short XID was copied from one particular payment, which may have finished while another with the same short XID is open. Only an
+// action that cannot harm the wrong payment chooses among them.
 #pragma once
 #include <string>
+#include <vector>
 
 #include "context.h"
 
@@ -14,10 +17,13 @@ namespace indoubt::cli {
 enum class For {
     looking,
     advising,
-    telling,  // an order that passes on or asks for what was decided, and harms no payment
-    acting,   // every other order
+    annotating,  // a note or a claim: it moves no money, so a part of a name is enough
+    telling,     // an action that passes on or asks for what was decided, and harms no payment
+    acting,      // every other action
+    continuing,  // the original of a capture, refund or return
 };
-base::Result<base::Xid> find_payment(const Context& context, client::OperatorClient& client, const std::string& reference, For purpose, const std::string& key = {});
+base::Result<base::Xid> find_payment(const Context& context, client::OperatorClient& client, const std::string& reference, For purpose,
+                                     const std::string& key = {});
 std::string quoted(const std::string& text);  // as one value of a filter
 // Nodes that have carried out an order with this key for the payment: their logs say so. What is ordered at several nodes at once has a key
 // for each, KEY-NODE.

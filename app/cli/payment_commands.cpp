@@ -14,6 +14,7 @@
 #include "base/written_amount.h"
 #include "render.h"
 #include "typed_payment.h"
+#include "view/written_due.h"
 #include "workload/csv_dates.h"
 #include "workload/text.h"
 #include "workload/traffic_run.h"
@@ -24,7 +25,8 @@ namespace {
 
 struct SubmitOptions {
     events::Payment payment;
-    std::string amount, currency = "EUR", fee, protocol, wait = "decided", on, of;
+    std::string amount, currency, fee, protocol, wait = "decided", on, of, expires;
+    std::optional<client::ChainedPayment> continued;  // what --of names
     std::string from_node, to_node, fee_account, fee_node;
     bool cooperative = false, first = false;
 };
@@ -116,11 +118,27 @@ base::Result<> set_day(client::OperatorClient& client, const std::string& on, ev
     return base::Ok{};
 }
 
-base::Result<> complete(client::OperatorClient& client, SubmitOptions& options) {
+base::Result<> complete(const Context& context, client::OperatorClient& client, SubmitOptions& options) {
     if (!options.on.empty())
         if (auto dated = set_day(client, options.on, options.payment); !dated) return dated;
-    if (!options.payment.type.empty()) return complete_typed(client, {options.of, options.amount, options.currency}, options.payment);
+    if (!options.expires.empty()) {
+        const auto expiry = view::read_due(options.expires, now_ns(), view::local_zone);
+        if (!expiry || *expiry <= 0)
+            return base::invalid_argument("--expires: \"" + options.expires + "\" is not a time in the future; write 7d, 10 min, tomorrow 9:00 or 2027-01-03T09:00");
+        options.payment.expires_at_ns = *expiry;
+    }
+    if (!options.payment.type.empty()) {
+        auto continued = complete_typed(context, client, {options.of, options.amount, options.currency}, options.payment);
+        if (!continued) return continued.error();
+        options.continued = std::move(*continued);
+        return base::Ok{};
+    }
+    if (options.currency.empty()) options.currency = "EUR";
+    if (!options.fee_account.empty() && options.fee.empty()) return base::invalid_argument("--fee-account needs --fee, the amount that it takes");
+    if (!options.fee_node.empty() && options.fee.empty()) return base::invalid_argument("--fee-node needs --fee and --fee-account");
     if (options.first) {
+        if (const auto currency = base::Currency::parse_any(options.currency); !currency || *currency != base::Currency::of("EUR"))
+            return base::invalid_argument("--currency: the demo payment is in EUR");
         if (auto filled = fill_first_payment(client, options); !filled) return filled;
     }
     events::Payment& payment = options.payment;
@@ -177,12 +195,13 @@ void submit(Context& context, SubmitOptions options) {
     auto* client = context.client();
     if (!client) return;
     options.payment.by = workload::fitted(context.actor, base::limits::text_bytes_max);  // a long name refuses no payment
-    auto completed = complete(*client, options);
+    auto completed = complete(context, *client, options);
     if (!context.take(completed)) return;
     std::optional<events::ProtocolChoice> protocol;
     if (!options.protocol.empty() || options.cooperative)
         protocol = events::ProtocolChoice{options.protocol.empty() ? "2pc-pa" : options.protocol, options.cooperative};
-    auto reply = client->submit(options.payment, protocol, *wait);
+    auto reply = options.payment.idempotency_key.empty() ? submit_numbered(*client, *options.continued, options.payment, protocol, *wait)
+                                                         : client->submit(options.payment, protocol, *wait);
     if (!context.take(reply)) return;
     const bool parked = !reply->parked_until.empty();
     const bool undecided = reply->outcome == events::Outcome::none && *wait != client::Wait::none && !parked;  // it was waited for, in vain
@@ -203,14 +222,23 @@ void submit(Context& context, SubmitOptions options) {
                               {"applied_us", reply->applied_us},
                               {"parked_until", reply->parked_until},
                               {"type", options.payment.type},
-                              {"follows", options.payment.follows}});
+                              {"follows", options.payment.follows},
+                              {"follows_xid", options.continued ? Json(options.continued->xid.text()) : Json()}});
     if (parked) {
         say("{}  {}  until {}\n{}\n", money(options.payment.amount.minor, options.payment.amount.currency), state_colour(outcome), reply->parked_until, reply->text);
         say("Until then: indoubtctl parked withdraw {} --reason TEXT\n", options.payment.idempotency_key);
         return;
     }
-    say("{}  {}  {}\n", reply->xid.empty() ? "not begun" : reply->xid.short_text(), money(options.payment.amount.minor, options.payment.amount.currency),
+    events::Amount amount = options.payment.amount;
+    if (amount.minor == 0 && !reply->xid.empty())  // the service has worked out what was left
+        if (const auto chain = client->rules().types().chain(reply->xid))
+            for (const auto& one : *chain)
+                if (one.xid == reply->xid) amount = one.payment->amount;
+    say("{}  {}  {}\n", reply->xid.empty() ? "not begun" : reply->xid.short_text(), amount.minor == 0 ? "the rest" : money(amount.minor, amount.currency),
                reply->outcome == events::Outcome::none ? "not decided" : state_colour(outcome));
+    if (const auto& original = options.continued)
+        say("{} of {}  {}  {}\n", options.payment.type, original->xid.short_text(), events::best_reference(*original->payment),
+            money(original->payment->amount.minor, original->payment->amount.currency));
     if (!reply->text.empty()) say("{}\n", reply->text);
     if (reply->duplicate) say("This key was used before: nothing was paid again.\n");
     if (reply->outcome == events::Outcome::none)
@@ -229,7 +257,7 @@ void add_submit(CLI::App& app, Context& context) {
     command->add_option("--from", payment.debtor.account, "account that pays; NUMBER@BANK where several banks have one of that number")->type_name("ACCOUNT");
     command->add_option("--to", payment.creditor.account, "account that receives, likewise")->type_name("ACCOUNT");
     command->add_option("--amount", options->amount, "what is paid, such as 120.00; 1.250,50 and 1,250.50 are the same")->type_name("DECIMAL");
-    command->add_option("--currency", options->currency, "ISO 4217 code")->capture_default_str();
+    command->add_option("--currency", options->currency, "ISO 4217 code (default: EUR, or that of the payment named with --of)");
     command->add_option("--fee", options->fee, "part of the amount that goes to --fee-account")->type_name("DECIMAL");
     command->add_option("--fee-account", options->fee_account, "account that takes the fee")->type_name("ACCOUNT");
     command->add_option("--from-node", options->from_node, "participant of the paying account (default: asked of the cluster)")
@@ -248,8 +276,12 @@ void add_submit(CLI::App& app, Context& context) {
     command->add_flag("--cooperative", options->cooperative, "branches in doubt may ask each other");
     command->add_option("--wait", options->wait, "until when: none, decided, applied")->capture_default_str();
     auto* type = command->add_option("--type", payment.type, "what kind of payment it is, such as card-authorise: `type list` has them (default: a transfer with the legs given here)");
-    auto* of = command->add_option("--of", options->of, "the payment that it continues, such as the authorisation of a capture")->type_name("XID")->needs(type);
+    auto* of = command->add_option("--of", options->of, "the payment that it continues: its XID, or its whole key or reference")->type_name("XID")->needs(type);
     command->add_option("--code", payment.reason_code, "why money goes back, as ISO 20022 has it, such as AC04")->needs(type);
+    command->add_option("--expires", options->expires, "when an authorisation is released if it has not been captured: 7d, 'tomorrow 9:00', 2027-01-03T09:00 (default: never)")->type_name("TIME")->needs(type);
+    for (const char* given : {"--from-name", "--to-name"}) of->excludes(command->get_option(given));
+    for (const char* given : {"--amount", "--currency", "--of", "--expires"})  // an unset shell variable must not mean the default
+        command->get_option(given)->check([](const std::string& value) { return value.empty() ? std::string("the value is empty") : std::string(); });
     for (const char* given : {"--fee", "--fee-account", "--from-node", "--to-node", "--fee-node"}) type->excludes(command->get_option(given));
     of->excludes(command->get_option("--from"))->excludes(command->get_option("--to"))->excludes(command->get_option("--on"));
     auto* first = command->add_flag("--first", options->first,

@@ -129,6 +129,7 @@ void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::B
     for (const events::ReferenceKind& kind : events::reference_kinds) line(kind.title, payment.refs.*kind.text);
     line("key", payment.idempotency_key);
     line("made by", payment.by);
+    if (payment.expires_at_ns != 0) line("expires", local_time(payment.expires_at_ns));
 }
 
 // Who has done what about it, and why: orders, notes, claims.
@@ -266,7 +267,8 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
     auto* client = context.client();
     if (!client) return;
     const bool tells = action == client::Action::deliver || action == client::Action::retry;
-    auto xid = find_payment(context, *client, options.reference, tells ? For::telling : For::acting, options.key);
+    const bool annotates = action == client::Action::note || action == client::Action::claim || action == client::Action::release_claim;
+    auto xid = find_payment(context, *client, options.reference, annotates ? For::annotating : tells ? For::telling : For::acting, options.key);
     if (!context.take(xid)) return;
     client::OrderRequest request;
     request.xid = *xid;
@@ -331,7 +333,7 @@ void order(Context& context, const PaymentOptions& options, client::Action actio
 
 CLI::App* on_payment(CLI::App* tx, const std::shared_ptr<PaymentOptions>& options, const char* name, const char* help) {
     auto* command = tx->add_subcommand(name, help);
-    command->add_option("payment", options->reference, "its xid (whole or as shown), or any reference")
+    command->add_option("payment", options->reference, "its XID (whole or as listed), key or reference; an action that moves money needs the whole of it")
         ->required()
         ->type_name("XID");
     return command;

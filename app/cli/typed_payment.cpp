@@ -6,6 +6,7 @@
 #include "base/account_number.h"
 #include "base/written_amount.h"
 #include "client/type_calls.h"
+#include "find_payment.h"
 #include "render.h"
 #include "types/asked_for.h"
 #include "types/file.h"
@@ -16,59 +17,66 @@ namespace indoubt::cli {
 
 namespace {
 
-bool may_follow(const client::ChainedPayment& one, const std::string& type) {
-    return std::find(one.types.begin(), one.types.end(), type) != one.types.end();
-}
+using Chain = std::vector<client::ChainedPayment>;
 
-// The payment that this key continues, with what was left of it when that key was the next: whoever asks again asks for the same.
-std::optional<client::ChainedPayment> continued_under(const std::vector<client::ChainedPayment>& chain, const std::string& key) {
-    for (client::ChainedPayment one : chain) {
-        const std::string& own = one.payment->idempotency_key;
-        const auto number = types::follow_up_number(key, own);
-        if (!number || one.outcome == events::Outcome::abort) continue;
-        for (const auto& later : chain)
-            if (later.outcome != events::Outcome::abort && types::follow_up_number(later.payment->idempotency_key, own) >= number)
-                one.left_minor += types::taken_by(*later.payment, one.payment->amount.currency);
-        return one;
-    }
-    return std::nullopt;
-}
-
-// All that a follow-up of this type may take.
-base::Result<std::int64_t> all_for(client::OperatorClient& client, const std::string& name, const client::ChainedPayment& before) {
+base::Result<types::Type> type_named(client::OperatorClient& client, const std::string& name) {
     const auto listed = client.rules().types().list();
     if (!listed) return listed.error();
     std::string lines;
     for (const auto& one : *listed) lines += one.line + "\n";
     const auto book = types::read_types(lines);
-    const types::Type* type = book ? book->find(name) : nullptr;
-    return std::max<std::int64_t>(type ? types::left_for(*type, {before.payment, before.left_minor}) : before.left_minor, 0);
+    if (!book) return book.error();
+    const types::Type* type = book->find(name);
+    if (!type) return base::invalid_argument("--type: there is no payment type \"" + name + "\"; `indoubtctl type list` shows them");
+    if (type->begins()) return base::invalid_argument("--of: " + name + " continues no payment");
+    return *type;
 }
 
-// The payment of the chain that can be continued so. Several captures can each be refunded: then somebody has to say which.
-base::Result<client::ChainedPayment> continued_by(client::OperatorClient& client, const std::string& type, const std::string& of,
-                                                  const std::string& key) {
-    const auto xid = client.resolve_reference(of);
+// The named payment itself if the type can continue it. Otherwise its captures: the reference of an authorisation also stands for them.
+// Never a refund or a sibling of it, which would move money that the operator did not name.
+Chain targets_of(const Chain& chain, const client::ChainedPayment& named, const types::Type& type) {
+    if (types::continues(type, *named.payment)) return {named};
+    Chain targets;
+    for (const auto& one : chain)
+        if (one.payment->follows == named.payment->idempotency_key && one.outcome != events::Outcome::abort &&
+            types::continues(type, *one.payment) && types::stays_paid(*named.payment, *one.payment))
+            targets.push_back(one);
+    return targets;
+}
+
+// The payment that the follow-up continues. If several captures qualify, the operator has to name one.
+base::Result<client::ChainedPayment> continued_by(const Context& context, client::OperatorClient& client, const events::Payment& payment,
+                                                  const std::string& of) {
+    const auto type = type_named(client, payment.type);
+    if (!type) return type.error();
+    const auto xid = find_payment(context, client, of, For::continuing);
     if (!xid) return xid.error();
     const auto chain = client.rules().types().chain(*xid);
     if (!chain) return chain.error();
-    if (auto named = continued_under(*chain, key)) return std::move(*named);
-    std::vector<client::ChainedPayment> fit;
-    for (const auto& one : *chain) {
-        if (!may_follow(one, type)) continue;
-        if (one.xid == *xid) return one;
-        fit.push_back(one);
+    const auto named = std::find_if(chain->begin(), chain->end(), [&](const auto& one) { return one.xid == *xid; });
+    if (named != chain->end() && named->outcome == events::Outcome::abort)
+        return base::failed_precondition("--of " + of + " names payment " + xid->short_text() + ", which was aborted");
+    Chain targets = named == chain->end() ? Chain() : targets_of(*chain, *named, *type);
+    // A retry goes to the payment that its key belongs to, even if nothing is left of it by now.
+    for (const auto& target : targets) {
+        const std::string& key = target.payment->idempotency_key;
+        const auto is_retried = [&](const auto& one) {
+            return one.outcome != events::Outcome::abort && one.payment->follows == key &&
+                   one.payment->idempotency_key == payment.idempotency_key;
+        };
+        if (types::follow_up_number(payment.idempotency_key, key) || std::any_of(chain->begin(), chain->end(), is_retried)) return target;
     }
-    if (fit.size() == 1) return fit.front();
-    if (fit.empty())
-        return base::failed_precondition("no " + type + " can continue " + of +
+    std::erase_if(targets, [&](const auto& one) { return types::left_for(*type, {one.payment, one.left_minor}) <= 0; });
+    if (targets.size() == 1) return targets.front();
+    if (targets.empty())
+        return base::failed_precondition("no " + type->name + " can continue " + of +
                                          " now: nothing is left of it, or it is of another type; `indoubtctl tx show " + of +
                                          "` has what became of it");
     std::string all;
-    for (const auto& one : fit)
+    for (const auto& one : targets)
         all += (all.empty() ? "" : ", ") + one.xid.short_text() + " (" + base::text({one.left_minor, one.payment->amount.currency}, true) +
                " left)";
-    return base::failed_precondition("--of " + of + " has several payments that a " + type + " can continue: " + all +
+    return base::failed_precondition("--of " + of + " has several payments that a " + type->name + " can continue: " + all +
                                      "; name one of them");
 }
 
@@ -76,39 +84,54 @@ std::string amount_of(const client::ChainedPayment& one) { return money(one.paym
 
 }  // namespace
 
-base::Result<> complete_typed(client::OperatorClient& client, const TypedOptions& options, events::Payment& payment) {
+base::Result<std::optional<client::ChainedPayment>> complete_typed(const Context& context, client::OperatorClient& client,
+                                                                   const TypedOptions& options, events::Payment& payment) {
     payment.type = types::type_name(payment.type);
+    auto currency = base::Currency::parse_any(options.currency.empty() ? "EUR" : options.currency);
+    if (!currency) return base::invalid_argument("--currency: " + currency.error().message);
     std::optional<client::ChainedPayment> before;
     if (!options.of.empty()) {
-        if (!payment.debtor.account.empty() || !payment.creditor.account.empty())
-            return base::invalid_argument("--of: who pays whom stands in the payment that is continued; leave out --from and --to");
-        auto found = continued_by(client, payment.type, options.of, payment.idempotency_key);
+        auto found = continued_by(context, client, payment, options.of);
         if (!found) return found.error();
         before = std::move(found).value();
         payment.follows = before->payment->idempotency_key;
-        if (payment.idempotency_key.empty()) payment.idempotency_key = before->next_key;
+        const base::Currency original = before->payment->amount.currency;
+        if (!options.currency.empty() && *currency != original)
+            return base::invalid_argument("--currency: " + options.of + " was paid in " + original.code() + ", not in " + currency->code());
+        currency = original;
     }
     for (events::Party* party : {&payment.debtor, &payment.creditor}) {
         const auto [number, bank] = base::parts_of(base::account_number(party->account));
         party->account = number;
         party->bic = bank;
     }
-    const auto currency =
-        before ? base::Result<base::Currency>(before->payment->amount.currency) : base::Currency::parse_any(options.currency);
-    if (!currency) return base::invalid_argument("--currency: " + currency.error().message);
-    if (options.amount.empty()) {
-        if (!before) return base::invalid_argument("--amount: say how much, such as 120.00");
-        const auto all = all_for(client, payment.type, *before);
-        if (!all) return all.error();
-        payment.amount = {*all, *currency};
-    } else {
+    if (options.amount.empty() && !before) return base::invalid_argument("--amount: say how much, such as 120.00");
+    if (!options.amount.empty()) {
         const auto amount = base::typed_amount(options.amount, *currency);
         if (!amount) return base::invalid_argument("--amount: " + amount.error().message);
         if (amount->minor <= 0) return base::invalid_argument("--amount: a payment moves more than nothing");
         payment.amount = *amount;
     }
-    if (payment.idempotency_key.empty()) payment.idempotency_key = Context::new_key();
-    return base::Ok{};
+    if (payment.idempotency_key.empty() && !before) payment.idempotency_key = Context::new_key();
+    return before;
+}
+
+base::Result<client::SubmitReply> submit_numbered(client::OperatorClient& client, const client::ChainedPayment& before,
+                                                  events::Payment& payment, const std::optional<events::ProtocolChoice>& protocol,
+                                                  client::Wait wait) {
+    payment.idempotency_key = before.next_key;
+    for (;;) {
+        auto reply = client.submit(payment, protocol, wait);
+        // This process has not used the key before, so a duplicate is another caller's follow-up.
+        if (reply ? !reply->duplicate : reply.error().code != base::ErrorCode::failed_precondition) return reply;
+        const auto chain = client.rules().types().chain(before.xid);
+        if (!chain) return chain.error();
+        const auto now = std::find_if(chain->begin(), chain->end(), [&](const auto& one) { return one.xid == before.xid; });
+        if (now == chain->end() || now->next_key == payment.idempotency_key)
+            return reply ? base::failed_precondition("another follow-up of this payment was made at the same moment; try again")
+                         : reply.error();
+        payment.idempotency_key = now->next_key;
+    }
 }
 
 std::string chain_text(client::OperatorClient& client, const base::Xid& xid) {

@@ -1,17 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // `submit --type`: the service makes the legs. And what `tx show` says of payments that continue each other.
 #pragma once
+#include <optional>
+#include <string>
+
+#include "client/type_calls.h"
 #include "context.h"
 
 namespace indoubt::cli {
 
 struct TypedOptions {
-    std::string of;  // a reference or an xid of the payment that it continues, or of one of its chain
-    std::string amount, currency;
+    std::string of;                // names the payment that it continues, or the authorisation of that payment
+    std::string amount, currency;  // empty: not given
 };
 
-// `payment` has its type, and what else was given. Of a follow-up it gets the key and what it continues.
-base::Result<> complete_typed(client::OperatorClient& client, const TypedOptions& options, events::Payment& payment);
+// `payment` has its type, and what else was given. Returns the payment that it continues, if any. A follow-up keeps an empty key if none
+// was given, and an empty amount for all that is left.
+base::Result<std::optional<client::ChainedPayment>> complete_typed(const Context& context, client::OperatorClient& client,
+                                                                   const TypedOptions& options, events::Payment& payment);
+
+// Submits a follow-up that has no key under the next numbered one. If another caller takes that number first, it takes the next.
+base::Result<client::SubmitReply> submit_numbered(client::OperatorClient& client, const client::ChainedPayment& before,
+                                                  events::Payment& payment, const std::optional<events::ProtocolChoice>& protocol,
+                                                  client::Wait wait);
 
 // "authorised 120.00 EUR, captured 80.00 EUR, refunded 30.00 EUR, left 50.00 EUR"; empty: it continues nothing, and nothing continues it.
 std::string chain_text(client::OperatorClient& client, const base::Xid& xid);

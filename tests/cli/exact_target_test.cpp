@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// An action that moves money or forces an outcome takes only the whole name of a payment, and an exact match wins everywhere.
+#include "cli/bank.h"
+#include "support/test_main.h"
+
+using indoubt::tests::Bank;
+
+class ExactTargetTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void a_follow_up_rejects_a_partial_match() {
+        Bank bank;
+        const QString xid = bank.pay("--amount 40.00 --reference INV-20417").json().value("xid").toString();
+        for (const bool from_the_logs : {false, true}) {
+            if (from_the_logs) bank.restart();
+            QTRY_COMPARE_WITH_TIMEOUT(bank.state("INV-2041"), QString("committed"), 60'000);  // a query still accepts a part
+            for (const QString& part : QStringList{"INV-2041", "Paula", "PAYER", "40.00", xid.left(12), xid.left(1) + ".." + xid.right(1)})
+                VERIFY_EXIT(bank.submit("--type return --of " + part), 2);
+        }
+        QCOMPARE(bank.balance("SHOP"), 4000);
+        QCOMPARE(bank.submit("--type return --amount 1.00 --of inv-20417").json().value("follows_xid").toString(), xid);
+        const auto returned = bank.run("submit --wait applied --type return --of " + xid.left(4) + ".." + xid.right(4));
+        QVERIFY2(returned.out.contains("39.00 EUR") && returned.out.contains("INV-20417"), returned.text());
+        QCOMPARE(bank.balance("SHOP"), 0);
+    }
+
+    void an_exact_match_wins_over_partial_ones() {
+        Bank bank;
+        const QString xid = bank.pay("--amount 1.00 --key ORD-1").json().value("xid").toString();
+        for (const bool from_the_logs : {false, true}) {
+            if (from_the_logs) bank.restart();
+            VERIFY_EXIT(bank.pay(from_the_logs ? "--amount 13.00 --key ORD-13" : "--amount 12.00 --key ORD-12"), 0);
+            for (const QString command : {"tx show", "tx advise", "tx timeline"})
+                QTRY_COMPARE_WITH_TIMEOUT(bank.run(command + " --json ORD-1").json().value("xid").toString(), xid, 60'000);
+        }
+        VERIFY_EXIT(bank.submit("--type return --of ORD-1"), 0);
+        QCOMPARE(bank.balance("SHOP"), 2500);
+    }
+
+    void a_follow_up_takes_the_committed_attempt() {
+        Bank bank;
+        VERIFY_EXIT(bank.pay("--amount 1500.00 --key RENT"), 1);
+        VERIFY_EXIT(bank.submit("--type return --of RENT"), 1);
+        VERIFY_EXIT(bank.submit("--type deposit --to PAYER --amount 500.00"), 0);
+        const QString xid = bank.pay("--amount 1500.00 --key RENT").json().value("xid").toString();
+        QCOMPARE(bank.submit("--type return --of RENT").json().value("follows_xid").toString(), xid);
+        QCOMPARE(bank.balance("PAYER"), 150000);
+    }
+
+    void two_payments_with_one_reference_are_ambiguous_also_if_one_is_only_in_the_logs() {
+        Bank bank;
+        VERIFY_EXIT(bank.pay("--amount 1.00 --reference RENT"), 0);
+        bank.restart();
+        QTRY_COMPARE_WITH_TIMEOUT(bank.state("RENT"), QString("committed"), 60'000);
+        VERIFY_EXIT(bank.pay("--amount 2.00 --reference RENT"), 0);
+        VERIFY_EXIT(bank.submit("--type return --of RENT"), 1);
+        QCOMPARE(bank.balance("SHOP"), 300);
+    }
+
+    void a_forced_outcome_takes_the_open_attempt_and_no_partial_match() {
+        Bank bank;
+        VERIFY_EXIT(bank.pay("--amount 1500.00 --key ORD-77"), 1);
+        VERIFY_EXIT(bank.run("fault add crash before force COMMIT at T"), 0);
+        const QString xid = bank.pay("--amount 10.00 --key ORD-77").json().value("xid").toString();
+        for (const QString command : {"abort", "deliver", "retry", "resolve --commit --branch A --reason test", "compensate --reason test"})
+            VERIFY_EXIT(bank.run("tx " + command + " ORD-7"), 2);
+        const auto forced = bank.run("tx resolve ORD-77 --rollback --branch A --reason test --json");
+        VERIFY_EXIT(forced, 0);
+        QCOMPARE(forced.json().value("xid").toString(), xid);
+    }
+
+    void a_follow_up_never_moves_on_to_a_payment_that_was_not_named() {
+        Bank bank;
+        VERIFY_EXIT(bank.pay("--type card-authorise --amount 100.00 --key CARD"), 0);
+        VERIFY_EXIT(bank.submit("--type deposit --to SHOP --amount 10.00"), 0);  // covers the fees
+        const QString first = bank.submit("--type card-capture-part --of CARD --amount 10.00").json().value("xid").toString();
+        VERIFY_EXIT(bank.submit("--type card-capture-part --of CARD --amount 20.00"), 0);
+        VERIFY_EXIT(bank.submit("--type refund --of " + first), 0);
+        VERIFY_EXIT(bank.submit("--type refund --of " + first), 1);
+        QCOMPARE(bank.balance("PAYER"), 91000);
+    }
+
+    void options_that_do_not_apply_are_rejected() {
+        Bank bank;
+        VERIFY_EXIT(bank.pay("--amount 40.00 --key INV"), 0);
+        for (const QString options :
+             {"--type return --of INV --amount 5.00 --currency USD", "--type return --of INV --currency USD",
+              "--type return --of INV --to-name Eve", "--type deposit --from PAYER --to SHOP --amount 1.00",
+              "--type cash --from PAYER --to SHOP --amount 1.00", "--from PAYER --to SHOP --amount 1.00 --fee-account SHOP",
+              "--first --currency USD", "--type transfer --from PAYER --to SHOP --amount 1.00 --expires 1h"})
+            VERIFY_EXIT(bank.submit(options), 2);
+        VERIFY_EXIT(bank.ctl({"submit", "--type", "return", "--of", "INV", "--amount", ""}), 2);
+        QCOMPARE(bank.balance("PAYER"), 96000);
+        QCOMPARE(bank.balance("SHOP"), 4000);
+    }
+};
+
+INDOUBT_TEST(ExactTargetTest);
+#include "exact_target_test.moc"

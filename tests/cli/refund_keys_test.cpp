@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Each refund that exits with 0 is booked exactly once, and advice takes the other attempts of a payment into account.
+#include <vector>
+
+#include "cli/bank.h"
+#include "support/test_main.h"
+
+using indoubt::tests::Bank;
+
+class RefundKeysTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void concurrent_refunds_are_each_booked_data() {
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<int>("accepted");
+        QTest::addColumn<int>("minor");
+        QTest::newRow("without keys") << "--amount 5.00" << 8 << 500;
+        QTest::newRow("without waiting") << "--amount 5.00 --wait none" << 8 << 500;
+        QTest::newRow("more than is left") << "--amount 30.00" << 3 << 3000;
+        QTest::newRow("own keys, more than is left") << "--amount 30.00 --key mine-#" << 3 << 3000;
+        QTest::newRow("all of it") << "" << 1 << 10000;
+    }
+    void concurrent_refunds_are_each_booked() {
+        QFETCH(QString, options);
+        QFETCH(int, accepted);
+        QFETCH(int, minor);
+        Bank bank;
+        capture(bank, "CARD");
+        std::vector<std::unique_ptr<QProcess>> refunds;
+        for (int i = 0; i < 8; ++i)
+            refunds.push_back(
+                bank.begin(QProcess::splitCommand("submit --type refund --of CARD " + QString(options).replace('#', QString::number(i)))));
+        int succeeded = 0;
+        for (const auto& refund : refunds) succeeded += refund->waitForFinished(120'000) && refund->exitCode() == 0;
+        QCOMPARE(succeeded, accepted);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 90000 + accepted * minor, 30'000);
+    }
+
+    void a_refund_takes_a_key_of_the_callers_own() {
+        Bank bank;
+        capture(bank, "ONE");
+        capture(bank, "TWO");
+        VERIFY_EXIT(bank.submit("--type refund --of ONE --amount 60.00 --key R-1"), 0);
+        bank.restart();
+        QTRY_VERIFY_WITH_TIMEOUT(bank.submit("--type refund --of ONE --amount 60.00 --key R-1").json().value("duplicate").toBool(), 60'000);
+        VERIFY_EXIT(bank.submit("--type refund --of ONE --amount 10.00 --key R-1"), 2);
+        VERIFY_EXIT(bank.submit("--type refund --of TWO --amount 60.00 --key R-1"), 2);
+        VERIFY_EXIT(bank.submit("--type refund --of TWO --amount 60.00 --key ONE"), 2);
+        VERIFY_EXIT(bank.submit("--type refund --of ONE --amount 60.00 --key R-2"), 1);  // R-1, which only the logs know, counts
+        QCOMPARE(bank.balance("PAYER"), 86000);
+    }
+
+    void a_refund_that_was_returned_can_be_made_again() {
+        Bank bank;
+        capture(bank, "CARD");
+        VERIFY_EXIT(bank.submit("--type refund --of CARD --key R-1"), 0);
+        VERIFY_EXIT(bank.submit("--type return --of CARD"), 1);  // it must not return the refund instead
+        VERIFY_EXIT(bank.submit("--type return --of R-1 --code AC04"), 0);
+        QVERIFY(bank.run("tx show CARD").out.contains("left 100.00 EUR"));
+        VERIFY_EXIT(bank.submit("--type refund --of CARD"), 0);
+        VERIFY_EXIT(bank.submit("--type refund --of CARD --amount 0.01"), 1);
+        QCOMPARE(bank.balance("PAYER"), 100000);
+    }
+
+    void an_aborted_attempt_is_not_to_be_repeated_once_another_was_paid() {
+        Bank bank;
+        const auto aborted = [&](const QString& options) { return bank.pay("--amount 1200.00 " + options).json().value("xid").toString(); };
+        const auto advice = [&](const QString& xid) {
+            return bank.run("tx advise --json " + xid).json().value("tell_customer").toString();
+        };
+        const QString by_key = aborted("--key RENT"), by_reference = aborted("--reference INV-9"), alone = aborted("--key OTHER");
+        QTRY_VERIFY(advice(by_key).contains("may pay again"));
+        VERIFY_EXIT(bank.submit("--type deposit --to PAYER --amount 1400.00"), 0);
+        VERIFY_EXIT(bank.pay("--amount 1200.00 --key RENT"), 0);
+        VERIFY_EXIT(bank.pay("--amount 1200.00 --reference INV-9"), 0);
+        for (const bool from_the_logs : {false, true}) {
+            if (from_the_logs) bank.restart();
+            for (const QString& xid : {by_key, by_reference}) {
+                QTRY_VERIFY_WITH_TIMEOUT(advice(xid).contains("Another attempt went through"), 60'000);
+                QVERIFY(!bank.run("report payment " + xid).out.contains("may pay again"));
+            }
+            QVERIFY2(advice(alone).contains("may pay again"), qPrintable(advice(alone)));
+        }
+    }
+
+  private:
+    // 100.00 EUR from PAYER. The shop gets 10.00 more, so that it can refund the fees too.
+    static void capture(const Bank& bank, const QString& key) {
+        VERIFY_EXIT(bank.submit("--type deposit --to SHOP --amount 10.00"), 0);
+        VERIFY_EXIT(bank.pay("--type card-authorise --amount 100.00 --key " + key), 0);
+        VERIFY_EXIT(bank.submit("--type card-capture --of " + key), 0);
+    }
+};
+
+INDOUBT_TEST(RefundKeysTest);
+#include "refund_keys_test.moc"
