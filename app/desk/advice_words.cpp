@@ -214,7 +214,8 @@ QString damageOnRecord(AdviceWords& words, const view::View& view, const view::T
     if (!t.damage_open()) return text + tr("It was forgotten and can no longer be compensated here. Whether it was made good elsewhere is not known here.") + orderedText(t, events::OrderKind::forget);
     for (const auto& branch : t.branches)
         if (view::damage_open(t, branch)) words.actions << AdviceAction{Act::Compensate, tr("Compensate at %1...").arg(qs(branch.node.name())), branch.node};
-    return text + wrongAccounts(view, view::owed(t)) + u' ' + tr("It cannot be undone, only compensated: by booking there what was decided.");
+    return text + wrongAccounts(view, view::owed(t)) + u' ' + tr("It cannot be undone, only compensated: by booking there what was decided.") + u' ' +
+           tr("If an account has already spent that money, first grant it an overdraft or pay money in.");
 }
 
 // Everything that was forced against what is proved: on record already, or as soon as its branch hears the decision.

@@ -2,6 +2,7 @@
 #include "shell/new_payment_dialog.h"
 
 #include <QComboBox>
+#include <QDateTime>
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLineEdit>
@@ -19,6 +20,7 @@
 #include "timeline/legs_preview.h"
 #include "types/words.h"
 #include "view/account_choice.h"
+#include "view/written_due.h"
 #include "widgets/environment_band.h"
 #include "widgets/labels.h"
 #include "widgets/typed_text.h"
@@ -115,6 +117,9 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     m_reference->setObjectName(QStringLiteral("newPayment.reference"));
     m_reference->setMaxLength(35);
     m_reference->setPlaceholderText(tr("such as INV-2043"));
+    m_expires = new QLineEdit(this);
+    m_expires->setObjectName(QStringLiteral("newPayment.expires"));
+    m_expires->setPlaceholderText(tr("never, or 7d, or tomorrow 9:00"));
     m_day = new DayField(this);
     m_day->setObjectName(QStringLiteral("newPayment.day"));
     m_day->setAccessibleName(tr("Pay on"));
@@ -146,6 +151,8 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     form->addRow(tr("F&ee"), m_fee);
     form->addRow(tr("Fee t&o"), m_feeTo);
     form->addRow(tr("&Reference"), m_reference);
+    form->addRow(tr("E&xpires"), m_expires);
+    form->setRowVisible(m_expires, false);
     form->addRow(tr("Pay o&n"), m_day);
     form->addRow(tr("&Protocol"), m_protocol);
     outer->addLayout(form);
@@ -169,7 +176,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     buttons->addWidget(m_pay);
     outer->addLayout(buttons);
     // As they stand there, whatever was made first.
-    const std::initializer_list<QWidget*> order{m_type, m_from, m_to, m_amount, m_fee, m_feeTo, m_reference, m_day, m_protocol, file, cancel, m_pay};
+    const std::initializer_list<QWidget*> order{m_type, m_from, m_to, m_amount, m_fee, m_feeTo, m_reference, m_expires, m_day, m_protocol, file, cancel, m_pay};
     for (auto next = order.begin() + 1; next != order.end(); ++next) setTabOrder(*(next - 1), *next);
 
     fillAccounts(last);
@@ -181,7 +188,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
         connect(box, &QComboBox::editTextChanged, this, &NewPaymentDialog::review);
         connect(box->lineEdit(), &QLineEdit::editingFinished, this, &NewPaymentDialog::review);
     }
-    for (auto* edit : {m_amount, m_fee, m_reference}) connect(edit, &QLineEdit::textChanged, this, &NewPaymentDialog::review);
+    for (auto* edit : {m_amount, m_fee, m_reference, m_expires}) connect(edit, &QLineEdit::textChanged, this, &NewPaymentDialog::review);
     connect(m_day, &QDateEdit::dateChanged, this, &NewPaymentDialog::review);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_pay, &QPushButton::clicked, this, &NewPaymentDialog::submit);
@@ -343,8 +350,13 @@ void NewPaymentDialog::showType() {
     m_form->setRowVisible(m_fee, !chosen);  // the type says what it costs
     m_form->setRowVisible(m_feeTo, !chosen);
     std::size_t legs = transfer_legs;
+    bool reserves = false;
     if (chosen)
-        if (const auto read = timeline::readType(*chosen)) legs = read->legs.size();
+        if (const auto read = timeline::readType(*chosen)) {
+            legs = read->legs.size();
+            reserves = read->reserves();
+        }
+    m_form->setRowVisible(m_expires, reserves);
     findChild<timeline::LegsPreview*>()->keepRoomFor(legs);
     review();
     layout()->activate();
@@ -367,6 +379,12 @@ void NewPaymentDialog::review() {
     if (other && !other->asks_payer) draft.from.currency = draft.to.currency;
     read(m_amount, draft.amountMinor, tr("Amount"));
     if (!other) read(m_fee, draft.feeMinor, tr("Fee"));
+    std::int64_t expiresNs = 0;
+    if (const QString typed = m_expires->text().trimmed(); !m_expires->isHidden() && !typed.isEmpty()) {
+        const auto expiry = view::read_due(typed.toStdString(), QDateTime::currentMSecsSinceEpoch() * 1'000'000, feed::clockOf(m_context.session->zone()));
+        if (expiry.ok() && *expiry > 0) expiresNs = *expiry;
+        else if (problem.isEmpty()) problem = tr("Expires: enter a time in the future, such as 7d or tomorrow 9:00.");
+    }
     base::Result<events::Payment> payment = base::invalid_argument("");
     events::Payment withLegs;
     if (problem.isEmpty()) {
@@ -374,6 +392,7 @@ void NewPaymentDialog::review() {
         else if (m_amount->text().trimmed().isEmpty()) problem = tr("Still needed: the amount.");
         else {
             payment = other ? paymentOf(draft, *other, m_context.feed->newest(), m_key) : paymentOf(draft, m_context.feed->newest(), m_key);
+            if (payment.ok()) payment->expires_at_ns = expiresNs;
             const auto filled = payment.ok() && other ? filledIn(*payment, draft, *other) : payment;
             if (filled.ok()) withLegs = *filled;
             if (!filled.ok()) problem = feed::errorText(filled.error());

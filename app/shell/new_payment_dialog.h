@@ -67,7 +67,7 @@ class NewPaymentDialog : public QDialog {
     QComboBox *m_type, *m_protocol;
     QFormLayout* m_form;
     std::vector<client::PaymentType> m_types;  // those in m_type behind the transfer
-    QLineEdit *m_amount, *m_fee, *m_reference;
+    QLineEdit *m_amount, *m_fee, *m_reference, *m_expires;
     DayField* m_day;
     widgets::TextLabel *m_problem, *m_sum;
     QPushButton* m_pay;

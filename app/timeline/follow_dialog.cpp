@@ -152,6 +152,7 @@ void FollowDialog::carryOut() {
             emit answered();
             if (!answer.ok()) return setBlockedWhy(feed::errorText(answer.error()));
             if (answer->outcome == events::Outcome::abort) return setBlockedWhy(feed::said(answer->text));
+            if (answer->duplicate) m_context.navigator->say(tr("The same payment had just been made. Nothing was paid a second time."));
             m_context.selection->selectPayment(answer->xid);
             accept();
         });

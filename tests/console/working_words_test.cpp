@@ -2,6 +2,7 @@
 // ctest: timeout=240
 // What a clerk and a treasurer read and are offered is true of wallets, chains, frozen accounts and positions. Through the real window.
 #include <QDialog>
+#include <QLineEdit>
 
 #include "client/settlement_calls.h"
 #include "client/type_calls.h"
@@ -100,6 +101,26 @@ class WorkingWordsTest : public QObject {
         QVERIFY(m_console->text("newPayment.problem").startsWith("A withdrawal comes from a wallet"));
         QVERIFY(m_console->choose("newPayment.type", "Authorise"));
         QCOMPARE(m_console->find<QAbstractButton>("newPayment.pay")->text(), QString("Authorise a card"));
+    }
+
+    void only_an_authorisation_takes_an_expiry() {
+        QVERIFY(newPayment());
+        QVERIFY(m_console->choose("newPayment.type", "Authorise"));
+        const auto* expires = m_console->find<QWidget>("newPayment.expires");
+        QVERIFY(expires && expires->isVisible());
+        QVERIFY(m_console->choose("newPayment.type", "Deposit"));
+        QVERIFY(!expires->isVisible());
+        QVERIFY(m_console->choose("newPayment.type", "Authorise"));
+        QVERIFY(m_console->type("newPayment.amount", "5") && m_console->type("newPayment.reference", "CARD-9"));
+        QVERIFY(m_console->type("newPayment.expires", "soon"));
+        QVERIFY(m_console->text("newPayment.problem").startsWith("Expires"));
+        m_console->find<QLineEdit>("newPayment.expires")->setText("2d");
+        QVERIFY(m_console->press("newPayment.pay"));
+        QTRY_VERIFY(m_console->client().resolve_reference("CARD-9").ok());
+        const auto made = m_console->client().show(m_console->client().resolve_reference("CARD-9").value());
+        QVERIFY(made.ok());
+        const std::int64_t hours = ((*made)->payment->expires_at_ns - (*made)->begun_hlc + 1'800'000'000'000) / 3'600'000'000'000;
+        QCOMPARE(hours, std::int64_t{48});
     }
 
     void a_second_refund_begins_at_the_first() {
