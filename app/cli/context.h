@@ -50,6 +50,12 @@ class Context {
         fail(result.error());
         return nullptr;
     }
+    template <class T>
+    const T* take(const base::Result<T>& result) {
+        if (result) return &*result;
+        fail(result.error());
+        return nullptr;
+    }
 
     // With --json the one document; the human form is printed by the command itself.
     void print(const Json& document) const;
