@@ -130,9 +130,11 @@ ExactMatches exact_matches(Host& host, const std::string& text, bool all, const 
 Status list_exact(Host& host, const std::string& text, v1::ResolveReferenceReply& reply, const GivenUp& given_up) {
     host.hub().catch_up();
     const ExactMatches found = exact_matches(host, text, true, given_up);
+    if (found.payments.empty() && found.complete)
+        return to_status(base::not_found("no payment has exactly the XID, key or reference '" + text + "'"));
     if (found.payments.empty())
-        return to_status(found.complete ? base::not_found("no payment has exactly the XID, key or reference '" + text + "'")
-                                        : not_all_asked(host));
+        return to_status(
+            base::unavailable("no known payment has exactly the XID, key or reference '" + text + "', and " + whose_log_is_missing(host)));
     for (const auto& one : found.payments) to_message(one->xid, *reply.add_matches());
     *reply.mutable_xid() = reply.matches(0);
     return Status::OK;

@@ -62,8 +62,11 @@ class ExactTargetTest : public QObject {
         VERIFY_EXIT(bank.pay("--amount 1500.00 --key ORD-77"), 1);
         VERIFY_EXIT(bank.run("fault add crash before force COMMIT at T"), 0);
         const QString xid = bank.pay("--amount 10.00 --key ORD-77").json().value("xid").toString();
-        for (const QString command : {"abort", "deliver", "retry", "resolve --commit --branch A --reason test", "compensate --reason test"})
-            VERIFY_EXIT(bank.run("tx " + command + " ORD-7"), 2);
+        for (const QString command :
+             {"abort", "deliver", "retry", "resolve --commit --branch A --reason test", "compensate --reason test"}) {
+            const auto partial = bank.run("tx " + command + " ORD-7");
+            QVERIFY2(partial.code != 0 && partial.err.contains("has exactly the XID, key or reference"), partial.text());
+        }
         const auto forced = bank.run("tx resolve ORD-77 --rollback --branch A --reason test --json");
         VERIFY_EXIT(forced, 0);
         QCOMPARE(forced.json().value("xid").toString(), xid);
