@@ -19,7 +19,7 @@ import sys
 import xml.etree.ElementTree as ElementTree
 from xml.sax.saxutils import escape
 
-TOKEN = re.compile(r"""//[^\n]*|"((?:[^"\\\n]|\\.)*)"|'(?:[^'\\\n]|\\.)+'|[A-Za-z_]\w*|\d[\w.]*|\+=|->|::|<<|>>|<=|>=|==|!=|&&|\|\||\S""")
+TOKEN = re.compile(r"""//[^\n]*|R"\(.*?\)"|"((?:[^"\\\n]|\\.)*)"|'(?:[^'\\\n]|\\.)+'|[A-Za-z_]\w*|\d[\w.]*|\+=|->|::|<<|>>|<=|>=|==|!=|&&|\|\||\S""")
 BETWEEN_TEXTS = {",", ";", "=", "+=", "<<", "==", "!=", "&&", "||", "?", ":", "return", "<", ">", "case", "-"}
 FOR_DEVELOPERS = {"INDOUBT_CHECK", "static_assert", "Finding"}  # the last: names of invariants
 COMPARED = {"starts_with", "ends_with", "find", "rfind", "contains"}
