@@ -46,10 +46,11 @@ void add_capped(std::int64_t& sum, std::int64_t minor) {
 
 // What an operator can do when the money that a compensation must debit has been spent. Only current accounts can have an overdraft.
 std::string funds_for_compensation(const std::string& name, const Account& account, std::int64_t debit_minor) {
-    if (account.kind != events::AccountKind::current) return "Pay money into the account, then compensate again";
-    const std::int64_t overdraft = debit_minor - (account.posted_minor - account.held_minor);
-    return "Grant an overdraft, then compensate again: indoubtctl account set " + name + " --overdraft " +
-           base::decimal_text(std::max<std::int64_t>(overdraft, 0), account.currency.minor_digits()) + " --reason TEXT";
+    const std::string lacking = base::text({debit_minor - account.available_minor(), account.currency});
+    if (account.kind != events::AccountKind::current) return "account " + wording::tail(name) + " lacks " + lacking + "; pay money in, then compensate again";
+    const std::int64_t overdraft = std::max<std::int64_t>(debit_minor - (account.posted_minor - account.held_minor), 0);
+    return "account " + wording::tail(name) + " lacks " + lacking + "; grant an overdraft, then compensate again: indoubtctl account set " + name +
+           " --overdraft " + base::decimal_text(overdraft, account.currency.minor_digits()) + " --reason TEXT";
 }
 
 }  // namespace
@@ -208,7 +209,7 @@ Verdict Ledger::judge(const std::vector<Want>& wants, bool limited) const {
         const Answer found = answer(account, locks_of(want.name), want.debit_minor, want.checks);
         if (found == Answer::no) {
             Verdict verdict = wording::insufficient_funds(want.name, account.available_minor(), want.debit_minor, account.currency);
-            if (!limited) verdict.text += ". " + funds_for_compensation(want.name, account, want.debit_minor);
+            if (!limited) verdict.text = funds_for_compensation(want.name, account, want.debit_minor);
             return verdict;
         }
         if (limited && account.day_limit_minor != 0 && want.limited_debit_minor != 0 && account.state != AccountState::closing) {

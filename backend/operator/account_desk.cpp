@@ -137,6 +137,7 @@ Result<ledger::Verdict> foresee(const view::View& view, const events::Payment& p
                                          " cannot be told; nothing was taken, try again when it is back");
             return wording::unknown_account(leg.name());
         }
+        if (account->state == events::AccountState::closed) return wording::account_closed(leg.name(), false);
         if (account->currency != leg.amount.currency) return wording::wrong_currency(leg.name(), account->currency, leg.amount.currency);
         if (leg.kind == events::LegKind::debit && account->limit_minor >= 0 && leg.amount.minor > account->limit_minor)
             return wording::over_limit(leg.name(), account->limit_minor, leg.amount.minor, account->currency);

@@ -129,6 +129,8 @@ Result<> fits_its_kind(NodeId node, const events::AccountLine& line) {
 Result<> fits_its_kind(const view::AccountRow& row, const events::AccountSettings& settings) {
     if (is_of_bank(row.kind) && closes(settings))
         return base::failed_precondition(row.account + " is the bank's own account, and is never closed: payments and settlement need it");
+    if (row.state == events::AccountState::closed && (settings.floor_minor || settings.ceiling_minor || settings.day_limit_minor))
+        return base::failed_precondition("account " + view::full_name(row) + " is closed, so its limits cannot be changed");
     if (auto none = names_no_card(settings.aliases.value_or("")); !none) return none;
     return kind_allows(row.kind, row.node, row.account, settings);
 }

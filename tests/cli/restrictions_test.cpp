@@ -26,6 +26,8 @@ class RestrictionsTest : public QObject {
         VERIFY_EXIT(bank.run("parked withdraw GONE --reason test"), 0);
         const auto closed = bank.run("account close SHOP --reason moved --json");
         QCOMPARE(closed.json().value("plan").toObject().value("parked").toArray(), QJsonArray{"KEPT"});
+        VERIFY_EXIT(bank.pay("--amount 1.00 --on " + later), 1);
+        VERIFY_EXIT(bank.run("account set SHOP --floor -5.00 --reason test"), 1);
     }
 
     void a_banks_own_accounts_cannot_be_restricted() {
