@@ -102,7 +102,10 @@ Likeness likeness_of(const Payment& payment) {
     return like;
 }
 
-bool comes_from_file(const Payment& payment) { return !payment.refs.file.empty() || !row_of(payment.idempotency_key).empty(); }
+// The numbered key of a follow-up begins with the key of its original, which may be a row of a file.
+bool comes_from_file(const Payment& payment) {
+    return payment.follows.empty() && (!payment.refs.file.empty() || !row_of(payment.idempotency_key).empty());
+}
 
 std::string_view row_of(std::string_view key) {
     const std::string_view row = key.substr(0, row_size);

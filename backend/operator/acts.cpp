@@ -123,11 +123,11 @@ Status set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAcco
     if (request.actor().empty()) return to_status(base::invalid_argument("actor: an order needs a name that stands for it"));
     const auto note = note_of(request, action_of(settings));
     if (!note) return to_status(note.error());
-    const auto now = [&](const std::string& node) {
+    const auto now = [&](const std::string& account, const std::string& node) {
         host.hub().catch_up();
-        return host.hub().with_view([&](const view::View& view) { return account_named(view, request.account(), node); });
+        return host.hub().with_view([&](const view::View& view) { return account_named(view, account, node); });
     };
-    auto row = now(request.node());
+    auto row = now(request.account(), request.node());
     if (!row) return to_status(row.error());
     if (auto fits = fit_together(events::with_settings(view::line_of(*row), settings)); !fits) return to_status(fits.error());
     if (auto fits = fits_its_kind(*row, settings); !fits) return to_status(fits.error());
@@ -146,7 +146,7 @@ Status set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAcco
         return {grpc::StatusCode::DEADLINE_EXCEEDED, "node " + row->node.name() + " took the order and has not answered; look again before repeating it"};
     const auto answer = first.future.get();
     if (answer.code != base::ErrorCode::ok) return to_status({answer.code, answer.text});
-    row = now(row->node.name());
+    row = now(row->account, row->node.name());  // the request may have named it by an alias that is gone now
     if (!row) return to_status(row.error());
     to_message(*row, *reply.mutable_account());
     cover(host, row->node, *reply.mutable_coverage());

@@ -50,6 +50,16 @@ class RefundKeysTest : public QObject {
         QCOMPARE(bank.balance("PAYER"), 86000);
     }
 
+    void an_imported_payment_can_be_returned() {
+        Bank bank;
+        const QString file =
+            bank.write("one.csv", "end_to_end_id,debtor_account,creditor_account,amount,currency\nE1,PAYER,SHOP,5.00,EUR\n");
+        VERIFY_EXIT(bank.ctl({"import", file}), 0);
+        VERIFY_EXIT(bank.submit("--type return --of E1"), 0);
+        VERIFY_EXIT(bank.ctl({"import", file}), 0);  // it still counts as paid
+        QCOMPARE(bank.balance("PAYER"), 100000);
+    }
+
     void a_refund_that_was_returned_can_be_made_again() {
         Bank bank;
         capture(bank, "CARD");

@@ -52,6 +52,7 @@ class RestrictionsTest : public QObject {
         }
         QVERIFY(!bank.run("audit --json").out.contains("4111111111111111"));
         VERIFY_EXIT(bank.run("account set PAYER --alias card:1111 --alias phone:+4222222222222"), 0);
+        VERIFY_EXIT(bank.run("account set card:1111 --alias card:2222"), 0);
     }
 
     void reserved_money_returns_to_a_full_or_frozen_wallet() {
