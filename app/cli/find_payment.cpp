@@ -41,6 +41,11 @@ base::Result<Candidates> named_exactly(client::OperatorClient& client, const std
     return found;
 }
 
+bool is_scheduled(client::OperatorClient& client, const std::string& name) {
+    const auto scheduled = client.parked(quoted(name), 1);
+    return scheduled && !scheduled->payments.empty();
+}
+
 // Follow-ups inherit the reference of their original, and that reference means the original. `keep_open` keeps a follow-up that is stuck.
 void drop_follow_ups(Candidates& candidates, bool keep_open) {
     std::set<std::string> keys;
@@ -95,6 +100,8 @@ base::Result<base::Xid> find_payment(const Context& context, client::OperatorCli
     }
     if (called.empty()) {
         auto only = client.resolve_reference(reference);
+        if (!only && only.error().code == base::ErrorCode::not_found && is_scheduled(client, reference))
+            return base::not_found("'" + reference + "' is a scheduled payment that has not started; see `indoubtctl scheduled show " + reference + "`");
         if (only || only.error().code != base::ErrorCode::failed_precondition) return only;
         if (by_xid) {
             // A query only needs to know that a short XID fits others, and not how many among millions.

@@ -93,7 +93,7 @@ void print_warnings(const workload::Preview& preview, const ImportWords& words) 
         say("{} may have been paid before: look at the payment named beside each; --allow-duplicates pays them all the same\n",
             count_text(suspected));
     if (preview.strangers > 0)
-        say("{} refused for an account that nobody has: with --open-accounts 1000 such accounts are opened, and they are paid\n",
+        say("{} refused for an account that nobody has: with --open-accounts 0 such accounts are opened, and they are paid\n",
             count_text(preview.strangers));
     if (preview.accounts_to_open > 0)
         say("{} would be opened with {} each\n",

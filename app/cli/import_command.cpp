@@ -184,7 +184,7 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
     if (report.accounts_opened > 0) say("{} opened with {} each\n", report.accounts_opened == 1 ? "1 account" : count_text(report.accounts_opened) + " accounts", words.open_accounts);
     const auto strangers = std::count_if(report.results.begin(), report.results.end(), [](const workload::OrderResult& result) { return result.code == "AC01" && !result.xid.empty(); });
     if (strangers > 0 && words.open_accounts.empty())
-        say("{} rejected for an account that nobody has: with --open-accounts 1000 the file is imported with such accounts opened\n", strangers);
+        say("{} rejected for an account that nobody has: with --open-accounts 0 the file is imported with such accounts opened\n", strangers);
     if (written && report_file.wanted()) say("status report: {}\n", report_file.name());
 }
 

@@ -9,6 +9,7 @@
 #include "find_payment.h"
 #include "render.h"
 #include "types/asked_for.h"
+#include "types/bank_books.h"
 #include "types/file.h"
 #include "types/type.h"
 #include "types/words.h"
@@ -143,7 +144,12 @@ std::string chain_text(client::OperatorClient& client, const base::Xid& xid) {
             text += (text.empty() ? "" : ", ") + types::done_word(*one.payment) + " " + amount_of(one) +
                     (one.payment->reason_code.empty() ? "" : " (" + one.payment->reason_code + ")") +
                     (one.outcome == events::Outcome::none ? " (not decided yet)" : "");
-    return text + ", left " + money(client::left_of(*chain), chain->front().payment->amount.currency);
+    const client::ChainedPayment& first = chain->front();
+    const auto reserves = [](const events::Leg& leg) { return events::gives(leg.kind) && types::is_reserved(leg); };
+    const std::int64_t reserved = std::any_of(first.payment->legs.begin(), first.payment->legs.end(), reserves) ? first.left_minor : 0;
+    const base::Currency currency = first.payment->amount.currency;
+    if (reserved != 0) text += ", still reserved " + money(reserved, currency);
+    return text + ", net paid " + money(client::left_of(*chain) - reserved, currency);
 }
 
 void add_chain(client::OperatorClient& client, const base::Xid& xid, Json& document) {

@@ -24,7 +24,8 @@ base::Result<client::SubmitReply> submit_numbered(client::OperatorClient& client
                                                   events::Payment& payment, const std::optional<events::ProtocolChoice>& protocol,
                                                   client::Wait wait);
 
-// "authorised 120.00 EUR, captured 80.00 EUR, refunded 30.00 EUR, left 50.00 EUR"; empty: it continues nothing, and nothing continues it.
+// "authorised 120.00 EUR, captured 80.00 EUR, refunded 30.00 EUR, net paid 50.00 EUR"; empty: it continues nothing, and nothing continues
+// it.
 std::string chain_text(client::OperatorClient& client, const base::Xid& xid);
 // Adds "continues", "continued_by", "left_minor", "next_key" and "next_types". An older service does not know.
 void add_chain(client::OperatorClient& client, const base::Xid& xid, Json& document);

@@ -81,6 +81,9 @@ class ExactTargetTest : public QObject {
         VERIFY_EXIT(bank.submit("--type refund --of " + first), 0);
         VERIFY_EXIT(bank.submit("--type refund --of " + first), 1);
         QCOMPARE(bank.balance("PAYER"), 91000);
+        QVERIFY(bank.run("tx show CARD").out.contains("still reserved 70.00 EUR, net paid 20.00 EUR"));
+        VERIFY_EXIT(bank.pay("--amount 1.00 --key RENT --on " + QDate::currentDate().addDays(3).toString(Qt::ISODate)), 0);
+        QVERIFY(bank.run("tx show RENT").err.contains("indoubtctl scheduled show"));
     }
 
     void options_that_do_not_apply_are_rejected() {

@@ -66,7 +66,7 @@ class RefundKeysTest : public QObject {
         VERIFY_EXIT(bank.submit("--type refund --of CARD --key R-1"), 0);
         VERIFY_EXIT(bank.submit("--type return --of CARD"), 1);  // it must not return the refund instead
         VERIFY_EXIT(bank.submit("--type return --of R-1 --code AC04"), 0);
-        QVERIFY(bank.run("tx show CARD").out.contains("left 100.00 EUR"));
+        QVERIFY(bank.run("tx show CARD").out.contains("net paid 100.00 EUR"));
         VERIFY_EXIT(bank.submit("--type refund --of CARD"), 0);
         VERIFY_EXIT(bank.submit("--type refund --of CARD --amount 0.01"), 1);
         QCOMPARE(bank.balance("PAYER"), 100000);
