@@ -2200,6 +2200,15 @@
         <source>Suspected duplicates: not paid</source>
         <translation>疑似重复：未支付</translation>
     </message>
+    <message>
+        <source>Try to pay %1</source>
+        <translation>尝试支付 %1</translation>
+    </message>
+    <message>
+        <source>%1, try %2 more</source>
+        <comment>Pay 28 now, try 2 more</comment>
+        <translation>%1，另尝试 %2 笔</translation>
+    </message>
 </context>
 <context>
     <name>PaymentsFile</name>
@@ -3878,6 +3887,10 @@ The history goes back to %1.</source>
         <source>reason code</source>
         <translation>原因代码</translation>
     </message>
+    <message>
+        <source>If an account has already spent that money, first grant it an overdraft or pay money in.</source>
+        <translation>如果账户已花掉这笔钱，请先为其设置透支额度或存入资金。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::desk::AbortDialog</name>
@@ -4099,6 +4112,10 @@ The history goes back to %1.</source>
     <message>
         <source>Roll it back</source>
         <translation>回滚</translation>
+    </message>
+    <message>
+        <source>Not resolved at %1 (%2).</source>
+        <translation>在 %1 上未处理（%2）。</translation>
     </message>
 </context>
 <context>
@@ -8342,6 +8359,10 @@ The history goes back to %1.</source>
         <source>node, account, holder, currency; held; amount&gt;100</source>
         <translation>节点、账号、户名、币种；held；amount&gt;100</translation>
     </message>
+    <message>
+        <source>too large to show</source>
+        <translation>数额过大，无法显示</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::money::NettingPicture</name>
@@ -11104,6 +11125,18 @@ It is kept in the memory of this window alone.</source>
         <source>A top-up goes to a wallet, and this account is none.</source>
         <translation>充值须转入钱包，而此账户不是钱包。</translation>
     </message>
+    <message>
+        <source>never, or 7d, or tomorrow 9:00</source>
+        <translation>永不过期，或 7d，或 明天 9:00</translation>
+    </message>
+    <message>
+        <source>E&amp;xpires</source>
+        <translation>到期时间(&amp;X)</translation>
+    </message>
+    <message>
+        <source>Expires: enter a time in the future, such as 7d or tomorrow 9:00.</source>
+        <translation>到期时间：请输入将来的时间，例如 7d 或 明天 9:00。</translation>
+    </message>
 </context>
 <context>
     <name>indoubt::console::shell::News</name>
@@ -12125,6 +12158,10 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>%1 is too much: only %2 is left of this payment.</source>
         <translation>%1 太多了：这笔支付只剩 %2。</translation>
+    </message>
+    <message>
+        <source>The same payment had just been made. Nothing was paid a second time.</source>
+        <translation>相同的支付刚刚已完成，没有重复支付。</translation>
     </message>
 </context>
 <context>
@@ -13369,6 +13406,10 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>Payments may get stuck again: %1 is still set.</source>
         <translation>支付可能再次滞留：仍设置着 %1。</translation>
+    </message>
+    <message>
+        <source>Not known: a server cannot be checked.</source>
+        <translation>未知：有服务器无法检查。</translation>
     </message>
 </context>
 <context>

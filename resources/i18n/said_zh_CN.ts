@@ -1808,6 +1808,11 @@
         <source>%1 tables are locked</source>
         <translation>已锁定 %1 个表</translation>
     </message>
+    <message>
+        <location filename="../../backend/events/schedule_alert_rule.h"/>
+        <source>Scheduled payments failed</source>
+        <translation>预约支付失败</translation>
+    </message>
 </context>
 <context>
     <name>answers</name>
@@ -2373,6 +2378,7 @@
         <translation>没有连接集群</translation>
     </message>
     <message>
+        <location filename="../../backend/cluster/key_admission.cpp"/>
         <location filename="../../backend/operator/account_desk.cpp"/>
         <location filename="../../backend/operator/answer_stream.h"/>
         <location filename="../../backend/operator/rule_calls.cpp"/>
@@ -2683,7 +2689,7 @@
         <translation>payment：请用幂等键或参考号指明它</translation>
     </message>
     <message>
-        <location filename="../../backend/runtime/core.cpp"/>
+        <location filename="../../backend/runtime/digest.cpp"/>
         <source>idempotency_key: &quot;%L1&quot; was used for another payment, %2; nothing was paid now. Use a new key, or send the payment as it was</source>
         <translation>idempotency_key：“%L1”已用于另一笔支付 %2；这次没有付款。请换一个新的键，或按原样发送该支付</translation>
     </message>
@@ -2728,12 +2734,11 @@
         <translation>这个键属于 %1，它在协调者重启之前开始，尚未决定；请用同一个键再问一次</translation>
     </message>
     <message>
-        <location filename="../../backend/runtime/core_parked.cpp"/>
         <source>%1 no longer leads: whether this was written down is the next leader&apos;s to tell; ask again with the same key</source>
         <translation>%1 不再领导：这是否已记下，要由下一任领导者告知；请用同一个键再问一次</translation>
     </message>
     <message>
-        <location filename="../../backend/runtime/core_parked.cpp"/>
+        <location filename="../../backend/runtime/digest.cpp"/>
         <source>idempotency_key: &quot;%L1&quot; belongs to another payment, which waits until %2; nothing was taken now. Use a new key, or send the payment as it was</source>
         <translation>idempotency_key：“%L1”属于另一笔等到 %2 的支付；这次没有接受。请换一个新的键，或按原样发送该支付</translation>
     </message>
@@ -3364,6 +3369,11 @@
         <source>%1 has %2 minor units, and the open authorisations come to %3</source>
         <translation>%1 有 %2 个最小货币单位，而未结的预授权合计为 %3</translation>
     </message>
+    <message>
+        <location filename="../../backend/checks/parked.cpp"/>
+        <source>%L1 is refused for lack of funds before its day has ended</source>
+        <translation>%L1 在执行日结束前就因余额不足被拒绝</translation>
+    </message>
 </context>
 <context>
     <name>files</name>
@@ -3376,17 +3386,14 @@
         <translation>第 %1 行</translation>
     </message>
     <message>
-        <location filename="../../backend/workload/payment_file.cpp"/>
         <source>%L1 is a directory; give a pain.001 or CSV file</source>
-        <translation>%L1 是一个目录；请选择 pain.001 或 CSV 文件</translation>
+        <translation type="vanished">%L1 是一个目录；请选择 pain.001 或 CSV 文件</translation>
     </message>
     <message>
-        <location filename="../../backend/workload/payment_file.cpp"/>
         <source>cannot open %L1; is the name right, and may you read it?</source>
         <translation>无法打开 %L1；名称是否正确，您是否有权读取？</translation>
     </message>
     <message>
-        <location filename="../../backend/workload/payment_file.cpp"/>
         <source>%L1 is larger than %2 MiB; split it</source>
         <translation>%L1 大于 %2 MiB；请拆分</translation>
     </message>
@@ -3751,9 +3758,8 @@
         <translation>Document 没有说明报文及其版本的命名空间，例如 xmlns=&quot;%L1&quot;</translation>
     </message>
     <message>
-        <location filename="../../backend/workload/pain001.cpp"/>
         <source>&quot;%L1&quot; stands for an account that only its bank can look up; give the IBAN or Othr/Id</source>
-        <translation>“%L1”代表一个只有其银行才能查到的账户；请给出 IBAN 或 Othr/Id</translation>
+        <translation type="vanished">“%L1”代表一个只有其银行才能查到的账户；请给出 IBAN 或 Othr/Id</translation>
     </message>
     <message>
         <location filename="../../backend/workload/xml.cpp"/>
@@ -3821,7 +3827,6 @@
         <translation>集群运行的是旧版本，无法判断其他文件支付过什么，因此没有支付任何款项：请用此版本的 indoubtd 重新启动它，或用它自带的 indoubtctl 导入</translation>
     </message>
     <message>
-        <location filename="../../backend/runtime/core_parked.cpp"/>
         <source>kept until %1, and paid on that day</source>
         <translation>保留至 %1，并在当日支付</translation>
     </message>
@@ -5277,17 +5282,14 @@
     </message>
     <message>
         <location filename="../../backend/operator/parked.cpp"/>
-        <location filename="../../backend/runtime/core_parked.cpp"/>
         <source>its day has come, and it is being paid now; `indoubtctl tx abort` may still stop it</source>
         <translation>约定日已到，正在支付；也许还可以用 `indoubtctl tx abort` 阻止</translation>
     </message>
     <message>
-        <location filename="../../backend/runtime/core_parked.cpp"/>
         <source>this payment waits no more: it is %1, and nothing was paid</source>
         <translation>此支付不再等待：%1，未付任何款项</translation>
     </message>
     <message>
-        <location filename="../../backend/runtime/core_parked.cpp"/>
         <source>no payment waits under the key &quot;%L1&quot;</source>
         <translation>没有以键“%L1”等待的支付</translation>
     </message>
@@ -5307,7 +5309,6 @@
         <translation>节点 %1 未运行，无法确定它是否有账户 %L2；未收下任何支付，请在它恢复后重试</translation>
     </message>
     <message>
-        <location filename="../../backend/runtime/core_parked.cpp"/>
         <source>node %1 does not keep payments that wait now: it does not lead; ask again</source>
         <translation>节点 %1 现在不保留待付支付：它不是领导者；请再问一次</translation>
     </message>
@@ -5324,7 +5325,6 @@
     <message>
         <location filename="../../backend/operator/parked.cpp"/>
         <location filename="../../backend/operator/rights.cpp"/>
-        <location filename="../../backend/runtime/core_parked.cpp"/>
         <source>withdraw parked</source>
         <translation>撤回待付支付</translation>
     </message>
@@ -5333,7 +5333,6 @@
         <translation>备注 今天是 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/runtime/core_parked.cpp"/>
         <source>withdrawn before</source>
         <translation>之前已撤回</translation>
     </message>
@@ -6031,9 +6030,8 @@
         <translation>%1 可被他人读取或写入，因此无法保密；请删除它并重启集群（仅当没有人读过它时才可 chmod 600）</translation>
     </message>
     <message>
-        <location filename="../../backend/security/files.cpp"/>
         <source>%1 is larger than such a file can be</source>
-        <translation>%1 大于这种文件可能的大小</translation>
+        <translation type="vanished">%1 大于这种文件可能的大小</translation>
     </message>
     <message>
         <location filename="../../backend/security/files.cpp"/>
@@ -6095,6 +6093,11 @@
         <source>%1 can be read or written by others; see that nobody has changed it, then chmod 600 it</source>
         <translation>%1 可被他人读取或写入；请确认无人改动过，然后执行 chmod 600</translation>
     </message>
+    <message>
+        <location filename="../../backend/security/files.cpp"/>
+        <source>%L1 is not a regular file</source>
+        <translation>%L1 不是普通文件</translation>
+    </message>
 </context>
 <context>
     <name>base</name>
@@ -6127,6 +6130,21 @@
         <location filename="../../backend/base/written_amount.cpp"/>
         <source>%1; if thousands are meant, write %2</source>
         <translation>%1；若指千位，请写 %2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/base/bounded_read.cpp"/>
+        <source>%L1 is larger than the limit of %2</source>
+        <translation>%L1 超过了 %2 的大小上限</translation>
+    </message>
+    <message>
+        <location filename="../../backend/base/bounded_read.cpp"/>
+        <source>%L1 is a directory, not a file</source>
+        <translation>%L1 是目录，不是文件</translation>
+    </message>
+    <message>
+        <location filename="../../backend/base/bounded_read.cpp"/>
+        <source>%L1 has a line longer than the limit of %2</source>
+        <translation>%L1 中有一行超过了 %2 的长度上限</translation>
     </message>
 </context>
 <context>
@@ -6309,6 +6327,22 @@
         <location filename="../../backend/operator/account_settings.cpp"/>
         <source>%1 is the bank&apos;s own account, and is never closed: payments and settlement need it</source>
         <translation>%1 是银行自己的账户，永不销户：支付和结算都需要它</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/close_account.cpp"/>
+        <location filename="../../backend/ledger/ledger.cpp"/>
+        <source>%1 is frozen and cannot be closed; unfreeze it first</source>
+        <translation>%1 已冻结，不能销户；请先解冻</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/grpc_client.cpp"/>
+        <source>this cluster runs an older version that cannot match exactly; name the payment by its XID</source>
+        <translation>此集群运行的旧版本不支持精确匹配；请用 XID 指定支付</translation>
+    </message>
+    <message>
+        <location filename="../../backend/client/operator_client.h"/>
+        <source>this source cannot look up payments</source>
+        <translation>此数据源不支持查找支付</translation>
     </message>
 </context>
 <context>
@@ -6684,6 +6718,8 @@
     </message>
     <message>
         <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <location filename="../../backend/databases/mariadb_server.cpp"/>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
         <source>another server answers at this address now</source>
         <translation>现在由另一台服务器在此地址应答</translation>
     </message>
@@ -6820,6 +6856,41 @@
         <source>the server is a replica: its primary has the branches</source>
         <translation>该服务器是副本：分支在其主库上</translation>
     </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>its manager has decided to roll it back, and no server is known to have committed it. Check its data at every server that does not answer</source>
+        <translation>其事务管理器已决定回滚，且未发现有服务器提交了它。请在每台无响应的服务器上核对其数据</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>%1. It may hold a branch of this transaction</source>
+        <translation>%1。该服务器上可能有此事务的分支</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>%1 has a branch that was only just found, so its manager may still be running. Try again in a few seconds</source>
+        <translation>%1 上有一个刚发现的分支，其事务管理器可能仍在运行。请几秒后重试</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/database_nodes.cpp"/>
+        <source>no branch was resolved: %1</source>
+        <translation>未处理任何分支：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/key_admission.cpp"/>
+        <source>idempotency_key: &quot;%L1&quot; may belong to an earlier payment, and node %2 does not answer; nothing was paid now. Retry with the same key when the node is back</source>
+        <translation>idempotency_key：“%L1”可能属于更早的一笔支付，而节点 %2 无响应；本次未付款。请在该节点恢复后用同一个键重试</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/key_admission.cpp"/>
+        <source>idempotency_key: &quot;%L1&quot; belongs to a payment whose outcome is not known yet; nothing was paid now. Retry with the same key</source>
+        <translation>idempotency_key：“%L1”属于一笔结果尚未确定的支付；本次未付款。请用同一个键重试</translation>
+    </message>
+    <message>
+        <location filename="../../backend/cluster/key_admission.cpp"/>
+        <source>too many payments wait for the check of their key; try again in a second</source>
+        <translation>等待幂等键检查的支付过多；请一秒后重试</translation>
+    </message>
 </context>
 <context>
     <name>commit</name>
@@ -6920,6 +6991,16 @@
         <location filename="../../backend/ledger/wording.cpp"/>
         <source>account %1 may pay at most %2 a day; %3 is paid or on hold, %4 is asked</source>
         <translation>账户 %1 每日最多付款 %2；已付或已冻结 %3，而要求 %4</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ledger/ledger.cpp"/>
+        <source>account %1 lacks %2; pay money in, then compensate again</source>
+        <translation>账户 %1 还差 %2；请先存入资金，再重新补偿</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ledger/ledger.cpp"/>
+        <source>account %1 lacks %2; grant an overdraft, then compensate again: indoubtctl account set %L3 --overdraft %4 --reason TEXT</source>
+        <translation>账户 %1 还差 %2；请先设置透支额度，再重新补偿：indoubtctl account set %L3 --overdraft %4 --reason TEXT</translation>
     </message>
 </context>
 <context>
@@ -7151,7 +7232,6 @@
         <translation>person.name：人员需要不超过 %1 字节的姓名</translation>
     </message>
     <message>
-        <location filename="../../backend/operator/people.cpp"/>
         <source>%1 is known here already; `indoubtctl person set` changes what they may do, and `person token` makes them a new token</source>
         <translation>%1 在此已存在；`indoubtctl person set` 更改其权限，`person token` 为其生成新令牌</translation>
     </message>
@@ -7161,7 +7241,6 @@
         <translation>最多保留 %1 人；请先移除某人</translation>
     </message>
     <message>
-        <location filename="../../backend/operator/people.cpp"/>
         <source>nobody here is called %1; `indoubtctl person list` names everybody</source>
         <translation>此处没有名为 %1 的人；`indoubtctl person list` 列出所有人</translation>
     </message>
@@ -7362,7 +7441,6 @@
         <translation>设置告警发往何处</translation>
     </message>
     <message>
-        <location filename="../../backend/operator/rule_desk.cpp"/>
         <source>no rule is called &quot;%L1&quot;; `indoubtctl rule list` has them</source>
         <translation>没有名为“%L1”的规则；`indoubtctl rule list` 列出全部</translation>
     </message>
@@ -7832,17 +7910,17 @@
         <translation>payment.idempotency_key：接续这笔支付的下一笔，其键为“%L1”</translation>
     </message>
     <message>
-        <location filename="../../backend/operator/type_desk.cpp"/>
+        <location filename="../../backend/operator/chain.cpp"/>
         <source>%1 cannot continue a payment of the type %2</source>
         <translation>%1 不能接续类型为 %2 的支付</translation>
     </message>
     <message>
-        <location filename="../../backend/operator/type_desk.cpp"/>
+        <location filename="../../backend/operator/chain.cpp"/>
         <source>the payment that it continues was not paid</source>
         <translation>它接续的支付未曾支付</translation>
     </message>
     <message>
-        <location filename="../../backend/operator/type_desk.cpp"/>
+        <location filename="../../backend/operator/chain.cpp"/>
         <source>the payment that it continues is not decided yet</source>
         <translation>它接续的支付尚未决定</translation>
     </message>
@@ -7961,6 +8039,187 @@
         <location filename="../../backend/operator/type_desk.cpp"/>
         <source>execution_date: a payment that continues another one is made at once; leave out the date</source>
         <translation>execution_date：后续支付会立即执行；请去掉日期</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>state: %1 is the bank&apos;s own account and cannot be frozen</source>
+        <translation>state：%1 是银行内部账户，不能冻结</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>floor_minor: %1 is the bank&apos;s own account and cannot have an overdraft or a minimum balance</source>
+        <translation>floor_minor：%1 是银行内部账户，不能设置透支额度或最低余额</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>ceiling_minor: %1 is the bank&apos;s own account and cannot have a maximum balance</source>
+        <translation>ceiling_minor：%1 是银行内部账户，不能设置余额上限</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>day_limit_minor: %1 is the bank&apos;s own account and cannot have a daily limit</source>
+        <translation>day_limit_minor：%1 是银行内部账户，不能设置日限额</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>aliases: a full card number must not be stored; use a token or the last four digits, such as card:4471</source>
+        <translation>aliases：不得保存完整卡号；请使用令牌或卡号后四位，例如 card:4471</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>limit_minor: %1 is the bank&apos;s own account and cannot have a payment limit</source>
+        <translation>limit_minor：%1 是银行内部账户，不能设置单笔限额</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/account_settings.cpp"/>
+        <source>account %1 is closed, so its limits cannot be changed</source>
+        <translation>账户 %1 已销户，不能修改其限额</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/aliases.cpp"/>
+        <source>%L1 is an alias of account %L2, so no account can be opened under it</source>
+        <translation>%L1 是账户 %L2 的别名，不能用它开户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/aliases.cpp"/>
+        <source>aliases: %L1 is a name that is reserved for a bank&apos;s own account</source>
+        <translation>aliases：%L1 是为银行内部账户保留的名称</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/aliases.cpp"/>
+        <source>aliases: %L1 is the number of an account at %2</source>
+        <translation>aliases：%L1 是 %2 上某个账户的账号</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/aliases.cpp"/>
+        <source>%L1 is both an account at %2 and an alias of account %L3; remove the alias, or close the other account: indoubtctl account close %L4 --to %L5 --reason TEXT</source>
+        <translation>%L1 既是 %2 上的账户，又是账户 %L3 的别名；请删除该别名，或注销另一个账户：indoubtctl account close %L4 --to %L5 --reason TEXT</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/chain.cpp"/>
+        <source>a branch of payment %1 was rolled back by force, so it was not paid in full; compensate it first</source>
+        <translation>支付 %1 的一个分支被强制回滚，因此并未全额支付；请先补偿</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/chain.cpp"/>
+        <source>the authorisation has expired and can only be released</source>
+        <translation>该预授权已过期，只能解除</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/convert.cpp"/>
+        <source>payment.amount: must be more than zero; a follow-up without an amount takes all that is left</source>
+        <translation>payment.amount：必须大于零；不带金额的后续支付表示全部剩余金额</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/convert.cpp"/>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>payment.expires_at_ns: only an authorisation that can be released may have an expiry</source>
+        <translation>payment.expires_at_ns：只有可解除的预授权才能设置到期时间</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/convert.cpp"/>
+        <source>payment.legs: only the service may mark a leg as exempt</source>
+        <translation>payment.legs：只有服务端可以将分录标记为豁免</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/people.cpp"/>
+        <source>%L1 is known here already; `indoubtctl user set` changes what they may do, and `user rotate-token` makes them a new token</source>
+        <translation>用户 %L1 已存在；`indoubtctl user set` 可修改其权限，`user rotate-token` 可为其生成新令牌</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/people.cpp"/>
+        <source>nobody here is called %L1; `indoubtctl user list` names everybody</source>
+        <translation>没有名为 %L1 的用户；`indoubtctl user list` 可列出所有用户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/resolve.cpp"/>
+        <source>no payment has exactly the XID, key or reference &apos;%L1&apos;</source>
+        <translation>没有任何支付的 XID、幂等键或参考号与“%L1”完全一致</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/resolve.cpp"/>
+        <source>no known payment has exactly the XID, key or reference &apos;%L1&apos;, and %2</source>
+        <translation>已知的支付中没有 XID、幂等键或参考号与“%L1”完全一致的，而且%2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/rule_desk.cpp"/>
+        <source>the alerts are still being read from the logs; try again in a moment</source>
+        <translation>仍在从日志读取告警；请稍后重试</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/rule_desk.cpp"/>
+        <source>the alert &quot;%L1&quot; is not firing</source>
+        <translation>告警“%L1”未触发</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/rule_desk.cpp"/>
+        <source>acknowledge alert &quot;%L1&quot;</source>
+        <translation>确认告警“%L1”</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/rule_desk.cpp"/>
+        <source>it was acknowledged</source>
+        <translation>已被确认</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/rule_desk.cpp"/>
+        <source>name: &quot;%L1&quot; is a built-in alert; choose another</source>
+        <translation>name：“%L1”是内置告警；请换一个名称</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/rule_desk.cpp"/>
+        <source>no rule is called &quot;%L1&quot;; `indoubtctl alert-rule list` has them</source>
+        <translation>没有名为“%L1”的规则；`indoubtctl alert-rule list` 可列出所有规则</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/schedule_alert.cpp"/>
+        <source>%L1, scheduled for %2, was not paid (%3)</source>
+        <translation>%L1（预约于 %2）未能支付（%3）</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/schedule_alert.cpp"/>
+        <source>%1 payments were not paid, most recently %L2, scheduled for %3 (%4)</source>
+        <translation>%1 笔支付未能完成，最近一笔是 %L2，预约于 %3（%4）</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>payment.debtor.account: the type %1 has no payer; leave it out</source>
+        <translation>payment.debtor.account：类型 %1 没有付款方；请不要填写</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>payment.creditor.account: the type %1 has no payee; leave it out</source>
+        <translation>payment.creditor.account：类型 %1 没有收款方；请不要填写</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>payment.expires_at_ns: an authorisation cannot have both an execution date and an expiry</source>
+        <translation>payment.expires_at_ns：预授权不能同时设置执行日期和到期时间</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>payment.expires_at_ns: the expiry is in the past</source>
+        <translation>payment.expires_at_ns：到期时间已过</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>the authorisation expired</source>
+        <translation>预授权已过期</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>an earlier follow-up of this payment still waits for the coordinator; try again</source>
+        <translation>此支付的上一笔后续支付仍在等待协调者；请重试</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>the service is behind with its events; try again</source>
+        <translation>服务端的事件处理有延迟；请重试</translation>
+    </message>
+    <message>
+        <location filename="../../backend/operator/type_desk.cpp"/>
+        <source>payment.follows: a follow-up uses the accounts of the payment that it continues, not %L1</source>
+        <translation>payment.follows：后续支付使用原支付的账户，而不是 %L1</translation>
     </message>
 </context>
 <context>
@@ -8482,9 +8741,8 @@
         <translation>%1“%L2”不符合 BIC 的格式（8 或 11 个字符）</translation>
     </message>
     <message>
-        <location filename="../../backend/workload/mapping.cpp"/>
         <source>cannot open the mapping file %1</source>
-        <translation>无法打开映射文件 %1</translation>
+        <translation type="vanished">无法打开映射文件 %1</translation>
     </message>
     <message>
         <location filename="../../backend/workload/message_names.h"/>
@@ -8606,6 +8864,76 @@
         <source>%1 of its payments are decided and not booked everywhere: until some are, it sends one a second at most</source>
         <translation>其中 %1 笔支付已决定但尚未在各处入账：在部分入账之前，每秒最多发送一笔</translation>
     </message>
+    <message>
+        <location filename="../../backend/workload/account_places.cpp"/>
+        <source>it is a full card number, which is never stored; give the account number or an alias such as card:4471</source>
+        <translation>这是完整卡号，不会被保存；请提供账号或别名，例如 card:4471</translation>
+    </message>
+    <message>
+        <location filename="../../backend/workload/account_places.cpp"/>
+        <source>no account has this alias</source>
+        <translation>没有账户使用此别名</translation>
+    </message>
+    <message>
+        <location filename="../../backend/workload/account_places.cpp"/>
+        <source>it stands for %L1, which is not at the bank %2</source>
+        <translation>它代表 %L1，而该账户不在银行 %2</translation>
+    </message>
+    <message>
+        <location filename="../../backend/workload/csv.cpp"/>
+        <source>the column &quot;%L1&quot; says &quot;%L2&quot;, and an import only makes credit transfers; if this is one, write &quot;transfer&quot; there</source>
+        <translation>“%L1”列的值是“%L2”，而导入只支持转账；如果这确实是转账，请在该列填写“transfer”</translation>
+    </message>
+    <message>
+        <location filename="../../backend/workload/csv_header.cpp"/>
+        <source>%1 marks a list of direct debits, which collect money; an import only makes credit transfers</source>
+        <translation>%1 表明这是直接借记（代收）清单；导入只支持转账</translation>
+    </message>
+    <message>
+        <location filename="../../backend/workload/csv_header.cpp"/>
+        <source>the column %1 names who pays and no column names who is paid, as in a list of direct debits; if %2 is to be paid, name it creditor_account</source>
+        <translation>%1 列指定了付款方，却没有列指定收款方，像是直接借记清单；如果 %2 是收款方，请将该列命名为 creditor_account</translation>
+    </message>
+    <message>
+        <location filename="../../backend/workload/csv_header.cpp"/>
+        <source>the title %L1</source>
+        <translation>标题 %L1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/workload/forecast.cpp"/>
+        <source>it depends on other payments, and may be rejected: %1</source>
+        <translation>结果取决于其他支付，可能被拒绝：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/workload/forecast.cpp"/>
+        <source>the banks&apos; clearing accounts could not be read</source>
+        <translation>无法读取各银行的清算账户</translation>
+    </message>
+    <message>
+        <location filename="../../backend/workload/forecast.cpp"/>
+        <source>node %1 is not up, so the result cannot be predicted</source>
+        <translation>节点 %1 未运行，无法预测结果</translation>
+    </message>
+    <message>
+        <location filename="../../backend/workload/import_plan.cpp"/>
+        <source>the execution time %1 may still be ahead, and payments are scheduled only by day; import the file again after that time, or remove the time to pay now</source>
+        <translation>执行时间 %1 可能尚未到，而支付只能按日预约；请在该时间之后重新导入，或删除时间以立即支付</translation>
+    </message>
+    <message>
+        <location filename="../../backend/workload/importer.cpp"/>
+        <source>paid when its day begins, not at %1</source>
+        <translation>在执行日开始时支付，而不是在 %1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/workload/pain001.cpp"/>
+        <source>is %1, a list of direct debits, which collect money; only credit transfers can be imported</source>
+        <translation>是 %1，即直接借记（代收）清单；只能导入转账</translation>
+    </message>
+    <message>
+        <location filename="../../backend/workload/pain001.cpp"/>
+        <source>asks for a cheque; only credit transfers can be paid</source>
+        <translation>要求开具支票；只支持转账</translation>
+    </message>
 </context>
 <context>
     <name>view</name>
@@ -8718,7 +9046,6 @@
         <translation>已决定 COMMIT 或 ABORT，但有存疑分支尚未得知</translation>
     </message>
     <message>
-        <location filename="../../backend/view/filter_values.cpp"/>
         <source>a rule counts payments by a filter of its own: write that one, as Watch and &quot;rule list&quot; show it</source>
         <translation>规则按自己的筛选条件统计支付：请写该条件，见监控和 rule list</translation>
     </message>
@@ -9020,6 +9347,11 @@
         <location filename="../../backend/view/row_filter.cpp"/>
         <source>the kind of an account is current, wallet, loan, own, outside, settlement or mirror</source>
         <translation>账户的 kind 只能是 current、wallet、loan、own、outside、settlement 或 mirror</translation>
+    </message>
+    <message>
+        <location filename="../../backend/view/filter_values.cpp"/>
+        <source>a rule counts payments by a filter of its own: write that one, as Watch and &quot;alert-rule list&quot; show it</source>
+        <translation>规则按自己的筛选条件统计支付：请填写该条件，即监控页和“alert-rule list”中显示的那个</translation>
     </message>
 </context>
 <context>
@@ -9520,6 +9852,26 @@
         <location filename="../../backend/advice/customer.cpp"/>
         <source>An amount of %1 was sent back.</source>
         <translation>已退回 %1。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>Another attempt is still in progress: please do not pay again until we confirm.</source>
+        <translation>另一次支付尝试仍在处理中：在我们确认之前请不要再次付款。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>It is still scheduled and will be tried again: please do not pay again.</source>
+        <translation>该支付仍在预约中，将会重试：请不要再次付款。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>Another attempt went through, for %1: please do not pay again.</source>
+        <translation>另一次支付尝试已成功，金额为 %1：请不要再次付款。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>The authorisation has expired, and the amount is no longer reserved.</source>
+        <translation>预授权已过期，该金额不再冻结。</translation>
     </message>
 </context>
 <context>
@@ -10342,13 +10694,14 @@
         <translation>可能缺少较早的支付：并非所有日志都能查完。</translation>
     </message>
     <message>
+        <location filename="../../backend/batch/summary.cpp"/>
         <location filename="../../backend/report/paid.cpp"/>
         <source>The newest payments are still being indexed, and some may be missing.</source>
         <translation>最新的支付仍在建立索引，可能有缺。</translation>
     </message>
     <message>
         <source>So much happened that causes which lasted for a short time may be missing.</source>
-        <translation>发生的事件过多，持续时间较短的故障原因可能有缺。</translation>
+        <translation type="vanished">发生的事件过多，持续时间较短的故障原因可能有缺。</translation>
     </message>
     <message>
         <location filename="../../backend/report/words.cpp"/>
@@ -10673,6 +11026,26 @@
         <source>%1 payments waited for more than one of these, and count for each.</source>
         <translation>%1 笔支付等待了其中不止一项，在每一项中都计入。</translation>
     </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>%1 cannot be checked, so more transactions may be stuck there.</source>
+        <translation>无法检查 %1，那里可能还有滞留的事务。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>Only the newest %1 transactions are counted.</source>
+        <translation>仅统计了最新的 %1 个事务。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/incident.cpp"/>
+        <source>These counts and sums are lower bounds.</source>
+        <translation>这些笔数和合计是下限。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/words.cpp"/>
+        <source>Only the newest %1 operator actions are counted.</source>
+        <translation>仅统计了最新的 %1 条操作指令。</translation>
+    </message>
 </context>
 <context>
     <name>rules</name>
@@ -10835,12 +11208,10 @@
 <context>
     <name>ways</name>
     <message>
-        <location filename="../../backend/ways/bell.cpp"/>
         <source>webhook: no address is set; `indoubtctl rule ways --webhook` sets one</source>
         <translation>webhook：未设置地址；用 `indoubtctl rule ways --webhook` 设置</translation>
     </message>
     <message>
-        <location filename="../../backend/ways/bell.cpp"/>
         <source>mail: no address is set; `indoubtctl rule ways --mail` sets some</source>
         <translation>mail：未设置地址；用 `indoubtctl rule ways --mail` 设置</translation>
     </message>
@@ -10920,9 +11291,23 @@
         <translation>webhook：服务器回答 %1，不是成功</translation>
     </message>
     <message>
-        <location filename="../../backend/ways/bell.cpp"/>
         <source>this cluster is a restored copy, and its alerts stay in the windows; `indoubtctl rule ways --on` lets them out</source>
         <translation>该集群是恢复出的副本，其告警只留在窗口中；`indoubtctl rule ways --on` 让它们发出</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ways/bell.cpp"/>
+        <source>webhook: no address is set; `indoubtctl channel set --webhook` sets one</source>
+        <translation>webhook：未设置地址；可用 `indoubtctl channel set --webhook` 设置</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ways/bell.cpp"/>
+        <source>mail: no address is set; `indoubtctl channel set --mail` sets some</source>
+        <translation>mail：未设置地址；可用 `indoubtctl channel set --mail` 设置</translation>
+    </message>
+    <message>
+        <location filename="../../backend/ways/bell.cpp"/>
+        <source>this cluster is a restored copy, and its alerts stay in the windows; `indoubtctl channel set --enable` lets them out</source>
+        <translation>此集群是恢复出的副本，其告警只在窗口中显示；`indoubtctl channel set --enable` 可启用对外通知</translation>
     </message>
 </context>
 <context>
@@ -10991,7 +11376,6 @@
         <translation>%1 不是可以读取的目录</translation>
     </message>
     <message>
-        <location filename="../../backend/databases/decisions.cpp"/>
         <source>there is neither an ObjectStore of Narayana nor a tmlog*.log of Atomikos in %1</source>
         <translation>%1 中既没有 Narayana 的 ObjectStore，也没有 Atomikos 的 tmlog*.log</translation>
     </message>
@@ -11016,9 +11400,8 @@
         <translation>在它的文件 tmlog*.log 中，以 %1 开头的那一行</translation>
     </message>
     <message>
-        <location filename="../../backend/databases/judge.cpp"/>
         <source>without that line it never decided to commit: ROLLBACK, once the transaction is older than the manager&apos;s time limit (five minutes unless it was changed)</source>
-        <translation>没有该行，说明它从未决定提交：待事务超过管理器的时限（若未改动则为五分钟）后，ROLLBACK</translation>
+        <translation type="vanished">没有该行，说明它从未决定提交：待事务超过管理器的时限（若未改动则为五分钟）后，ROLLBACK</translation>
     </message>
     <message>
         <location filename="../../backend/databases/judge.cpp"/>
@@ -11351,9 +11734,8 @@
         <translation>事务 %1 即将结束</translation>
     </message>
     <message>
-        <location filename="../../backend/databases/judge.cpp"/>
         <source>without that file it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>
-        <translation>没有该文件，说明它尚未决定提交：待它停止或放弃后 ROLLBACK</translation>
+        <translation type="vanished">没有该文件，说明它尚未决定提交：待它停止或放弃后 ROLLBACK</translation>
     </message>
     <message>
         <location filename="../../backend/databases/judge.cpp"/>
@@ -11409,6 +11791,56 @@
         <location filename="../../backend/databases/judge.cpp"/>
         <source>its manager&apos;s log holds no decision. That is certain once this manager is stopped, and if this log is its own: %L1</source>
         <translation>它的管理器的日志中没有决定。只有当该管理器已停止、且此日志确属于它时，这才是确定的：%L1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/decisions.cpp"/>
+        <source>there is neither a Narayana object store nor an Atomikos log in %L1</source>
+        <translation>%L1 中既没有 Narayana 对象存储，也没有 Atomikos 日志</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>a missing file means ROLLBACK only if the store is this manager&apos;s own and the manager is stopped</source>
+        <translation>只有当该存储确属此事务管理器且管理器已停止时，缺少文件才意味着 ROLLBACK</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>a missing line proves nothing by itself, because Atomikos removes terminated transactions and records older than 24 hours</source>
+        <translation>缺少记录行本身不能说明问题，因为 Atomikos 会删除已结束的事务和超过 24 小时的记录</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>a missing record proves nothing, because Npgsql reports success to MSDTC even if its commit failed</source>
+        <translation>缺少记录不能说明问题，因为 Npgsql 即使提交失败也会向 MSDTC 报告成功</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>its manager&apos;s records contradict each other: %1</source>
+        <translation>其事务管理器的记录相互矛盾：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>its manager decided to roll back: %1</source>
+        <translation>其事务管理器已决定回滚：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>the log has no record of it, but its manager may have purged one: %1</source>
+        <translation>日志中没有它的记录，但其事务管理器可能已清理了该记录：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/judge.cpp"/>
+        <source>the log has no record of it, but may belong to another manager: %1</source>
+        <translation>日志中没有它的记录，但该日志可能属于另一个事务管理器：%1</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>the server did not identify itself</source>
+        <translation>服务器未提供身份标识</translation>
+    </message>
+    <message>
+        <location filename="../../backend/databases/postgres_server.cpp"/>
+        <source>the connection for database %L1 leads to another server or database than the one that lists the branch. Attach the server directly, not through a connection pool</source>
+        <translation>数据库 %L1 的连接指向的服务器或数据库与列出该分支的不一致。请直接连接服务器，不要经过连接池</translation>
     </message>
 </context>
 <context>
