@@ -89,7 +89,7 @@ void set(Context& context, const ChangeOptions& options, bool aliases_given) {
     const bool bounds = !options.floor.empty() || !options.ceiling.empty() || !options.day_limit.empty();
     if (!bounds && order->settings == events::AccountSettings{})
         return context.fail(
-            base::invalid_argument("say what to set, for example --alone on, --floor -500.00 for a credit line, or --bank HAFBDEH0XXX"));
+            base::invalid_argument("say what to set, for example --overdraft 500.00, --serial-debits on, or --bank HAFBDEH0XXX"));
     if (bounds && options.reason.empty())
         return context.fail(base::invalid_argument("--reason: say why; whoever asks about this account later is told"));
     auto* client = context.client();
@@ -151,6 +151,23 @@ std::string available_text(const view::AccountRow& row) {
     return events::has_floor(row.kind) ? money(row.available_minor(), row.currency) : "any amount";
 }
 
+void add_account_limits(CLI::App& command, std::string& minimum, std::string& maximum, std::string& daily_limit) {
+    const auto set_overdraft = [&minimum](const std::string& amount) {
+        if (amount.starts_with('-')) throw CLI::ValidationError("--overdraft", "the amount must not be negative");
+        minimum = "-" + amount;
+    };
+    auto* overdraft =
+        command
+            .add_option_function<std::string>("--overdraft", set_overdraft, "how far the balance may fall below zero; 0 means not at all")
+            ->type_name("DECIMAL");
+    command.add_option("--min-balance", minimum, "the minimum balance; -500.00 is the same as --overdraft 500.00")
+        ->type_name("DECIMAL")
+        ->excludes(overdraft);
+    command.add_option("--max-balance", maximum, "the maximum balance; 0 means no limit")->type_name("DECIMAL");
+    command.add_option("--daily-limit", daily_limit, "the maximum total of debits per day, counted from now; 0 means no limit")
+        ->type_name("DECIMAL");
+}
+
 void add_account_changes(CLI::App& account, Context& context) {
     auto options = std::make_shared<ChangeOptions>();
     auto* change = account.add_subcommand("set", "changes settings of an account; who and why stay in its node's log");
@@ -160,17 +177,14 @@ void add_account_changes(CLI::App& account, Context& context) {
     for (auto* command : {change, freeze, unfreeze, shut})
         command->add_option("account", options->account, "its number, or another name that it has")->required();
 
-    change->add_option("--floor", options->floor, "the least that may be left; -500.00 is a credit line")->type_name("DECIMAL");
-    change->add_option("--ceiling", options->ceiling, "the most that may lie there; 0: any amount")->type_name("DECIMAL");
-    change->add_option("--day-limit", options->day_limit, "the most that may go out on one day, counted from now on; 0: any amount")
-        ->type_name("DECIMAL");
+    add_account_limits(*change, options->floor, options->ceiling, options->day_limit);
     auto* aliases =
         change
             ->add_option("--alias", options->aliases, "another name, such as phone:+4940123 or card:4471; all that it has, and '' for none")
             ->type_name("TEXT");
     change
-        ->add_option("--alone", options->alone,
-                     "on: one debit at a time, each waits until the one before is decided; off: a debit waits only where money is short")
+        ->add_option("--serial-debits", options->alone,
+                     "on: each debit waits until the previous one is decided; off: a debit waits only if its result depends on a hold")
         ->type_name("on|off")
         ->check(CLI::IsMember({"on", "off"}));
     change

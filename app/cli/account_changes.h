@@ -7,6 +7,9 @@ namespace indoubt::cli {
 
 void add_account_changes(CLI::App& account, Context& context);
 
+// Adds --overdraft, --min-balance, --max-balance and --daily-limit. An overdraft is stored in `minimum` as a negative amount.
+void add_account_limits(CLI::App& command, std::string& minimum, std::string& maximum, std::string& daily_limit);
+
 // "-500.00" is a credit line where a floor is asked for.
 base::Result<std::int64_t> typed_bound(const std::string& written, base::Currency currency);
 

@@ -86,7 +86,7 @@ void restore_backup(Context& context, const std::string& directory, const std::s
     say("Start it with: indoubtd --data {}\n", data);
     std::error_code code;
     if (std::filesystem::exists(std::filesystem::path(data) / rules::book_file, code))
-        say("Its alerts stay in its windows, for the original may run on: `indoubtctl rule ways --on` lets them out.\n");
+        say("Its alerts stay in its windows, for the original may run on: `indoubtctl channel set --enable` lets them out.\n");
     for (const auto node : manifest->damaged())
         say("{0} then stays down until you decide that it goes on without what is missing: indoubtctl node restart {0} --accept-loss "
             "--reason TEXT. It books again what the other nodes' logs prove.\n",

@@ -33,7 +33,7 @@ bool tell_asked(Context& context, const base::Xid& xid, const base::Error& error
 
 std::string how_to_approve(const base::Xid& xid) {
     return "To approve it: indoubtctl tx approve " + xid.short_text() +
-           ". `indoubtctl person add NAME --may approve` gives somebody the right.";
+           ". `indoubtctl user add NAME --permissions approve` gives somebody the right.";
 }
 
 std::int64_t asked_at(client::OperatorClient& client, const base::Xid& xid) {

@@ -180,7 +180,7 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
     if (not_begun > 0) say("{} not begun, for the import was stopped: import the file again, nothing is paid twice\n", not_begun);
     if (report.suspected > 0)
         say("{} of the rejected may have been paid before. Look at the payments named beside them; what is to be paid all the same is paid with --allow-duplicates\n", report.suspected);
-    if (report.parked > 0) say("{} kept until the day that the file names, and paid then: indoubtctl parked list\n", report.parked);
+    if (report.parked > 0) say("{} kept until the day that the file names, and paid then: indoubtctl scheduled list\n", report.parked);
     if (report.accounts_opened > 0) say("{} opened with {} each\n", report.accounts_opened == 1 ? "1 account" : count_text(report.accounts_opened) + " accounts", words.open_accounts);
     const auto strangers = std::count_if(report.results.begin(), report.results.end(), [](const workload::OrderResult& result) { return result.code == "AC01" && !result.xid.empty(); });
     if (strangers > 0 && words.open_accounts.empty())
@@ -317,7 +317,7 @@ void add_import(CLI::App& app, Context& context) {
     command->add_option("--in-flight", options->in_flight, "payments under way at a time")
         ->capture_default_str()
         ->check(CLI::Range(1, 4096));
-    command->add_option("--patience", options->patience_s, "seconds without any answer until the rest counts as unknown")
+    command->add_option("--timeout", options->patience_s, "seconds to wait for any reply before the remaining results are reported as unknown")
         ->capture_default_str()
         ->check(CLI::Range(1, 3600));
     command->footer(

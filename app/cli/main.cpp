@@ -9,14 +9,17 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <string>
 #include <string_view>
 #include <system_error>
+#include <vector>
 
 #include "base/utf8.h"
 #include "context.h"
 #include "examples.h"
 #include "manual_commands.h"
 #include "output.h"
+#include "standard_names.h"
 #include "usage.h"
 
 namespace {
@@ -59,7 +62,6 @@ int main(int argc, char** argv) {
         "Exit codes: 0 done, 1 the state of the cluster or a check says no, 2 bad input or nobody there.\n"
         "Each command has its own --help, for example: indoubtctl tx resolve --help");
     context.actor = user_name();
-    context.words.assign(argv, argv + argc);
 
     add_payment_commands(app, context);
     add_type_commands(app, context);
@@ -94,8 +96,9 @@ int main(int argc, char** argv) {
         return finish_output(context.exit_code);
     }
     app.failure_message([](const CLI::App* program, const CLI::Error& error) { return text_for(stderr, Lines{"indoubtctl: " + explain(*program, error) + "\n"}); });
+    context.words = with_standard_names(app, std::vector<std::string>(argv, argv + argc));
     try {
-        app.parse(argc, argv);
+        app.parse(std::vector<std::string>(context.words.rbegin(), context.words.rend() - 1));  // CLI11 takes them in reverse
     } catch (const CLI::ParseError& error) {
         const int code = app.exit(error);  // prints help, version or what is wrong
         if (code == 0) return finish_output(exit_ok);

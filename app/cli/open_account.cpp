@@ -117,9 +117,7 @@ void add_open_account(CLI::App& account, Context& context) {
     command->add_option("--kind", options->kind, "whose it is, and what for")
         ->capture_default_str()
         ->check(CLI::IsMember(account_kind_words()));
-    command->add_option("--floor", options->floor, "the least that may be left; -500.00 is a credit line")->type_name("DECIMAL");
-    command->add_option("--ceiling", options->ceiling, "the most that may lie there")->type_name("DECIMAL");
-    command->add_option("--day-limit", options->day_limit, "the most that may go out on one day")->type_name("DECIMAL");
+    add_account_limits(*command, options->floor, options->ceiling, options->day_limit);
     command->add_option("--alias", options->aliases, "another name, such as phone:+4940123 or card:4471")->type_name("TEXT");
     command->callback([&context, options] { open_account(context, *options); });
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// parked list|show|withdraw: payments that wait for their day.
+// The scheduled commands: payments with a future execution date.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -73,10 +73,10 @@ base::Result<client::ParkedPayment> find_parked(client::OperatorClient& client, 
         if (!best || (waits && best->state != "waiting") || (!waits && best->state != "waiting" && parked.over_ns > best->over_ns))
             best = &parked;
     }
-    if (!best) return base::not_found("no payment that waits for its day fits \"" + name + "\"; see `indoubtctl parked list`");
+    if (!best) return base::not_found("no payment that waits for its day fits \"" + name + "\"; see `indoubtctl scheduled list`");
     if (waiting > 1)
         return base::failed_precondition("\"" + name + "\" fits " + std::to_string(waiting) +
-                                         " payments that wait; name one by its key, as `indoubtctl parked list --json` has it");
+                                         " payments that wait; name one by its key, as `indoubtctl scheduled list --json` has it");
     return *best;
 }
 
@@ -113,27 +113,27 @@ void withdraw(Context& context, const ParkedOptions& options) {
 }  // namespace
 
 void add_parked_commands(CLI::App& app, Context& context) {
-    auto* parked = app.add_subcommand("parked", "payments with a date ahead: they wait, and are paid on their day");
+    auto* parked = app.add_subcommand("scheduled", "list and cancel payments with a future execution date");
     parked->require_subcommand(1);
     auto options = std::make_shared<ParkedOptions>();
 
-    auto* all = parked->add_subcommand("list", "those that wait, by day, and how the waiting of others ended in the last 30 days");
+    auto* all = parked->add_subcommand("list", "list scheduled payments by date, including those that ended in the last 30 days");
     all->add_option("--filter", options->filter,
-                    "as of any list, such as 'due<1d'; state: takes waiting, started, refused, withdrawn, expired")
+                    "a filter such as 'due<1d'; state: accepts waiting, started, refused, withdrawn and expired")
         ->type_name("EXPR");
-    all->add_option("--limit", options->limit, "at most so many rows")
+    all->add_option("--limit", options->limit, "the maximum number of rows")
         ->capture_default_str()
         ->check(CLI::Range(std::size_t{1}, parked_most));
     all->callback([&context, options] { list(context, *options); });
 
-    auto* one = parked->add_subcommand("show", "one of them");
-    one->add_option("payment", options->payment, "a reference, or its idempotency key")->required();
+    auto* one = parked->add_subcommand("show", "show one scheduled payment");
+    one->add_option("payment", options->payment, "the payment's reference or idempotency key")->required();
     one->callback([&context, options] { show(context, *options); });
 
-    auto* end = parked->add_subcommand("withdraw", "it is not paid; who and why stay in the log");
-    end->add_option("payment", options->payment, "a reference, or its idempotency key")->required();
-    end->add_option("--reason", options->reason, "why, in words")->type_name("TEXT")->required();
-    end->add_option("--ticket", options->ticket, "of the incident system")->type_name("TEXT");
+    auto* end = parked->add_subcommand("cancel", "cancel a scheduled payment that has not started");
+    end->add_option("payment", options->payment, "the payment's reference or idempotency key")->required();
+    end->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT")->required();
+    end->add_option("--ticket", options->ticket, "a ticket number to record in the audit log")->type_name("TEXT");
     end->callback([&context, options] { withdraw(context, *options); });
 }
 

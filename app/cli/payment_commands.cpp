@@ -79,7 +79,7 @@ base::Result<> fill_first_payment(client::OperatorClient& client, SubmitOptions&
         for (const auto& row : found->accounts)
             if (row.holder == holder && row.currency == base::Currency::of("EUR")) return row;
         if (auto up = all_are_up(client, "of " + holder); !up) return up.error();
-        return base::failed_precondition("--first pays from the sandbox's own accounts, and this cluster has none of " + holder);
+        return base::failed_precondition("--demo pays from the sandbox's own accounts, and this cluster has none of " + holder);
     };
     auto mara = account_of("Mara Lindholm");
     if (!mara) return mara.error();
@@ -107,12 +107,12 @@ base::Result<> fill_first_payment(client::OperatorClient& client, SubmitOptions&
 // A day ahead: the cluster keeps the payment until then, if it can.
 base::Result<> set_day(client::OperatorClient& client, const std::string& on, events::Payment& payment) {
     const auto date = workload::parse_date(on);
-    if (!date || *date != on) return base::invalid_argument("--on: " + workload::not_a_date(on));
+    if (!date || *date != on) return base::invalid_argument("--execution-date: " + workload::not_a_date(on));
     const std::string today = workload::date_of_ns(now_ns());
-    if (*date < today) return base::invalid_argument("--on: " + on + " is past; leave it out to pay today");
+    if (*date < today) return base::invalid_argument("--execution-date: " + on + " is past; leave it out to pay today");
     const auto info = client.info();
     if (!info) return info.error();
-    if (*date > today && !info->keeps_dated) return base::failed_precondition("--on: this cluster runs an older version, which would pay at once; start it with this one");
+    if (*date > today && !info->keeps_dated) return base::failed_precondition("--execution-date: this cluster runs an older version, which would pay at once; start it with this one");
     payment.execution_date = *date;
     payment.due_at_ns = workload::end_of_day_ns(*date);
     return base::Ok{};
@@ -144,7 +144,7 @@ base::Result<> complete(const Context& context, client::OperatorClient& client, 
     events::Payment& payment = options.payment;
     if (payment.debtor.account.empty() || payment.creditor.account.empty() || options.amount.empty())
         return base::invalid_argument(
-            "say who pays whom how much: --from ACCOUNT --to ACCOUNT --amount 120.00 (or --first for the first payment of the tour)");
+            "say who pays whom how much: --from ACCOUNT --to ACCOUNT --amount 120.00 (or --demo for the demo payment)");
     const std::string from = base::account_number(payment.debtor.account), to = base::account_number(payment.creditor.account);
     for (const auto& [party, name] : {std::pair(&payment.debtor, &from), std::pair(&payment.creditor, &to)}) {
         const auto [number, bank] = base::parts_of(*name);
@@ -226,7 +226,7 @@ void submit(Context& context, SubmitOptions options) {
                               {"follows_xid", options.continued ? Json(options.continued->xid.text()) : Json()}});
     if (parked) {
         say("{}  {}  until {}\n{}\n", money(options.payment.amount.minor, options.payment.amount.currency), state_colour(outcome), reply->parked_until, reply->text);
-        say("Until then: indoubtctl parked withdraw {} --reason TEXT\n", options.payment.idempotency_key);
+        say("Until then: indoubtctl scheduled cancel {} --reason TEXT\n", options.payment.idempotency_key);
         return;
     }
     events::Amount amount = options.payment.amount;
@@ -271,7 +271,7 @@ void add_submit(CLI::App& app, Context& context) {
     command->add_option("--instruction-id", payment.refs.instruction_id, "reference between payer and bank");
     command->add_option("--uetr", payment.refs.uetr, "unique end-to-end transaction reference");
     command->add_option("--key", payment.idempotency_key, "idempotency key: the same key never pays twice (default: a new one)");
-    command->add_option("--on", options->on, "the day on which it is paid, such as 2027-01-03 (default: now)")->type_name("DATE");
+    command->add_option("--execution-date", options->on, "schedule the payment for this date, such as 2027-01-03 (default: pay now)")->type_name("DATE");
     command->add_option("--protocol", options->protocol, "how it commits (default: the cluster's)")->type_name("NAME");
     command->add_flag("--cooperative", options->cooperative, "branches in doubt may ask each other");
     command->add_option("--wait", options->wait, "until when: none, decided, applied")->capture_default_str();
@@ -283,9 +283,9 @@ void add_submit(CLI::App& app, Context& context) {
     for (const char* given : {"--amount", "--currency", "--of", "--expires"})  // an unset shell variable must not mean the default
         command->get_option(given)->check([](const std::string& value) { return value.empty() ? std::string("the value is empty") : std::string(); });
     for (const char* given : {"--fee", "--fee-account", "--from-node", "--to-node", "--fee-node"}) type->excludes(command->get_option(given));
-    of->excludes(command->get_option("--from"))->excludes(command->get_option("--to"))->excludes(command->get_option("--on"));
-    auto* first = command->add_flag("--first", options->first,
-                                    "the first payment of the tour: Mara Lindholm pays Velo Atelier 120.00 EUR, 0.60 of it a fee");
+    of->excludes(command->get_option("--from"))->excludes(command->get_option("--to"))->excludes(command->get_option("--execution-date"));
+    auto* first = command->add_flag("--demo", options->first,
+                                    "submit the demo payment: Mara Lindholm pays Velo Atelier 120.00 EUR, including a fee of 0.60");
     for (const char* given : {"--from", "--to", "--amount", "--fee", "--fee-account", "--from-node", "--to-node", "--fee-node", "--from-name", "--to-name", "--type"})
         first->excludes(command->get_option(given));
     command->callback([&context, options] { submit(context, *options); });

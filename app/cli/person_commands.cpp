@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// indoubtctl person: who has a token of their own at this cluster, and what they may do.
+// The user commands: users, their tokens and permissions, and the four-eyes approval threshold.
 #include <algorithm>
 #include <filesystem>
 
@@ -48,7 +48,7 @@ void list_people(Context& context) {
     Table table({{"PERSON"}, {"MAY"}});
     for (const auto& person : people->people) table.row({person.name, rights_of(person)});
     if (table.empty())
-        say("Nobody has a token of their own yet: indoubtctl person add NAME --may act,approve --token-file FILE\n");
+        say("Nobody has a token of their own yet: indoubtctl user add NAME --permissions act,approve --token-file FILE\n");
     else
         table.print();
     for (const auto& amount : people->second_above)
@@ -69,7 +69,8 @@ base::Result<view::Person> person_of(const PersonOptions& options) {
         else if (right == "administer")
             person.administer = true;
         else if (right != "look")
-            return base::invalid_argument("--may takes act, approve and administer, with commas between them; not \"" + right + "\"");
+            return base::invalid_argument("--permissions takes act, approve and administer, with commas between them; not \"" + right +
+                                          "\"");
     }
     return person;
 }
@@ -98,7 +99,7 @@ void change_person(Context& context, const PersonOptions& options, PeopleChange 
     if (makes_token)
         if (auto written = security::write_token_file(options.token_file, *token); !written)
             return context.fail(
-                {written.error().code, written.error().message + ". The token is lost; `indoubtctl person token` makes another one"});
+                {written.error().code, written.error().message + ". The token is lost; `indoubtctl user rotate-token` makes another one"});
     if (context.json)
         return context.print({{"person", person_json(*person)}, {"token_file", makes_token ? Json(options.token_file) : Json()}});
     switch (what) {
@@ -152,36 +153,35 @@ void second_person(Context& context, const PersonOptions& options) {
 }  // namespace
 
 void add_person_commands(CLI::App& app, Context& context) {
-    auto* person =
-        app.add_subcommand("person", "people with a token of their own: who may act, approve and administer; everybody may look");
+    auto* person = app.add_subcommand("user", "manage users, their permissions and four-eyes approval");
     person->require_subcommand(1);
     auto options = std::make_shared<PersonOptions>();
     const auto command = [&](const char* name, const char* help, PeopleChange what) {
         auto* one = person->add_subcommand(name, help);
-        one->add_option("name", options->name, "as orders and lists name them")->required()->type_name("NAME");
+        one->add_option("name", options->name, "the user's name, as shown in the audit log")->required()->type_name("NAME");
         if (what == PeopleChange::add || what == PeopleChange::set)
-            one->add_option("--may", options->may, "act, approve, administer; with commas between them; look: none of them")
+            one->add_option("--permissions", options->may, "comma-separated list of act, approve and administer; look means read-only")
                 ->delimiter(',')
-                ->type_name("RIGHTS")
+                ->type_name("LIST")
                 ->required(what == PeopleChange::set);  // left out, it would take every right away
         if (what == PeopleChange::add || what == PeopleChange::token)
-            one->add_option("--token-file", options->token_file, "a new file for their token, which is told once")
+            one->add_option("--token-file", options->token_file, "a new file to write the token to; the token cannot be retrieved later")
                 ->required()
                 ->type_name("FILE");
-        one->add_option("--reason", options->reason, "why; it is recorded")->type_name("TEXT");
+        one->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
         one->callback([&context, options, what] { change_person(context, *options, what); });
     };
-    person->add_subcommand("list", "everybody, and above which amounts a forced outcome needs a second person")->callback([&context] {
-        list_people(context);
-    });
-    command("add", "a new person, with a token of their own", PeopleChange::add);
-    command("set", "change what somebody may do", PeopleChange::set);
-    command("remove", "their token is worth nothing any more", PeopleChange::remove);
-    command("token", "make somebody a new token; the one before is worth nothing any more", PeopleChange::token);
-    auto* above = person->add_subcommand("second", "above which amount a forced outcome needs a second person; at first, none does");
-    above->add_option("amount", options->above, "such as 1000EUR")->required()->type_name("AMOUNT");
-    above->add_flag("--off", options->off, "none does in this currency");
-    above->add_option("--reason", options->reason, "why; it is recorded")->type_name("TEXT");
+    person->add_subcommand("list", "list the users and the approval thresholds")->callback([&context] { list_people(context); });
+    command("add", "add a user and create their token", PeopleChange::add);
+    command("set", "replace a user's permissions", PeopleChange::set);
+    command("remove", "remove a user and revoke their token", PeopleChange::remove);
+    command("rotate-token", "create a new token for a user and revoke the old one", PeopleChange::token);
+    auto* above = person->add_subcommand("approval-threshold", "require four-eyes approval for forced outcomes above an amount");
+    above->add_option("amount", options->above, "an amount and its currency, such as 1000EUR; with --off, only the currency")
+        ->required()
+        ->type_name("AMOUNT");
+    above->add_flag("--off", options->off, "remove the threshold for this currency");
+    above->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
     above->callback([&context, options] { second_person(context, *options); });
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// rule list|add|remove|try|suggest|ways|test: alerts that reach people.
+// The alert-rule and channel commands: alert rules and their notification channels.
 #include <unistd.h>
 
 #include <algorithm>
@@ -25,7 +25,7 @@ struct RuleOptions {
 };
 
 constexpr const char* ways_off =
-    "this cluster is a restored copy: its alerts stay in the windows until `indoubtctl rule ways --on` lets them out";
+    "this cluster is a restored copy: its alerts stay in the windows until `indoubtctl channel set --enable` lets them out";
 
 std::string span_text(std::int64_t seconds) {
     if (seconds % 3600 == 0) return std::to_string(seconds / 3600) + "h";
@@ -53,7 +53,7 @@ base::Result<rules::Rule> rule_given(const RuleOptions& options) {
     rule.within_s = std::max<std::int64_t>(*within / 1'000'000'000, 1);
     for (const auto& name : options.ring) {
         const auto way = rules::way_of(name);
-        if (!way) return base::invalid_argument("--ring: " + way.error().message);
+        if (!way) return base::invalid_argument("--notify: " + way.error().message);
         rule.ring.push_back(*way);
     }
     return rules::valid(std::move(rule));
@@ -79,7 +79,8 @@ void list_rules(Context& context) {
     }
     if (list->rules.empty())
         return say(
-            "There is no rule yet. `indoubtctl rule suggest` has some that make sense at once, and `indoubtctl rule add --help` shows how "
+            "There is no rule yet. `indoubtctl alert-rule suggest` has some that make sense at once, and `indoubtctl alert-rule add "
+            "--help` shows how "
             "to make one.\n");
     Table table({{"RULE", Align::left, 40},
                  {"RINGS"},
@@ -100,9 +101,9 @@ void warn_of_ways(Context& context, client::OperatorClient& client, const rules:
     if (!list) return;
     for (const rules::Way way : rule.ring) {
         if (way == rules::Way::mail && list->ways.mail.empty())
-            context.message("nobody gets a mail yet; `indoubtctl rule ways --mail` sets who does");
+            context.message("nobody gets a mail yet; `indoubtctl channel set --mail` sets who does");
         if (way == rules::Way::webhook && list->ways.webhook.empty())
-            context.message("no webhook is set yet; `indoubtctl rule ways --webhook` sets one");
+            context.message("no webhook is set yet; `indoubtctl channel set --webhook` sets one");
     }
 }
 
@@ -115,8 +116,8 @@ void add_rule(Context& context, const RuleOptions& options) {
     if (!context.take(kept)) return;
     warn_of_ways(context, *client, *kept);
     if (context.json) return context.print(rule_json(*kept));
-    say("Rule \"{}\" rings when {} within {}. `indoubtctl rule try` tells what it would have said of the past.\n", kept->name, kept->when,
-        span_text(kept->within_s));
+    say("Rule \"{}\" rings when {} within {}. `indoubtctl alert-rule try` tells what it would have said of the past.\n", kept->name,
+        kept->when, span_text(kept->within_s));
 }
 
 void remove_rule(Context& context, const RuleOptions& options) {
@@ -145,7 +146,7 @@ base::Result<rules::Rule> rule_to_try(client::OperatorClient& client, const Rule
     for (const auto& state : list->rules)
         if (state.rule.name == options.rule.name) return state.rule;
     return base::not_found("no rule is called \"" + options.rule.name +
-                           "\"; `indoubtctl rule list` has them, and --when tries one that is not kept");
+                           "\"; `indoubtctl alert-rule list` has them, and --when tries one that is not kept");
 }
 
 // Whoever sits there sees how far it is.
@@ -193,10 +194,10 @@ void try_rule(Context& context, const RuleOptions& options) {
 
 // As a shell reads it.
 std::string command_for(const rules::Rule& rule) {
-    return "indoubtctl rule add '" + rule.name + "' --when '" + rule.when + "' --within " + span_text(rule.within_s);
+    return "indoubtctl alert-rule add '" + rule.name + "' --when '" + rule.when + "' --within " + span_text(rule.within_s);
 }
 
-// Each on the past first, as `rule try` does. None is kept by that.
+// Each on the past first, as `alert-rule try` does. None is kept by that.
 void suggest_rules(Context& context) {
     auto* client = context.client();
     if (!client) return;
@@ -224,7 +225,7 @@ void suggest_rules(Context& context) {
     }
     context.message(missing);
     if (context.json) return context.print({{"suggested", all}});
-    if (table.empty()) return say("All that would be suggested is kept already: `indoubtctl rule list` has it.\n");
+    if (table.empty()) return say("All that would be suggested is kept already: `indoubtctl alert-rule list` has it.\n");
     table.print();
     say("\nNone of them is on. To keep one:\n");
     for (const std::string& command : commands) say("  {}\n", command);
@@ -296,70 +297,82 @@ void test_way(Context& context, const RuleOptions& options) {
 }
 
 void describe_rule(CLI::App& command, RuleOptions& options) {
-    command.add_option("--filter", options.rule.filter, "which payments it counts (default: all)")->type_name("EXPR");
-    command.add_option("--within", options.within, "over payments that ended in the last so many minutes or seconds")
+    command.add_option("--filter", options.rule.filter, "the payments that the rule applies to (default: all)")->type_name("EXPR");
+    command.add_option("--within", options.within, "the sliding window over finished payments, from 10s to 24h")
         ->type_name("SPAN")
         ->capture_default_str();
+}
+
+void add_channel_commands(CLI::App& app, Context& context, const std::shared_ptr<RuleOptions>& options) {
+    auto* channel = app.add_subcommand("channel", "configure and test the notification channels for alerts");
+    channel->require_subcommand(1);
+    channel->add_subcommand("list", "show the webhook URL and the mail recipients")->callback([&context] {
+        set_ways(context, {}, false, false);
+    });
+
+    auto* change = channel->add_subcommand("set", "set the webhook URL or the mail recipients, and show the result");
+    auto* webhook = change
+                        ->add_option("--webhook", options->ways.webhook,
+                                     "an http or https URL that receives a JSON POST; '' removes it; - reads it from standard input, "
+                                     "which hides it from other users of this machine")
+                        ->type_name("URL");
+    auto* mail = change
+                     ->add_option("--mail", options->ways.mail,
+                                  "comma-separated recipients of mail sent through the local sendmail; '' removes them; - reads them "
+                                  "from standard input")
+                     ->type_name("ADDRESSES")
+                     ->delimiter(',')
+                     ->allow_extra_args(false);
+    change->add_flag("--enable", options->on, "enable notifications, which are disabled in a cluster restored from a backup");
+    change->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
+    change->callback([&context, options, webhook, mail] { set_ways(context, *options, webhook->count() > 0, mail->count() > 0); });
+
+    auto* test = channel->add_subcommand("test", "send a test notification and report the result");
+    test->add_option("channel", options->way, "window (the console), desktop, webhook or mail")
+        ->required()
+        ->check(CLI::IsMember({"window", "desktop", "webhook", "mail"}));
+    test->callback([&context, options] { test_way(context, *options); });
 }
 
 }  // namespace
 
 void add_rule_commands(CLI::App& app, Context& context) {
-    auto* rule = app.add_subcommand("rule", "rules that raise alerts, and on which ways those reach people");
+    auto* rule = app.add_subcommand("alert-rule", "manage the rules that fire alerts");
     rule->require_subcommand(1);
     auto options = std::make_shared<RuleOptions>();
-    const std::string limits = "the limit: 'refused>20%', 'took>2s', 'age>10m', 'amount>100000 EUR' or 'count>1000'";
+    const std::string limits = "the condition: 'refused>20%', 'took>2s', 'age>10m', 'amount>100000 EUR' or 'count>1000'";
 
-    rule->add_subcommand("list", "all rules, and what each says now")->callback([&context] { list_rules(context); });
+    rule->add_subcommand("list", "list the alert rules and show which are firing")->callback([&context] { list_rules(context); });
 
-    auto* add = rule->add_subcommand("add", "adds a rule, or changes the one of that name");
-    add->add_option("name", options->rule.name, "what people call it")->required();
-    add->add_option("--when", options->rule.when, limits)->type_name("LIMIT")->required();
+    auto* add = rule->add_subcommand("add", "add an alert rule, or replace the rule with the same name");
+    add->add_option("name", options->rule.name, "the name of the rule")->required();
+    add->add_option("--when", options->rule.when, limits)->type_name("CONDITION")->required();
     describe_rule(*add, *options);
-    add->add_option("--ring", options->ring, "beside the window: desktop, webhook, mail; several with commas")
-        ->type_name("WAYS")
+    add->add_option("--notify", options->ring, "comma-separated channels to notify in addition to the console: desktop, webhook, mail")
+        ->type_name("CHANNELS")
         ->delimiter(',')
         ->allow_extra_args(false);
-    add->add_option("--reason", options->reason, "why, for the audit")->type_name("TEXT");
-    add->footer("A share or a latency is judged from 20 payments on. An alert is over once all has been well for a minute.");
+    add->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
+    add->footer("Rate and latency conditions need at least 20 payments. An alert resolves when its condition has been false for a minute.");
     add->callback([&context, options] { add_rule(context, *options); });
 
-    auto* remove = rule->add_subcommand("remove", "takes a rule away; if it rings, that is over");
-    remove->add_option("name", options->rule.name, "which")->required();
-    remove->add_option("--reason", options->reason, "why, for the audit")->type_name("TEXT");
+    auto* remove = rule->add_subcommand("remove", "remove an alert rule and resolve its alert");
+    remove->add_option("name", options->rule.name, "the name of the rule")->required();
+    remove->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
     remove->callback([&context, options] { remove_rule(context, *options); });
 
-    auto* attempt = rule->add_subcommand("try", "what a rule would have said of the past; nobody is rung");
-    attempt->add_option("name", options->rule.name, "one that is kept; or say one with --when");
-    attempt->add_option("--when", options->rule.when, limits)->type_name("LIMIT");
+    auto* attempt = rule->add_subcommand("try", "evaluate a rule against past payments without sending notifications");
+    attempt->add_option("name", options->rule.name, "an existing rule; omit it to try the condition given by --when");
+    attempt->add_option("--when", options->rule.when, limits)->type_name("CONDITION");
     describe_rule(*attempt, *options);
-    attempt->add_option("--since", options->since, "from then on (default: the last seven days)")->type_name("TIME");
+    attempt->add_option("--since", options->since, "the start of the time range (default: seven days ago)")->type_name("TIME");
     attempt->callback([&context, options] { try_rule(context, *options); });
 
-    rule->add_subcommand("suggest",
-                         "rules that make sense at once: how often each would have rung last week, and the command that keeps it")
-        ->callback([&context] { suggest_rules(context); });
+    rule->add_subcommand("suggest", "suggest common rules and show how often each would have fired in the last week")->callback([&context] {
+        suggest_rules(context);
+    });
 
-    auto* ways = rule->add_subcommand("ways", "where alerts go; without options it shows that");
-    auto* webhook = ways->add_option("--webhook", options->ways.webhook,
-                                     "an http or https address that gets a POST with JSON; '' for none, - for a line of standard input, "
-                                     "which no other user of this machine can read")
-                        ->type_name("URL");
-    auto* mail = ways->add_option("--mail", options->ways.mail,
-                                  "who gets a mail through this system's sendmail; several with commas, '' for nobody, - for a line of "
-                                  "standard input")
-                     ->type_name("ADDRESSES")
-                     ->delimiter(',')
-                     ->allow_extra_args(false);
-    ways->add_flag("--on", options->on, "let the alerts of a restored copy out of its windows");
-    ways->add_option("--reason", options->reason, "why, for the audit")->type_name("TEXT");
-    ways->callback([&context, options, webhook, mail] { set_ways(context, *options, webhook->count() > 0, mail->count() > 0); });
-
-    auto* test = rule->add_subcommand("test", "sends a test on one way, and says what came of it");
-    test->add_option("way", options->way, "window, desktop, webhook or mail")
-        ->required()
-        ->check(CLI::IsMember({"window", "desktop", "webhook", "mail"}));
-    test->callback([&context, options] { test_way(context, *options); });
+    add_channel_commands(app, context, options);
 }
 
 }  // namespace indoubt::cli

@@ -91,7 +91,7 @@ void list(Context& context, const PaymentOptions& options) {
     if (table.empty() && gaps)
         say("No payment was found, but the search is incomplete.\n");
     else if (table.empty())
-        say("{}\n", options.filter.empty() ? "No payments yet. Make one: indoubtctl submit --first" : "No payment matches.");
+        say("{}\n", options.filter.empty() ? "No payments yet. Make one: indoubtctl submit --demo" : "No payment matches.");
     else
         table.print();
     if (found->matched > rows)
@@ -122,7 +122,7 @@ void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::B
         say("{}: what is still in doubt can be told so, which forces nothing: indoubtctl tx deliver {}\n", proof.text, tx.xid.text());
     if (!payment.remark.empty()) say("{}\n", payment.remark);
     if (tx.look_again_ns != 0) say("look at it again: {}\n", local_time(tx.look_again_ns));
-    if (tx.to_tell()) say("ended: tell the customer; then indoubtctl tx note {} --told{}\n", tx.xid.short_text(), tx.told_hlc == 0 ? ", or tx release" : "");
+    if (tx.to_tell()) say("ended: tell the customer; then indoubtctl tx note {} --customer-informed{}\n", tx.xid.short_text(), tx.told_hlc == 0 ? ", or tx release" : "");
     const auto line = [](std::string_view name, const std::string& value) {
         if (!value.empty()) say("  {:<22} {}\n", name, value);
     };
@@ -359,7 +359,7 @@ void add_order(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOpti
     command->add_option("--reason", options->reason, "why; it is recorded")->type_name("TEXT");
     command->add_option("--ticket", options->ticket, "the case it belongs to");
     command->add_option("--key", options->key, "idempotency key of the order (default: a new one)");
-    if (answers) command->add_option("--asked-at", options->asked_at, "only the request that was read: its asked_at in `tx show --json`")->type_name("TIME");
+    if (answers) command->add_option("--requested-at", options->asked_at, "answer only the request made at this time (asked_at in `tx show --json`)")->type_name("TIME");
     command->callback([&context, options, action] { order(context, *options, action); });
     if (many) or_many(command, options);
     if (action == client::Action::claim || action == events::OrderKind::release_claim) add_due(command, options);
@@ -424,7 +424,7 @@ void add_transaction_commands(CLI::App& app, Context& context) {
     add_order(tx, context, options, "refuse", "have a branch that has not voted force its refusal", client::Action::refuse, true);
     auto* note = on_payment(tx, options, "note", "write a remark on a payment into the log, under your name; nothing else happens");
     note->add_option("words", options->reason, "the remark")->type_name("TEXT");
-    note->add_flag("--told", options->told, "the customer was told this; without words: what tx advise says to tell them");
+    note->add_flag("--customer-informed", options->told, "record that the customer was informed; the note defaults to the wording from `tx advise`");
     note->add_option("--ticket", options->ticket, "the case it belongs to");
     note->add_option("--key", options->key, "idempotency key of the order (default: a new one)");
     note->callback([&context, options] {

@@ -78,7 +78,8 @@ int main(int argc, char** argv) {
         ->type_name("DAYS")
         ->capture_default_str();
     app.add_option("--bench-accounts", options.bench_accounts, "Further accounts at each new participant, for load");
-    app.add_flag("--no-story-accounts", no_story, "Do not open the accounts of the first run");
+    app.add_flag("--no-demo-accounts", no_story, "Do not open the demo accounts in a new cluster");
+    app.add_flag("--no-story-accounts", no_story)->group("");  // the name in earlier releases, hidden from the help
     auto* accepted = app.add_option("--accept-loss", accept_loss, "Nodes that go on although records of their logs are gone")->type_name("NODE");
     app.add_option("--reason", options.accept_note.reason, "Why they do; their logs keep that")->needs(accepted);
     app.add_flag("--hidden", hidden, "Do not enter the registry of running clusters");

@@ -48,7 +48,7 @@ PeopleDialog::PeopleDialog(const feed::Context& context, QWidget* parent)
     m_table->setFocusPolicy(Qt::TabFocus);
     body()->addWidget(m_table);
     addWords(Markup::of(tr("Everybody may look. In a terminal, <b>%1</b> gives somebody a token of their own, and rights."),
-                        QStringLiteral("indoubtctl person add")));
+                        QStringLiteral("indoubtctl user add")));
     m_limits = addWords({});
     m_limits->setObjectName(QStringLiteral("peopleLimits"));
     beginRow();

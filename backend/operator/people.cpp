@@ -156,10 +156,9 @@ base::Result<People::State> People::changed(State state, const view::PeopleOrder
         std::find_if(state.people.begin(), state.people.end(), [&](const Known& one) { return same_person(one.person.name, name); });
     if (order.change == Change::add) {
         if (known != state.people.end())
-            return base::Error{
-                base::ErrorCode::already_exists,
-                known->person.name +
-                    " is known here already; `indoubtctl person set` changes what they may do, and `person token` makes them a new token"};
+            return base::Error{base::ErrorCode::already_exists, known->person.name +
+                                                                    " is known here already; `indoubtctl user set` changes what they may "
+                                                                    "do, and `user rotate-token` makes them a new token"};
         if (state.people.size() >= view::people_most)
             return base::Error{base::ErrorCode::resource_exhausted,
                                "at most " + std::to_string(view::people_most) + " people are kept; remove somebody first"};
@@ -167,7 +166,7 @@ base::Result<People::State> People::changed(State state, const view::PeopleOrder
         std::sort(state.people.begin(), state.people.end(), [](const Known& a, const Known& b) { return a.person.name < b.person.name; });
         return state;
     }
-    if (known == state.people.end()) return base::not_found("nobody here is called " + name + "; `indoubtctl person list` names everybody");
+    if (known == state.people.end()) return base::not_found("nobody here is called " + name + "; `indoubtctl user list` names everybody");
     if (order.change == Change::remove) state.people.erase(known);
     if (order.change == Change::token) known->token_hash = security::hash_of_token(token);
     if (order.change == Change::set) known->person = {known->person.name, order.person.act, order.person.approve, order.person.administer};

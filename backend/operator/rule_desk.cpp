@@ -425,7 +425,7 @@ Result<> RuleDesk::remove(const std::string& name, const events::OperatorNote& b
     if (!known) return known.error();
     const auto named = [&name](const auto& one) { return one.name == name; };
     if (std::none_of(known->rules.begin(), known->rules.end(), [&](const Standing& one) { return named(one.rule); }))
-        return base::not_found("no rule is called \"" + name + "\"; `indoubtctl rule list` has them");
+        return base::not_found("no rule is called \"" + name + "\"; `indoubtctl alert-rule list` has them");
     if (auto written = record(by, "remove rule \"" + name + "\""); !written) return written;
     std::lock_guard lock(m_mutex);
     rules::Book book = m_book;

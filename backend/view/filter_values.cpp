@@ -121,7 +121,7 @@ struct ValueReader {
             known = known || word(one) == kind;
         if (!known) return wrong_name();
         if (kind == word(Cause::Kind::rule))
-            return wrong("a rule counts payments by a filter of its own: write that one, as Watch and \"rule list\" show it");
+            return wrong("a rule counts payments by a filter of its own: write that one, as Watch and \"alert-rule list\" show it");
         while (!rest.empty()) {
             const std::string_view piece = next();
             const bool since = rest.empty() && std::all_of(piece.begin(), piece.end(), is_digit);

@@ -63,10 +63,11 @@ base::Result<> Bell::send(rules::Way way, const Message& message, const rules::W
             return notify_desktop(message);
         case rules::Way::webhook:
             if (settings.webhook.empty())
-                return base::failed_precondition("webhook: no address is set; `indoubtctl rule ways --webhook` sets one");
+                return base::failed_precondition("webhook: no address is set; `indoubtctl channel set --webhook` sets one");
             return post(settings.webhook, message, m_stopping);
         case rules::Way::mail:
-            if (settings.mail.empty()) return base::failed_precondition("mail: no address is set; `indoubtctl rule ways --mail` sets some");
+            if (settings.mail.empty())
+                return base::failed_precondition("mail: no address is set; `indoubtctl channel set --mail` sets some");
             return mail(settings.mail, message, m_stopping);
     }
     return base::Ok{};
@@ -80,7 +81,7 @@ base::Result<std::string> Bell::test(rules::Way way, const Message& message) {
     }
     if (settings.off && way != rules::Way::window)
         return base::failed_precondition(
-            "this cluster is a restored copy, and its alerts stay in the windows; `indoubtctl rule ways --on` lets them out");
+            "this cluster is a restored copy, and its alerts stay in the windows; `indoubtctl channel set --enable` lets them out");
     if (auto sent = send(way, message, settings); !sent) return sent.error();
     switch (way) {
         case rules::Way::window:

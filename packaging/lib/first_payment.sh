@@ -34,7 +34,7 @@ ctl node list
 echo
 echo "Mara pays for a mended wheel: 120.00 = 119.40 shop + 0.60 fee."
 echo
-ctl submit --first --wait applied
+ctl submit --demo --wait applied
 echo
 ctl tx timeline INV-2042
 echo

@@ -40,7 +40,7 @@ class AccountSettingsTest : public QObject {
         const Answer nobody = m_daemon->ctl({"account", "set", "NOBODY", "--alone", "on"});
         QVERIFY2(nobody.code == 2 && nobody.err.contains("no account 'NOBODY'"), nobody.text());
         const Answer nothing = m_daemon->ctl({"account", "set", m_mara});
-        QVERIFY2(nothing.code == 2 && nothing.err.contains("--alone on"), nothing.text());
+        QVERIFY2(nothing.code == 2 && nothing.err.contains("--serial-debits on"), nothing.text());
         QCOMPARE(m_daemon->ctl({"account", "set", m_mara, "--alone", "maybe"}).code, 2);
     }
 

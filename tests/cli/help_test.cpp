@@ -60,8 +60,8 @@ class HelpTest : public QObject {
         const Daemon nobody(QStringList{"--version"});  // only its directories are wanted
         QStringList seen;
         walk(nobody, {}, seen);
-        for (const char* name : {"submit", "import", "traffic", "parked list", "parked show", "parked withdraw", "tx list", "tx show", "tx timeline", "tx abort", "tx resolve", "tx compensate", "tx forget", "tx retry", "tx refuse", "tx deliver", "node list", "node crash",
-                                 "node restart", "node pause", "node resume", "fault add", "fault list", "fault clear", "alerts", "rule list", "rule add", "rule remove", "rule try", "rule ways", "rule test", "audit", "report payment", "report incident", "report shift", "events", "account list", "account locks", "account show", "account history", "log verify", "backup", "restore", "simulate", "bench commit", "bench log", "cost", "ready", "explore"})
+        for (const char* name : {"submit", "import", "traffic", "scheduled list", "scheduled show", "scheduled cancel", "tx list", "tx show", "tx timeline", "tx abort", "tx resolve", "tx compensate", "tx forget", "tx retry", "tx refuse", "tx deliver", "node list", "node crash",
+                                 "node restart", "node pause", "node resume", "fault add", "fault list", "fault clear", "alerts", "alert-rule list", "alert-rule add", "alert-rule remove", "alert-rule try", "channel list", "channel set", "channel test", "user add", "audit", "report payment", "report incident", "report shift", "events", "account list", "account locks", "account show", "account history", "log verify", "backup", "restore", "simulate", "bench commit", "bench log", "cost", "ready", "explore"})
             QVERIFY2(seen.contains(name), name);
     }
     // People plan a machine's memory and what they will find by these two.

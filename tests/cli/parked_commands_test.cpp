@@ -137,7 +137,7 @@ class ParkedCommandsTest : public QObject {
         QCOMPARE(unknown.json().value("refusal").toString(), QString("unknown account"));
         for (const QString& day : {QString("2020-01-01"), QString("2027-02-30"), QString("3.1.2027")}) {
             const Answer wrong = daemon.ctl({"submit", "--from", parked_payer, "--to", parked_payee, "--amount", "5.00", "--on", day});
-            QVERIFY2(wrong.code == 2 && wrong.err.contains("--on"), wrong.text());
+            QVERIFY2(wrong.code == 2 && wrong.err.contains("--execution-date"), wrong.text());
         }
         QCOMPARE(rows(daemon).size(), 0);
     }

@@ -113,7 +113,7 @@ class RuleCommandsTest : public QObject {
         daemon.start();
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer listed = daemon.ctl({"rule", "list"});
-        QVERIFY2(listed.out.contains("slow") && listed.err.contains("rule ways --on"), listed.text());
+        QVERIFY2(listed.out.contains("slow") && listed.err.contains("channel set --enable"), listed.text());
         const Answer test = daemon.ctl({"rule", "test", "mail"});
         QVERIFY2(test.code != 0 && test.err.contains("restored copy"), test.text());
         const Answer on = daemon.json({"rule", "ways", "--on"});

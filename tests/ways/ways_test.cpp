@@ -241,7 +241,7 @@ class WaysTest : public QObject {
         ways::Bell bell;
         for (const auto way : {rules::Way::webhook, rules::Way::mail}) {
             const auto told = bell.test(way, alert());
-            QVERIFY(!told.ok() && told.error().message.find("`indoubtctl rule ways --") != std::string::npos);
+            QVERIFY(!told.ok() && told.error().message.find("`indoubtctl channel set --") != std::string::npos);
         }
     }
 
