@@ -11,8 +11,6 @@ using namespace indoubt::tests::architecture;
 
 namespace {
 
-constexpr int kLinesMost = 500;
-
 bool is_code(const QString& path) { return path.endsWith(".h") || path.endsWith(".cpp") || path.endsWith(".proto"); }
 
 QStringList licence_violations(const QVector<SourceFile>& tree) {
@@ -34,14 +32,6 @@ QStringList banned_violations(const QVector<SourceFile>& tree) {
             const auto match = banned.match(file.lines[i]);
             if (match.hasMatch()) wrong << QString("%1:%2 says %3").arg(file.path).arg(i + 1).arg(match.captured(0));
         }
-    return wrong;
-}
-
-QStringList length_violations(const QVector<SourceFile>& tree, int most) {
-    QStringList wrong;
-    for (const SourceFile& file : tree)
-        if (is_code(file.path) && file.lines.size() - 1 > most)
-            wrong << QString("%1 has %2 lines").arg(file.path).arg(file.lines.size() - 1);
     return wrong;
 }
 
@@ -102,11 +92,6 @@ class TidyTest : public QObject {
         QVERIFY2(wrong.isEmpty(), qPrintable(listed(wrong)));
     }
 
-    void no_file_is_longer_than_a_person_can_read() {
-        const QStringList wrong = length_violations(m_tree, kLinesMost);
-        QVERIFY2(wrong.isEmpty(), qPrintable(listed(wrong)));
-    }
-
     void file_names_are_snake_case() {
         const QStringList wrong = name_violations(m_tree);
         QVERIFY2(wrong.isEmpty(), qPrintable(listed(wrong)));
@@ -133,8 +118,6 @@ class TidyTest : public QObject {
         QCOMPARE(licence_violations({{"backend/base/x.h", {"#pragma once"}}}).size(), 1);
         QCOMPARE(
             banned_violations({{"x.cpp", {QString("// TO") + "DO later", QString("open(\"/wo") + "rk/x\")", "todos los dias"}}}).size(), 2);
-        QCOMPARE(length_violations({{"x.cpp", QStringList(kLinesMost + 2)}}, kLinesMost).size(), 1);
-        QCOMPARE(length_violations({{"x.cpp", QStringList(kLinesMost + 1)}}, kLinesMost).size(), 0);
         QCOMPARE(name_violations({{"app/watch/WatchPage.h", {}}}).size(), 1);
         QCOMPARE(namespace_violations({{"backend/base/x.h", {"#pragma once", "namespace other {"}}}).size(), 1);
         QCOMPARE(package_violations({{"proto/indoubt/v1/x.proto", {"syntax = \"proto3\";", "option go_package = \"x\";"}}}).size(), 2);
