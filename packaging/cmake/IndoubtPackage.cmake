@@ -24,6 +24,9 @@ endfunction()
 install(TARGETS indoubtctl indoubtd RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT server)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/indoubt COMPONENT server)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/proto/indoubt DESTINATION ${CMAKE_INSTALL_DATADIR}/indoubt/proto COMPONENT server FILES_MATCHING PATTERN "*.proto")
+# The manual links to ../screenshots.
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/docs/ DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/indoubt-server/manual COMPONENT server)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/screenshots DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/indoubt-server COMPONENT server)
 indoubt_install_made(server indoubt-server indoubtctl indoubtd)
 if(INDOUBT_CONSOLE)
   install(TARGETS indoubt RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT console)
@@ -60,7 +63,8 @@ or Paxos Commit between them.
 
 indoubtd is the cluster. indoubtctl pays, shows what is stuck and why, breaks
 things on purpose, settles them and checks every invariant. Neither needs a
-display. The interface for other clients is in /usr/share/indoubt/proto.")
+display. The interface for other clients is in /usr/share/indoubt/proto, and
+the manual is in /usr/share/doc/indoubt-server/manual.")
 set(CPACK_DEBIAN_SERVER_PACKAGE_SUGGESTS "default-mta | mail-transport-agent")  # for alerts by mail
 # Up to 0.1.0 one package held it all.
 set(CPACK_DEBIAN_SERVER_PACKAGE_BREAKS "indoubt (<< ${PROJECT_VERSION}-${indoubt_revision})")

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # indoubt_translations(TARGET): every resources/i18n/indoubt_*.ts goes into TARGET as ":/i18n/indoubt_*.qm", and as it is, like said_*.ts, the
 # sentences of the backend: Ctrl+K finds a command by its name in either language. The program calls Q_INIT_RESOURCE(indoubt_i18n). `cmake --build ... --target texts` brings both up to date with the sources
-# (resources/i18n/README.md).
+# (resources/docs/internals/translations.md).
 function(indoubt_translations target)
   set(i18n ${PROJECT_SOURCE_DIR}/resources/i18n)
   set(made ${PROJECT_BINARY_DIR}/i18n)

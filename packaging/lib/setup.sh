@@ -19,7 +19,7 @@ note() { printf '        %s\n' "$*"; }
 fail() { printf '\nCannot go on: %s\n' "$*" >&2; exit 1; }
 
 # What packaging/cmake/IndoubtPackages.cmake looks for, the compiler and build tools, the console's fonts and Qt's own
-# words in Chinese, and what the tests use (Python tries the examples of proto/README.md).
+# words in Chinese, and what the tests use (Python runs the examples in the manual).
 packages=(
   g++ cmake ninja-build pkgconf ccache
   qt6-base-dev qt6-svg-dev qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools libqcustomplot-dev

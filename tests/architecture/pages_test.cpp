@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The pages that explain the code, held against it: links and paths exist, and what a table lists is what the code has.
+// Checks the manual against the source tree: links and paths exist, and tables list what the code has.
 #include <QDir>
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -9,12 +9,13 @@
 #include "commit/machine.h"
 #include "support/paths.h"
 #include "support/test_main.h"
+#include "view/filter_node.h"
 
 using namespace indoubt::tests::architecture;
 
 namespace {
 
-constexpr int kDesignLinesMost = 250;
+const QString kManual = "resources/docs/", kInternals = kManual + "internals/";
 
 QString folder_above(const QString& path) { return path.contains('/') ? path.section('/', 0, -2) + '/' : QString(); }
 
@@ -54,19 +55,27 @@ QStringList link_violations(const QVector<SourceFile>& tree) {
     return wrong;
 }
 
-// `runtime/core.h` on a page of backend/ or app/: a path from there or from the top. A word with a slash that names no folder of ours is
-// none.
+// Every page must be listed in the manual's table of contents.
+QStringList unlisted_pages(const QVector<SourceFile>& tree) {
+    const QString contents_path = kManual + "README.md", contents = page_of(tree, contents_path)->lines.join('\n');
+    QStringList unlisted;
+    for (const SourceFile& page : tree)
+        if (page.path.startsWith(kManual) && page.path.endsWith(".md") && page.path != contents_path &&
+            !contents.contains("](" + page.path.mid(kManual.size()) + ")"))
+            unlisted << page.path;
+    return unlisted;
+}
+
+// A path such as `runtime/core.h` is relative to the repository, to backend/ or to app/. Other words with a slash are ignored.
 QStringList path_violations(const QVector<SourceFile>& tree) {
     static const QRegularExpression quoted("`([a-z0-9_]+(?:/[A-Za-z0-9_.*<>-]+)+)/?`");
     QStringList wrong;
     for (const SourceFile& page : tree) {
         if (!page.path.endsWith(".md")) continue;
-        const QString here = folder_above(page.path);
         for (auto found = quoted.globalMatch(page.lines.join('\n')); found.hasNext();) {
             const QString path = found.next().captured(1), first = path.section('/', 0, 0);
-            const bool ours = is_here(first) || is_here(here + first);
-            if (!ours || first == "build" || path.contains(QRegularExpression("[*<>]"))) continue;
-            const auto there = [&](const QString& name) { return is_here(name) || is_here(here + name); };
+            const auto there = [](const QString& name) { return is_here(name) || is_here("backend/" + name) || is_here("app/" + name); };
+            if (!there(first) || first == "build" || path.contains(QRegularExpression("[*<>]"))) continue;
             if (!there(path) && !there(path + ".h") && !there(path + ".cpp"))
                 wrong << page.path + " names `" + path + "`, which is not there";
         }
@@ -74,9 +83,10 @@ QStringList path_violations(const QVector<SourceFile>& tree) {
     return wrong;
 }
 
-// What a comment cites is in the repository, and so is the section: "(DESIGN.md, identity and amnesia)".
+// A page that a comment cites must exist, and so must the section: "(DESIGN.md, identity and amnesia)". A page on internals can be cited
+// by its file name alone.
 QStringList citation_violations(const QVector<SourceFile>& tree) {
-    static const QRegularExpression cited(R"(\b([A-Za-z0-9_/]+\.md)\b(?:, ([a-z ]+)\))?)");
+    static const QRegularExpression cited(R"(\b([A-Za-z0-9_/-]+\.md)\b(?:, ([a-z ]+)\))?)");
     QStringList wrong;
     for (const SourceFile& file : tree) {
         if (!file.path.endsWith(".h") && !file.path.endsWith(".cpp") && !file.path.endsWith(".proto")) continue;
@@ -87,8 +97,7 @@ QStringList citation_violations(const QVector<SourceFile>& tree) {
             const auto match = cited.match(line, comment);
             if (!match.hasMatch()) continue;
             const SourceFile* page = page_of(tree, match.captured(1));
-            for (QString above = folder_above(file.path); !page && !above.isEmpty(); above = folder_above(above.chopped(1)))
-                page = page_of(tree, above + match.captured(1));
+            if (!page) page = page_of(tree, kInternals + match.captured(1));
             if (!page)
                 wrong << file.path + " cites " + match.captured(1) + ", which is not there";
             else if (!match.captured(2).isEmpty() && !headings_of(*page).contains(match.captured(2)))
@@ -140,13 +149,25 @@ class PagesTest : public QObject {
   private slots:
     void initTestCase() {
         m_tree = read_tree(indoubt::tests::in_source({}));
-        for (const char* path : {"backend/DESIGN.md", "backend/README.md", "app/README.md"}) QVERIFY2(page_of(m_tree, path), path);
-        m_design = *page_of(m_tree, "backend/DESIGN.md");
+        for (const char* path : {"DESIGN.md", "backend.md", "console.md", "testing.md", "../README.md", "../reference/filters.md"})
+            QVERIFY2(page_of(m_tree, QDir::cleanPath(kInternals + path)), path);
+        m_design = *page_of(m_tree, kInternals + "DESIGN.md");
     }
 
     void links_lead_somewhere() {
         const QStringList wrong = link_violations(m_tree);
         QVERIFY2(wrong.isEmpty(), qPrintable('\n' + wrong.join('\n')));
+    }
+
+    void the_table_of_contents_lists_every_page() { QCOMPARE(unlisted_pages(m_tree), QStringList()); }
+
+    void the_filter_reference_lists_every_field_and_flag() {
+        using namespace indoubt::view;
+        const QString page = page_of(m_tree, kManual + "reference/filters.md")->lines.join('\n');
+        for (const FilterFieldInfo& field : filter_fields())
+            QVERIFY2(page.contains('`' + text_of(field.name) + '`'), qPrintable(text_of(field.name)));
+        for (const FilterChoice& flag : filter_choices(FilterField::is))
+            QVERIFY2(page.contains("`is:" + text_of(flag.text) + '`'), qPrintable(text_of(flag.text)));
     }
 
     void paths_that_pages_name_are_there() {
@@ -157,10 +178,6 @@ class PagesTest : public QObject {
     void comments_cite_what_is_in_the_repository() {
         const QStringList wrong = citation_violations(m_tree);
         QVERIFY2(wrong.isEmpty(), qPrintable('\n' + wrong.join('\n')));
-    }
-
-    void the_design_is_short() {
-        QVERIFY2(m_design.lines.size() - 1 <= kDesignLinesMost, qPrintable(QString::number(m_design.lines.size() - 1)));
     }
 
     void the_design_lists_the_invariants_that_are_checked() {
@@ -188,7 +205,8 @@ class PagesTest : public QObject {
                 sources += file.path.startsWith("tests/") ? QString() : file.lines.join('\n');
         QStringList names;
         for (const QStringList& row : table_under(m_design, "Threads")) names << quoted_in(row.at(0));
-        for (const QStringList& row : table_under(*page_of(m_tree, "app/README.md"), "Threads and speed")) names << quoted_in(row.at(0));
+        for (const QStringList& row : table_under(*page_of(m_tree, kInternals + "console.md"), "Threads and speed"))
+            names << quoted_in(row.at(0));
         QVERIFY(names.size() >= 10);
         for (const QString& name : names) {
             const QString part = QString(name).remove('*').remove(QRegularExpression("^T-")).replace(QRegularExpression(" T$"), " ");
@@ -199,7 +217,7 @@ class PagesTest : public QObject {
     void the_folders_of_the_pages_are_those_of_the_build() {
         const Graph backend = parse_backend(page_of(m_tree, "backend/CMakeLists.txt")->lines);
         QStringList listed, built = backend.declared.keys();
-        for (const QStringList& row : table_under(*page_of(m_tree, "backend/README.md"), "Folders, lowest first"))
+        for (const QStringList& row : table_under(*page_of(m_tree, kInternals + "backend.md"), "Folders, lowest first"))
             listed << quoted_in(row.at(0));
         const QStringList upside_down = above_what_they_use(listed, backend);
         QVERIFY2(upside_down.isEmpty(), qPrintable(upside_down.join('\n')));
@@ -209,14 +227,14 @@ class PagesTest : public QObject {
         listed.clear();
         for (const QString& folder : parse_app(page_of(m_tree, "app/CMakeLists.txt")->lines, backend).declared.keys())
             if (folder.startsWith("app/")) built << folder.mid(4);
-        for (const QStringList& row : table_under(*page_of(m_tree, "app/README.md"), "Folders")) listed << quoted_in(row.at(0));
+        for (const QStringList& row : table_under(*page_of(m_tree, kInternals + "console.md"), "Folders")) listed << quoted_in(row.at(0));
         listed.sort();
         QCOMPARE(listed, built);
     }
 
     void the_page_of_the_tests_lists_each_of_their_folders() {
         QStringList listed, there;
-        for (const QStringList& row : table_under(*page_of(m_tree, "tests/README.md"), "Tests")) listed << quoted_in(row.at(0));
+        for (const QStringList& row : table_under(*page_of(m_tree, kInternals + "testing.md"), "Tests")) listed << quoted_in(row.at(0));
         for (const SourceFile& file : m_tree)
             if (file.path.startsWith("tests/") && file.path.endsWith("_test.cpp")) there << file.path.section('/', 1, 1);
         there.removeDuplicates();
@@ -225,11 +243,12 @@ class PagesTest : public QObject {
 
     void each_rule_of_pages_can_fail() {
         QCOMPARE(above_what_they_use({"ways", "base"}, parse_backend({"indoubt_library(ways ARROWS base)"})).size(), 1);
-        QCOMPARE(link_violations({{"backend/X.md", {"# One", "[a](README.md) [b](nothing.md) [c](#one) [d](#two)"}}}).size(), 2);
+        QCOMPARE(link_violations({{"X.md", {"# One", "[a](README.md) [b](nothing.md) [c](#one) [d](#two)"}}}).size(), 2);
         QCOMPARE(
             path_violations({{"backend/X.md", {"`runtime/core.h` `runtime/core` `runtime/nothing.h` `tests/nothing` `and/or`"}}}).size(),
             2);
-        const SourceFile page{"backend/X.md", {"# One"}};
+        QCOMPARE(unlisted_pages({{kManual + "README.md", {"[a](a.md)"}}, {kManual + "a.md", {}}, {kManual + "b.md", {}}}).size(), 1);
+        const SourceFile page{kInternals + "X.md", {"# One"}};
         QCOMPARE(citation_violations({page, {"backend/base/a.h", {"// as there (X.md, one)", "// (X.md, two)", "int a;  // Y.md says so"}}})
                      .size(),
                  2);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: label=bench timeout=900 serial
 // Committed payments over three participants, beside three PostgreSQL servers that commit the same payment in two phases: by turns, in the
-// same minutes, on the same disk, so that the ratio holds where a figure alone would not. README.md beside this has the figures. It prints
-// them, and fails only where money or counts are wrong, or the subscriber has missed events.
+// same minutes, on the same disk, so that the ratio holds where a figure alone would not. resources/docs/reference/benchmarks.md has the
+// figures. It prints them, and fails only where money or counts are wrong, or the subscriber has missed events.
 #include <fmt/format.h>
 
 #include "bench/postgres_servers.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=240
-// A morning at a payments desk, as the README shows it: a card that was captured in part, and three banks that settle what they owe each
+// A morning at a payments desk, as the manual shows it: a card that was captured in part, and three banks that settle what they owe each
 // other.
 #include "client/settlement_calls.h"
 #include "client/type_calls.h"

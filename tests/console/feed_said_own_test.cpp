@@ -135,7 +135,7 @@ class FeedSaidOwnTest : public QObject {
             look(text, missing);
         }
         QVERIFY(found > 80);
-        QVERIFY2(unknown.isEmpty(), qPrintable(QStringLiteral("\n%1\nAdd the sentence to resources/i18n/said_zh_CN.ts: see README.md there").arg(unknown.join(u'\n'))));
+        QVERIFY2(unknown.isEmpty(), qPrintable(QStringLiteral("\n%1\nAdd the sentence to resources/i18n/said_zh_CN.ts: see resources/docs/internals/translations.md").arg(unknown.join(u'\n'))));
     }
 };
 

@@ -129,7 +129,7 @@ class FeedSaidTest : public QObject {
             }
         }
         QVERIFY(heard > 10'000);
-        QVERIFY2(m_left.isEmpty(), qPrintable(QStringLiteral("\n%1\nAdd the sentence to resources/i18n/said_zh_CN.ts: see README.md there").arg(m_left.values().mid(0, 60).join(u'\n'))));
+        QVERIFY2(m_left.isEmpty(), qPrintable(QStringLiteral("\n%1\nAdd the sentence to resources/i18n/said_zh_CN.ts: see resources/docs/internals/translations.md").arg(m_left.values().mid(0, 60).join(u'\n'))));
     }
 };
 

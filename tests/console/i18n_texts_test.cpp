@@ -98,7 +98,7 @@ class I18nTextsTest : public QObject {
             const auto texts = textsOf(copy);
             QVERIFY2(texts.size() > 1500, "lupdate has found no texts: do the folders have other names?");
             const QStringList lines = allWrong(texts);
-            const QString help = QStringLiteral("\n%1 of %2 texts are not translated in %3:\n%4\nTo add them: cmake --build build/release --target texts, then translate what is marked \"unfinished\" there; see resources/i18n/README.md.")
+            const QString help = QStringLiteral("\n%1 of %2 texts are not translated in %3:\n%4\nTo add them: cmake --build build/release --target texts, then translate what is marked \"unfinished\" there; see resources/docs/internals/translations.md.")
                                      .arg(lines.size()).arg(texts.size()).arg(QFileInfo(language).fileName(), lines.mid(0, 40).join(u'\n'));
             QVERIFY2(lines.isEmpty(), qPrintable(help));
         }
@@ -121,7 +121,7 @@ class I18nTextsTest : public QObject {
         }
     }
 
-    // What another text calls otherwise is taken for another thing: resources/i18n/README.md has the words.
+    // What another text calls otherwise is taken for another thing: resources/docs/internals/translations.md has the words.
     void one_thing_has_one_word() {
         struct Term {
             const char *english, *instead;  // where the first stands in a text, none of the others may in its translation

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
 # make.sh PROGRAMS DIR: lets the indoubtd and indoubtctl in PROGRAMS write a few small clusters that together hold every kind of record,
-# and packs each into DIR, with what those programs say of its payments and accounts. README.md beside this says when.
+# and packs each into DIR, with what those programs say of its payments and accounts. format-fixtures.md says when.
 set -Eeuo pipefail
 programs=$(realpath "$1") out=$(realpath "$2") here=$(realpath "$(dirname "$0")")
 work=$(mktemp -d); export XDG_RUNTIME_DIR=$work USER=ana TZ=UTC LC_ALL=C.UTF-8

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Data directories of earlier versions, kept as they were written (README.md): today's program reads every record as it stands, comes to
-// the same balances, and goes on from there as a live cluster.
+// Data directories of earlier versions, kept as they were written (format-fixtures.md): today's program reads every record as it stands,
+// comes to the same balances, and goes on from there as a live cluster.
 #include <QDirIterator>
 #include <QRegularExpression>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The clusters that README.md tells of, for any test that wants a small data directory with everything in it.
+// The clusters that format-fixtures.md tells of, for any test that wants a small data directory with everything in it.
 #pragma once
 #include <QDir>
 #include <QProcess>

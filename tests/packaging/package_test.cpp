@@ -58,6 +58,19 @@ class PackageTest : public QObject {
         }
     }
 
+    void the_manual_is_installed_with_everything_it_links_to() {
+        static const QRegularExpression link(R"(\]\(([^)#:\s]+)[#)])");
+        const QString manual = at("opt/share/doc/indoubt-server/manual");
+        QVERIFY(QFile::exists(manual + "/README.md") && QFile::exists(manual + "/reference/indoubtctl.md"));
+        for (QDirIterator pages(manual, {"*.md"}, QDir::Files, QDirIterator::Subdirectories); pages.hasNext();) {
+            const QString page = pages.next();
+            for (auto links = link.globalMatch(text_of(page)); links.hasNext();) {
+                const QString target = links.next().captured(1);
+                QVERIFY2(pages.fileInfo().dir().exists(target), qPrintable(page + " links to " + target));
+            }
+        }
+    }
+
     void the_unit_starts_what_was_installed_and_gives_up_on_a_refusal() {
         const QString unit = text_of(at("opt/lib/systemd/user/indoubtd.service"));
         QVERIFY2(unit.contains("ExecStart=" + at("opt/bin/indoubtd") + " --data"), unit.toUtf8());
