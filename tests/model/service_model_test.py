@@ -1,0 +1,98 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Model-based test of the service: seeded random sequences of commands go to a real indoubtd and to the model in ledger.py."""
+import argparse
+import shlex
+import sys
+import tempfile
+import time
+import traceback
+from collections import Counter
+from pathlib import Path
+
+from sequence import Sequence
+from service import Failure
+
+# Each kind of step, with the outcomes that a run must have seen. The other outcomes are checked too, whenever they occur.
+OUTCOMES = {
+    "open": "done, name in use",
+    "limit": "done, own account",
+    "alias": "done, name in use, card number as alias",
+    "freeze": "done, own account",
+    "unfreeze": "done",
+    "close": "done, closed, frozen, payer of an authorisation, payee of an authorisation, no account for the balance",
+    "payment": "committed, scheduled, insufficient funds, above daily limit, above maximum balance, frozen, closed, wrong currency, "
+    "not a wallet, own account, unused option, zero amount",
+    "follow-up": "committed, nothing left, more than is left, cannot be continued, not compensated, partial name, other currency, "
+    "zero amount, frozen, insufficient funds, above daily limit, above maximum balance",
+    "repeated payment": "duplicate, key of another payment",
+    "repeated scheduled payment": "duplicate, key of another payment",
+    "repeated follow-up": "duplicate, key of another payment",
+    "import": "committed, scheduled, insufficient funds, frozen, above daily limit, above maximum balance, unknown account, "
+    "alias with --open-accounts, unsupported file",
+    "import again": "committed, committed before, scheduled before, insufficient funds, unpaid row equals one of another file",
+    "cancel": "done, too late",
+    "scheduled": "committed, failed, waits for funds, retried after a deposit, no funds until the day ended",
+    "order of a day": "wage before rent, rent before wage, two debits with funds for one",
+    "day": "began while stopped, midnight while running",
+    "resolve": "done, partial name",
+    "forced": "commit of a commit, commit of an abort, rollback of a commit, rollback of an abort",
+    "compensate": "done, insufficient funds",
+    "restart": "after SIGTERM, after SIGKILL",
+    "type": "none, transfer, top-up, withdraw, deposit, cash, fee, correct, card-authorise, card-capture, card-capture-part, "
+    "card-release, refund, return",
+    "exactly": "the overdraft limit, the maximum balance, the daily limit",
+    "case": "follow-up with a key, follow-up without a key, follow-up named by its authorisation, follow-ups at once, "
+    "release to a frozen account, release above the maximum balance, return above the daily limit, refund after a returned refund, "
+    "return of an imported payment, authorisation expired",
+}
+REQUIRED = [f"{kind}: {outcome}" for kind, outcomes in OUTCOMES.items() for outcome in outcomes.split(", ")]
+
+
+def run_sequence(seed, arguments, wanted):
+    """Returns how often each outcome was seen, or None after a failure."""
+    with tempfile.TemporaryDirectory(prefix="indoubt-model-") as directory:
+        sequence = Sequence(seed, arguments.bin, Path(directory), arguments.patience)
+        started = time.monotonic()
+        try:
+            sequence.run(arguments.steps, wanted)
+        except Exception as error:
+            print(*sequence.transcript, sep="\n")
+            print("The end of the log of indoubtd:", *Path(directory, "daemon.log").read_text().splitlines()[-10:], sep="\n    ")
+            print(f"FAILED: seed {seed}, step {sequence.steps_begun}: {error if isinstance(error, Failure) else traceback.format_exc()}")
+            replay = ["python3", "-B", __file__, "--bin", arguments.bin, "--seed", seed, "--steps", sequence.steps_begun]
+            print("Replay:", shlex.join(map(str, replay)))
+            return None
+        print(f"Seed {seed}: {sequence.steps_begun} steps passed in {time.monotonic() - started:.0f} s.", flush=True)
+        return sequence.seen
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--bin", type=lambda text: Path(text).resolve(), required=True, help="directory of indoubtd and indoubtctl")
+    parser.add_argument("--seed", type=int, default=1, help="seed of the first sequence")
+    parser.add_argument("--sequences", type=int, default=1, help="number of sequences, with consecutive seeds")
+    parser.add_argument("--steps", type=int, default=170, help="steps of each sequence")
+    parser.add_argument("--patience", type=float, default=60, help="seconds that the service may take to reach the expected state")
+    parser.add_argument(
+        "--coverage", action="store_true", help="go on until every required outcome was seen, or fail after twice the steps"
+    )
+    arguments = parser.parse_args()
+
+    seen = Counter()
+    seeds = range(arguments.seed, arguments.seed + arguments.sequences)
+    for seed in seeds:
+        wanted = [label for label in REQUIRED if not seen[label]] if arguments.coverage and seed == seeds[-1] else []
+        if (outcomes := run_sequence(seed, arguments, wanted)) is None:
+            return 1
+        seen += outcomes
+    if arguments.coverage:
+        print(*(f"{count:6} {label}" for label, count in sorted(seen.items())), sep="\n")
+        if missing := [label for label in REQUIRED if not seen[label]]:
+            print("FAILED: these outcomes were never exercised:", *missing, sep="\n    ")
+            return 1
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
