@@ -5,12 +5,12 @@
 
 #include <algorithm>
 
-#include "advice/customer.h"
 #include "advice/evidence.h"
 #include "advice/remedy.h"
 #include "advice/told.h"
 #include "advise_foreign.h"
 #include "compensation.h"
+#include "batch/other_attempts.h"
 #include "batch/surroundings.h"
 #include "find_payment.h"
 #include "json.h"
@@ -79,6 +79,7 @@ struct Known {
     view::View view;
     view::TransactionPtr payment;
     client::Coverages coverage;
+    advice::OtherAttempts attempts;
 };
 
 // Nothing: it was said why.
@@ -90,6 +91,7 @@ std::optional<Known> ask(Context& context, const base::Xid& xid) {
     if (!context.take(events)) return std::nullopt;
     auto info = client->info();
     if (!context.take(info)) return std::nullopt;
+    known.attempts = batch::add_other_attempts(*client, *events);
     known.view = batch::known_of(*client, std::move(*events), *info);
     known.payment = known.view.find(xid);
     if (known.payment) return known;
@@ -107,15 +109,15 @@ std::optional<std::string> told_reason(Context& context, const std::string& refe
     if (!context.take(xid)) return std::nullopt;
     const auto asked = ask(context, *xid);
     if (!asked) return std::nullopt;
-    return advice::told_note(advice::customer_words(asked->view, *asked->payment));
+    return advice::told_note(advice::customer_words(asked->view, *asked->payment, asked->attempts));
 }
 
 void advise(Context& context, const base::Xid& xid) {
     const auto asked = ask(context, xid);
     if (!asked) return;
-    const auto& [known, payment, coverage] = *asked;
+    const auto& [known, payment, coverage, attempts] = *asked;
     const bool foreign = view::is_other_program(known, payment->xid.coordinator);
-    const std::string customer = foreign ? std::string() : join(advice::customer_words(known, *payment), " ");
+    const std::string customer = foreign ? std::string() : join(advice::customer_words(known, *payment, attempts), " ");
     const auto readings = advice::readings_of(known, *payment);
     const auto quorum = advice::quorum_of(known, *payment);
     const auto advice = commit::advise(readings, quorum);

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "advice/evidence.h"
+#include "advice/other_attempts.h"
 #include "view/damage.h"
 #include "view/same_payer.h"
 
@@ -77,7 +78,7 @@ std::string being_settled(const view::View& view, const view::Transaction& t) {
 }
 
 // Why the customer must not repeat a payment that failed; empty if they may.
-std::string reason_not_to_repeat(const view::View& view, const view::Transaction& t) {
+std::string reason_not_to_repeat(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     if (!t.payment) return {};
     const events::Payment& failed = *t.payment;
     bool attempt_open = false;
@@ -96,8 +97,9 @@ std::string reason_not_to_repeat(const view::View& view, const view::Transaction
     if (std::any_of(others.begin(), others.end(), [&](const view::TransactionPtr& other) { return view::repeats(t, *other); }))
         return "Another payment of the same amount to the same payee is not settled yet: please do not pay again until we confirm.";
     if (attempt_open) return "Another attempt is still in progress: please do not pay again until we confirm.";
-    if (const auto scheduled = view.parked(failed.idempotency_key); scheduled && !scheduled->over)
+    if (const auto scheduled = view.parked(failed.idempotency_key); attempts.scheduled || (scheduled && !scheduled->over))
         return "It is still scheduled and will be tried again: please do not pay again.";
+    if (attempts.unknown) return "We cannot yet tell whether another attempt went through: please do not pay again until we confirm.";
     return {};
 }
 
@@ -160,13 +162,14 @@ Sentences committed(const view::View& view, const view::Transaction& t) {
     return words;
 }
 
-Sentences settled(const view::View& view, const view::Transaction& t) {
+Sentences settled(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     if (t.decision == events::Outcome::commit || t.state == view::PaymentState::committed) return committed(view, t);
-    if (std::string why = reason_not_to_repeat(view, t); !why.empty()) return {"Your payment was not carried out.", std::move(why)};
+    if (std::string why = reason_not_to_repeat(view, t, attempts); !why.empty())
+        return {"Your payment was not carried out.", std::move(why)};
     return {"Your payment was not carried out. You may pay again."};
 }
 
-Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view::Transaction& t) {
+Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     switch (verdict) {
         case commit::Verdict::undetermined:
             return {not_known_yet(view, t)};
@@ -184,18 +187,20 @@ Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view
             if (hold_at_payer(view, t) == Hold::unknown)
                 return {
                     "Your payment will not be carried out. The amount may still be reserved; please do not pay again until we confirm."};
-            if (std::string why = reason_not_to_repeat(view, t); !why.empty())
+            if (std::string why = reason_not_to_repeat(view, t, attempts); !why.empty())
                 return {"Your payment was not carried out. The amount is released.", std::move(why)};
             return {"Your payment was not carried out. The amount is released; you may pay again."};
         case commit::Verdict::settled:
             break;
     }
-    return settled(view, t);
+    return settled(view, t, attempts);
 }
 
 }  // namespace
 
-Sentences customer_words(const view::View& view, const view::Transaction& t) {
+Sentences customer_words(const view::View& view, const view::Transaction& t) { return customer_words(view, t, {}); }
+
+Sentences customer_words(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
     const auto advised = advise(view, t);
     const auto verdict = advised.verdict;
     if (advised.ground == commit::Ground::ended_apart)
@@ -210,12 +215,12 @@ Sentences customer_words(const view::View& view, const view::Transaction& t) {
                 "A booking of this payment was wrong on our side. We will confirm that it has been put right; please do not pay again "
                 "until then."};
         // One booking put right is not the end of the payment: other branches may still have to hear of it.
-        Sentences words = by_verdict(verdict, view, t);
+        Sentences words = by_verdict(verdict, view, t, attempts);
         words.insert(words.begin(), "A booking of this payment was wrong on our side and has been corrected.");
         return words;
     }
     if (!wrong || verdict == commit::Verdict::undetermined || verdict == commit::Verdict::safe_once_fenced)
-        return by_verdict(verdict, view, t);
+        return by_verdict(verdict, view, t, attempts);
     // Evidence may prove the outcome while whoever decides it has not said so.
     const auto outcome = t.decision != events::Outcome::none ? t.decision : against.proved;
     return {"A booking of this payment is wrong on our side. We are correcting it.",

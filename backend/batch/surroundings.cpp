@@ -5,7 +5,6 @@
 #include <iterator>
 #include <memory>
 #include <optional>
-#include <set>
 
 #include "client/read_state.h"
 #include "client/type_calls.h"
@@ -85,28 +84,9 @@ void add_follow_ups(client::OperatorClient& client, std::vector<events::Event>& 
     }
 }
 
-// The advice on a payment that failed depends on the other attempts with its key, and on later payments with its reference.
-void add_other_attempts(client::OperatorClient& client, std::vector<events::Event>& events) {
-    constexpr std::size_t attempts_max = 20;
-    view::View alone;
-    for (const auto& event : events) alone.fold(event);
-    if (alone.size() != 1 || !alone.at(0).payment || alone.at(0).decision == events::Outcome::commit) return;
-    const events::Payment& payment = *alone.at(0).payment;
-    std::set<base::Xid> others;
-    for (const std::string& name : std::set{payment.idempotency_key, payment.refs.reference}) {
-        if (name.empty()) continue;
-        if (const auto matches = client.exact_matches(name))  // newest first, and no attempt follows one that was paid
-            std::copy_n(matches->begin(), std::min(matches->size(), attempts_max), std::inserter(others, others.end()));
-    }
-    others.erase(alone.at(0).xid);
-    for (const base::Xid& xid : others)
-        if (auto more = client.timeline(xid, nullptr)) std::move(more->begin(), more->end(), std::back_inserter(events));
-}
-
 }  // namespace
 
 view::View known_of(client::OperatorClient& client, std::vector<events::Event> events, const client::ClusterInfo& info) {
-    add_other_attempts(client, events);
     add_follow_ups(client, events);
     auto beside = client::recent_events(client, beside_most,
                                         [](const events::Event& event) { return event.xid.empty() && event.kind != EventKind::balance; });

@@ -6,10 +6,10 @@
 #include <set>
 #include <tuple>
 
-#include "advice/customer.h"
 #include "advice/evidence.h"
 #include "advice/remedy.h"
 #include "advice/told.h"
+#include "batch/other_attempts.h"
 #include "batch/surroundings.h"
 #include "events/references.h"
 #include "events/second_person.h"
@@ -90,7 +90,7 @@ void add_sentences(std::vector<Fact>& facts, const char* name, const std::vector
 
 // What to tell the customer now, and what they have heard last.
 void add_customer(std::vector<Fact>& facts, const Transaction& t, const KnownPayment& known, const Reader& reader) {
-    add_sentences(facts, "tell the customer", advice::customer_words(known.view, t));
+    add_sentences(facts, "tell the customer", advice::customer_words(known.view, t, known.attempts));
     const auto told = advice::last_told(known.orders.orders);
     if (!told) return;
     add_sentences(facts, "the customer was told", told->sentences);
@@ -256,6 +256,7 @@ base::Result<Report> of_payment(OperatorClient& client, const base::Xid& xid, co
     KnownPayment known;
     known.told = advice::told_at_servers(*events);
     known.events = *events;
+    known.attempts = batch::add_other_attempts(client, *events);
     if (const auto payment = alone.find(xid)) add_others(client, *payment, *events);
     known.view = batch::known_of(client, std::move(*events), *info);
     const auto payment = known.view.find(xid);

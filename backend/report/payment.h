@@ -3,6 +3,7 @@
 // tell the customer, what happened, what each node has on disk, and who did what. A report and a ticket come from here alike.
 #pragma once
 #include "advice/at_server.h"
+#include "advice/other_attempts.h"
 #include "report/words.h"
 #include "view/why.h"
 
@@ -17,6 +18,7 @@ struct KnownPayment {
     std::vector<std::string> missing;          // a sentence each: what could not be read
     std::vector<advice::ToldThere> told = {};  // where databases are shown: what their servers tell
     std::vector<events::Event> events = {};    // ...and its own events, whose records name its branches there
+    advice::OtherAttempts attempts = {};
 };
 Report of_payment(const KnownPayment& known, const view::Transaction& payment, const Reader& reader);  // pure; any thread
 base::Result<Report> of_payment(client::OperatorClient& client, const base::Xid& xid,

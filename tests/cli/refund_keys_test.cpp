@@ -91,6 +91,23 @@ class RefundKeysTest : public QObject {
             }
             QVERIFY2(advice(alone).contains("may pay again"), qPrintable(advice(alone)));
         }
+        VERIFY_EXIT(bank.run("node crash B"), 0);  // its log could hold a later attempt
+        QVERIFY2(advice(alone).contains("do not pay again"), qPrintable(advice(alone)));
+    }
+
+    void a_scheduled_payment_that_lacks_funds_is_not_to_be_repeated() {
+        Bank bank;
+        bank.zone = "AAA+12";  // 26 hours behind the zone below, so the day changes at the restart
+        bank.restart();
+        const QDate due = QDateTime::currentDateTimeUtc().addSecs(14 * 3600).date();
+        VERIFY_EXIT(bank.pay("--amount 9000.00 --key RENT --execution-date " + due.toString(Qt::ISODate)), 0);
+        bank.zone = "AAA-14";
+        bank.restart();
+        QTRY_COMPARE_WITH_TIMEOUT(bank.state("RENT"), QString("aborted"), 60'000);
+        const auto advice = bank.run("tx advise RENT");
+        const bool waits =
+            bank.run("scheduled show RENT --json").json().value("state").toString() == "waiting";  // unless its day ended just now
+        QVERIFY2(!waits || (advice.out.contains("do not pay again") && !advice.out.contains("may pay again")), advice.text());
     }
 
   private:
