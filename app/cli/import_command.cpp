@@ -121,6 +121,7 @@ void print_line(const workload::PaymentOrder& order, const workload::OrderResult
     const std::string outcome = paid_before ? "paid before" : result.suspected ? "suspected duplicate" : std::string(workload::word(result.outcome));
     std::string why = result.reason.empty() || paid_before ? result.remark : result.reason;
     if (paid_before && result.earlier) why = paid_then(*result.earlier) + (why.empty() ? "" : "; " + why);
+    if (result.outcome == workload::OrderOutcome::parked && !result.reason.empty() && !result.remark.empty()) why += "; " + result.remark;
     if (!result.code.empty()) why = result.code + " " + why;
     say("{:>6}  {:<19}  {:>18}  {:<35}  {}  {}\n", order.position, outcome, money(order.amount.minor, order.amount.currency),
                known_as(order), result.xid.empty() ? "          " : result.xid.short_text(), why);
@@ -211,7 +212,7 @@ void import(Context& context, const ImportWords& words) {
         progress.begin(stage, payments);
     };
     how.progress = [&](const workload::PaymentOrder& order, const workload::OrderResult& result) {
-        const bool ordinary = result.outcome == workload::OrderOutcome::committed || result.outcome == workload::OrderOutcome::parked;
+        const bool ordinary = result.outcome == workload::OrderOutcome::committed || (result.outcome == workload::OrderOutcome::parked && result.remark.empty());
         if (!context.json && !result.not_begun && (all_lines || !ordinary)) {
             progress.clear();
             print_line(order, result);

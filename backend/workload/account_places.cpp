@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 
+#include "base/card_number.h"
 #include "view/account_choice.h"
 #include "view/account_line.h"
 #include "workload/text.h"
@@ -45,27 +46,15 @@ bool starts_with_any(std::string_view text, std::initializer_list<std::string_vi
     return std::any_of(prefixes.begin(), prefixes.end(), [text](std::string_view prefix) { return text.starts_with(prefix); });
 }
 
-// One in ten ordinary account numbers has a valid Luhn check digit too, so the prefix and the length must fit a card scheme.
-bool is_card_number(std::string digits) {
-    std::erase_if(digits, [](char c) { return c == ' ' || c == '-' || c == '.'; });
-    const std::size_t size = digits.size();
-    if (size < 13 || size > 19 || digits.find_first_not_of("0123456789") != std::string::npos) return false;
-    const bool of_scheme = size == 13   ? digits.starts_with('4')
-                           : size == 14 ? starts_with_any(digits, {"30", "36", "38", "39"})
-                           : size == 15 ? starts_with_any(digits, {"34", "37"})
-                           : size == 16 ? digits[0] >= '2' && digits[0] <= '6'
-                                        : digits.starts_with('6') || (size == 19 && starts_with_any(digits, {"35", "4", "5"}));
-    int sum = 0;
-    for (std::size_t i = 0; i < size; ++i) {
-        const int value = (digits[size - 1 - i] - '0') * (i % 2 == 1 ? 2 : 1);
-        sum += value > 9 ? value - 9 : value;
-    }
-    return of_scheme && sum % 10 == 0;
+// Only the whole number counts: the digits inside an IBAN or another account number may happen to look like a card.
+bool is_card_number(const std::string& name) {
+    const std::string number = name.substr(name.find(':') + 1);
+    return number.find_first_not_of("0123456789 -.") == std::string::npos && base::holds_card_number(number);
 }
 
 // Why a name that matches no account must not become one; empty: it may.
 std::string why_never_opened(const std::string& name, NumberKind kind) {
-    if (is_card_number(name.substr(name.find(':') + 1)))
+    if (is_card_number(name))
         return "it is a full card number, which is never stored; give the account number or an alias such as card:4471";
     const bool alias = kind == NumberKind::alias || starts_with_any(name, {"mail:", "phone:", "card:"});
     return alias ? "no account has this alias" : "";
@@ -232,7 +221,7 @@ class Places {
 
 std::string shown_account(const std::string& name) {
     constexpr std::size_t last_digits = 4;
-    return is_card_number(name.substr(name.find(':') + 1)) ? "****" + name.substr(name.size() - last_digits) : name;
+    return is_card_number(name) ? "****" + name.substr(name.size() - last_digits) : name;
 }
 
 std::string bank_of(const events::Party& party, NumberKind kind) { return is_meant_as_iban(party, kind) ? "" : bank_code(party.bic); }

@@ -159,8 +159,8 @@ void tell_of_cancelled_that_wait(client::OperatorClient& client, const PaymentFi
             if (const auto* place = plan.mapping.placed(*party); place && place->by_alias) party->account = place->number;
         payment.amount = order.amount;
         if (const auto day = days.find(purpose_of(payment)); day != days.end())
-            plan.results[i].reason =
-                "the list says not to pay it, but it was taken before and is paid on " + day->second + " unless you withdraw it";
+            plan.results[i].reason = "an equal payment is scheduled and will be paid on " + day->second +
+                                     " unless you cancel it; this row is rejected: " + plan.results[i].reason;
     }
 }
 

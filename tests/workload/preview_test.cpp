@@ -214,8 +214,8 @@ class PreviewTest : public QObject {
         cluster.waiting["earlier"] = kept;
         const auto preview = preview_file(cluster, file, mapping_for_preview(), options_for_preview());
         QVERIFY(preview.ok() && preview->total(Fate::refused).payments == 2);
-        QCOMPARE(preview->rows[0].reason,
-                 std::string("the list says not to pay it, but it was taken before and is paid on 2026-12-03 unless you withdraw it"));
+        QCOMPARE(preview->rows[0].reason, std::string("an equal payment is scheduled and will be paid on 2026-12-03 unless you cancel it; "
+                                                      "this row is rejected: cancelled in the list"));
         QCOMPARE(preview->rows[1].reason, std::string("cancelled in the list"));
     }
 
