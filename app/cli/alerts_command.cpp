@@ -72,7 +72,7 @@ std::string remedy(const view::View& view, const view::Cause& cause, const std::
             return "indoubtctl fault clear";
         case Kind::rule:
             if (cause.rule == events::schedule_alert_rule)
-                return "indoubtctl parked list --filter state:refused,expired, then indoubtctl alerts --acknowledge";
+                return "indoubtctl scheduled list --filter state:refused,expired, then indoubtctl alerts --acknowledge";
             return "indoubtctl tx list" + (cause.filter.empty() ? "" : " --filter " + filter_word(cause.filter));
         default:
             break;

@@ -54,14 +54,20 @@ void drop_follow_ups(Candidates& candidates, bool keep_open) {
     std::erase_if(candidates, [&](const auto& tx) { return tx->payment && keys.contains(tx->payment->follows) && !(keep_open && needs_operator(tx)); });
 }
 
-// Only an attempt that was paid, or may still be, can be continued. If all have failed, the newest stays and is rejected as unpaid.
-void drop_failed_attempts(Candidates& candidates) {
+// Only an attempt that was paid, or may still be, can be continued. If all have failed, the newest stays and is rejected as unpaid. So does
+// a failed payment whose key is `name`: the operator may mean it, and not another payment that has that text as its reference.
+void drop_failed_attempts(Candidates& candidates, const std::string& name) {
     if (std::all_of(candidates.begin(), candidates.end(), has_failed)) return candidates.resize(1);
-    std::set<std::string> paid;
-    for (const auto& tx : candidates)
-        if (tx->payment && tx->decision == events::Outcome::commit) paid.insert(tx->payment->idempotency_key);
+    std::set<std::string> paid, live;
+    for (const auto& tx : candidates) {
+        if (!tx->payment || has_failed(tx)) continue;
+        live.insert(tx->payment->idempotency_key);
+        if (tx->decision == events::Outcome::commit) paid.insert(tx->payment->idempotency_key);
+    }
     std::erase_if(candidates, [&](const auto& tx) {
-        return has_failed(tx) || (tx->payment && tx->decision != events::Outcome::commit && paid.contains(tx->payment->idempotency_key));
+        if (!tx->payment) return has_failed(tx);
+        const std::string& key = tx->payment->idempotency_key;
+        return has_failed(tx) ? key != name || live.contains(key) : tx->decision != events::Outcome::commit && paid.contains(key);
     });
 }
 
@@ -115,7 +121,7 @@ base::Result<base::Xid> find_payment(const Context& context, client::OperatorCli
     const bool cut_short = called.size() >= looked_at_most;
     if (!by_xid) {
         drop_follow_ups(called, purpose != For::looking && purpose != For::continuing);
-        if (purpose == For::continuing && !cut_short) drop_failed_attempts(called);
+        if (purpose == For::continuing && !cut_short) drop_failed_attempts(called, reference);
     }
     if (called.size() == 1 && !cut_short) return called.front()->xid;
     const std::string several = by_xid && purpose == For::looking

@@ -280,7 +280,7 @@ void add_submit(CLI::App& app, Context& context) {
     command->add_option("--code", payment.reason_code, "why money goes back, as ISO 20022 has it, such as AC04")->needs(type);
     command->add_option("--expires", options->expires, "when an authorisation is released if it has not been captured: 7d, 'tomorrow 9:00', 2027-01-03T09:00 (default: never)")->type_name("TIME")->needs(type);
     for (const char* given : {"--from-name", "--to-name"}) of->excludes(command->get_option(given));
-    for (const char* given : {"--amount", "--currency", "--of", "--expires"})  // an unset shell variable must not mean the default
+    for (const char* given : {"--amount", "--currency", "--of", "--expires", "--execution-date", "--type", "--key"})  // an unset shell variable must not mean the default
         command->get_option(given)->check([](const std::string& value) { return value.empty() ? std::string("the value is empty") : std::string(); });
     for (const char* given : {"--fee", "--fee-account", "--from-node", "--to-node", "--fee-node"}) type->excludes(command->get_option(given));
     of->excludes(command->get_option("--from"))->excludes(command->get_option("--to"))->excludes(command->get_option("--execution-date"));

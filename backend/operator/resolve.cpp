@@ -88,9 +88,10 @@ bool equal_but_for_case(std::string_view a, std::string_view b) {
     return std::equal(a.begin(), a.end(), b.begin(), b.end(), [](char x, char y) { return base::spelled(x) == base::spelled(y); });
 }
 
+// A key is compared byte for byte, and a reference with `equal`.
 template <class Equal>
 bool has_name(const events::Payment& payment, std::string_view text, const Equal& equal) {
-    return equal(payment.idempotency_key, text) ||
+    return payment.idempotency_key == text ||
            std::any_of(events::reference_kinds.begin(), events::reference_kinds.end(),
                        [&](const events::ReferenceKind& kind) { return kind.of_one && equal(payment.refs.*kind.text, text); });
 }
@@ -98,10 +99,12 @@ bool has_name(const events::Payment& payment, std::string_view text, const Equal
 struct ExactMatches {
     std::vector<view::TransactionPtr> payments;  // newest first
     bool complete = true;
+    bool timed_out = false;
+    bool in_memory = false;  // a match is in memory, so every newer one is too
 };
 
-// The payments whose whole key or reference is `text`. Letter case counts only where it tells payments apart. The logs are searched if
-// `all` is set or memory has no match.
+// The payments whose whole key or reference is `text`. The letter case of a reference counts only where it tells payments apart. The logs
+// are searched if `all` is set or memory has no match.
 ExactMatches exact_matches(Host& host, const std::string& text, bool all, const GivenUp& given_up) {
     ExactMatches found;
     auto& payments = found.payments;
@@ -111,12 +114,14 @@ ExactMatches exact_matches(Host& host, const std::string& text, bool all, const 
     for (std::size_t i = seen.size(); i-- > 0;)
         if (const auto& one = seen.at(i); (payments.size() < exact_matches_max || one.open() || one.forced_open()) && fits(one))
             payments.push_back(seen.find(one.xid));
+    found.in_memory = !payments.empty();
     if (all || std::none_of(payments.begin(), payments.end(), same_case)) {
         const Patience patience{std::chrono::steady_clock::now() + exact_search_max, given_up};
         const auto enough = [&] { return payments.size() >= exact_matches_max || patience.over(); };
         found.complete = each_logged_payment(host, seen, whole_text(text), 0, enough, [&](view::TransactionPtr one) {
             if (fits(*one)) payments.push_back(std::move(one));
         });
+        found.timed_out = !found.complete && patience.over();
     }
     const auto keep_if_any = [&](const auto& wanted) {
         if (std::any_of(payments.begin(), payments.end(), wanted)) std::erase_if(payments, [&](const auto& one) { return !wanted(one); });
@@ -135,6 +140,12 @@ Status list_exact(Host& host, const std::string& text, v1::ResolveReferenceReply
     if (found.payments.empty())
         return to_status(
             base::unavailable("no known payment has exactly the XID, key or reference '" + text + "', and " + whose_log_is_missing(host)));
+    // An open payment can be resolved whatever the logs hold. Otherwise a match that was missed could be the one that is meant.
+    const bool has_open =
+        std::any_of(found.payments.begin(), found.payments.end(), [](const auto& one) { return one->open() || one->forced_open(); });
+    if (found.timed_out && !has_open)
+        return to_status(base::unavailable("the search for other payments called '" + text + "' took too long; try again, or use the XID"));
+    if (!found.complete && !found.in_memory) return to_status(not_all_asked(host));
     for (const auto& one : found.payments) to_message(one->xid, *reply.add_matches());
     *reply.mutable_xid() = reply.matches(0);
     return Status::OK;

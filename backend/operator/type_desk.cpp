@@ -9,6 +9,7 @@
 #include "base/account_number.h"
 #include "base/nearest.h"
 #include "events/likeness.h"
+#include "events/references.h"
 #include "operator/act_parts.h"
 #include "operator/client_legs.h"
 #include "operator/own_accounts.h"
@@ -71,9 +72,11 @@ bool is_repeated(const types::Type& type, const events::Payment& asked, const vi
     const auto day = events::day_of(asked.execution_date);  // one that a person makes on its very day keeps none
     const bool same_day =
         asked.execution_date == known.execution_date || (known.execution_date.empty() && day && *day <= events::day_of_ns(made.begun_hlc));
+    const bool same_references = std::all_of(events::reference_kinds.begin(), events::reference_kinds.end(), [&](const auto& kind) {
+        return !kind.identifies || (asked.refs.*kind.text).empty() || asked.refs.*kind.text == known.refs.*kind.text;
+    });
     return asked.type == known.type && asked.follows == known.follows && same_day && asked.reason_code == known.reason_code &&
-           (asked.refs.reference.empty() || asked.refs.reference == known.refs.reference) &&
-           types::was_asked_with(type, asked.amount, known, then);
+           same_references && types::was_asked_with(type, asked.amount, known, then);
 }
 
 // By whatever name it is called.

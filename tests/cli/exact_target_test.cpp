@@ -47,6 +47,16 @@ class ExactTargetTest : public QObject {
         QCOMPARE(bank.balance("PAYER"), 150000);
     }
 
+    void a_follow_up_does_not_take_another_payment_for_an_unpaid_key() {
+        Bank bank;
+        VERIFY_EXIT(bank.pay("--amount 1.00 --key ord-7"), 0);
+        VERIFY_EXIT(bank.submit("--type return --of ORD-7"), 2);
+        VERIFY_EXIT(bank.pay("--amount 5000.00 --key INV-3"), 1);
+        VERIFY_EXIT(bank.pay("--amount 2.00 --key P3 --reference INV-3"), 0);
+        VERIFY_EXIT(bank.submit("--type return --of INV-3"), 1);
+        QCOMPARE(bank.balance("SHOP"), 300);
+    }
+
     void two_payments_with_one_reference_are_ambiguous_also_if_one_is_only_in_the_logs() {
         Bank bank;
         VERIFY_EXIT(bank.pay("--amount 1.00 --reference RENT"), 0);
@@ -96,8 +106,12 @@ class ExactTargetTest : public QObject {
               "--first --currency USD", "--type transfer --from PAYER --to SHOP --amount 1.00 --expires 1h"})
             VERIFY_EXIT(bank.submit(options), 2);
         VERIFY_EXIT(bank.ctl({"submit", "--type", "return", "--of", "INV", "--amount", ""}), 2);
-        QCOMPARE(bank.balance("PAYER"), 96000);
-        QCOMPARE(bank.balance("SHOP"), 4000);
+        for (const char* option : {"--key", "--type", "--execution-date"})
+            VERIFY_EXIT(bank.ctl({"submit", "--from", "PAYER", "--to", "SHOP", "--amount", "1.00", option, ""}), 2);
+        VERIFY_EXIT(bank.pay("--type transfer --amount 1.00 --key T9 --end-to-end-id E1"), 0);
+        VERIFY_EXIT(bank.pay("--type transfer --amount 1.00 --key T9 --end-to-end-id E2"), 2);
+        QCOMPARE(bank.balance("PAYER"), 95900);
+        QCOMPARE(bank.balance("SHOP"), 4100);
     }
 };
 
