@@ -3787,9 +3787,8 @@
         <translation>列“%L1”写着“%L2”；如果仍要支付，请删除该内容</translation>
     </message>
     <message>
-        <location filename="../../backend/workload/import_plan.cpp"/>
         <source>the list says not to pay it, but it was taken before and is paid on %1 unless you withdraw it</source>
-        <translation>清单写明不支付，但此前已收下该笔支付；如不撤回，将于 %1 支付</translation>
+        <translation type="vanished">清单写明不支付，但此前已收下该笔支付；如不撤回，将于 %1 支付</translation>
     </message>
     <message>
         <location filename="../../backend/workload/importer.cpp"/>
@@ -8221,6 +8220,11 @@
         <source>payment.follows: a follow-up uses the accounts of the payment that it continues, not %L1</source>
         <translation>payment.follows：后续支付使用原支付的账户，而不是 %L1</translation>
     </message>
+    <message>
+        <location filename="../../backend/operator/resolve.cpp"/>
+        <source>the search for other payments called &apos;%L1&apos; took too long; try again, or use the XID</source>
+        <translation>查找名为“%L1”的其他支付耗时过长；请重试，或使用 XID</translation>
+    </message>
 </context>
 <context>
     <name>runtime</name>
@@ -8933,6 +8937,11 @@
         <location filename="../../backend/workload/pain001.cpp"/>
         <source>asks for a cheque; only credit transfers can be paid</source>
         <translation>要求开具支票；只支持转账</translation>
+    </message>
+    <message>
+        <location filename="../../backend/workload/import_plan.cpp"/>
+        <source>an equal payment is scheduled and will be paid on %1 unless you cancel it; this row is rejected: %2</source>
+        <translation>已有一笔相同的预约支付，除非取消，否则将于 %1 支付；本行被拒绝：%2</translation>
     </message>
 </context>
 <context>
@@ -9872,6 +9881,11 @@
         <location filename="../../backend/advice/customer.cpp"/>
         <source>The authorisation has expired, and the amount is no longer reserved.</source>
         <translation>预授权已过期，该金额不再冻结。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/advice/customer.cpp"/>
+        <source>We cannot yet tell whether another attempt went through: please do not pay again until we confirm.</source>
+        <translation>目前还无法确定是否有另一次尝试已成功：在我们确认之前请不要再次付款。</translation>
     </message>
 </context>
 <context>
@@ -11027,7 +11041,6 @@
         <translation>%1 笔支付等待了其中不止一项，在每一项中都计入。</translation>
     </message>
     <message>
-        <location filename="../../backend/report/databases.cpp"/>
         <source>%1 cannot be checked, so more transactions may be stuck there.</source>
         <translation>无法检查 %1，那里可能还有滞留的事务。</translation>
     </message>
@@ -11045,6 +11058,11 @@
         <location filename="../../backend/report/words.cpp"/>
         <source>Only the newest %1 operator actions are counted.</source>
         <translation>仅统计了最新的 %1 条操作指令。</translation>
+    </message>
+    <message>
+        <location filename="../../backend/report/databases.cpp"/>
+        <source>The server %1 cannot be checked, so more transactions may be stuck there.</source>
+        <translation>无法检查服务器 %1，那里可能还有滞留的事务。</translation>
     </message>
 </context>
 <context>
