@@ -208,7 +208,18 @@ class Reader {
         check(!words.empty(), "nothing to tell the customer", std::string(view::word(m_tx->state)));
         check(!says("ou may pay again") || end != Outcome::commit, "they may pay again, and this one commits", words);
         const bool moves = !payers_banks().empty();  // what only checks accounts leaves no COMMIT anywhere
-        check(!says("went through") || !moves || m_truth.committed(*m_story, m_hlc), "it went through, and nobody has committed", words);
+        check(!says("payment went through") || !moves || m_truth.committed(*m_story, m_hlc), "it went through, and nobody has committed",
+              words);
+        if (moves && says("Another attempt went through")) {
+            bool paid = false;
+            for (const Story& other : m_truth.trace.stories()) {
+                if (&other == m_story || !other.payment || paid) continue;
+                const bool related = other.payment->idempotency_key == m_tx->payment->idempotency_key ||
+                                     other.payment->refs.reference == m_tx->payment->refs.reference;
+                paid = related && m_truth.committed(other, m_hlc);
+            }
+            check(paid, "another attempt went through, and none has committed", words);
+        }
         check(!says("is going through") || end != Outcome::abort, "it is going through, and aborts", words);
         check(!(says("was not carried out") || says("will not be carried out")) || end != Outcome::commit,
               "it was not carried out, and commits", words);
