@@ -46,7 +46,7 @@ class UnfitPaymentsTest : public QObject {
         payment.type = type;
         payment.follows = before.idempotency_key;
         payment.idempotency_key = before.idempotency_key + "/after/" + std::to_string(number);
-        payment.amount = {minor, eur};
+        if (minor != 0) payment.amount = {minor, eur};  // without an amount it takes all that is left
         return payment;
     }
     QString open(base::NodeId at, const char* name, Kind kind, std::int64_t minor = 0, const char* aliases = "", std::int64_t floor = 0) {

@@ -21,7 +21,7 @@ view::TransactionPtr committed(std::int64_t begun_s, std::int64_t took_s) {
 
 QString said(const std::vector<view::TransactionPtr>& payments, bool lasts = false) {
     const report::Span span{one_o_clock, one_o_clock + 600 * a_second};
-    return QString::fromStdString(report::pause_text({payments, {}, span.from_hlc, {}}, span, lasts, nullptr));
+    return QString::fromStdString(report::pause_text({payments, {}, span.from_hlc, true, {}}, span, lasts, nullptr));
 }
 
 }  // namespace
