@@ -8,6 +8,7 @@
 #include "batch/prospects.h"
 #include "batch/summary.h"
 #include "commit/declared.h"
+#include "events/schedule_alert_rule.h"
 #include "feed/evidence.h"
 #include "feed/fault_words.h"
 #include "feed/said.h"
@@ -20,6 +21,9 @@
 namespace indoubt::console::feed {
 
 namespace {
+
+// Users name their own rules. Only the name of the built-in alert is translated.
+QString ruleTitle(const std::string& rule) { return rule == events::schedule_alert_rule ? said(rule) : qs(rule); }
 
 struct Causes {
     Q_DECLARE_TR_FUNCTIONS(Causes)
@@ -248,7 +252,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
     if (cause.first_due_ns) words.due = Causes::tr("first due %1").arg(dueText(cause.first_due_ns, nowHlc, session.zone()));
     // Its log entry says what the rule read when it began to ring. The rule's own row says what it reads now.
     const QString read = Causes::tr("%1, at %2", "what an alert rule read, and when").arg(said(cause.said), since);
-    QString sentence = cause.kind == Kind::rule ? qs(cause.rule) + QStringLiteral(": ") + read : said(view::text(view, cause));
+    QString sentence = cause.kind == Kind::rule ? ruleTitle(cause.rule) + QStringLiteral(": ") + read : said(view::text(view, cause));
     if (!sentence.isEmpty() && cause.kind != Kind::rule) sentence[0] = sentence[0].toUpper();  // a rule's name stays as it was typed
     words.sentence = cause.over() ? Causes::tr("%1, since %2.", "what is over, since when").arg(sentence, since) : Causes::tr("%1 (%2).", "what is wrong, for how long").arg(sentence, begin == view::CauseBegin::not_known ? Causes::tr("not known since when") : words.age);
     words.detail = prospectsText(prospects);
@@ -347,7 +351,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
             break;
         case Kind::rule:
             words.glyph = theme::Glyph::Bell;
-            words.title = Causes::tr("%1 since %2", "an alert rule by its name, and when it began to ring").arg(qs(cause.rule), since);
+            words.title = Causes::tr("%1 since %2", "an alert rule by its name, and when it began to ring").arg(ruleTitle(cause.rule), since);
             words.size = read;
             words.best = Causes::tr("Best next step: look at the payments that it counts.");
             words.remark.clear();
