@@ -91,7 +91,7 @@ class RefundKeysTest : public QObject {
             }
             QVERIFY2(advice(alone).contains("may pay again"), qPrintable(advice(alone)));
         }
-        VERIFY_EXIT(bank.run("node crash B"), 0);  // its log could hold a later attempt
+        VERIFY_EXIT(bank.run("node crash T"), 0);  // its log could hold a later attempt
         QVERIFY2(advice(alone).contains("do not pay again"), qPrintable(advice(alone)));
     }
 

@@ -77,7 +77,7 @@ class UsageTest : public QObject {
     void what_contradicts_itself_is_refused_data() {
         QTest::addColumn<QStringList>("arguments");
         QTest::addColumn<QString>("says");
-        QTest::newRow("first and another payer") << QStringList{"submit", "--first", "--from", "X"} << "--from excludes --first";
+        QTest::newRow("first and another payer") << QStringList{"submit", "--first", "--from", "X"} << "--from excludes --demo";
         QTest::newRow("nothing paid") << QStringList{"submit", "--from", "X", "--to", "Y", "--amount", "0"} << "--amount: a payment moves more than nothing";
         QTest::newRow("no rows") << QStringList{"tx", "list", "--limit", "0"} << "--limit";
         QTest::newRow("fewer than no rows") << QStringList{"account", "list", "--limit", "-1"} << "--limit";

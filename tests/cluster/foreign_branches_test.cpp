@@ -27,7 +27,11 @@ class ForeignBranchesTest : public QObject {
     }
     base::Xid found(const std::string& transaction) {
         [&] { QTRY_VERIFY_WITH_TIMEOUT(!open(transaction).empty(), 10'000); }();
-        return open(transaction);
+        // A transaction is listed as soon as it has begun, a moment before its branch is known to be prepared.
+        const base::Xid xid = open(transaction);
+        m_live->until(
+            xid, [](const auto& one) { return std::ranges::any_of(one.branches, &view::Branch::in_doubt); }, 10'000);
+        return xid;
     }
     base::Result<client::OrderReply> order(const base::Xid& xid, Action action) {
         static int number = 0;
@@ -86,7 +90,7 @@ class ForeignBranchesTest : public QObject {
         const base::Xid xid = found("t1");
         m_orders->change([](FakeDatabase& it) { it.settles = {Settled::End::hidden, {}, "it said OK and did nothing"}; });
         const auto first = order(xid, Action::force_commit);
-        QVERIFY(!first && first.error().message.find("did nothing") != std::string::npos);
+        QVERIFY2(!first && first.error().message.find("did nothing") != std::string::npos, first ? "done" : first.error().message.c_str());
         const auto again = order(xid, Action::deliver);
         QVERIFY(!again && again.error().message.find("next restart") != std::string::npos);
         QVERIFY(m_live->show(xid)->open());

@@ -74,13 +74,10 @@ class WindowHoursTest : public QObject {
 
     void a_window_that_could_not_be_closed_is_told_and_tried_again() {
         QVERIFY(order(Action::agent, c).ok() && paid(tests::story_payment("INV-1")) && order(Action::fund, a, {12'000, eur}).ok());
-        client::AccountOrder freeze{"C/due-A", c, {}, "ana", "a mistake", "", ""};
-        freeze.settings.state = events::AccountState::frozen;
-        QVERIFY(m_live->client().set_account(freeze).ok());
+        QVERIFY(m_live->client().add_fault("drop PREPARE from T to C always", "ana").ok());
         set_clock(10, 0);
         QTRY_VERIFY_WITH_TIMEOUT(audit_has("put off closing the window in EUR"), 20'000);
-        freeze.settings.state = events::AccountState::open;
-        QVERIFY(m_live->client().set_account(freeze).ok());
+        QVERIFY(m_live->client().clear_faults(std::nullopt, "ana").ok());
         QCOMPARE(state(), std::string("open"));
         set_clock(10, 7);
         QTRY_COMPARE_WITH_TIMEOUT(state(), std::string("settled"), 20'000);

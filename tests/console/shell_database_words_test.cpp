@@ -19,7 +19,8 @@ namespace {
 
 const QRegularExpression& of_payments() {
     static const QRegularExpression words(
-        QStringLiteral("payment|customer|\\bpa(y|ys|id|yer|yee)\\b|\\bbanks?\\b|money|debtor|creditor|IBAN|coordinator|"
+        QStringLiteral("payment|customer|\\bpa(y|ys|id|yer|yee)\\b|\\bbanks?\\b|money|debtor|creditor|IBAN|"
+                       "(?<!TwoPhase)coordinator|"  // TwoPhaseCoordinator is a directory of Narayana's object store
                        "amount|\\bdue\\b|on hold|支付|客户|付款|收款|银行|资金|金额|冻结|到期|协调者"),
         QRegularExpression::CaseInsensitiveOption);
     return words;

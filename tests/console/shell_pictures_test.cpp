@@ -222,7 +222,7 @@ class ShellPicturesTest : public QObject {
         // A crash alone leaves only those in doubt that are under way in that moment: on a quick disk, one.
         constexpr std::size_t many = 40;
         QVERIFY(console.client().add_fault("drop COMMIT from T always", "Ana Ruiz").ok());
-        QTRY_VERIFY_WITH_TIMEOUT(console.feed().newest().open_transactions().size() >= many, 60000);
+        QTRY_VERIFY_WITH_TIMEOUT(console.feed().newest().counters(console.feed().liveHlc()).stuck >= many, 60000);
         QVERIFY(console.client().add_fault("crash after force COMMIT at T", "Ana Ruiz").ok());
         QTRY_VERIFY_WITH_TIMEOUT(console.feed().newest().node(base::NodeId::of("T"))->state == view::NodeState::down, 5000);
         QVERIFY(console.client().clear_faults(std::nullopt, "Ana Ruiz").ok());

@@ -105,12 +105,11 @@ class WorkingWordsTest : public QObject {
 
     void only_an_authorisation_takes_an_expiry() {
         QVERIFY(newPayment());
-        QVERIFY(m_console->choose("newPayment.type", "Authorise"));
-        const auto* expires = m_console->find<QWidget>("newPayment.expires");
-        QVERIFY(expires && expires->isVisible());
+        const auto* expires = m_console->find<QWidget>("newPayment")->findChild<QWidget*>("newPayment.expires");
         QVERIFY(m_console->choose("newPayment.type", "Deposit"));
-        QVERIFY(!expires->isVisible());
+        QVERIFY(expires && !expires->isVisible());
         QVERIFY(m_console->choose("newPayment.type", "Authorise"));
+        QVERIFY(expires->isVisible());
         QVERIFY(m_console->type("newPayment.amount", "5") && m_console->type("newPayment.reference", "CARD-9"));
         QVERIFY(m_console->type("newPayment.expires", "soon"));
         QVERIFY(m_console->text("newPayment.problem").startsWith("Expires"));
