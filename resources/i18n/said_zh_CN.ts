@@ -3386,10 +3386,6 @@
         <translation>第 %1 行</translation>
     </message>
     <message>
-        <source>%L1 is a directory; give a pain.001 or CSV file</source>
-        <translation type="vanished">%L1 是一个目录；请选择 pain.001 或 CSV 文件</translation>
-    </message>
-    <message>
         <source>cannot open %L1; is the name right, and may you read it?</source>
         <translation>无法打开 %L1；名称是否正确，您是否有权读取？</translation>
     </message>
@@ -3758,10 +3754,6 @@
         <translation>Document 没有说明报文及其版本的命名空间，例如 xmlns=&quot;%L1&quot;</translation>
     </message>
     <message>
-        <source>&quot;%L1&quot; stands for an account that only its bank can look up; give the IBAN or Othr/Id</source>
-        <translation type="vanished">“%L1”代表一个只有其银行才能查到的账户；请给出 IBAN 或 Othr/Id</translation>
-    </message>
-    <message>
         <location filename="../../backend/workload/xml.cpp"/>
         <source>%1. It was probably saved as %2, and has the word &quot;%L3&quot; then: save it as UTF-8, or name that encoding in its first line</source>
         <translation>%1。文件很可能以 %2 保存，其中有“%L3”一词：请另存为 UTF-8，或在第一行注明该编码</translation>
@@ -3785,10 +3777,6 @@
         <location filename="../../backend/workload/csv.cpp"/>
         <source>the column &quot;%L1&quot; says &quot;%L2&quot;; delete that if it is to be paid</source>
         <translation>列“%L1”写着“%L2”；如果仍要支付，请删除该内容</translation>
-    </message>
-    <message>
-        <source>the list says not to pay it, but it was taken before and is paid on %1 unless you withdraw it</source>
-        <translation type="vanished">清单写明不支付，但此前已收下该笔支付；如不撤回，将于 %1 支付</translation>
     </message>
     <message>
         <location filename="../../backend/workload/importer.cpp"/>
@@ -6027,10 +6015,6 @@
         <location filename="../../backend/security/files.cpp"/>
         <source>%1 can be read or written by others, so it keeps no secret; remove it and restart the cluster (chmod 600 only if nobody has read it)</source>
         <translation>%1 可被他人读取或写入，因此无法保密；请删除它并重启集群（仅当没有人读过它时才可 chmod 600）</translation>
-    </message>
-    <message>
-        <source>%1 is larger than such a file can be</source>
-        <translation type="vanished">%1 大于这种文件可能的大小</translation>
     </message>
     <message>
         <location filename="../../backend/security/files.cpp"/>
@@ -8745,10 +8729,6 @@
         <translation>%1“%L2”不符合 BIC 的格式（8 或 11 个字符）</translation>
     </message>
     <message>
-        <source>cannot open the mapping file %1</source>
-        <translation type="vanished">无法打开映射文件 %1</translation>
-    </message>
-    <message>
         <location filename="../../backend/workload/message_names.h"/>
         <source>pain.001.001.03 to .12, the German pain.001.002.03 and pain.001.003.03, and the Swiss pain.001.001.03.ch.02</source>
         <translation>pain.001.001.03 至 .12，德国的 pain.001.002.03 和 pain.001.003.03，以及瑞士的 pain.001.001.03.ch.02</translation>
@@ -10714,10 +10694,6 @@
         <translation>最新的支付仍在建立索引，可能有缺。</translation>
     </message>
     <message>
-        <source>So much happened that causes which lasted for a short time may be missing.</source>
-        <translation type="vanished">发生的事件过多，持续时间较短的故障原因可能有缺。</translation>
-    </message>
-    <message>
         <location filename="../../backend/report/words.cpp"/>
         <source>%1, for %2 payments</source>
         <translation>%1，共 %2 笔支付</translation>
@@ -11418,10 +11394,6 @@
         <translation>在它的文件 tmlog*.log 中，以 %1 开头的那一行</translation>
     </message>
     <message>
-        <source>without that line it never decided to commit: ROLLBACK, once the transaction is older than the manager&apos;s time limit (five minutes unless it was changed)</source>
-        <translation type="vanished">没有该行，说明它从未决定提交：待事务超过管理器的时限（若未改动则为五分钟）后，ROLLBACK</translation>
-    </message>
-    <message>
         <location filename="../../backend/databases/judge.cpp"/>
         <source>it looks at its start and every few minutes, and settles what bears its name</source>
         <translation>它在启动时以及每隔几分钟检查一次，并处理带有它名称的事务</translation>
@@ -11750,10 +11722,6 @@
         <location filename="../../backend/databases/postgres_server.cpp"/>
         <source>transaction %1 is about to end</source>
         <translation>事务 %1 即将结束</translation>
-    </message>
-    <message>
-        <source>without that file it has not decided to commit: ROLLBACK, once it is stopped or has given up</source>
-        <translation type="vanished">没有该文件，说明它尚未决定提交：待它停止或放弃后 ROLLBACK</translation>
     </message>
     <message>
         <location filename="../../backend/databases/judge.cpp"/>
