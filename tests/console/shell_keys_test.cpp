@@ -257,6 +257,8 @@ class ShellKeysTest : public QObject {
         QVERIFY(console.until(paid->xid, [](const view::Transaction& t) { return t.stuck(t.last_hlc + 3'000'000'000); }));
         console.context().navigator->openPayment(QStringLiteral("desk"), paid->xid);
         const auto button = [&](const char* name) { return console.find<QPushButton>(QLatin1String(name)); };
+        // While another vote is under way the button names that branch. If the crash has lost its PREPARE, it stays so.
+        (void)QTest::qWaitFor([&] { return button("act.6") && button("act.6")->text().contains(QStringLiteral("Ask C")); }, 5'000);
         QTRY_VERIFY_WITH_TIMEOUT(button("act.6") && button("act.6")->isEnabled(), 10'000);  // ask C to refuse
         button("act.6")->setFocus(Qt::TabFocusReason);
         press(Qt::Key_Return);
