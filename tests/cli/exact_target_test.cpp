@@ -11,8 +11,8 @@ class ExactTargetTest : public QObject {
     void a_follow_up_rejects_a_partial_match() {
         Bank bank;
         const QString xid = bank.pay("--amount 40.00 --reference INV-20417").json().value("xid").toString();
-        for (const bool from_the_logs : {false, true}) {
-            if (from_the_logs) bank.restart();
+        for (const bool restarted : {false, true}) {
+            if (restarted) bank.restart();
             QTRY_COMPARE_WITH_TIMEOUT(bank.state("INV-2041"), QString("committed"), 60'000);  // a query still accepts a part
             for (const QString& part : QStringList{"INV-2041", "Paula", "PAYER", "40.00", xid.left(12), xid.left(1) + ".." + xid.right(1)})
                 VERIFY_EXIT(bank.submit("--type return --of " + part), 2);
@@ -27,9 +27,9 @@ class ExactTargetTest : public QObject {
     void an_exact_match_wins_over_partial_ones() {
         Bank bank;
         const QString xid = bank.pay("--amount 1.00 --key ORD-1").json().value("xid").toString();
-        for (const bool from_the_logs : {false, true}) {
-            if (from_the_logs) bank.restart();
-            VERIFY_EXIT(bank.pay(from_the_logs ? "--amount 13.00 --key ORD-13" : "--amount 12.00 --key ORD-12"), 0);
+        for (const bool restarted : {false, true}) {
+            if (restarted) bank.restart();
+            VERIFY_EXIT(bank.pay(restarted ? "--amount 13.00 --key ORD-13" : "--amount 12.00 --key ORD-12"), 0);
             for (const QString command : {"tx show", "tx advise", "tx timeline"})
                 QTRY_COMPARE_WITH_TIMEOUT(bank.run(command + " --json ORD-1").json().value("xid").toString(), xid, 60'000);
         }
@@ -57,7 +57,7 @@ class ExactTargetTest : public QObject {
         QCOMPARE(bank.balance("SHOP"), 300);
     }
 
-    void two_payments_with_one_reference_are_ambiguous_also_if_one_is_only_in_the_logs() {
+    void two_payments_with_one_reference_are_ambiguous_also_across_a_restart() {
         Bank bank;
         VERIFY_EXIT(bank.pay("--amount 1.00 --reference RENT"), 0);
         bank.restart();

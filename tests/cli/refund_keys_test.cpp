@@ -46,7 +46,7 @@ class RefundKeysTest : public QObject {
         VERIFY_EXIT(bank.submit("--type refund --of ONE --amount 10.00 --key R-1"), 2);
         VERIFY_EXIT(bank.submit("--type refund --of TWO --amount 60.00 --key R-1"), 2);
         VERIFY_EXIT(bank.submit("--type refund --of TWO --amount 60.00 --key ONE"), 2);
-        VERIFY_EXIT(bank.submit("--type refund --of ONE --amount 60.00 --key R-2"), 1);  // R-1, which only the logs know, counts
+        VERIFY_EXIT(bank.submit("--type refund --of ONE --amount 60.00 --key R-2"), 1);
         QCOMPARE(bank.balance("PAYER"), 86000);
     }
 
@@ -83,16 +83,40 @@ class RefundKeysTest : public QObject {
         VERIFY_EXIT(bank.submit("--type deposit --to PAYER --amount 1400.00"), 0);
         VERIFY_EXIT(bank.pay("--amount 1200.00 --key RENT"), 0);
         VERIFY_EXIT(bank.pay("--amount 1200.00 --reference INV-9"), 0);
-        for (const bool from_the_logs : {false, true}) {
-            if (from_the_logs) bank.restart();
+        for (const bool restarted : {false, true}) {
+            if (restarted) bank.restart();
             for (const QString& xid : {by_key, by_reference}) {
                 QTRY_VERIFY_WITH_TIMEOUT(advice(xid).contains("Another attempt went through"), 60'000);
                 QVERIFY(!bank.run("report payment " + xid).out.contains("may pay again"));
             }
             QVERIFY2(advice(alone).contains("may pay again"), qPrintable(advice(alone)));
         }
+    }
+
+    // A start replays the end of each log into memory, so only a long history leaves payments that the logs alone know.
+    void payments_that_only_the_logs_know_count_too() {
+        Bank bank({"--memory", "100"});
+        const QString aborted = bank.pay("--amount 9000.00 --key FAILED").json().value("xid").toString();
+        const QString order = bank.pay("--amount 1.00 --key ORD-1").json().value("xid").toString();
+        VERIFY_EXIT(bank.pay("--amount 2.00 --reference RENT"), 0);
+        capture(bank, "CARD");
+        VERIFY_EXIT(bank.submit("--type refund --of CARD --amount 60.00 --key R-1"), 0);
+        VERIFY_EXIT(bank.pay("--type card-authorise --amount 33.00 --expires 30s"), 0);
+        bank.run("traffic --rate 5000 --count 12000");
+        bank.restart();
+
+        VERIFY_EXIT(bank.pay("--amount 12.00 --key ORD-12"), 0);
+        VERIFY_EXIT(bank.pay("--amount 3.00 --reference RENT"), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.run("tx show --json ORD-1").json().value("xid").toString(), order, 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(bank.submit("--type refund --of CARD --amount 60.00 --key R-1").json().value("duplicate").toBool(),
+                                 60'000);
+        VERIFY_EXIT(bank.submit("--type return --of RENT"), 1);
+        VERIFY_EXIT(bank.submit("--type refund --of CARD --amount 60.00 --key R-2"), 1);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 94200, 120'000);  // once the authorisation has expired
+        QTRY_VERIFY_WITH_TIMEOUT(bank.run("tx advise " + aborted).out.contains("may pay again"), 30'000);
         VERIFY_EXIT(bank.run("node crash T"), 0);  // its log could hold a later attempt
-        QVERIFY2(advice(alone).contains("do not pay again"), qPrintable(advice(alone)));
+        const auto advice = bank.run("tx advise " + aborted);
+        QVERIFY2(!advice.out.contains("may pay again"), advice.text());
     }
 
     void a_scheduled_payment_that_lacks_funds_is_not_to_be_repeated() {
