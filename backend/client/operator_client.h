@@ -125,7 +125,7 @@ struct TransactionList {
     std::uint64_t matched = 0;          // before the limit
     std::int64_t now_hlc = 0;
     Coverages coverage;
-    bool complete = true;               // false: the nodes' logs could not be searched to the end in time, older ones may be missing
+    bool complete = true;               // false: `matched` is only a lower bound, or a log could not be searched
     std::int64_t indexed_hlc = 0;       // payments begun later, and no longer in the service's memory, cannot be found yet; 0: all can
     std::string missing = {};           // in words: which logs could not be asked; empty: all were
     // Of a page():
