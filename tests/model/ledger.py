@@ -239,12 +239,12 @@ class Ledger:
                 raise Rejected("above daily limit")
         self._check_funds(legs)
 
-    def _check_accounts(self, legs, currency):
+    def _check_accounts(self, legs, currency, barred=("closing", "closed")):
         for leg in legs:
             account = self.accounts[leg.account]
             if account.currency != currency:
                 raise Rejected("wrong currency")
-            if account.state in ("closing", "closed"):
+            if account.state in barred:
                 raise Rejected("closed")
 
     def _check_funds(self, legs):
@@ -365,7 +365,8 @@ class Ledger:
         payment = self._follow_up(request) if request.of else self._first_payment(request)
         scheduled = request.day is not None and request.day > self.today
         if scheduled:
-            self._check_accounts(payment.legs, payment.currency)
+            # An account that is still closing may be reopened before the execution date.
+            self._check_accounts(payment.legs, payment.currency, barred=("closed",))
         else:
             self._vote(payment.legs, payment.currency)
 
