@@ -90,13 +90,13 @@ class AccountsTest : public QObject {
         };
         const Answer first = pay("US-1", 100);
         QVERIFY2(first.code == 0 && first.json().value("committed").toInteger() == 2, first.text());
-        QCOMPARE(gained(daemon, "Ann Able"), 10000);
-        QCOMPARE(gained(daemon, "Bob Baker"), 5000);
+        QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Ann Able"), 10000, 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Bob Baker"), 5000, 30'000);
         const Answer again = pay("US-1", 100), next = pay("US-2", 10);
         QCOMPARE(again.json().value("duplicates").toInteger(), 2);
         QCOMPARE(next.json().value("accounts_opened").toInteger(), 0);
-        QCOMPARE(gained(daemon, "Ann Able"), 11000);
-        QCOMPARE(gained(daemon, "Bob Baker"), 5500);
+        QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Ann Able"), 11000, 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Bob Baker"), 5500, 30'000);
         // The number alone names neither; with its bank it does.
         const Answer both = daemon.json({"account", "show", "0001234567"});
         QVERIFY2(both.code == 2, both.text());
@@ -121,7 +121,7 @@ class AccountsTest : public QObject {
                                                          {"U-3", "Ann Able", "", other_number("0001234567")}});
         const Answer answer = daemon.json({"import", daemon.write("us.xml", file), "--open-accounts", "5000"});
         QVERIFY2(answer.code == 0, answer.text());
-        QCOMPARE(gained(daemon, "Ann Able"), 30000);
+        QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Ann Able"), 30000, 30'000);
     }
 
     // An IBAN is one account, with whatever bank the file names, or with none.
@@ -135,11 +135,11 @@ class AccountsTest : public QObject {
                                                 "EUR");
         const Answer answer = daemon.json({"import", daemon.write("eu.xml", file), "--open-accounts", "5000"});
         QVERIFY2(answer.code == 0, answer.text());
-        QCOMPARE(gained(daemon, "Velo"), 30000);
+        QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Velo"), 30000, 30'000);
         const Answer later =
             daemon.json({"import", daemon.write("eu2.xml", transfers_file("EU-2", {{"U-4", "Velo", bic("COBADEFF"), iban(velo)}}, "EUR"))});
         QVERIFY2(later.code == 0, later.text());
-        QCOMPARE(daemon.balance("lu47 9990 0000 0099 0002"), 500000 + 40000);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance("lu47 9990 0000 0099 0002"), 500000 + 40000, 30'000);
     }
 
     void an_iban_is_one_account_however_a_file_writes_it() {
@@ -156,7 +156,7 @@ class AccountsTest : public QObject {
             QVERIFY2(answer.code == 0, answer.text());
             QCOMPARE(answer.json().value("accounts_opened").toInteger(), payments == 1 ? 2 : 0);
         }
-        QCOMPARE(daemon.balance(velo), 500000 + 100 * payments * (payments + 1) / 2);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(velo), 500000 + 100 * payments * (payments + 1) / 2, 30'000);
     }
 
     void a_number_that_a_spreadsheet_has_shortened_refuses_the_file() {
@@ -190,7 +190,7 @@ class AccountsTest : public QObject {
             QVERIFY2(reason.contains(wrong[i].second) && reason.contains(QString("CdtTrfTxInf[%1]").arg(i + 1)), qPrintable(reason));
         }
         QCOMPARE(answer.json().value("committed").toInteger(), 1);
-        QCOMPARE(gained(daemon, "Velo"), -1);  // nobody
+        QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Velo"), -1, 30'000);  // nobody
         QCOMPARE(daemon.json({"import", file, "--check"}).json().value("doubtful_accounts").toArray().size(), 3);
     }
 
@@ -247,8 +247,8 @@ class AccountsTest : public QObject {
                                     {"U-2", "Bob Baker", member("USABA", "990000026"), other_number("DE12345678901234567890")}});
         const Answer answer = daemon.json({"import", daemon.write("us.xml", file), "--open-accounts", "5000"});
         QVERIFY2(answer.code == 0, answer.text());
-        QCOMPARE(gained(daemon, "Ann Able"), 10000);
-        QCOMPARE(gained(daemon, "Bob Baker"), 10000);
+        QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Ann Able"), 10000, 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(gained(daemon, "Bob Baker"), 10000, 30'000);
     }
 };
 

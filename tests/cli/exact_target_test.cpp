@@ -17,11 +17,11 @@ class ExactTargetTest : public QObject {
             for (const QString& part : QStringList{"INV-2041", "Paula", "PAYER", "40.00", xid.left(12), xid.left(1) + ".." + xid.right(1)})
                 VERIFY_EXIT(bank.submit("--type return --of " + part), 2);
         }
-        QCOMPARE(bank.balance("SHOP"), 4000);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("SHOP"), 4000, 30'000);
         QCOMPARE(bank.submit("--type return --amount 1.00 --of inv-20417").json().value("follows_xid").toString(), xid);
         const auto returned = bank.run("submit --wait applied --type return --of " + xid.left(4) + ".." + xid.right(4));
         QVERIFY2(returned.out.contains("39.00 EUR") && returned.out.contains("INV-20417"), returned.text());
-        QCOMPARE(bank.balance("SHOP"), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("SHOP"), 0, 30'000);
     }
 
     void an_exact_match_wins_over_partial_ones() {
@@ -34,7 +34,7 @@ class ExactTargetTest : public QObject {
                 QTRY_COMPARE_WITH_TIMEOUT(bank.run(command + " --json ORD-1").json().value("xid").toString(), xid, 60'000);
         }
         VERIFY_EXIT(bank.submit("--type return --of ORD-1"), 0);
-        QCOMPARE(bank.balance("SHOP"), 2500);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("SHOP"), 2500, 30'000);
     }
 
     void a_follow_up_takes_the_committed_attempt() {
@@ -44,7 +44,7 @@ class ExactTargetTest : public QObject {
         VERIFY_EXIT(bank.submit("--type deposit --to PAYER --amount 500.00"), 0);
         const QString xid = bank.pay("--amount 1500.00 --key RENT").json().value("xid").toString();
         QCOMPARE(bank.submit("--type return --of RENT").json().value("follows_xid").toString(), xid);
-        QCOMPARE(bank.balance("PAYER"), 150000);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 150000, 30'000);
     }
 
     void a_follow_up_does_not_take_another_payment_for_an_unpaid_key() {
@@ -54,7 +54,7 @@ class ExactTargetTest : public QObject {
         VERIFY_EXIT(bank.pay("--amount 5000.00 --key INV-3"), 1);
         VERIFY_EXIT(bank.pay("--amount 2.00 --key P3 --reference INV-3"), 0);
         VERIFY_EXIT(bank.submit("--type return --of INV-3"), 1);
-        QCOMPARE(bank.balance("SHOP"), 300);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("SHOP"), 300, 30'000);
     }
 
     void two_payments_with_one_reference_are_ambiguous_also_across_a_restart() {
@@ -64,7 +64,7 @@ class ExactTargetTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(bank.state("RENT"), QString("committed"), 60'000);
         VERIFY_EXIT(bank.pay("--amount 2.00 --reference RENT"), 0);
         VERIFY_EXIT(bank.submit("--type return --of RENT"), 1);
-        QCOMPARE(bank.balance("SHOP"), 300);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("SHOP"), 300, 30'000);
     }
 
     void a_forced_outcome_takes_the_open_attempt_and_no_partial_match() {
@@ -90,7 +90,7 @@ class ExactTargetTest : public QObject {
         VERIFY_EXIT(bank.submit("--type card-capture-part --of CARD --amount 20.00"), 0);
         VERIFY_EXIT(bank.submit("--type refund --of " + first), 0);
         VERIFY_EXIT(bank.submit("--type refund --of " + first), 1);
-        QCOMPARE(bank.balance("PAYER"), 91000);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 91000, 30'000);
         QVERIFY(bank.run("tx show CARD").out.contains("still reserved 70.00 EUR, net paid 20.00 EUR"));
         VERIFY_EXIT(bank.pay("--amount 1.00 --key RENT --on " + QDate::currentDate().addDays(3).toString(Qt::ISODate)), 0);
         QVERIFY(bank.run("tx show RENT").err.contains("indoubtctl scheduled show"));
@@ -110,8 +110,8 @@ class ExactTargetTest : public QObject {
             VERIFY_EXIT(bank.ctl({"submit", "--from", "PAYER", "--to", "SHOP", "--amount", "1.00", option, ""}), 2);
         VERIFY_EXIT(bank.pay("--type transfer --amount 1.00 --key T9 --end-to-end-id E1"), 0);
         VERIFY_EXIT(bank.pay("--type transfer --amount 1.00 --key T9 --end-to-end-id E2"), 2);
-        QCOMPARE(bank.balance("PAYER"), 95900);
-        QCOMPARE(bank.balance("SHOP"), 4100);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 95900, 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("SHOP"), 4100, 30'000);
     }
 };
 

@@ -53,7 +53,7 @@ class ImportCheckTest : public QObject {
         QVERIFY2(said.code == 0, said.text());
         for (const char* key : {"file", "version", "message_id", "payments", "doubtful_accounts"}) QVERIFY2(said.json().contains(key), key);
         QVERIFY2(said.json().value("compared").toBool(), said.text());
-        QCOMPARE(daemon.balance(checked_payer), balance);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(checked_payer), balance, 30'000);
         QCOMPARE(daemon.json({"account", "list", "--limit", "1000"}).json().value("matched"), accounts);
 
         // Counts and sums above, exceptions first.

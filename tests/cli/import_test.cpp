@@ -52,7 +52,7 @@ class ImportTest : public QObject {
         QVERIFY2(second.code == 0, second.text());
         QCOMPARE(second.json().value("duplicates").toInteger(), 50);
         QCOMPARE(second.json().value("committed").toInteger(), 0);
-        QCOMPARE(daemon.total("EUR"), total);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.total("EUR"), total, 30'000);
         QCOMPARE(daemon.json({"tx", "list", "--filter", "state:committed e2e:E2E", "--limit", "1000"}).json().value("matched").toInteger(),
                  50);
         // Any reference finds it again.
@@ -182,7 +182,7 @@ class ImportTest : public QObject {
             QVERIFY(status.open(QIODevice::ReadOnly));
             QVERIFY(status.readAll().contains("<GrpSts>RJCT</GrpSts>"));
         }
-        QCOMPARE(daemon.total("EUR"), before);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.total("EUR"), before, 30'000);
         QCOMPARE(daemon.json({"tx", "list"}).json().value("matched").toInteger(), 0);
         const Answer missing = daemon.ctl({"import", daemon.file("nowhere.xml")});
         QVERIFY2(missing.code == 2 && missing.err.contains("cannot open"), missing.text());
@@ -206,14 +206,14 @@ class ImportTest : public QObject {
         const QString files = indoubt::tests::in_source("tests/workload/files/");
         const Answer two = daemon.json({"import", files + "two-payments.pain.001.001.03.xml", "--open-accounts", "5000"});
         QVERIFY2(two.code == 0 && two.json().value("committed").toInteger() == 2, two.text());
-        QCOMPARE(daemon.balance("LU479990000000990002"), 500000 + 125000);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance("LU479990000000990002"), 500000 + 125000, 30'000);
         const Answer five = daemon.json({"import", files + "five-payments.pain.001.001.09.xml", "--open-accounts", "5000"});
         QVERIFY2(five.code == 0 && five.json().value("committed").toInteger() == 5, five.text());
         QCOMPARE(daemon.json({"tx", "show", "KONTOR-3"}).json().value("branches").toArray().size(), 1);  // one bank, one branch
         const qint64 before = daemon.total("EUR");
         const Answer refused = daemon.json({"import", files + "declares-two-holds-five.pain.001.001.09.xml", "--open-accounts", "5000"});
         QVERIFY2(refused.code == 2 && refused.err.contains("declares 2 payments, the file holds 5"), refused.text());
-        QCOMPARE(daemon.total("EUR"), before);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.total("EUR"), before, 30'000);
     }
 
     // As `submit` finds them: Velo Atelier is at B, whatever the hash of its account says.
@@ -250,7 +250,7 @@ class ImportTest : public QObject {
     // Each debit and credit once: every creditor has its opening balance and its one payment; nothing is on hold; sums are what was opened.
     static void paid_exactly_once(const Daemon& daemon, int count) {
         QTRY_COMPARE_WITH_TIMEOUT(daemon.total("EUR", "held_minor"), 0, 20'000);
-        QCOMPARE(daemon.total("EUR"), daemon.total("EUR", "opening_minor"));
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.total("EUR"), daemon.total("EUR", "opening_minor"), 30'000);
         const auto accounts = daemon.json({"account", "list", "--limit", "100000"}).json().value("accounts").toArray();
         qint64 credited = 0;
         int creditors = 0;

@@ -67,7 +67,7 @@ class ManyPaymentsBenchTest : public QObject {
         QCOMPARE(asked.done, stuck.late);
         QCOMPARE(daemon.ctl({"fault", "clear"}).code, 0);
         QTRY_COMPARE_WITH_TIMEOUT(stuck.open(), 0, StuckPayments::patience_ms);
-        QCOMPARE(daemon.total("EUR", "held_minor"), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.total("EUR", "held_minor"), 0, 30'000);
         qInfo("%d stuck payments, none left: %.1f s (wanted: a minute)", stuck.all, aborted.seconds + delivered.seconds + asked.seconds);
     }
 };

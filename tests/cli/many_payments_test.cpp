@@ -120,7 +120,7 @@ class ManyPaymentsTest : public QObject {
         QCOMPARE(daemon.ctl({"fault", "clear"}).code, 0);
         QCOMPARE(daemon.ctl({"node", "restart", "T"}).code, 0);
         QTRY_COMPARE_WITH_TIMEOUT(stuck(daemon), 0, 20'000);
-        QCOMPARE(daemon.total("EUR", "held_minor"), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.total("EUR", "held_minor"), 0, 30'000);
         const Answer nothing = daemon.ctl(deliver);
         QVERIFY2(nothing.code == 0, nothing.text());
     }

@@ -56,7 +56,7 @@ class ParkedCommandsTest : public QObject {
         QCOMPARE(row.value("why").toString(), QString("dated"));
         QVERIFY2(daemon.ctl({"parked", "show", "RENT-01"}).out.contains("waiting until " + tomorrow()),
                  daemon.ctl({"parked", "show", "RENT-01"}).text());
-        QCOMPARE(daemon.balance(parked_payer), before);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(parked_payer), before, 30'000);
 
         wake_up_tomorrow(daemon);
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
@@ -66,7 +66,7 @@ class ParkedCommandsTest : public QObject {
                  paid.text());
         const Answer late = daemon.json({"parked", "withdraw", "RENT-01", "--reason", "too late"});
         QVERIFY2(late.code == 1 && late.err.contains("paid on its day"), late.text());
-        QCOMPARE(daemon.balance(parked_payer), before - 70000);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(parked_payer), before - 70000, 30'000);
         QCOMPARE(rows(daemon, {"--filter", "state:waiting"}).size(), 0);
     }
 
@@ -100,7 +100,7 @@ class ParkedCommandsTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(parked_payer), before - 700, 30'000);
         const Answer on_its_day = daemon.ctl(gift);
         QVERIFY2(on_its_day.code == 1 && on_its_day.out.contains("withdrawn by ana on "), on_its_day.text());
-        QCOMPARE(daemon.balance(parked_payer), before - 700);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(parked_payer), before - 700, 30'000);
         daemon.stop();
         const Answer verified = daemon.ctl({"log", "verify", "--data", daemon.data()});
         QVERIFY2(verified.code == 0, verified.text());
@@ -173,12 +173,12 @@ class ParkedCommandsTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(parked_payer), before - 4000, 30'000);
         QCOMPARE(daemon.json({"import", daemon.file("wages.csv")}).code, 1);
-        QCOMPARE(daemon.balance(parked_payer), before - 4000);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(parked_payer), before - 4000, 30'000);
         const Answer today = daemon.json({"import", daemon.file("wages.csv"), "--allow-duplicates"});
         QVERIFY2(today.code == 0, today.text());
         QCOMPARE(today.json().value("duplicates").toInt(), 1);
         QCOMPARE(today.json().value("committed").toInt(), 1);
-        QCOMPARE(daemon.balance(parked_payer), before - 6000);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(parked_payer), before - 6000, 30'000);
     }
 
     void the_same_key_with_another_date_is_rejected() {

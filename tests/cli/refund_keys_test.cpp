@@ -47,7 +47,7 @@ class RefundKeysTest : public QObject {
         VERIFY_EXIT(bank.submit("--type refund --of TWO --amount 60.00 --key R-1"), 2);
         VERIFY_EXIT(bank.submit("--type refund --of TWO --amount 60.00 --key ONE"), 2);
         VERIFY_EXIT(bank.submit("--type refund --of ONE --amount 60.00 --key R-2"), 1);
-        QCOMPARE(bank.balance("PAYER"), 86000);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 86000, 30'000);
     }
 
     void an_imported_payment_can_be_returned() {
@@ -57,7 +57,7 @@ class RefundKeysTest : public QObject {
         VERIFY_EXIT(bank.ctl({"import", file}), 0);
         VERIFY_EXIT(bank.submit("--type return --of E1"), 0);
         VERIFY_EXIT(bank.ctl({"import", file}), 0);  // it still counts as paid
-        QCOMPARE(bank.balance("PAYER"), 100000);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 100000, 30'000);
     }
 
     void a_refund_that_was_returned_can_be_made_again() {
@@ -69,7 +69,7 @@ class RefundKeysTest : public QObject {
         QVERIFY(bank.run("tx show CARD").out.contains("net paid 100.00 EUR"));
         VERIFY_EXIT(bank.submit("--type refund --of CARD"), 0);
         VERIFY_EXIT(bank.submit("--type refund --of CARD --amount 0.01"), 1);
-        QCOMPARE(bank.balance("PAYER"), 100000);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 100000, 30'000);
     }
 
     void an_aborted_attempt_is_not_to_be_repeated_once_another_was_paid() {

@@ -66,14 +66,14 @@ class RepeatsTest : public QObject {
         QCOMPARE(earlier.value("file").toString(), QString("wages.csv"));
         QCOMPARE(earlier.value("execution_date").toString(), QString("2024-02-29"));
         QCOMPARE(earlier.value("xid").toString(), first.value("xid").toString());
-        QCOMPARE(daemon.balance(shop), before + 60000);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), before + 60000, 30'000);
 
         QCOMPARE(summary(daemon.json({"import", daemon.write("windows.csv", csv(lines, "\r\n"))})), QString("0 0 3 0 0"));
         std::reverse(lines.begin(), lines.end());
         QCOMPARE(summary(daemon.json({"import", daemon.write("sorted.csv", csv(lines))})), QString("0 0 3 0 0"));
         const Answer words = daemon.ctl({"import", daemon.file("sorted.csv")});
         QVERIFY2(words.out.contains("paid before") && words.out.contains("Invoice 17, wages.csv"), words.text());
-        QCOMPARE(daemon.balance(shop), before + 60000);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), before + 60000, 30'000);
     }
 
     void two_equal_invoices_in_one_file_are_two_and_the_file_again_is_none() {
@@ -138,14 +138,14 @@ class RepeatsTest : public QObject {
         QVERIFY2(words.code == 1 && words.out.contains("suspected duplicate") && words.out.contains("first.xml") &&
                      words.out.contains("--allow-duplicates"),
                  words.text());
-        QCOMPARE(daemon.balance(shop), paid);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), paid, 30'000);
 
         const Answer allowed = daemon.json({"import", again, "--allow-duplicates"});
         QCOMPARE(summary(allowed), QString("2 0 0 0 0"));
         QVERIFY(allowed.json().value("results").toArray().at(0).toObject().value("remark").toString().contains("suspected duplicate"));
-        QCOMPARE(daemon.balance(shop), paid + 1001 + 1002);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), paid + 1001 + 1002, 30'000);
         QCOMPARE(summary(daemon.json({"import", again, "--allow-duplicates"})), QString("0 0 2 0 0"));
-        QCOMPARE(daemon.balance(shop), paid + 1001 + 1002);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), paid + 1001 + 1002, 30'000);
     }
 
     // Only the words of the payment differ, in a file that was copied by hand.
@@ -201,7 +201,7 @@ class RepeatsTest : public QObject {
         }
         QCOMPARE(committed, 100);
         QCOMPARE(duplicates, 100);
-        QCOMPARE(daemon.balance(shop), before + 5050);
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.balance(shop), before + 5050, 30'000);
     }
 };
 

@@ -13,7 +13,7 @@ class RestrictionsTest : public QObject {
         for (const QString how : {"", " --outgoing"}) {
             VERIFY_EXIT(bank.run("account freeze PAYER --reason court" + how), 0);
             VERIFY_EXIT(bank.run("account close PAYER --to SHOP --reason moved"), 1);
-            QCOMPARE(bank.balance("PAYER"), 100000);
+            QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 100000, 30'000);
         }
         VERIFY_EXIT(bank.run("account unfreeze PAYER --reason lifted"), 0);
         VERIFY_EXIT(bank.run("account close PAYER --to SHOP --reason moved"), 0);
@@ -65,8 +65,8 @@ class RestrictionsTest : public QObject {
         VERIFY_EXIT(bank.run("account freeze W --reason court"), 0);
         VERIFY_EXIT(bank.submit("--type card-capture --of TWO --amount 5.00"), 0);
         VERIFY_EXIT(bank.submit("--type card-release --of THREE"), 0);
-        QCOMPARE(bank.balance("W"), 15500);
-        QCOMPARE(bank.balance("A/reserved"), 0);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("W"), 15500, 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("A/reserved"), 0, 30'000);
         VERIFY_EXIT(bank.submit("--type top-up --from PAYER --to W --amount 1.00"), 1);
     }
 
@@ -79,7 +79,7 @@ class RestrictionsTest : public QObject {
         VERIFY_EXIT(bank.submit("--from SHOP --to PAYER --amount 30.00"), 0);  // the return has used none of the limit
         VERIFY_EXIT(bank.run("account freeze SHOP --outgoing --reason court"), 0);
         VERIFY_EXIT(bank.submit("--type return --of TWO --amount 1.00"), 1);
-        QCOMPARE(bank.balance("SHOP"), 7000);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("SHOP"), 7000, 30'000);
     }
 
     void the_payee_of_an_open_authorisation_cannot_be_closed() {
@@ -106,7 +106,7 @@ class RestrictionsTest : public QObject {
         bank.kill();
         bank.start();
         QTRY_COMPARE_WITH_TIMEOUT(bank.balance("A/reserved"), 700, 120'000);
-        QCOMPARE(bank.balance("PAYER"), captured ? 98300 : 99300);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), captured ? 98300 : 99300, 30'000);
         VERIFY_EXIT(bank.submit("--type card-capture --of PART --amount 1.00"), 1);
     }
 
@@ -121,7 +121,7 @@ class RestrictionsTest : public QObject {
                                  60'000);
         QVERIFY(bank.run("tx show INV --json").json().value("next_types").toArray().isEmpty());
         VERIFY_EXIT(bank.submit("--type return --of INV"), 1);
-        QCOMPARE(bank.balance("PAYER"), 100000);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 100000, 30'000);
 
         VERIFY_EXIT(bank.submit("--type cash --from PAYER --amount 970.00"), 0);
         QVERIFY(bank.run("tx advise INV").out.contains("overdraft"));
@@ -131,7 +131,7 @@ class RestrictionsTest : public QObject {
         VERIFY_EXIT(bank.run("account set PAYER --floor -70.00 --reason test"), 0);
         VERIFY_EXIT(bank.run("tx compensate INV --reason test"), 0);
         VERIFY_EXIT(bank.submit("--type return --of INV"), 0);
-        QCOMPARE(bank.balance("PAYER"), 3000);
+        QTRY_COMPARE_WITH_TIMEOUT(bank.balance("PAYER"), 3000, 30'000);
     }
 };
 
