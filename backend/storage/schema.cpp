@@ -7,7 +7,7 @@
 #include "storage/late_bookings.h"
 #include "storage/packing.h"
 #include "storage/paid_writer.h"
-#include "storage/sqlite_log.h"
+#include "storage/schema_version.h"
 #include "wire/checksum.h"
 #include "wire/codec.h"
 

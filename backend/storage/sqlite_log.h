@@ -20,12 +20,11 @@
 #include "ports/ports.h"
 #include "storage/account_banks.h"
 #include "storage/archive.h"
+#include "storage/schema_version.h"
 
 namespace indoubt::storage {
 
 class VfsShim;
-
-inline constexpr int schema_version = 6;
 
 struct LogOptions {
     std::string node;                                   // names the threads: "T-log", "T-checkpoint"

@@ -7,7 +7,7 @@
 #include <algorithm>
 
 #include "view/causes.h"
-#include "view/timeline_model.h"
+#include "view/duration_text.h"
 
 namespace indoubt::view {
 

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "view/duration_text.h"
 #include "view/transaction.h"
 
 namespace indoubt::view {
@@ -154,8 +155,6 @@ TimelineModel make_timeline(const Xid& xid, std::vector<events::Event> events, c
 // Those same events out of a store.
 class EventRows;
 std::vector<events::Event> timeline_events(const EventRows& rows, const Xid& xid, std::size_t most = 20000);
-
-std::string duration_text(std::int64_t ns);  // "2.9 ms", "41 s", "12 min"
 
 // Plain text, `width` columns: lanes as columns, time downwards, votes in the heads, one line per event.
 std::string render_text(const TimelineModel& model, std::size_t width = 100);
