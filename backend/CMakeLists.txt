@@ -1,31 +1,52 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# One static library per folder. ARROWS are the only folders a folder may include; CMake links them and
-# tests/architecture checks the includes against this very file.
-indoubt_library(base       RUN_FAST LIBRARIES ${UTF8PROC_LINK_LIBRARIES})
-indoubt_library(events     RUN_FAST ARROWS base)
-indoubt_library(commit     RUN_FAST ARROWS events base)
-set_source_files_properties(${CMAKE_CURRENT_SOURCE_DIR}/commit/registry.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # the checkers' tests link one of their own
-indoubt_library(ledger     RUN_FAST ARROWS events base)
-indoubt_library(view       ARROWS events ledger base)
-indoubt_library(rules      ARROWS view events base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
-indoubt_library(ways       COMPILE_SOON ARROWS rules security events base PRIVATE_LIBRARIES CURL::libcurl PkgConfig::SYSTEMD PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
-indoubt_library(types      ARROWS events base)
-indoubt_library(advice     ARROWS view commit events base)
-indoubt_library(clearing   ARROWS view events base)
-indoubt_library(checks     ARROWS events commit base)
-indoubt_library(ports      ARROWS events base)
-indoubt_library(runtime    RUN_FAST ARROWS commit ledger ports events base LIBRARIES Threads::Threads OpenSSL::Crypto absl::flat_hash_map)
-indoubt_library(wire       RUN_FAST ARROWS messages rules events base)
-indoubt_library(storage    ARROWS ports wire events base LIBRARIES PkgConfig::SQLITE PkgConfig::ZSTD Threads::Threads)
-indoubt_library(security   COMPILE_SOON ARROWS base LIBRARIES OpenSSL::Crypto)
-indoubt_library(databases  COMPILE_SOON ARROWS security base PRIVATE_LIBRARIES OpenSSL::Crypto CURL::libcurl PkgConfig::LIBPQ PkgConfig::MARIADB nlohmann_json::nlohmann_json)
-indoubt_library(drill      COMPILE_SOON ARROWS databases security base)
-indoubt_library(upkeep     COMPILE_SOON ARROWS rules storage runtime security)
-indoubt_library(transport  ARROWS wire rpc ports security LIBRARIES Threads::Threads absl::synchronization)
-indoubt_library(operator   ARROWS clearing types rules ways view wire rpc runtime storage security LIBRARIES gRPC::grpc++_reflection)
-indoubt_library(simulation ARROWS clearing types runtime wire view checks advice)
-indoubt_library(client     COMPILE_SOON ARROWS types rules view wire events base PRIVATE_LIBRARIES rpc security transport)
-indoubt_library(batch      COMPILE_SOON ARROWS client advice view events base)
-indoubt_library(report     COMPILE_SOON ARROWS client batch advice view events base)
-indoubt_library(workload   COMPILE_SOON ARROWS client LIBRARIES pugixml::pugixml fmt::fmt)
-indoubt_library(cluster    ARROWS databases operator transport storage runtime)
+# One static library per entry, named after the last part of its folder. ARROWS are the libraries that it may include. LAYERS are its
+# sub-folders from the lowest to the highest: each may include only those before it. tests/architecture checks every include against this file.
+indoubt_library(base   RUN_FAST LIBRARIES ${UTF8PROC_LINK_LIBRARIES})
+indoubt_library(events RUN_FAST ARROWS base)
+indoubt_library(wire   RUN_FAST ARROWS messages events base)
+
+# The commit protocols and the state of one node, without I/O.
+indoubt_library(engine/commit  RUN_FAST ARROWS events base)
+set_source_files_properties(${CMAKE_CURRENT_SOURCE_DIR}/engine/commit/registry.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # the checkers' tests link one of their own
+indoubt_library(engine/ledger  RUN_FAST ARROWS events base)
+indoubt_library(engine/ports   ARROWS events base)
+indoubt_library(engine/runtime RUN_FAST ARROWS commit ledger ports events base LIBRARIES Threads::Threads OpenSSL::Crypto absl::flat_hash_map)
+
+indoubt_library(net/security  COMPILE_SOON ARROWS base LIBRARIES OpenSSL::Crypto)
+indoubt_library(net/transport ARROWS wire rpc ports security LIBRARIES Threads::Threads absl::synchronization)
+
+# What the events say about payments, accounts and nodes.
+indoubt_library(view        LAYERS fold queries filter store timeline audit export ARROWS events ledger base)
+indoubt_library(view/advice ARROWS view commit events base)
+
+indoubt_library(payments/types    ARROWS events base)
+indoubt_library(payments/clearing ARROWS view events base)
+indoubt_library(payments/files    COMPILE_SOON ARROWS events base LIBRARIES pugixml::pugixml fmt::fmt)
+
+indoubt_library(alerts/rules    ARROWS view wire events base PRIVATE_LIBRARIES nlohmann_json::nlohmann_json)
+indoubt_library(alerts/channels COMPILE_SOON ARROWS rules security events base
+                PRIVATE_LIBRARIES CURL::libcurl PkgConfig::SYSTEMD PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
+
+# Prepared transactions in the users' own database servers.
+indoubt_library(xa/databases COMPILE_SOON ARROWS security base
+                PRIVATE_LIBRARIES OpenSSL::Crypto CURL::libcurl PkgConfig::LIBPQ PkgConfig::MARIADB nlohmann_json::nlohmann_json)
+indoubt_library(xa/drill     COMPILE_SOON ARROWS databases security base)
+
+indoubt_library(storage        LAYERS disk tables search log history ARROWS ports wire events base
+                LIBRARIES PkgConfig::SQLITE PkgConfig::ZSTD Threads::Threads)
+indoubt_library(storage/backup COMPILE_SOON ARROWS rules storage runtime security)
+
+# The operator API, and the composition root that connects it to nodes, disks and the network.
+indoubt_library(service LAYERS hub host history accounts convert access payments actions settlement alerts grpc
+                ARROWS clearing types rules channels view wire rpc runtime storage security LIBRARIES gRPC::grpc++_reflection)
+indoubt_library(cluster LAYERS config node repair history control xa ARROWS databases service transport storage runtime)
+
+# What the console and the command line share.
+indoubt_library(client/api    TARGET client COMPILE_SOON ARROWS types rules view wire events base PRIVATE_LIBRARIES rpc security transport)
+indoubt_library(client/batch  COMPILE_SOON ARROWS client advice view events base)
+indoubt_library(client/import COMPILE_SOON ARROWS client files)
+indoubt_library(client/load   COMPILE_SOON ARROWS client files)
+indoubt_library(client/report COMPILE_SOON ARROWS client batch advice view events base)
+
+indoubt_library(verify/checks     ARROWS events commit base)
+indoubt_library(verify/simulation ARROWS clearing types runtime wire view checks advice)

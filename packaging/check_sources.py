@@ -4,8 +4,7 @@
 
   check_sources.py format             clang-format agrees with the files that are newer than the first release
   check_sources.py alone BUILD [N]    the N files that changed last include all that they use
-  check_sources.py tidy BUILD [BASE [FOLDER]]
-                                      clang-tidy has nothing to say of the files (of the folder) that are new since the commit BASE
+  check_sources.py tidy BUILD [FOLDER]  clang-tidy accepts the files (of the folder) that are newer than the first release
 
 A build hands the files of a folder to the compiler together and reads common headers first, so nobody notices an include that is missing.
 BUILD is a build directory: its compile_commands.json says how each file is compiled. Exit code 77: there is no history to ask, or no tool.
@@ -20,7 +19,6 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-FIRST_RELEASE = "bcbee38"  # older files keep the format that they have
 SKIPPED = 77
 
 
@@ -41,8 +39,11 @@ def sources(paths):
     return [path for path in known if os.path.exists(os.path.join(ROOT, path))]
 
 
-def new_since(commit):
-    return sources(git("diff", "--diff-filter=A", "--name-only", commit) + git("ls-files", "--others", "--exclude-standard"))
+def newer_files():
+    """The files of the first release keep their format and get no lint pass, wherever they have moved."""
+    with open(os.path.join(ROOT, "packaging", "first_release_files.txt"), encoding="utf-8") as file:
+        older = set(file.read().splitlines())
+    return [path for path in sources(git("ls-files", "--cached", "--others", "--exclude-standard")) if path not in older]
 
 
 def tried_by_its_source(path, others):
@@ -119,7 +120,7 @@ def run(words, directory=ROOT, text=None):
 
 
 def check_format():
-    files = new_since(FIRST_RELEASE)
+    files = newer_files()
     code, said = run(["clang-format", "--dry-run", "--Werror", *files])
     print(said)
     print(f"{len(files)} files; to mend one: clang-format -i FILE")
@@ -146,10 +147,10 @@ def check_alone(build, count=25):
     return in_parallel(check, [path for path in files if not tried_by_its_source(path, files)])
 
 
-def check_tidy(build, base=FIRST_RELEASE, folder=""):
+def check_tidy(build, folder=""):
     """The files of a folder together, as the build has them: most of the work is the headers that they share."""
     commands = Commands(build)
-    files = [path for path in new_since(base) if path.startswith(folder)]
+    files = [path for path in newer_files() if path.startswith(folder)]
     together = {}
     for path in files:
         if path.endswith(".cpp") and commands.flags(path)[0]:

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
-if(NOT sources)
-  return()
-endif()
+# LAYERS are as in backend/CMakeLists.txt.
+indoubt_sources(. LAYERS common accounts payments tx admin xa lab help)
+list(FILTER sources INCLUDE REGEX "\\.cpp$")
 add_executable(indoubtctl ${sources})
-target_link_libraries(indoubtctl PRIVATE types client batch report databases drill upkeep workload security simulation checks advice indoubt_settings indoubt_compile_soon indoubt_allocator CLI11::CLI11 nlohmann_json::nlohmann_json fmt::fmt)
+target_include_directories(indoubtctl PRIVATE ${PROJECT_SOURCE_DIR}/app)
+target_link_libraries(indoubtctl PRIVATE types client batch report databases drill backup import load security simulation checks advice indoubt_settings indoubt_compile_soon indoubt_allocator CLI11::CLI11 nlohmann_json::nlohmann_json fmt::fmt)
 indoubt_inlines_from(indoubtctl base events commit ledger view checks runtime wire storage simulation)
 if(NOT INDOUBT_UNITY)  # else the whole folder reads them once
   indoubt_precompile(indoubtctl <CLI/CLI.hpp> <fmt/format.h> <nlohmann/json.hpp> <algorithm> <memory> <string> <vector>)

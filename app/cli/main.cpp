@@ -15,12 +15,12 @@
 #include <vector>
 
 #include "base/utf8.h"
-#include "context.h"
-#include "examples.h"
-#include "manual_commands.h"
-#include "output.h"
-#include "standard_names.h"
-#include "usage.h"
+#include "cli/common/context.h"
+#include "cli/help/examples.h"
+#include "cli/help/manual_commands.h"
+#include "cli/common/output.h"
+#include "cli/help/standard_names.h"
+#include "cli/common/usage.h"
 
 namespace {
 

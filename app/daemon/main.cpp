@@ -14,7 +14,7 @@
 
 #include "base/shown_text.h"
 #include "cluster/cluster.h"
-#include "cluster/for_databases.h"
+#include "cluster/xa/for_databases.h"
 #include "daemon/ready_line.h"
 
 namespace {

@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "security/address.h"
+#include "net/security/address.h"
 
 namespace indoubt {
 

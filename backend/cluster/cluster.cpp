@@ -5,14 +5,14 @@
 
 #include <future>
 
-#include "cluster/copies.h"
+#include "cluster/config/copies.h"
 #include "cluster/impl.h"
-#include "cluster/memory.h"
-#include "operator/service.h"
-#include "security/address.h"
-#include "security/files.h"
-#include "security/token.h"
-#include "transport/channel.h"
+#include "cluster/config/memory.h"
+#include "service/grpc/service.h"
+#include "net/security/address.h"
+#include "net/security/files.h"
+#include "net/security/token.h"
+#include "net/transport/channel.h"
 
 extern "C" __attribute__((weak)) void MallocExtension_ReleaseFreeMemory();  // of the programs' allocator; sanitizers have none
 

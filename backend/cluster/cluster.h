@@ -2,14 +2,14 @@
 // The composition root: a coordinator and its participants, each a node with its own database and gRPC server, the hub that folds
 // their events, and the operator service, in this process. The console and indoubtd start one; everything else connects to it.
 //
-// Threads: start() and stop() on any thread but a GUI's (they take up to a second); the Host side as operator/host.h says.
+// Threads: start() and stop() on any thread but a GUI's (they take up to a second); the Host side as service/host/host.h says.
 #pragma once
 #include <filesystem>
 #include <memory>
 #include <string>
 
 #include "base/result.h"
-#include "cluster/options.h"
+#include "cluster/config/options.h"
 
 namespace indoubt::cluster {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "cluster/impl.h"
-#include "commit/machine.h"
+#include "engine/commit/machine.h"
 
 namespace indoubt::cluster {
 

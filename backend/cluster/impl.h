@@ -5,18 +5,18 @@
 #include <future>
 
 #include "cluster/cluster.h"
-#include "cluster/database_nodes.h"
-#include "cluster/fault_control.h"
-#include "cluster/given_orders.h"
-#include "cluster/key_admission.h"
-#include "cluster/leader_desk.h"
-#include "cluster/log_queries.h"
-#include "cluster/memory.h"
-#include "cluster/mender.h"
-#include "cluster/node_control.h"
+#include "cluster/xa/database_nodes.h"
+#include "cluster/control/fault_control.h"
+#include "cluster/history/given_orders.h"
+#include "cluster/control/key_admission.h"
+#include "cluster/control/leader_desk.h"
+#include "cluster/history/log_queries.h"
+#include "cluster/config/memory.h"
+#include "cluster/repair/mender.h"
+#include "cluster/control/node_control.h"
 #include "cluster/plan.h"
-#include "cluster/turned_away.h"
-#include "security/registry.h"
+#include "cluster/control/turned_away.h"
+#include "net/security/registry.h"
 
 namespace indoubt::operators {
 class OperatorServer;

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "cluster/database_nodes.h"
+#include "cluster/xa/database_nodes.h"
 
 namespace indoubt::cluster {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is to be started: as the options say; where they say nothing, as the directory was made and as it was last started.
 #pragma once
-#include "cluster/data_directory.h"
-#include "cluster/options.h"
+#include "cluster/config/data_directory.h"
+#include "cluster/config/options.h"
 
 namespace indoubt::cluster {
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The one event schema: live, simulated and explored runs speak it, and every pane is a fold over it.
-// Only the driver (runtime/driver.h) makes events. Order everywhere: (hlc, node, incarnation, seq), so every cut is causally closed.
+// Only the driver (engine/runtime/driver.h) makes events. Order everywhere: (hlc, node, incarnation, seq), so every cut is causally closed.
 #pragma once
 #include <compare>
 #include <cstdint>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a payment is compared by, to find out whether it repeats an earlier one (operator/repeats.h has the rule). The index of what
-// was paid (storage/repeat_index.h) and the service read it from the same payment in the same way.
+// What a payment is compared by, to find out whether it repeats an earlier one (service/payments/repeats.h has the rule). The index of what
+// was paid (storage/tables/repeat_index.h) and the service read it from the same payment in the same way.
 #pragma once
 #include <cstdint>
 #include <memory>

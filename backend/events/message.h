@@ -112,7 +112,7 @@ struct LogEntry {
     bool end = false;         // every ACK is in: the decision may be forgotten
     std::vector<Enrolled> enrolled;  // whose ACK is needed
     std::string idempotency_key;
-    std::uint64_t payment_high = 0, payment_low = 0;  // what was paid with that key: runtime/digest.h
+    std::uint64_t payment_high = 0, payment_low = 0;  // what was paid with that key: engine/runtime/digest.h
     RecordPtr record = nullptr;  // no decision: what each replica writes into its own log once this is committed
     friend bool operator==(const LogEntry& a, const LogEntry& b);  // records by value
 };

@@ -7,7 +7,7 @@
 namespace indoubt::events {
 
 enum class OrderKind : std::uint8_t {
-    // Clients send these. They have the numbers of v1::OrderAction; operator/convert.cpp compares the two.
+    // Clients send these. They have the numbers of v1::OrderAction; service/convert/convert.cpp compares the two.
     abort = 1,             // at the coordinator, while it has not decided
     force_commit = 2,      // heuristic, at a branch in doubt
     force_rollback = 3,    // the same

@@ -37,7 +37,7 @@ struct Leg {
     std::string account;  // IBAN or any other account id, as in the file
     Amount amount;        // positive; a check leg names the amount that is checked
     std::string bank = {};  // BIC, where the number does not identify the account alone
-    // Set by the service on a leg that gives money back (types/fill.cpp). An exempt debit is neither checked against nor counted in the
+    // Set by the service on a leg that gives money back (payments/types/fill.cpp). An exempt debit is neither checked against nor counted in the
     // account's payment limit and daily limit. An exempt credit is accepted above the maximum balance and by any account that is not closed.
     bool exempt = false;
 

@@ -116,7 +116,7 @@ std::string_view word(ClusterShape::Role role);  // "by place", "manager", ...
 struct OperatorNote {
     std::string actor, reason, ticket, action, idempotency_key;
     std::uint64_t previous = 0;
-    std::string evidence = {};  // what was on disk of the payment when a forced outcome was asked for or approved (view/force_request.h)
+    std::string evidence = {};  // what was on disk of the payment when a forced outcome was asked for or approved (view/fold/force_request.h)
     bool owner = false;         // asked for or approved with the cluster's own token, whatever name it gave
     std::int64_t look_again_ns = 0;  // a remark: when somebody should look at the payment again; 0: as it was, look_no_more: never
     static constexpr std::int64_t look_no_more = -1;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The references of a payment, each described once. Storage's index, the search, the filter `ref:`, the hashes, the lists of the console
-// and of the command line go through this table. How each is read from a payment file stands in workload/csv_names.h and
-// workload/pain001.cpp.
+// and of the command line go through this table. How each is read from a payment file stands in payments/files/csv_names.h and
+// payments/files/pain001.cpp.
 #pragma once
 #include <algorithm>
 #include <array>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A struct that has a list of fields (events/fields.h, view/fields.h), to and from the generated class of its message. Both go through the
-// bytes of the wire, so a field that is added to the list needs no line here. For .cpp files only: compiled anew for every struct.
+// A struct that has a list of fields (events/fields.h, view/export/fields.h), to and from the generated class of its message. Both go
+// through the bytes of the wire, so a field that is added to the list needs no line here. For .cpp files only: compiled anew for every
+// struct.
 #pragma once
 #include <google/protobuf/descriptor.h>
 

@@ -141,12 +141,36 @@ function(indoubt_inlines_from program)
   target_link_options(${program} PRIVATE LINKER:--whole-archive ${archives} LINKER:--no-whole-archive)
 endfunction()
 
-# indoubt_library(NAME [COMPILE_SOON | RUN_FAST] [ARROWS a b ...] [LIBRARIES X::Y ...])
-# One static library for the folder it stands in, target `NAME`. ARROWS are the folders it may include,
-# LIBRARIES everything foreign. tests/architecture reads the same ARROWS lines.
-function(indoubt_library name)
-  cmake_parse_arguments(A "COMPILE_SOON;RUN_FAST" "" "ARROWS;LIBRARIES;PRIVATE_LIBRARIES" ${ARGN})
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${name}/*.cpp)
+# indoubt_sources(FOLDER [LAYERS sub-folders...]) sets `sources`. With LAYERS it takes only the folder's own files and those sub-folders,
+# so that another sub-folder can be a library of its own.
+function(indoubt_sources folder)
+  cmake_parse_arguments(A "" "" "LAYERS" ${ARGN})
+  get_filename_component(folder ${folder} ABSOLUTE)
+  set(folders ${A_LAYERS})
+  list(TRANSFORM folders PREPEND ${folder}/)
+  set(glob GLOB_RECURSE)
+  if(A_LAYERS)
+    set(glob GLOB)
+  endif()
+  set(patterns "")
+  foreach(each ${folders} ${folder})
+    list(APPEND patterns ${each}/*.cpp ${each}/*.h ${each}/*.qrc)
+  endforeach()
+  file(${glob} found CONFIGURE_DEPENDS ${patterns})
+  set(sources ${found} PARENT_SCOPE)
+endfunction()
+
+# indoubt_library(FOLDER [TARGET name] [COMPILE_SOON | RUN_FAST] [LAYERS a b ...] [ARROWS a b ...] [LIBRARIES X::Y ...])
+# One static library, by default named after the last part of FOLDER. ARROWS are the libraries it may include,
+# LIBRARIES everything foreign. tests/architecture reads the same lines.
+function(indoubt_library folder)
+  cmake_parse_arguments(A "COMPILE_SOON;RUN_FAST" "TARGET" "LAYERS;ARROWS;LIBRARIES;PRIVATE_LIBRARIES" ${ARGN})
+  get_filename_component(name ${folder} NAME)
+  if(A_TARGET)
+    set(name ${A_TARGET})
+  endif()
+  indoubt_sources(${folder} LAYERS ${A_LAYERS})
+  list(FILTER sources INCLUDE REGEX "\\.cpp$")
   if(sources)
     add_library(${name} STATIC ${sources})
     target_compile_features(${name} PUBLIC cxx_std_20)  # for another project's files that use it

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# indoubt_tests(FOLDER [GUI] LINK <targets> LABELS <labels>): one executable test_FOLDER, one ctest entry per class.
+# indoubt_tests(FOLDER [GUI] LINK <targets> LABELS <labels>): one executable test_NAME, where NAME is the last part of FOLDER, and one
+# ctest entry per class. The console's executable (GUI) also takes the sub-folders.
 # A line `// ctest: label=nightly timeout=600` at the head of a test file sets that entry's label and time limit.
 add_library(test_paths STATIC ${PROJECT_SOURCE_DIR}/tests/support/paths.cpp)
 target_include_directories(test_paths PUBLIC ${PROJECT_SOURCE_DIR}/tests)
@@ -21,12 +22,14 @@ if(INDOUBT_CONSOLE)
   target_link_libraries(test_support_gui PUBLIC test_paths Qt6::Test Qt6::Widgets)
 endif()
 
-function(indoubt_tests folder)
+function(indoubt_tests path)
   cmake_parse_arguments(A "GUI" "" "LINK;LABELS" ${ARGN})
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.h)
-  if(NOT sources)
-    return()
+  get_filename_component(folder ${path} NAME)
+  set(glob GLOB)
+  if(A_GUI)
+    set(glob GLOB_RECURSE)
   endif()
+  file(${glob} sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${path}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/${path}/*.h)
   add_executable(test_${folder} ${sources})
   indoubt_moc(test_${folder} ${sources})
   target_include_directories(test_${folder} PRIVATE ${PROJECT_SOURCE_DIR}/tests)

@@ -30,10 +30,8 @@ function(indoubt_translations target)
   if(NOT PROJECT_IS_TOP_LEVEL)
     return()
   endif()
-  # The same call as in tests/console/i18n_texts_test.cpp: the command line and the daemon speak English only.
-  set(folders theme widgets plots feed log timeline pay watch desk money lab shell)
-  list(TRANSFORM folders PREPEND ${PROJECT_SOURCE_DIR}/app/)
-  add_custom_target(texts COMMAND Qt6::lupdate -silent ${folders} -I ${PROJECT_SOURCE_DIR}/app -locations none -no-obsolete
+  # The same call as in tests/console/translations/i18n_texts_test.cpp: the command line and the daemon speak English only.
+  add_custom_target(texts COMMAND Qt6::lupdate -silent ${PROJECT_SOURCE_DIR}/app/console -I ${PROJECT_SOURCE_DIR}/app/console -locations none -no-obsolete
     -source-language en -ts ${languages}
     COMMAND python3 ${PROJECT_SOURCE_DIR}/packaging/said_texts.py VERBATIM)
 endfunction()

@@ -9265,7 +9265,7 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::pay::FilePage</name>
+    <name>indoubt::console::imports::FilePage</name>
     <message>
         <source>The status report is in %1.</source>
         <translation>状态报告已存入 %1。</translation>
@@ -9481,7 +9481,7 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::pay::FileQuestion</name>
+    <name>indoubt::console::imports::FileQuestion</name>
     <message>
         <source>This account pays</source>
         <translation>由此账户付款</translation>
@@ -9520,7 +9520,7 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::pay::FileRows</name>
+    <name>indoubt::console::imports::FileRows</name>
     <message>
         <source>what happens</source>
         <translation>处理方式</translation>
@@ -9571,7 +9571,7 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::pay::FileRun</name>
+    <name>indoubt::console::imports::FileRun</name>
     <message>
         <source>read %1</source>
         <translation>读取 %1</translation>
@@ -9590,7 +9590,7 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::pay::NewPayeesBar</name>
+    <name>indoubt::console::imports::NewPayeesBar</name>
     <message>
         <source>Open accounts for new payees of the payment file</source>
         <translation>为支付文件中的新收款方开立账户</translation>
@@ -9639,7 +9639,7 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::pay::StandingTiles</name>
+    <name>indoubt::console::imports::StandingTiles</name>
     <message>
         <source>paid on %1</source>
         <translation>%1 支付</translation>

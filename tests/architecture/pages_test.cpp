@@ -5,11 +5,11 @@
 #include <QRegularExpression>
 
 #include "architecture/source_tree.h"
-#include "checks/check.h"
-#include "commit/machine.h"
+#include "engine/commit/machine.h"
 #include "support/paths.h"
 #include "support/test_main.h"
-#include "view/filter_node.h"
+#include "verify/checks/check.h"
+#include "view/filter/filter_node.h"
 
 using namespace indoubt::tests::architecture;
 
@@ -66,7 +66,8 @@ QStringList unlisted_pages(const QVector<SourceFile>& tree) {
     return unlisted;
 }
 
-// A path such as `runtime/core.h` is relative to the repository, to backend/ or to app/. Other words with a slash are ignored.
+// A path such as `engine/runtime/core.h` is relative to the repository, to backend/, to app/ or to app/console/. Other words with a slash
+// are ignored.
 QStringList path_violations(const QVector<SourceFile>& tree) {
     static const QRegularExpression quoted("`([a-z0-9_]+(?:/[A-Za-z0-9_.*<>-]+)+)/?`");
     QStringList wrong;
@@ -74,7 +75,9 @@ QStringList path_violations(const QVector<SourceFile>& tree) {
         if (!page.path.endsWith(".md")) continue;
         for (auto found = quoted.globalMatch(page.lines.join('\n')); found.hasNext();) {
             const QString path = found.next().captured(1), first = path.section('/', 0, 0);
-            const auto there = [](const QString& name) { return is_here(name) || is_here("backend/" + name) || is_here("app/" + name); };
+            const auto there = [](const QString& name) {
+                return is_here(name) || is_here("backend/" + name) || is_here("app/" + name) || is_here("app/console/" + name);
+            };
             if (!there(first) || first == "build" || path.contains(QRegularExpression("[*<>]"))) continue;
             if (!there(path) && !there(path + ".h") && !there(path + ".cpp"))
                 wrong << page.path + " names `" + path + "`, which is not there";
@@ -129,15 +132,6 @@ QStringList quoted_in(const QString& cell) {
     QStringList names;
     for (auto found = quoted.globalMatch(cell); found.hasNext();) names << found.next().captured(1);
     return names;
-}
-
-// Of a list that goes from the lowest folder up: who stands above a folder that it uses.
-QStringList above_what_they_use(const QStringList& listed, const Graph& graph) {
-    QStringList wrong;
-    for (const QString& folder : listed)
-        for (const QString& used : graph.declared.value(folder) + graph.hidden.value(folder))
-            if (listed.indexOf(used) > listed.indexOf(folder)) wrong << folder + " stands above " + used + ", which it uses";
-    return wrong;
 }
 
 QString text_of(std::string_view text) { return QString::fromUtf8(text.data(), static_cast<int>(text.size())); }
@@ -215,21 +209,16 @@ class PagesTest : public QObject {
     }
 
     void the_folders_of_the_pages_are_those_of_the_build() {
-        const Graph backend = parse_backend(page_of(m_tree, "backend/CMakeLists.txt")->lines);
-        QStringList listed, built = backend.declared.keys();
-        for (const QStringList& row : table_under(*page_of(m_tree, kInternals + "backend.md"), "Folders, lowest first"))
-            listed << quoted_in(row.at(0));
-        const QStringList upside_down = above_what_they_use(listed, backend);
-        QVERIFY2(upside_down.isEmpty(), qPrintable(upside_down.join('\n')));
-        listed.sort();
-        QCOMPARE(listed, built);
-        built.clear();
-        listed.clear();
-        for (const QString& folder : parse_app(page_of(m_tree, "app/CMakeLists.txt")->lines, backend).declared.keys())
-            if (folder.startsWith("app/")) built << folder.mid(4);
-        for (const QStringList& row : table_under(*page_of(m_tree, kInternals + "console.md"), "Folders")) listed << quoted_in(row.at(0));
-        listed.sort();
-        QCOMPARE(listed, built);
+        const Graph graph = read_graph(m_tree);
+        for (const auto& [top, page] : {std::pair<QString, QString>{"backend/", "backend.md"}, {"app/console/", "console.md"}}) {
+            QStringList listed, built;
+            for (const QStringList& row : table_under(*page_of(m_tree, kInternals + page), "Folders")) listed << quoted_in(row.at(0));
+            for (const Library& library : graph.libraries)
+                if (library.folder.startsWith(top)) built << library.folder.mid(top.size());
+            listed.sort();
+            built.sort();
+            QCOMPARE(listed, built);
+        }
     }
 
     void the_page_of_the_tests_lists_each_of_their_folders() {
@@ -242,11 +231,11 @@ class PagesTest : public QObject {
     }
 
     void each_rule_of_pages_can_fail() {
-        QCOMPARE(above_what_they_use({"ways", "base"}, parse_backend({"indoubt_library(ways ARROWS base)"})).size(), 1);
         QCOMPARE(link_violations({{"X.md", {"# One", "[a](README.md) [b](nothing.md) [c](#one) [d](#two)"}}}).size(), 2);
-        QCOMPARE(
-            path_violations({{"backend/X.md", {"`runtime/core.h` `runtime/core` `runtime/nothing.h` `tests/nothing` `and/or`"}}}).size(),
-            2);
+        QCOMPARE(path_violations({{"backend/X.md",
+                                   {"`engine/runtime/core.h` `engine/runtime/core` `engine/runtime/nothing.h` `tests/nothing` `and/or`"}}})
+                     .size(),
+                 2);
         QCOMPARE(unlisted_pages({{kManual + "README.md", {"[a](a.md)"}}, {kManual + "a.md", {}}, {kManual + "b.md", {}}}).size(), 1);
         const SourceFile page{kInternals + "X.md", {"# One"}};
         QCOMPARE(citation_violations({page, {"backend/base/a.h", {"// as there (X.md, one)", "// (X.md, two)", "int a;  // Y.md says so"}}})

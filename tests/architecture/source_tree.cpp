@@ -39,7 +39,7 @@ QVector<QStringList> calls(const QStringList& lines, const QString& name) {
 
 // The words behind `keyword` up to the next keyword.
 QStringList argument(const QStringList& words, const QString& keyword) {
-    static const QStringList keywords{"ARROWS", "LIBRARIES", "PRIVATE_LIBRARIES", "BACKEND"};
+    static const QStringList keywords{"TARGET", "COMPILE_SOON", "RUN_FAST", "LAYERS", "ARROWS", "LIBRARIES", "PRIVATE_LIBRARIES", "BACKEND"};
     QStringList values;
     bool taking = false;
     for (const QString& word : words) {
@@ -80,47 +80,43 @@ QVector<Include> includes_of(const SourceFile& file) {
     return found;
 }
 
-QSet<QString> Graph::reachable(const QString& folder) const {
-    QSet<QString> seen = declared.value(folder) + hidden.value(folder);
+const Library* Graph::owner(const QString& path) const {
+    const Library* innermost = nullptr;
+    for (const Library& library : libraries)
+        if (path.startsWith(library.folder + '/') && (!innermost || library.folder.size() > innermost->folder.size())) innermost = &library;
+    return innermost;
+}
+
+QSet<QString> Graph::reachable(const QString& name) const {
+    QSet<QString> seen = libraries.value(name).uses + libraries.value(name).hidden;
     QStringList todo(seen.begin(), seen.end());
     while (!todo.isEmpty()) {
-        const QString next = todo.takeLast();
-        for (const QString& further : declared.value(next)) {
-            if (seen.contains(further)) continue;
-            seen.insert(further);
-            todo << further;
-        }
+        const QSet<QString> further = libraries.value(todo.takeLast()).uses - seen;
+        seen += further;
+        todo += further.values();
     }
-    seen.insert(folder);
+    seen.insert(name);
     return seen;
 }
 
-Graph parse_backend(const QStringList& lines) {
+Graph read_graph(const QVector<SourceFile>& tree) {
     Graph graph;
-    for (const QStringList& words : calls(lines, "indoubt_library")) {
-        const QStringList arrows = argument(words, "ARROWS");
-        graph.declared[words.first()] = QSet<QString>(arrows.begin(), arrows.end());
-        for (const QString& library : argument(words, "PRIVATE_LIBRARIES"))
-            if (!library.contains("::")) graph.hidden[words.first()].insert(library);
+    for (const SourceFile& file : tree) {
+        if (!file.path.endsWith("/CMakeLists.txt")) continue;
+        const QString top = file.path.section('/', 0, -2);
+        for (const QString prefix : {"", "console_"})
+            for (const QStringList& words : calls(file.lines, "indoubt_" + prefix + "library")) {
+                const QString name = argument(words, "TARGET").value(0, prefix + words.first().section('/', -1));
+                Library& library = graph.libraries[name] = {name, top + '/' + words.first(), argument(words, "LAYERS"), {}, {}};
+                for (const QString& used : argument(words, "ARROWS")) library.uses.insert(prefix + used);
+                for (const QString& used : argument(words, "BACKEND")) library.uses.insert(used);
+                for (const QString& used : argument(words, "PRIVATE_LIBRARIES")) library.hidden.insert(used);
+            }
+        if (top != "app/cli" && top != "app/daemon") continue;
+        for (const QStringList& words : calls(file.lines, "target_link_libraries"))
+            graph.libraries[words.first()] = {words.first(), top, argument(calls(file.lines, "indoubt_sources").value(0), "LAYERS"), {}, {words.begin() + 1, words.end()}};
     }
     return graph;
-}
-
-Graph parse_app(const QStringList& lines, const Graph& backend) {
-    Graph graph;
-    for (const QString& folder : backend.declared.keys())
-        for (const QString& target : backend.declared[folder]) graph.declared["backend/" + folder].insert("backend/" + target);
-    for (const QStringList& words : calls(lines, "indoubt_console_library")) {
-        QSet<QString>& targets = graph.declared["app/" + words.first()];
-        for (const QString& target : argument(words, "ARROWS")) targets.insert("app/" + target);
-        for (const QString& target : argument(words, "BACKEND")) targets.insert("backend/" + target);
-    }
-    return graph;
-}
-
-QString folder_of(const QString& path, const QString& top) {
-    const QStringList parts = path.split('/');
-    return parts.size() >= 3 && parts[0] == top ? parts[1] : QString();
 }
 
 }  // namespace indoubt::tests::architecture

@@ -11,7 +11,7 @@
 namespace indoubt::tests::architecture {
 
 struct SourceFile {
-    QString path;  // relative to the root, with slashes: "backend/commit/machine.h"
+    QString path;  // relative to the root, with slashes: "backend/engine/commit/machine.h"
     QStringList lines;
 };
 
@@ -25,18 +25,22 @@ struct Include {
 };
 QVector<Include> includes_of(const SourceFile& file);
 
-// Folder -> folders (or messages, rpc) that it may include: what CMake links, closed over public links.
-struct Graph {
-    QMap<QString, QSet<QString>> declared;  // as written, public
-    QMap<QString, QSet<QString>> hidden;    // PRIVATE_LIBRARIES: for this folder only
-    QSet<QString> reachable(const QString& folder) const;
+// A library or a program as its CMake file declares it.
+struct Library {
+    QString name;          // of the CMake target
+    QString folder;        // "backend/engine/commit"
+    QStringList layers;    // its sub-folders, lowest first
+    QSet<QString> uses;    // linked publicly
+    QSet<QString> hidden;  // linked privately: not passed on to its users
 };
-// Reads indoubt_library(...) or indoubt_console_library(...) calls. Console folders come back as "app/watch", their BACKEND as
-// "backend/view".
-Graph parse_backend(const QStringList& lines);
-Graph parse_app(const QStringList& lines, const Graph& backend);
 
-// "backend/commit/two_phase/machine.cpp" -> "commit"; empty when the file stands in no folder of `top`.
-QString folder_of(const QString& path, const QString& top);
+struct Graph {
+    QMap<QString, Library> libraries;  // by name
+    // The library with the innermost folder that holds the file, or null.
+    const Library* owner(const QString& path) const;
+    // What the library may include, itself included.
+    QSet<QString> reachable(const QString& name) const;
+};
+Graph read_graph(const QVector<SourceFile>& tree);
 
 }  // namespace indoubt::tests::architecture

@@ -43,15 +43,16 @@ QStringList name_violations(const QVector<SourceFile>& tree) {
     return wrong;
 }
 
-// A header belongs to the namespace of its folder (`operator` is a keyword, so that folder chooses its own).
-QStringList namespace_violations(const QVector<SourceFile>& tree) {
+// A header belongs to the namespace of its library. These libraries have a namespace of another name.
+const QMap<QString, QString> kNamespaces{{"service", "operators"}, {"files", "workload"}, {"import", "workload"}, {"load", "workload"}, {"indoubtctl", "cli"}};
+
+QStringList namespace_violations(const QVector<SourceFile>& tree, const Graph& graph) {
     QStringList wrong;
     for (const SourceFile& file : tree) {
         if (!file.path.endsWith(".h")) continue;
-        const QString backend = folder_of(file.path, "backend"), app = folder_of(file.path, "app");
+        const Library* const library = graph.owner(file.path);
         QString name;
-        if (!backend.isEmpty() && backend != "operator") name = "namespace indoubt::" + backend;
-        if (!app.isEmpty() && app != "cli" && app != "daemon") name = "namespace indoubt::console::" + app;
+        if (library && library->name != "indoubtd") name = "namespace indoubt::" + kNamespaces.value(library->name, library->name).replace("_", "::");
         const QString text = file.lines.join('\n');
         if (!name.isEmpty() && text.contains("namespace ") && !text.contains(name)) wrong << file.path + " lacks " + name;
         if (!text.contains("#pragma once")) wrong << file.path + " lacks #pragma once";
@@ -98,7 +99,7 @@ class TidyTest : public QObject {
     }
 
     void headers_live_in_the_namespace_of_their_folder() {
-        const QStringList wrong = namespace_violations(m_tree);
+        const QStringList wrong = namespace_violations(m_tree, read_graph(m_tree));
         QVERIFY2(wrong.isEmpty(), qPrintable(listed(wrong)));
     }
 
@@ -119,7 +120,7 @@ class TidyTest : public QObject {
         QCOMPARE(
             banned_violations({{"x.cpp", {QString("// TO") + "DO later", QString("open(\"/wo") + "rk/x\")", "todos los dias"}}}).size(), 2);
         QCOMPARE(name_violations({{"app/watch/WatchPage.h", {}}}).size(), 1);
-        QCOMPARE(namespace_violations({{"backend/base/x.h", {"#pragma once", "namespace other {"}}}).size(), 1);
+        QCOMPARE(namespace_violations({{"backend/base/x.h", {"#pragma once", "namespace other {"}}}, read_graph(m_tree)).size(), 1);
         QCOMPARE(package_violations({{"proto/indoubt/v1/x.proto", {"syntax = \"proto3\";", "option go_package = \"x\";"}}}).size(), 2);
     }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What people type stays text: one place of the console and one of the command line decide how (app/widgets/typed_text.h, app/cli/say.h),
-// and nobody goes past them.
+// What people type stays text: one place of the console and one of the command line decide how (app/console/ui/widgets/typed_text.h,
+// app/cli/common/say.h), and nobody goes past them.
 #include <QRegularExpression>
 
 #include "architecture/source_tree.h"
@@ -19,9 +19,12 @@ struct TextRule {
 };
 
 const QList<TextRule>& text_rules() {
-    static const QString widgets = "app/widgets/";
+    static const QString widgets = "app/console/ui/widgets/";
     static const QList<TextRule> all{
-        {"app/", {widgets + "labels.cpp", "app/theme/style.cpp"}, "setTextFormat|Qt::(Rich|Auto|Markdown)Text", "TextLabel::setMarkup"},
+        {"app/",
+         {widgets + "labels.cpp", "app/console/ui/theme/style.cpp"},
+         "setTextFormat|Qt::(Rich|Auto|Markdown)Text",
+         "TextLabel::setMarkup"},
         {"app/",
          {widgets + "typed_text.cpp", widgets + "paper.h", widgets + "paper.cpp", widgets + "sheets.h", widgets + "sheets.cpp"},
          "toHtmlEscaped|[sS]etHtml|insertHtml|appendHtml|QText(Browser|Edit|Document)\\b|QStaticText",
@@ -35,7 +38,7 @@ const QList<TextRule>& text_rules() {
          "menu(\\.|->)addAction\\((?!tr\\(\"[^\"]*\"\\)[,)]|label,|(theme::glyphIcon\\([^)]*\\), )?(widgets::)?buttonText\\()",
          "widgets::buttonText"},
         {"app/cli/",
-         {"app/cli/say.h", "app/cli/say.cpp", "app/cli/render.cpp"},
+         {"app/cli/common/say.h", "app/cli/common/say.cpp", "app/cli/common/render.cpp"},
          "fmt::print\\(|std::(cout|cerr)|\\bf?printf\\(|\\bf?puts\\(",
          "say or tell"},
     };
@@ -84,8 +87,8 @@ class TypedTextTest : public QObject {
     void each_rule_can_fail() {
         QFETCH(QString, bad);
         QFETCH(QString, good);
-        QCOMPARE(text_violations({{"app/watch/x.cpp", {bad}}}).size(), 1);
-        QCOMPARE(text_violations({{"app/watch/x.cpp", {good}}}), QStringList());
+        QCOMPARE(text_violations({{"app/console/places/watch/x.cpp", {bad}}}).size(), 1);
+        QCOMPARE(text_violations({{"app/console/places/watch/x.cpp", {good}}}), QStringList());
     }
 
     void the_command_line_says_everything_in_one_place() {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // An account's history goes back to the first booking, page by page.
-#include "account_bookings.h"
+#include "cli/accounts/account_bookings.h"
 
+#include "client/fake_cluster.h"
 #include "support/test_main.h"
-#include "workload/fake_cluster.h"
 
 using namespace indoubt;
 

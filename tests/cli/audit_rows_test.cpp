@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How far back `indoubtctl audit` reads for its rows.
-#include "audit_rows.h"
+#include "cli/admin/audit_rows.h"
 
 #include "support/test_main.h"
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A balance of an earlier time is the right one or none: never what is left where some log cannot be read.
-#include "payments_at.h"
+#include "cli/common/payments_at.h"
+#include "client/fake_cluster.h"
 #include "support/test_main.h"
-#include "view/untold.h"
-#include "workload/fake_cluster.h"
+#include "view/fold/untold.h"
 
 using namespace indoubt;
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a script reads of prepared transactions: all that a person is shown.
 #include "cli/process.h"
-#include "drill/stuck.h"
 #include "support/test_main.h"
+#include "xa/drill/stuck.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

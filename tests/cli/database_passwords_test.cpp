@@ -2,10 +2,10 @@
 // A server whose password stands in no file: the terminal asks for it once and shows nothing of it; without a terminal the program runs,
 // and says what to do.
 #include "cli/process.h"
-#include "databases/attached.h"
-#include "databases/postgres_connection.h"
-#include "drill/private_server.h"
 #include "support/test_main.h"
+#include "xa/databases/attached.h"
+#include "xa/databases/postgres_connection.h"
+#include "xa/drill/private_server.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

@@ -45,7 +45,7 @@ class FirstScriptsTest : public QObject {
             {"fault clear"},
             {"tx list --filter 'state:in-doubt,blocked age>2s'"},
             {"tx list --filter 'is:damaged since:09:15'"},
-            {"import $SOURCE/tests/workload/files/two-payments.pain.001.001.03.xml --open-accounts 5000 --report status.xml"},
+            {"import $SOURCE/tests/payments/files/samples/two-payments.pain.001.001.03.xml --open-accounts 5000 --report status.xml"},
             {"account list --at 00:00"},
             {"simulate --seed 17"},
             {"explore --protocol 2pc-pa --crashes 1 --restarts 1"},

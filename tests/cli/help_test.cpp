@@ -3,7 +3,7 @@
 #include <QRegularExpression>
 
 #include "cli/process.h"
-#include "cluster/options.h"
+#include "cluster/config/options.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

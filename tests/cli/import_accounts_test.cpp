@@ -2,8 +2,8 @@
 // ctest: timeout=240
 // Imports against a live cluster: aliases, card numbers, and previews of account states, funds and limits.
 #include "cli/process.h"
+#include "payments/files/pain001_sample.h"
 #include "support/test_main.h"
-#include "workload/pain001_sample.h"
 
 using namespace indoubt;
 

@@ -2,7 +2,7 @@
 // ctest: timeout=240
 #include "cli/process.h"
 #include "support/test_main.h"
-#include "workload/pain001_text.h"
+#include "payments/files/pain001_text.h"
 #include "support/paths.h"
 
 using namespace indoubt;
@@ -203,7 +203,7 @@ class ImportTest : public QObject {
     void a_bank_s_own_files_are_paid_or_refused_whole() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        const QString files = indoubt::tests::in_source("tests/workload/files/");
+        const QString files = indoubt::tests::in_source("tests/payments/files/samples/");
         const Answer two = daemon.json({"import", files + "two-payments.pain.001.001.03.xml", "--open-accounts", "5000"});
         QVERIFY2(two.code == 0 && two.json().value("committed").toInteger() == 2, two.text());
         QTRY_COMPARE_WITH_TIMEOUT(daemon.balance("LU479990000000990002"), 500000 + 125000, 30'000);

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The JSON of payments and events against the lists of their fields: what a list names, a script can read.
-#include "json_fields.h"
+#include "cli/common/json_fields.h"
 
-#include "json.h"
+#include "cli/common/json.h"
 #include "support/random_fields.h"
 #include "support/test_main.h"
-#include "view/fields.h"
+#include "view/export/fields.h"
 
 using namespace indoubt;
 

@@ -7,7 +7,7 @@
 
 #include "cli/payroll.h"
 #include "cli/process.h"
-#include "client/operator_client.h"
+#include "client/api/operator_client.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 

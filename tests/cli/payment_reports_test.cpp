@@ -2,9 +2,9 @@
 // ctest: timeout=240
 // What becomes of a pain.001 file: its payments are found by whatever it says of them, and by what the report says.
 #include "cli/process.h"
+#include "client/import/report_rules.h"
+#include "payments/files/pain001_sample.h"
 #include "support/test_main.h"
-#include "workload/pain001_sample.h"
-#include "workload/report_rules.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A pain.001 file in which one account pays many, for tests of what only many payments show.
 #pragma once
-#include "workload/pain001_text.h"
+#include "payments/files/pain001_text.h"
 
 namespace indoubt::tests {
 

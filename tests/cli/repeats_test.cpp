@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "cli/process.h"
+#include "payments/files/pain001_text.h"
 #include "support/test_main.h"
-#include "workload/pain001_text.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

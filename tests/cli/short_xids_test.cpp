@@ -3,8 +3,8 @@
 #include <grpc/grpc.h>
 
 #include "cli/process.h"
-#include "operator/alike.h"
-#include "operator/fake_service.h"
+#include "service/alike.h"
+#include "service/fake_service.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

@@ -3,7 +3,7 @@
 #include <grpc/grpc.h>
 
 #include "cli/process.h"
-#include "operator/fake_service.h"
+#include "service/fake_service.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

@@ -2,10 +2,10 @@
 // Two real database servers with transactions that nobody finishes, and a program that stands for them.
 #pragma once
 #include "cli/process.h"
-#include "databases/attached.h"
-#include "databases/mariadb_connection.h"
-#include "databases/postgres_connection.h"
-#include "drill/private_server.h"
+#include "xa/databases/attached.h"
+#include "xa/databases/mariadb_connection.h"
+#include "xa/databases/postgres_connection.h"
+#include "xa/drill/private_server.h"
 
 namespace indoubt::tests {
 

@@ -5,7 +5,7 @@
 #include <atomic>
 
 #include "cli/process.h"
-#include "client/operator_client.h"
+#include "client/api/operator_client.h"
 #include "support/live_cluster.h"
 
 namespace indoubt::tests {

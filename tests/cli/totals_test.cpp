@@ -8,7 +8,7 @@
 #include <memory>
 
 #include "cli/process.h"
-#include "client/operator_client.h"
+#include "client/api/operator_client.h"
 #include "support/submit_many.h"
 #include "support/test_main.h"
 

@@ -2,7 +2,7 @@
 // A log that holds what this program cannot read, as one written before a bound was set may: the rest is told, and the answer is no
 // success.
 #include "cli/process.h"
-#include "operator/fake_service.h"
+#include "service/fake_service.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

@@ -10,10 +10,10 @@
 #include <string>
 
 #include "cli/stuck_databases.h"
-#include "databases/manager_log_files.h"
-#include "drill/manager_logs.h"
-#include "drill/process.h"
 #include "support/test_main.h"
+#include "xa/drill/manager_logs.h"
+#include "xa/drill/process.h"
+#include "xa/manager_log_files.h"
 
 using namespace indoubt;
 using namespace std::chrono_literals;

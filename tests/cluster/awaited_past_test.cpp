@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Whoever has claimed a payment has it until its customer knows, also when a cluster with a long history starts anew in between.
-#include "cluster/awaited_past.h"
+#include "cluster/history/awaited_past.h"
 
 #include <filesystem>
 #include <future>
 
-#include "cluster/given_orders.h"
+#include "cluster/history/given_orders.h"
 #include "cluster/left_log.h"
 #include "cluster/node_files.h"
 #include "events/hand_over.h"

@@ -104,9 +104,9 @@ class BackupTest : public QObject {
 
         for (int i = 0; i < 3; ++i) {
             LiveCluster copy;
-            const auto restored = upkeep::restore(copies.filePath(QString::number(i)).toStdString(), copy.path());
+            const auto restored = backup::restore(copies.filePath(QString::number(i)).toStdString(), copy.path());
             QVERIFY2(restored.ok(), restored.ok() ? "" : restored.error().message.c_str());
-            const auto verdict = upkeep::verify(upkeep::logs_in(copy.path()), {});
+            const auto verdict = backup::verify(backup::logs_in(copy.path()), {});
             QVERIFY2(verdict.whole() && !verdict.sums.empty(), wrong_with(verdict).c_str());
             auto options = copies_under_load(copy, protocol, faults);
             options.protocol.reset();  // it remembers
@@ -129,7 +129,7 @@ class BackupTest : public QObject {
         const std::string before = paid_in(live, "BEFORE");
         QTemporaryDir saved;
         QVERIFY(save(live, saved.filePath("backup").toStdString()).ok());
-        QVERIFY(upkeep::restore(saved.filePath("backup").toStdString(), copy.path()).ok());
+        QVERIFY(backup::restore(saved.filePath("backup").toStdString(), copy.path()).ok());
         QSet<QString> xids{QString::fromStdString(before)};
         for (int round = 0; round < 3; ++round) {
             StartLines said;
@@ -157,7 +157,7 @@ class BackupTest : public QObject {
         QVERIFY(save(live, backup).ok());
         QVERIFY(save(live, backup).error().message.find("is not empty") != std::string::npos);
         const auto refused = [&](const std::string& word) {
-            const auto restored = upkeep::restore(backup, data);
+            const auto restored = backup::restore(backup, data);
             if (restored) return std::string("it was restored");
             if (std::filesystem::exists(data) && !std::filesystem::is_empty(data)) return std::string("something is left");
             return restored.error().message.find(word) != std::string::npos ? std::string() : restored.error().message;

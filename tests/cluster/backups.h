@@ -3,18 +3,18 @@
 #pragma once
 #include <algorithm>
 
-#include "client/cut.h"
+#include "client/api/cut.h"
+#include "storage/backup/backup.h"
 #include "support/live_cluster.h"
-#include "upkeep/backup.h"
 
 namespace indoubt::tests {
 
-inline base::Result<upkeep::Manifest> save(LiveCluster& live, const std::string& directory) {
+inline base::Result<backup::Manifest> save(LiveCluster& live, const std::string& directory) {
     auto cut = client::cut_logs({{live.cluster().address(), live.cluster().token_file().string()}});
     if (!cut) return cut.error();
-    upkeep::Source source{cut->data_directory, {}, cut->hlc, cut->shape.identity, cut->shape.name};
+    backup::Source source{cut->data_directory, {}, cut->hlc, cut->shape.identity, cut->shape.name};
     for (const auto& log : cut->logs) source.logs.push_back({log.node, log.database});
-    return upkeep::back_up(source, directory, {});
+    return backup::back_up(source, directory, {});
 }
 
 // Nothing is under way, and every record is on the disk: the files beside the logs know no more than these.
@@ -24,7 +24,7 @@ inline bool stands_still(LiveCluster& live) {
                                [](const auto& node) { return node.instances == 0 && node.synced_lsn == node.last_lsn; });
 }
 
-inline std::string wrong_with(const upkeep::Verdict& verdict) {
+inline std::string wrong_with(const backup::Verdict& verdict) {
     std::string all;
     for (const auto& node : verdict.nodes)
         for (const auto& problem : node.problems) all += node.node.name() + ": " + problem + "\n";

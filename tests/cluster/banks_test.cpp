@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Numbers that are no IBANs: each bank may have an account with one of them. And those that were opened before their banks were noted.
 #include "base/account_number.h"
-#include "storage/sqlite_log.h"
+#include "storage/log/sqlite_log.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 

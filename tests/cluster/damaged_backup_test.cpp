@@ -23,7 +23,7 @@ std::int64_t moved(tests::LiveCluster& live, const std::string& account) {
     return found ? found->account.posted_minor - found->account.opening_minor : 0;
 }
 
-std::string only_named(const upkeep::Verdict& verdict, NodeId damaged) {
+std::string only_named(const backup::Verdict& verdict, NodeId damaged) {
     for (const auto& node : verdict.nodes)
         if (node.problems.empty() == (node.node == damaged)) return tests::wrong_with(verdict) + "wrong about node " + node.node.name();
     return verdict.sums.empty() && !verdict.whole() ? "" : "nobody can know the sums";
@@ -80,14 +80,14 @@ class DamagedBackupTest : public QObject {
         const auto saved = tests::save(live, backup);
         QVERIFY2(saved.ok(), saved.ok() ? "" : saved.error().message.c_str());
         QVERIFY(saved->damaged() == std::vector{damaged});
-        const auto read = upkeep::check_backup(backup);
+        const auto read = backup::check_backup(backup);
         QVERIFY2(read.ok() && read->damaged() == saved->damaged(), read.ok() ? "" : read.error().message.c_str());
         for (std::size_t i = 0; i < saved->logs.size(); ++i) QCOMPARE(read->logs[i].damage, saved->logs[i].damage);
-        const std::string in_backup = only_named(upkeep::verify(upkeep::logs_of(*read, backup), {}), damaged);
+        const std::string in_backup = only_named(backup::verify(backup::logs_of(*read, backup), {}), damaged);
         QVERIFY2(in_backup.empty(), in_backup.c_str());
 
-        QVERIFY(upkeep::restore(backup, copy.path()).ok());
-        QVERIFY(!upkeep::verify(upkeep::logs_in(copy.path()), {}).whole());
+        QVERIFY(backup::restore(backup, copy.path()).ok());
+        QVERIFY(!backup::verify(backup::logs_in(copy.path()), {}).whole());
         const auto started = copy.start();
         QVERIFY2(started.ok(), started.ok() ? "" : started.error().message.c_str());
         QCOMPARE(tests::node_status(copy, damaged.name().c_str()).state, std::string("down"));
@@ -108,10 +108,10 @@ class DamagedBackupTest : public QObject {
         QVERIFY(live.start().ok());
         auto cut = client::cut_logs({{live.cluster().address(), live.cluster().token_file().string()}});
         QVERIFY(cut.ok());
-        upkeep::Source source{cut->data_directory, {}, cut->hlc, cut->shape.identity, cut->shape.name};
+        backup::Source source{cut->data_directory, {}, cut->hlc, cut->shape.identity, cut->shape.name};
         for (const auto& log : cut->logs) source.logs.push_back({log.node, log.database + ".elsewhere"});
         const std::string backup = live.path() + "/../backup";
-        const auto saved = upkeep::back_up(source, backup, {});
+        const auto saved = backup::back_up(source, backup, {});
         QVERIFY(!saved.ok() && saved.error().code == base::ErrorCode::data_loss);
         QVERIFY(std::filesystem::is_empty(backup));
     }

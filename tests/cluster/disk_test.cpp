@@ -8,7 +8,7 @@
 #include <map>
 
 #include "cluster/node_files.h"
-#include "storage/vfs_shim.h"
+#include "storage/disk/vfs_shim.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 

@@ -2,7 +2,7 @@
 // A live cluster tells of any earlier time what it told then: before and after a restart, and when the file that makes that quick is gone.
 #include <filesystem>
 
-#include "storage/history_file.h"
+#include "storage/history/history_file.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 

@@ -5,7 +5,7 @@
 #include <memory>
 #include <mutex>
 
-#include "cluster/options.h"
+#include "cluster/config/options.h"
 
 namespace indoubt::tests {
 

@@ -3,10 +3,10 @@
 #include <QFile>
 
 #include "cluster/fake_databases.h"
-#include "databases/attached.h"
 #include "events/at_server.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
+#include "xa/databases/attached.h"
 
 using namespace indoubt;
 using client::Action;

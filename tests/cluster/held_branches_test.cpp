@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cluster/held_branches.h"
+#include "cluster/xa/held_branches.h"
 
 #include "support/test_main.h"
 

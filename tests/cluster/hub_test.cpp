@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The hub by hand: order, live edge, late subscribers, readers that fall behind.
-#include "operator/hub.h"
+#include "service/hub/hub.h"
 
 #include <atomic>
 #include <future>
 
-#include "cluster/retelling.h"
+#include "cluster/history/retelling.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
 #include "wire/codec.h"

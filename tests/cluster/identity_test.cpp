@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "storage/sqlite_log.h"
+#include "storage/log/sqlite_log.h"
 #include "cluster/node_files.h"
 #include "support/test_main.h"
 

@@ -6,7 +6,7 @@
 
 #include <fstream>
 
-#include "storage/sqlite_log.h"
+#include "storage/log/sqlite_log.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 

@@ -7,8 +7,8 @@
 #include <memory>
 #include <string>
 
-#include "runtime/core.h"
-#include "storage/sqlite_log.h"
+#include "engine/runtime/core.h"
+#include "storage/log/sqlite_log.h"
 
 namespace indoubt::tests {
 

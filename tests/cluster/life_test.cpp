@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One incarnation by hand: what ends it, and who must not wait for it then.
-#include "cluster/life.h"
+#include "cluster/node/life.h"
 
 #include <QTemporaryDir>
 #include <future>
 
-#include "cluster/options.h"
-#include "storage/vfs_shim.h"
+#include "cluster/config/options.h"
+#include "storage/disk/vfs_shim.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

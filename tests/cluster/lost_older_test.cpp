@@ -5,9 +5,9 @@
 
 #include "cluster/node_files.h"
 #include "formats/unpack.h"
+#include "storage/backup/verify.h"
 #include "support/test_main.h"
-#include "upkeep/verify.h"
-#include "view/damage.h"
+#include "view/fold/damage.h"
 
 using namespace indoubt;
 using base::NodeId;
@@ -57,7 +57,7 @@ class LostOlderTest : public QObject {
             QVERIFY2(done.ok(), done.ok() ? "" : done.error().message.c_str());
         }
         live.stop();
-        const auto verdict = upkeep::verify(upkeep::logs_in(live.path()), {});
+        const auto verdict = backup::verify(backup::logs_in(live.path()), {});
         for (const auto& node : verdict.nodes) QVERIFY2(node.problems.empty(), node.problems.empty() ? "" : node.problems.front().c_str());
         for (const auto& sum : verdict.sums) QVERIFY(sum.agrees());
     }

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "cluster/node_files.h"
+#include "storage/backup/verify.h"
 #include "support/test_main.h"
-#include "upkeep/verify.h"
 
 using namespace indoubt;
 using base::NodeId;
@@ -306,7 +306,7 @@ class LostTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(live.posted(tests::mara_account), -36000, patient_ms);
         QTRY_COMPARE_WITH_TIMEOUT(live.posted(tests::shop_account), 31075 + 3 * 11940, patient_ms);
         live.stop();
-        auto verdict = upkeep::verify(upkeep::logs_in(live.path()), {});
+        auto verdict = backup::verify(backup::logs_in(live.path()), {});
         QVERIFY(!verdict.whole() && !verdict.sums.empty());
         for (const auto& sum : verdict.sums) QCOMPARE(sum.known(), sum.currency != base::Currency::of("EUR"));
         QVERIFY(live.start().ok());
@@ -317,7 +317,7 @@ class LostTest : public QObject {
                     .ok());
         QTRY_COMPARE_WITH_TIMEOUT(live.posted(tests::mara_account), 248000 - 36000, patient_ms);
         live.stop();
-        verdict = upkeep::verify(upkeep::logs_in(live.path()), {});
+        verdict = backup::verify(backup::logs_in(live.path()), {});
         for (const auto& node : verdict.nodes) QVERIFY2(node.problems.empty(), node.problems.empty() ? "" : node.problems.front().c_str());
         for (const auto& sum : verdict.sums) QVERIFY(sum.agrees());
     }
@@ -341,7 +341,7 @@ class LostTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(live.posted(tests::shop_account), 31075 + 2 * 11940, patient_ms);
         QCOMPARE(live.client().history(tests::shop_account)->account.opening_minor, 31075);
         live.stop();
-        const auto verdict = upkeep::verify(upkeep::logs_in(live.path()), {});
+        const auto verdict = backup::verify(backup::logs_in(live.path()), {});
         QVERIFY2(verdict.problems.empty(), verdict.problems.empty() ? "" : verdict.problems.front().c_str());
         for (const auto& sum : verdict.sums) QVERIFY(sum.agrees());
         QVERIFY(live.start().ok());

@@ -8,8 +8,8 @@
 #include <fstream>
 
 #include "support/live_cluster.h"
-#include "view/filter.h"
-#include "view/history.h"
+#include "view/filter/filter.h"
+#include "view/store/history.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

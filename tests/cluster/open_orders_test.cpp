@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Who has claimed an open payment is known from the start on, whatever became of the indexes.
-#include "cluster/open_orders.h"
+#include "cluster/history/open_orders.h"
 
 #include <filesystem>
 
 #include "cluster/left_log.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
-#include "view/history.h"
+#include "view/store/history.h"
 
 using namespace indoubt;
 

@@ -4,8 +4,8 @@
 // of that is paid again, whichever way decisions are kept; not at the first start, and not after.
 #include <sqlite3.h>
 
-#include "runtime/core.h"
-#include "storage/sqlite_log.h"
+#include "engine/runtime/core.h"
+#include "storage/log/sqlite_log.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 

@@ -6,7 +6,7 @@
 #include <condition_variable>
 #include <mutex>
 
-#include "storage/vfs_shim.h"
+#include "storage/disk/vfs_shim.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 

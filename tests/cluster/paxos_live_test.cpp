@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A live cluster with three acceptors: payments are decided while any one manager is down, the coordinator included, and a client that
 // asks again pays once.
-#include "checks/check.h"
+#include "verify/checks/check.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The peer network by itself: two ends, and how it ends.
-#include "transport/peer_network.h"
+#include "net/transport/peer_network.h"
 
 #include <netinet/in.h>
 #include <poll.h>

@@ -6,10 +6,10 @@
 #include <thread>
 
 #include "cluster/node_files.h"
+#include "engine/runtime/core.h"
 #include "events/second_person.h"
-#include "runtime/core.h"
-#include "security/token.h"
-#include "storage/sqlite_log.h"
+#include "net/security/token.h"
+#include "storage/log/sqlite_log.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

@@ -9,7 +9,7 @@
 #include <string>
 
 #include "base/prng.h"
-#include "client/operator_client.h"
+#include "client/api/operator_client.h"
 
 namespace indoubt::tests {
 

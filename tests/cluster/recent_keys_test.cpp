@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What is tried again within a minute counts once, however many come.
-#include "cluster/recent_keys.h"
+#include "cluster/control/recent_keys.h"
 
-#include "cluster/turned_away.h"
+#include "cluster/control/turned_away.h"
 #include "support/test_main.h"
-#include "view/turned_away.h"
+#include "view/fold/turned_away.h"
 
 using namespace indoubt;
 using namespace std::chrono_literals;

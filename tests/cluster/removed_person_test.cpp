@@ -6,7 +6,7 @@
 #include <future>
 
 #include "indoubt/v1/operator_service.grpc.pb.h"
-#include "security/token.h"
+#include "net/security/token.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 

@@ -8,12 +8,12 @@
 
 #include "cluster/backups.h"
 #include "cluster/node_files.h"
-#include "runtime/core.h"
-#include "storage/log_copy.h"
-#include "storage/log_reader.h"
-#include "storage/sqlite_log.h"
+#include "engine/runtime/core.h"
+#include "storage/log/log_copy.h"
+#include "storage/tables/log_reader.h"
+#include "storage/log/sqlite_log.h"
 #include "support/test_main.h"
-#include "view/search.h"
+#include "view/filter/search.h"
 
 using namespace indoubt;
 using base::NodeId;
@@ -267,7 +267,7 @@ class RestartBenchTest : public QObject {
         std::uint64_t bytes = 0;
         for (const auto& log : saved->logs) bytes += log.bytes;
         qInfo("backup of %.1f GB: %.0f s", static_cast<double>(bytes) / 1e9, static_cast<double>(timer.restart()) / 1000);
-        const auto verdict = upkeep::verify(upkeep::logs_of(*saved, backup), {});
+        const auto verdict = backup::verify(backup::logs_of(*saved, backup), {});
         QVERIFY2(verdict.whole(), tests::wrong_with(verdict).c_str());
         qInfo("verified in %.0f s", static_cast<double>(timer.elapsed()) / 1000);
         std::filesystem::remove_all(backup);

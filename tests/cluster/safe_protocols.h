@@ -3,7 +3,7 @@
 #pragma once
 #include <QtTest>
 
-#include "commit/machine.h"
+#include "engine/commit/machine.h"
 
 namespace indoubt::tests {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cluster/sampler.h"
+#include "cluster/node/sampler.h"
 
 #include <atomic>
 

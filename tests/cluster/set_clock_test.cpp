@@ -5,7 +5,7 @@
 #include <atomic>
 #include <chrono>
 
-#include "cluster/clock.h"
+#include "cluster/node/clock.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 

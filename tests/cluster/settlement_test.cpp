@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=120
 // Banks that owe each other, in a live cluster: what is counted, closed and paid, a bank that cannot pay, a cap, and a restart between.
-#include "client/settlement_calls.h"
+#include "client/api/settlement_calls.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 

@@ -2,11 +2,11 @@
 // Payments that came while the coordinator was away are counted, each once, and the count outlives the process.
 #include <algorithm>
 
-#include "checks/check.h"
-#include "client/rule_calls.h"
+#include "client/api/rule_calls.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
-#include "view/turned_away.h"
+#include "verify/checks/check.h"
+#include "view/fold/turned_away.h"
 
 using namespace indoubt;
 using base::NodeId;

@@ -2,8 +2,8 @@
 // Payments with a type and no legs, on a live cluster: the card's whole way, two clerks at once, and types that last over a restart.
 #include <future>
 
-#include "client/settlement_calls.h"
-#include "client/type_calls.h"
+#include "client/api/settlement_calls.h"
+#include "client/api/type_calls.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 

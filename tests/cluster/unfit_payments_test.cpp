@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ctest: timeout=180
 // What a bank's own accounts, the kinds of accounts and the rest of a payment do not allow, on a live cluster; and what they do.
-#include "client/close_account.h"
-#include "client/settlement_calls.h"
-#include "client/type_calls.h"
+#include "client/api/close_account.h"
+#include "client/api/settlement_calls.h"
+#include "client/api/type_calls.h"
 #include "events/likeness.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"

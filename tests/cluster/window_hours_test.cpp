@@ -7,7 +7,7 @@
 #include <atomic>
 #include <chrono>
 
-#include "client/settlement_calls.h"
+#include "client/api/settlement_calls.h"
 #include "indoubt/v1/operator_service.grpc.pb.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"

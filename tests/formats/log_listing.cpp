@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "log_listing.h"
+#include "formats/log_listing.h"
 
 #include <sqlite3.h>
 
 #include <QCryptographicHash>
 #include <sstream>
 
-#include "runtime/core.h"
-#include "storage/sqlite_log.h"
+#include "engine/runtime/core.h"
+#include "storage/log/sqlite_log.h"
 #include "wire/codec.h"
 
 namespace indoubt::tests {

@@ -5,10 +5,10 @@
 #include <QRegularExpression>
 
 #include "cli/process.h"
-#include "log_listing.h"
-#include "storage/sqlite.h"
+#include "formats/log_listing.h"
+#include "formats/unpack.h"
+#include "storage/tables/sqlite.h"
 #include "support/test_main.h"
-#include "unpack.h"
 
 using namespace indoubt::tests;
 

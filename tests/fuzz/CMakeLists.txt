@@ -15,5 +15,5 @@ function(indoubt_fuzz name)
 endfunction()
 
 indoubt_fuzz(wire LIBRARIES wire)
-indoubt_fuzz(files LIBRARIES workload SEEDS ${PROJECT_SOURCE_DIR}/tests/workload/files)
+indoubt_fuzz(files LIBRARIES files SEEDS ${PROJECT_SOURCE_DIR}/tests/payments/files/samples)
 indoubt_fuzz(words LIBRARIES view runtime)

@@ -2,7 +2,7 @@
 // Any bytes as a file of payments: it is refused whole, with a reason that a person can read, or every order in it can be paid.
 #include <cstdlib>
 
-#include "workload/payment_file.h"
+#include "payments/files/payment_file.h"
 
 using namespace indoubt;
 

@@ -4,8 +4,8 @@
 
 #include "base/ids.h"
 #include "base/money.h"
-#include "runtime/faults.h"
-#include "view/filter.h"
+#include "engine/runtime/faults.h"
+#include "view/filter/filter.h"
 
 using namespace indoubt;
 

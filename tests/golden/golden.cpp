@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "golden/golden.h"
 
-#include "simulation/scenario.h"
-#include "simulation/transcript.h"
+#include "verify/simulation/scenario.h"
+#include "verify/simulation/transcript.h"
 #include "support/paths.h"
 
 #include <QDir>

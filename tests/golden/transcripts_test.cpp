@@ -2,9 +2,9 @@
 // Golden transcripts: one payment over three participants, undisturbed and with a crash at every point of the protocol, event
 // by event. A change of these files is a change of the protocol: read it before committing it.
 // INDOUBT_UPDATE_GOLDEN=1 rewrites them.
-#include "checks/rules.h"
+#include "verify/checks/rules.h"
 #include "golden/golden.h"
-#include "simulation/fault_plan.h"
+#include "verify/simulation/fault_plan.h"
 #include "support/test_main.h"
 #include "support/paths.h"
 

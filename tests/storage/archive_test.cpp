@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <set>
 
-#include "log_support.h"
-#include "storage/sqlite_log.h"
-#include "storage/vfs_shim.h"
+#include "storage/log_support.h"
+#include "storage/log/sqlite_log.h"
+#include "storage/disk/vfs_shim.h"
 #include "support/test_main.h"
 
 namespace indoubt {

@@ -4,8 +4,8 @@
 #include <atomic>
 #include <thread>
 
-#include "log_support.h"
-#include "storage/vfs_shim.h"
+#include "storage/disk/vfs_shim.h"
+#include "storage/log_support.h"
 #include "support/test_main.h"
 
 namespace indoubt {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Copies of logs, whole and damaged: what can be read is in the copy, and what is missing is said.
-#include "storage/log_copy.h"
+#include "storage/log/log_copy.h"
 
 #include <QFile>
 #include <QTemporaryDir>
 #include <limits>
 
-#include "log_support.h"
-#include "storage/log_reader.h"
+#include "storage/log_support.h"
+#include "storage/tables/log_reader.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "log_support.h"
+#include "storage/log_support.h"
 
 namespace indoubt::tests {
 

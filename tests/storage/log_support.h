@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "base/prng.h"
-#include "storage/sqlite_log.h"
+#include "storage/log/sqlite_log.h"
 
 namespace indoubt::tests {
 

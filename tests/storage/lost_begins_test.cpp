@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Payments whose BEGIN was lost with a life of their manager: which they are, and that a search finds them as it finds others.
-#include "storage/lost_begins.h"
+#include "storage/search/lost_begins.h"
 
 #include <QTemporaryDir>
 
-#include "log_support.h"
+#include "storage/log_support.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The index of references that versions before the search index have left in a log: it is emptied behind the commits, and goes on with that
 // after a crash.
-#include "storage/old_references.h"
+#include "storage/tables/old_references.h"
 
 #include <sqlite3.h>
 
 #include <QTemporaryDir>
 
-#include "log_support.h"
+#include "storage/log_support.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

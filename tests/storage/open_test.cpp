@@ -8,8 +8,8 @@
 #include <QFile>
 #include <QTemporaryDir>
 
-#include "log_support.h"
-#include "storage/vfs_shim.h"
+#include "storage/log_support.h"
+#include "storage/disk/vfs_shim.h"
 #include "support/test_main.h"
 #include "wire/codec.h"
 

@@ -3,9 +3,9 @@
 #include <QTemporaryDir>
 #include <fstream>
 
-#include "log_support.h"
-#include "storage/order_index.h"
-#include "storage/sqlite.h"
+#include "storage/history/order_index.h"
+#include "storage/log_support.h"
+#include "storage/tables/sqlite.h"
 #include "support/test_main.h"
 
 namespace indoubt {

@@ -5,7 +5,7 @@
 #include <string>
 #include <thread>
 
-#include "storage/sqlite_log.h"
+#include "storage/log/sqlite_log.h"
 
 namespace indoubt::tests {
 

@@ -9,12 +9,12 @@
 #include <limits>
 
 #include "formats/unpack.h"
-#include "log_support.h"
-#include "packed.h"
-#include "storage/log_copy.h"
-#include "storage/log_reader.h"
-#include "storage/record_block.h"
-#include "storage/schema.h"
+#include "storage/log/log_copy.h"
+#include "storage/log_support.h"
+#include "storage/packed.h"
+#include "storage/tables/log_reader.h"
+#include "storage/tables/record_block.h"
+#include "storage/tables/schema.h"
 #include "support/test_main.h"
 #include "wire/codec.h"
 

@@ -8,8 +8,8 @@
 #include <mutex>
 
 #include "base/prng.h"
-#include "log_support.h"
-#include "storage/key_filter.h"
+#include "storage/log_support.h"
+#include "storage/tables/key_filter.h"
 #include "support/test_main.h"
 
 namespace indoubt {

@@ -4,8 +4,8 @@
 
 #include <QTemporaryDir>
 
-#include "log_support.h"
-#include "storage/sqlite_log.h"
+#include "storage/log/sqlite_log.h"
+#include "storage/log_support.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

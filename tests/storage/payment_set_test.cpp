@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Lists of places in a part of the search index: whatever is packed comes back, and no bytes do harm.
-#include "storage/payment_set.h"
+#include "storage/search/payment_set.h"
 
 #include "base/prng.h"
 #include "support/test_main.h"

@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <fstream>
 
-#include "log_support.h"
-#include "packed.h"
-#include "power_model.h"
+#include "storage/log_support.h"
+#include "storage/packed.h"
+#include "storage/power_model.h"
 #include "support/test_main.h"
 
 namespace indoubt {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "power_model.h"
+#include "storage/power_model.h"
 
 #include <algorithm>
 

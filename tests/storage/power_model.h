@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/prng.h"
-#include "storage/vfs_shim.h"
+#include "storage/disk/vfs_shim.h"
 
 namespace indoubt::tests {
 

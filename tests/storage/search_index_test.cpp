@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Payments are found in a log by whatever people quote of them, the newest first, across restarts, crashes and exchanged files.
-#include "storage/search_index.h"
+#include "storage/search/search_index.h"
 
 #include <sqlite3.h>
 
@@ -9,8 +9,8 @@
 #include <fstream>
 
 #include "base/spelling.h"
-#include "log_support.h"
-#include "storage/search_file.h"
+#include "storage/log_support.h"
+#include "storage/search/search_file.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "storage/sqlite_log.h"
+#include "storage/log/sqlite_log.h"
 
 #include <QTemporaryDir>
 
 #include "base/turn.h"
-#include "log_support.h"
-#include "storage/vfs_shim.h"
+#include "storage/log_support.h"
+#include "storage/disk/vfs_shim.h"
 #include "support/test_main.h"
 
 namespace indoubt {

@@ -5,7 +5,7 @@
 #include <chrono>
 #include <thread>
 
-#include "log_support.h"
+#include "storage/log_support.h"
 #include "support/test_main.h"
 
 namespace indoubt {

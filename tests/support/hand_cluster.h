@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "runtime/driver.h"
+#include "engine/runtime/driver.h"
 
 namespace indoubt::tests {
 

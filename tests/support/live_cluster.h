@@ -8,7 +8,7 @@
 #include <memory>
 #include <mutex>
 
-#include "client/operator_client.h"
+#include "client/api/operator_client.h"
 #include "cluster/cluster.h"
 
 namespace indoubt::tests {

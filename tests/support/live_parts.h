@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "base/prng.h"
-#include "checks/check.h"
-#include "view/judged_events.h"
+#include "verify/checks/check.h"
+#include "view/store/judged_events.h"
 
 namespace indoubt::tests {
 

@@ -6,7 +6,7 @@
 #include <atomic>
 #include <string>
 
-#include "client/operator_client.h"
+#include "client/api/operator_client.h"
 #include "support/live_cluster.h"
 
 namespace indoubt::tests {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/account_words.h"
+#include "view/filter/account_words.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

@@ -2,10 +2,10 @@
 // Payments by what they wait for: cause:ID, or how the id begins.
 #include "events/alert.h"
 #include "support/test_main.h"
-#include "view/archive_query.h"
-#include "view/filter.h"
+#include "view/filter/archive_query.h"
+#include "view/filter/filter.h"
+#include "view/queries/waited.h"
 #include "view/script.h"
-#include "view/waited.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

@@ -3,8 +3,8 @@
 // payments: what else they wait for, how they end, and whether a node is silent.
 #include "events/alert.h"
 #include "support/test_main.h"
-#include "view/cause_text.h"
-#include "view/obstacles.h"
+#include "view/fold/cause_text.h"
+#include "view/fold/obstacles.h"
 #include "view/script.h"
 
 using namespace indoubt;

@@ -8,11 +8,11 @@
 #include <vector>
 
 #include "base/prng.h"
-#include "simulation/seed_payments.h"
-#include "simulation/world.h"
 #include "support/test_main.h"
-#include "view/cause_text.h"
-#include "view/why.h"
+#include "verify/simulation/seed_payments.h"
+#include "verify/simulation/world.h"
+#include "view/fold/cause_text.h"
+#include "view/fold/why.h"
 
 namespace indoubt::tests::causes_life {
 

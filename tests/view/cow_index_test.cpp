@@ -6,7 +6,7 @@
 
 #include "base/prng.h"
 #include "support/test_main.h"
-#include "view/cow.h"
+#include "view/fold/cow.h"
 
 using indoubt::base::Prng;
 using indoubt::view::CowIndex;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Payments, accounts and events as rows for spreadsheets: a cell for each thing, whole ids, no formulas.
-#include "view/csv_tables.h"
+#include "view/export/csv_tables.h"
 
 #include "support/test_main.h"
 #include "view/script.h"

@@ -5,7 +5,7 @@
 
 #include "base/prng.h"
 #include "support/test_main.h"
-#include "view/history.h"
+#include "view/store/history.h"
 #include "view/picture.h"
 #include "view/script.h"
 #include "wire/random_events.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Payments by who works on them.
 #include "support/test_main.h"
-#include "view/archive_query.h"
-#include "view/filter.h"
+#include "view/filter/archive_query.h"
+#include "view/filter/filter.h"
 
 using namespace indoubt;
 using view::Filter;

@@ -2,9 +2,9 @@
 #include "base/prng.h"
 #include "events/references.h"
 #include "support/test_main.h"
-#include "view/filter.h"
+#include "view/filter/filter.h"
 #include "view/script.h"
-#include "view/search.h"
+#include "view/filter/search.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

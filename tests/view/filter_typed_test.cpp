@@ -3,7 +3,7 @@
 // or is refused with the cause.
 #include "base/prng.h"
 #include "support/test_main.h"
-#include "view/filter.h"
+#include "view/filter/filter.h"
 
 using namespace indoubt;
 using view::Filter;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a view keeps besides the state of each payment: copies, what has left, search, changes, counts by the second.
 #include "support/test_main.h"
-#include "view/filter.h"
+#include "view/filter/filter.h"
 #include "view/script.h"
-#include "view/search.h"
-#include "view/view.h"
+#include "view/filter/search.h"
+#include "view/fold/view.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

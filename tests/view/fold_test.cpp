@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "support/test_main.h"
 #include "view/script.h"
-#include "view/view.h"
+#include "view/fold/view.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

@@ -2,10 +2,10 @@
 // A YES binds from the moment it is on disk: until then a crash may take it back, and no screen shows it as given.
 #include <map>
 
-#include "simulation/family_batch.h"
 #include "support/test_main.h"
+#include "verify/simulation/family_batch.h"
+#include "view/fold/view.h"
 #include "view/script.h"
-#include "view/view.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

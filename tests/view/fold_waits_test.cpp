@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Payments that wait for the locks of others: who waits behind whom, as those end.
 #include "support/test_main.h"
+#include "view/fold/view.h"
+#include "view/fold/why.h"
 #include "view/script.h"
-#include "view/view.h"
-#include "view/why.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

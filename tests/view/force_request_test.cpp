@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/force_request.h"
+#include "view/fold/force_request.h"
 
 #include "events/lapse.h"
 #include "support/test_main.h"
-#include "view/filter.h"
+#include "view/filter/filter.h"
 #include "view/script.h"
 
 using namespace indoubt;

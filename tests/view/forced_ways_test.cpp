@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/forced_ways.h"
+#include "view/fold/forced_ways.h"
 
 #include "support/test_main.h"
-#include "view/why.h"
+#include "view/fold/why.h"
 
 using namespace indoubt;
 using base::NodeId;

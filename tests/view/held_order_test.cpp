@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/held_order.h"
+#include "view/queries/held_order.h"
 
 #include <algorithm>
 

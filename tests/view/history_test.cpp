@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Old events folded away: the state stays, what follows can be travelled through, and a gap counts what is gone.
-#include "view/history.h"
+#include "view/store/history.h"
 
 #include "support/test_main.h"
 #include "view/picture.h"
 #include "view/script.h"
-#include "view/timeline_model.h"
+#include "view/timeline/timeline_model.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

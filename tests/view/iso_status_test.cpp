@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/damage.h"
-#include "view/iso_status.h"
+#include "view/fold/damage.h"
+#include "view/queries/iso_status.h"
 
 #include "support/test_main.h"
 

@@ -3,11 +3,11 @@
 #include <functional>
 #include <set>
 
-#include "simulation/seed_payments.h"
-#include "simulation/world.h"
 #include "support/test_main.h"
-#include "view/cause_text.h"
-#include "view/view.h"
+#include "verify/simulation/seed_payments.h"
+#include "verify/simulation/world.h"
+#include "view/fold/cause_text.h"
+#include "view/fold/view.h"
 
 using namespace indoubt;
 using base::NodeId;

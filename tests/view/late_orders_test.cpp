@@ -4,8 +4,8 @@
 #include "events/second_person.h"
 #include "events/told.h"
 #include "support/test_main.h"
-#include "view/history.h"
 #include "view/script.h"
+#include "view/store/history.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

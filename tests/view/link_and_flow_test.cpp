@@ -4,8 +4,8 @@
 
 #include "support/test_main.h"
 #include "view/script.h"
-#include "view/untold.h"
-#include "view/view.h"
+#include "view/fold/untold.h"
+#include "view/fold/view.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Who waits behind whose lock, in what order, and why the first does not let go.
-#include "view/lock_waits.h"
+#include "view/queries/lock_waits.h"
 
 #include <algorithm>
 #include <set>
 
-#include "simulation/seed.h"
 #include "support/test_main.h"
+#include "verify/simulation/seed.h"
 #include "view/script.h"
 
 using namespace indoubt;

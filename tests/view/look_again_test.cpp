@@ -2,7 +2,7 @@
 // When a payment wants a person next: as somebody has said in a note or a claim, else as the payment itself is due.
 #include "events/hand_over.h"
 #include "support/test_main.h"
-#include "view/order_filter.h"
+#include "view/filter/order_filter.h"
 #include "view/script.h"
 #include "wire/codec.h"
 

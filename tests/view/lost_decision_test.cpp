@@ -2,10 +2,10 @@
 // A coordinator loses its log. What still proves its decision is the same for the fold as for an order that delivers it.
 #include "events/compensation.h"
 #include "support/test_main.h"
-#include "view/decision_record.h"
-#include "view/iso_status.h"
+#include "view/fold/decision_record.h"
+#include "view/fold/why.h"
+#include "view/queries/iso_status.h"
 #include "view/script.h"
-#include "view/why.h"
 
 using namespace indoubt;
 using events::Outcome;

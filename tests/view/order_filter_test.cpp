@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a record tells of an order, and the one filter language for orders.
-#include "view/order_filter.h"
+#include "view/filter/order_filter.h"
 #include "support/test_main.h"
 #include "view/script.h"
 

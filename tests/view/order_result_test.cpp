@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What became of an order: that of a payment which was paid may have been refused all the same.
-#include "view/order_result.h"
+#include "view/audit/order_result.h"
 
 #include "events/second_person.h"
 #include "support/test_main.h"
-#include "view/order_filter.h"
+#include "view/filter/order_filter.h"
 #include "view/script.h"
 
 using namespace indoubt;

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "view/view.h"
+#include "view/fold/view.h"
 
 namespace indoubt::tests {
 

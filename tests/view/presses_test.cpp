@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/presses.h"
+#include "view/audit/presses.h"
 
 #include "support/test_main.h"
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "events/event.h"
-#include "view/view.h"
+#include "view/fold/view.h"
 
 namespace indoubt::tests {
 

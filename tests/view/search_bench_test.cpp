@@ -6,9 +6,9 @@
 #include <cstdio>
 
 #include "support/test_main.h"
-#include "view/filter.h"
+#include "view/filter/filter.h"
+#include "view/filter/search.h"
 #include "view/script.h"
-#include "view/search.h"
 
 using namespace indoubt;
 

@@ -7,14 +7,14 @@
 #include <set>
 
 #include "base/prng.h"
-#include "simulation/scenario.h"
-#include "simulation/seed.h"
+#include "verify/simulation/scenario.h"
+#include "verify/simulation/seed.h"
 #include "support/paths.h"
 #include "support/test_main.h"
-#include "view/history.h"
+#include "view/store/history.h"
 #include "view/picture.h"
 #include "view/script.h"
-#include "view/timeline_model.h"
+#include "view/timeline/timeline_model.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Whoever looks for a name finds it, whichever way it was typed and whichever way it is stored: in search, in filters and among accounts.
 #include "support/test_main.h"
-#include "view/account_words.h"
-#include "view/archive_query.h"
-#include "view/filter.h"
+#include "view/filter/account_words.h"
+#include "view/filter/archive_query.h"
+#include "view/filter/filter.h"
+#include "view/filter/search.h"
 #include "view/script.h"
-#include "view/search.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

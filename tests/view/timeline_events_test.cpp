@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which events a payment's diagram is made of, and what is told by those that are left of an earlier start of the cluster.
 #include "support/test_main.h"
-#include "view/event_store.h"
 #include "view/script.h"
-#include "view/timeline_model.h"
+#include "view/store/event_store.h"
+#include "view/timeline/timeline_model.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

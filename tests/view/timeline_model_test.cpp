@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <set>
 
-#include "commit/cost.h"
+#include "engine/commit/cost.h"
 #include "support/test_main.h"
-#include "view/event_store.h"
+#include "view/store/event_store.h"
 #include "view/script.h"
-#include "view/timeline_model.h"
-#include "view/view.h"
+#include "view/timeline/timeline_model.h"
+#include "view/fold/view.h"
 
 using namespace indoubt;
 using namespace indoubt::tests;

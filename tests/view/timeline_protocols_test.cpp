@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Timelines of protocols with several managers and more phases: every node that takes part has its lane, and the bill is the
 // protocol's own.
-#include "commit/cost.h"
-#include "simulation/scenario.h"
+#include "engine/commit/cost.h"
+#include "verify/simulation/scenario.h"
 #include "support/test_main.h"
-#include "view/event_store.h"
-#include "view/timeline_model.h"
+#include "view/store/event_store.h"
+#include "view/timeline/timeline_model.h"
 
 using namespace indoubt;
 using view::LaneRole;

@@ -3,8 +3,8 @@
 #include "events/hand_over.h"
 #include "events/told.h"
 #include "support/test_main.h"
-#include "view/awaited.h"
-#include "view/filter.h"
+#include "view/filter/filter.h"
+#include "view/fold/awaited.h"
 #include "view/script.h"
 
 using namespace indoubt;

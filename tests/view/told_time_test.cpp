@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A reader of events tells silence from delay, and how late it is, whatever its own clock says.
-#include "view/told_time.h"
+#include "view/fold/told_time.h"
 #include "support/test_main.h"
 
 using indoubt::view::ToldTime;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/turned_away.h"
+#include "view/fold/turned_away.h"
 
 #include "support/test_main.h"
 #include "view/script.h"

@@ -6,8 +6,8 @@
 #include <cstdio>
 
 #include "support/test_main.h"
-#include "view/filter.h"
-#include "view/history.h"
+#include "view/filter/filter.h"
+#include "view/store/history.h"
 #include "view/script.h"
 
 using namespace indoubt;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "view/written_due.h"
+#include "view/filter/written_due.h"
 
 #include "events/record.h"
 #include "support/test_main.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // For how long the answer to a filter is right: a rule takes no term that depends on when it is asked, and a list asks again.
-#include "view/written_limit.h"
+#include "view/filter/written_limit.h"
 #include "support/test_main.h"
-#include "view/filter.h"
+#include "view/filter/filter.h"
 
 using namespace indoubt;
 

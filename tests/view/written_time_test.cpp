@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A time that is printed anywhere finds what it belongs to when it is typed anywhere: in every zone, in every season, and in the hours in
 // which clocks are changed.
-#include "view/written_time.h"
+#include "view/fold/written_time.h"
 
 #include <QtTest>
 #include <random>
 
 #include "support/test_main.h"
-#include "view/filter.h"
+#include "view/filter/filter.h"
 
 using namespace indoubt;
 using view::Filter;

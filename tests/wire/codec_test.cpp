@@ -8,7 +8,7 @@
 
 #include "base/limits.h"
 #include "indoubt/v1/event.pb.h"
-#include "random_events.h"
+#include "wire/random_events.h"
 #include "support/test_main.h"
 #include "wire/checksum.h"
 

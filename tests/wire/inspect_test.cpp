@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "random_events.h"
+#include "wire/random_events.h"
 #include "support/test_main.h"
 #include "wire/codec.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "random_events.h"
+#include "wire/random_events.h"
 
 #include "support/random_fields.h"
 

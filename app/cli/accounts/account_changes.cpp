@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/accounts/account_changes.h"
+
+#include <fmt/format.h>
+
+#include "base/account_number.h"
+#include "base/written_amount.h"
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+#include "client/api/close_account.h"
+#include "view/fold/account_choice.h"
+#include "view/fold/account_line.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+struct ChangeOptions {
+    std::string account, node, alone, bank, floor, ceiling, day_limit, to, reason, ticket;
+    std::vector<std::string> aliases;
+    bool outgoing = false;
+};
+
+std::optional<client::AccountOrder> order_of(Context& context, const ChangeOptions& options) {
+    client::AccountOrder order;
+    order.account = base::account_number(options.account);
+    if (!options.node.empty()) {
+        auto node = base::NodeId::parse(options.node);
+        if (!context.take(node)) return std::nullopt;
+        order.node = *node;
+    }
+    order.actor = context.actor;
+    order.reason = options.reason;
+    order.ticket = options.ticket;
+    return order;
+}
+
+void carry_out(Context& context, client::OperatorClient& client, const client::AccountOrder& order) {
+    client::Coverages coverage;
+    auto row = client.set_account(order, &coverage);
+    if (!context.take(row)) return;
+    if (context.json) {
+        Json json = to_json(*row);
+        json["coverage"] = to_json(coverage);
+        return context.print(json);
+    }
+    const std::string words = settings_text(*row);
+    say("{}  {}  at {}: {}\n", view::full_name(*row), row->holder, row->node.name(),
+        !words.empty()         ? words
+        : order.settings.alone ? "debits wait only where money is short"
+                               : "open, with no bounds of its own");
+}
+
+// Amounts are typed in the account's currency, so it has to be known first.
+bool take_bounds(Context& context, client::OperatorClient& client, const ChangeOptions& options, client::AccountOrder& order) {
+    if (options.floor.empty() && options.ceiling.empty() && options.day_limit.empty()) return true;
+    const auto [number, bank] = base::parts_of(order.account);
+    auto found = client.accounts_of({number});
+    if (!context.take(found)) return false;
+    std::erase_if(found->accounts, [&](const view::AccountRow& row) { return order.node && row.node != *order.node; });
+    const auto chosen = view::choose_account(found->accounts, bank);
+    if (!chosen.row) {
+        context.fail(chosen.unclear.empty() ? base::not_found("no account '" + options.account + "' is known here")
+                                            : base::invalid_argument(chosen.unclear));
+        return false;
+    }
+    using Bound = std::optional<std::int64_t> events::AccountSettings::*;
+    for (const auto& [text, bound] : {std::pair<const std::string*, Bound>{&options.floor, &events::AccountSettings::floor_minor},
+                                      {&options.ceiling, &events::AccountSettings::ceiling_minor},
+                                      {&options.day_limit, &events::AccountSettings::day_limit_minor}}) {
+        if (text->empty()) continue;
+        auto minor = typed_bound(*text, chosen.row->currency);
+        if (!context.take(minor)) return false;
+        order.settings.*bound = *minor;
+    }
+    return true;
+}
+
+void set(Context& context, const ChangeOptions& options, bool aliases_given) {
+    auto order = order_of(context, options);
+    if (!order) return;
+    if (!options.alone.empty()) order->settings.alone = options.alone == "on";
+    if (!options.bank.empty()) order->settings.bank = options.bank;
+    if (aliases_given) {
+        order->settings.aliases = "";
+        for (const auto& alias : options.aliases)
+            *order->settings.aliases += (order->settings.aliases->empty() || alias.empty() ? "" : " ") + alias;
+    }
+    const bool bounds = !options.floor.empty() || !options.ceiling.empty() || !options.day_limit.empty();
+    if (!bounds && order->settings == events::AccountSettings{})
+        return context.fail(
+            base::invalid_argument("say what to set, for example --overdraft 500.00, --serial-debits on, or --bank HAFBDEH0XXX"));
+    if (bounds && options.reason.empty())
+        return context.fail(base::invalid_argument("--reason: say why; whoever asks about this account later is told"));
+    auto* client = context.client();
+    if (client && take_bounds(context, *client, options, *order)) carry_out(context, *client, *order);
+}
+
+void change_state(Context& context, const ChangeOptions& options, events::AccountState state) {
+    auto order = order_of(context, options);
+    if (!order) return;
+    order->settings.state = state;
+    if (auto* client = context.client()) carry_out(context, *client, *order);
+}
+
+Json plan_json(const client::ClosePlan& plan) {
+    return {{"account", plan.account.account},
+            {"to", plan.to ? Json(plan.to->account) : Json()},
+            {"under_way", plan.under_way},
+            {"parked", plan.parked}};
+}
+
+void close(Context& context, const ChangeOptions& options) {
+    auto order = order_of(context, options);
+    if (!order) return;
+    auto* client = context.client();
+    if (!client) return;
+    auto plan = client::plan_to_close(*client, order->account, order->node, options.to);
+    if (!context.take(plan)) return;
+    for (const auto& reference : plan->parked) context.message(reference + " waits for its day, and will be refused then.");
+    auto closed = client::close_account(*client, *plan, *order);
+    if (!context.take(closed)) return;
+    if (context.json) {
+        Json json = to_json(closed->account);
+        json["plan"] = plan_json(*plan);
+        json["moved_minor"] = closed->moved_minor;
+        json["xid"] = closed->xid.empty() ? Json() : Json(closed->xid.text());
+        return context.print(json);
+    }
+    say("{}  {}  at {}: closed{}\n", view::full_name(closed->account), closed->account.holder, closed->account.node.name(),
+        closed->moved_minor == 0 ? "; nothing was left"
+                                 : "; " + money(closed->moved_minor, closed->account.currency) + " went to " + view::full_name(*plan->to));
+}
+
+}  // namespace
+
+base::Result<std::int64_t> typed_bound(const std::string& written, base::Currency currency) {
+    const bool below = written.starts_with('-');
+    const auto amount = base::typed_amount(below ? std::string_view(written).substr(1) : std::string_view(written), currency);
+    if (!amount) return amount.error();
+    return below ? -amount->minor : amount->minor;
+}
+
+std::string settings_text(const view::AccountRow& row) {
+    events::AccountLine line = view::line_of(row);
+    if (line == events::AccountLine{line.account, line.holder, line.currency, line.posted_minor, line.limit_minor}) return "";
+    return view::settings_words(line);
+}
+
+std::string available_text(const view::AccountRow& row) {
+    return events::has_floor(row.kind) ? money(row.available_minor(), row.currency) : "any amount";
+}
+
+void add_account_limits(CLI::App& command, std::string& minimum, std::string& maximum, std::string& daily_limit) {
+    const auto set_overdraft = [&minimum](const std::string& amount) {
+        if (amount.starts_with('-')) throw CLI::ValidationError("--overdraft", "the amount must not be negative");
+        minimum = "-" + amount;
+    };
+    auto* overdraft =
+        command
+            .add_option_function<std::string>("--overdraft", set_overdraft, "how far the balance may fall below zero; 0 means not at all")
+            ->type_name("DECIMAL");
+    command.add_option("--min-balance", minimum, "the minimum balance; -500.00 is the same as --overdraft 500.00")
+        ->type_name("DECIMAL")
+        ->excludes(overdraft);
+    command.add_option("--max-balance", maximum, "the maximum balance; 0 means no limit")->type_name("DECIMAL");
+    command.add_option("--daily-limit", daily_limit, "the maximum total of debits per day, counted from now; 0 means no limit")
+        ->type_name("DECIMAL");
+}
+
+void add_account_changes(CLI::App& account, Context& context) {
+    auto options = std::make_shared<ChangeOptions>();
+    auto* change = account.add_subcommand("set", "changes settings of an account; who and why stay in its node's log");
+    auto* freeze = account.add_subcommand("freeze", "nothing goes in or out, but what is prepared ends as decided");
+    auto* unfreeze = account.add_subcommand("unfreeze", "the account is open again, also if it was closing");
+    auto* shut = account.add_subcommand("close", "closes an account for ever; what is left goes to another one");
+    for (auto* command : {change, freeze, unfreeze, shut})
+        command->add_option("account", options->account, "its number, or another name that it has")->required();
+
+    add_account_limits(*change, options->floor, options->ceiling, options->day_limit);
+    auto* aliases =
+        change
+            ->add_option("--alias", options->aliases, "another name, such as phone:+4940123 or card:4471; all that it has, and '' for none")
+            ->type_name("TEXT");
+    change
+        ->add_option("--serial-debits", options->alone,
+                     "on: each debit waits until the previous one is decided; off: a debit waits only if its result depends on a hold")
+        ->type_name("on|off")
+        ->check(CLI::IsMember({"on", "off"}));
+    change
+        ->add_option(
+            "--bank", options->bank,
+            "whose it is, if it was opened without a bank and its number is no IBAN: file payments that name another bank do not reach it")
+        ->type_name("BIC");
+    freeze->add_flag("--outgoing", options->outgoing, "money may still come in");
+    shut->add_option("--to", options->to, "the account that gets what is left")->type_name("ACCOUNT");
+    for (auto* command : {change, freeze, unfreeze, shut}) {
+        command->add_option("--node", options->node, "where, if several participants have an account of that number")->type_name("NODE");
+        auto* reason = command->add_option("--reason", options->reason, "why, in words")->type_name("TEXT");
+        if (command != change) reason->required();
+        command->add_option("--ticket", options->ticket, "of the incident system")->type_name("TEXT");
+    }
+    change->callback([&context, options, aliases] { set(context, *options, aliases->count() > 0); });
+    freeze->callback([&context, options] {
+        change_state(context, *options, options->outgoing ? events::AccountState::no_payments_out : events::AccountState::frozen);
+    });
+    unfreeze->callback([&context, options] { change_state(context, *options, events::AccountState::open); });
+    shut->callback([&context, options] { close(context, *options); });
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,333 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// account list|show|history, now or as it stood at an earlier time.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <functional>
+#include <limits>
+#include <map>
+#include <optional>
+
+#include "cli/accounts/account_bookings.h"
+#include "cli/accounts/account_changes.h"
+#include "cli/accounts/account_locks.h"
+#include "cli/accounts/account_past.h"
+#include "cli/common/csv_lists.h"
+#include "cli/common/json.h"
+#include "base/account_number.h"
+#include "base/wide_sum.h"
+#include "cli/accounts/open_account.h"
+#include "cli/common/payments_at.h"
+#include "cli/common/render.h"
+#include "cli/common/sum_json.h"
+#include "cli/common/time_given.h"
+#include "view/fold/account_choice.h"
+#include "view/fold/balance_at.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+struct AccountOptions {
+    std::string filter, account, at;
+    std::size_t limit = 100;
+    std::size_t bookings = AccountBookings::everything;  // of a history
+    bool csv = false;
+};
+
+// Why there is no balance at a time, in words; empty: there is one.
+std::string why_not_known(const view::AccountRow& row, const std::optional<std::int64_t>& at_minor) {
+    if (at_minor) return "";
+    if (row.known_hlc == 0) return row.opened ? "not open yet" : "not known: what is in memory does not reach back that far";
+    return (row.opened ? "not open yet: it was opened at " : "not known before ") + local_time(row.known_hlc);
+}
+
+Json at_json(const view::AccountRow& row, std::int64_t at, const std::optional<std::int64_t>& at_minor) {
+    Json json{{"at", at}, {"posted_minor_at", at_minor ? Json(*at_minor) : Json()}};
+    if (!at_minor) json["why"] = why_not_known(row, at_minor);
+    return json;
+}
+
+// Payments have named several banks for it: until somebody says whose it is, those that name one of them are refused.
+std::string unclear_bank(const view::AccountRow& row) {
+    const auto banks = view::banks_of(row);
+    if (banks.size() < 2) return "";
+    std::string all;
+    for (const auto& bank : banks) all += (all.empty() ? "" : " and ") + bank;
+    return "payments have named " + all + " as its bank; say whose it is: indoubtctl account set " + row.account + " --bank " + banks.front();
+}
+
+// All accounts together, per currency. Legs of a payment sum to zero: what is posted is what was opened, unless a payment is applied
+// at one bank and not yet at another, or an operator forced a branch against the decision.
+struct Sum {
+    base::WideSum posted = 0, held = 0, opened = 0;
+    bool known = true;  // false: what one of the accounts was opened with is lost
+};
+using Sums = std::map<base::Currency, Sum>;
+
+// Nothing where the list does not hold every account as it is now: half the accounts agree with nothing.
+std::optional<Sums> sums_of(const client::AccountList& found, const AccountOptions& options) {
+    const bool all = options.filter.empty() && options.at.empty() && found.matched == found.accounts.size();
+    const bool now = std::all_of(found.coverage.begin(), found.coverage.end(), [](const auto& one) { return one.reached; });
+    if (!all || !now) return std::nullopt;
+    Sums sums;
+    for (const auto& row : found.accounts) {
+        Sum& sum = sums[row.currency];
+        sum.posted += row.posted_minor;
+        sum.held += row.held_minor;
+        sum.opened += row.opening_minor;
+        sum.known = sum.known && !row.unopened;
+    }
+    return sums;
+}
+
+Json sums_json(const Sums& sums) {
+    Json list = Json::array();
+    for (const auto& [currency, sum] : sums)
+        list.push_back({{"currency", currency.code()},
+                        {"posted_minor", wide_sum_json(sum.posted)},
+                        {"held_minor", wide_sum_json(sum.held)},
+                        {"opening_minor", wide_sum_json(sum.opened)},
+                        {"known", sum.known},
+                        {"agrees", sum.known && sum.posted == sum.opened}});
+    return list;
+}
+
+void print_sums(const Sums& sums) {
+    for (const auto& [currency, sum] : sums) {
+        const std::string posted = base::wide_sum_text(sum.posted, currency);
+        const std::string held = sum.held ? ", " + base::wide_sum_text(sum.held, currency) + " of it on hold" : "";
+        if (!sum.known) {
+            say("Sum {}{}: openings are lost, so nobody can tell whether the sums agree\n", posted, held);
+        } else if (sum.posted == sum.opened) {
+            say("Sum {}{}: sums agree with what the accounts were opened with\n", posted, held);
+        } else {
+            const base::WideSum off = sum.posted - sum.opened;
+            say("Sum {}{}: {} {} than the accounts were opened with; a payment is half applied, or was forced against its decision\n",
+                       posted, held, base::wide_sum_text(off < 0 ? -off : off, currency), off < 0 ? "less" : "more");
+        }
+    }
+}
+
+void list(Context& context, const AccountOptions& options) {
+    auto at = time_given("--at", options.at);
+    if (!context.take(at)) return;
+    auto* client = context.client();
+    if (!client) return;
+    auto found = client->accounts(options.filter, options.limit, *at);
+    if (!context.take(found)) return;
+    if (*at != 0) context.message(balances_at(*client, *at, *found));
+    if (options.csv) {
+        print_accounts_csv(found->accounts);
+        return context.message(missing_coverage(found->coverage));
+    }
+    if (context.json) {
+        Json rows = Json::array();
+        for (std::size_t i = 0; i < found->accounts.size(); ++i) {
+            rows.push_back(to_json(found->accounts[i]));
+            if (*at != 0) rows.back().update(at_json(found->accounts[i], *at, found->at_minor[i]));
+        }
+        const auto sums = sums_of(*found, options);
+        return context.print({{"accounts", rows}, {"matched", found->matched}, {"sums", sums ? sums_json(*sums) : Json()}, {"coverage", to_json(found->coverage)}});
+    }
+    const bool special = *at == 0 && std::any_of(found->accounts.begin(), found->accounts.end(), [](const auto& row) { return !settings_text(row).empty(); });
+    std::vector<Table::Column> columns{{"NODE"}, {"ACCOUNT"}, {"HOLDER"}};
+    if (*at != 0) {
+        columns.push_back({"BALANCE AT " + options.at, Align::right});
+    } else {
+        for (const char* title : {"BALANCE", "ON HOLD", "AVAILABLE"}) columns.push_back({title, Align::right});
+    }
+    if (special) columns.push_back({"SETTINGS"});
+    Table table(columns);
+    for (std::size_t i = 0; i < found->accounts.size(); ++i) {
+        const auto& row = found->accounts[i];
+        std::vector<Coloured> cells{row.node.name(), view::full_name(row), row.holder};
+        if (*at != 0) {
+            const auto& then = found->at_minor[i];
+            cells.push_back(then ? money(*then, row.currency) : row.opened ? "not open yet" : "not known");
+        } else {
+            cells.push_back(money(row.posted_minor, row.currency));
+            cells.push_back(row.held_minor ? money(row.held_minor, row.currency) : "-");
+            cells.push_back(available_text(row));
+        }
+        if (special) cells.push_back(settings_text(row));
+        table.row(std::move(cells));
+    }
+    if (table.empty())
+        say("No account matches.\n");
+    else
+        table.print();
+    if (found->matched > found->accounts.size())
+        say("{} of {}; --limit shows more\n", count_text(found->accounts.size()), count_text(found->matched));
+    if (const auto sums = sums_of(*found, options)) print_sums(*sums);
+    tell_unopened(context, found->accounts);
+    context.message(missing_coverage(found->coverage));
+}
+
+using Bookings = std::function<void(const std::function<void(const view::Posting&)>&)>;  // hands over each, oldest first
+
+void print_history(Context& context, const AccountOptions& options, const client::AccountHistory& found, std::int64_t at,
+                   const std::optional<std::int64_t>& at_minor, bool only_head, bool cut, const Bookings& each, const std::vector<view::GivenOrder>& changes) {
+    const auto& row = found.account;
+    say("{}  {}  at {}\n", view::full_name(row), row.holder, row.node.name());
+    if (const std::string unclear = unclear_bank(row); !unclear.empty()) say("{}\n", unclear);
+    if (at == 0)
+        say("balance {}, on hold {}, available {}{}\n", money(row.posted_minor, row.currency), money(row.held_minor, row.currency),
+                   available_text(row),
+                   (row.limit_minor < 0 ? "" : ", at most " + money(row.limit_minor, row.currency) + " a payment") +
+                       (settings_text(row).empty() ? "" : "; " + settings_text(row)));
+    else
+        say("balance at {}: {}\n", options.at, at_minor ? money(*at_minor, row.currency) : why_not_known(row, at_minor));
+    if (only_head) return context.message(missing_coverage(found.coverage));
+    Table table({{"TIME"}, {"PAYMENT"}, {"AMOUNT", Align::right}, {"BALANCE", Align::right}});
+    const auto cells = [&](const view::Posting& posting) -> std::vector<Coloured> {
+        return {local_time(posting.hlc), posting.xid.empty() ? "opened" : posting.xid.short_text(), money(posting.amount_minor, row.currency),
+                money(posting.balance_minor, row.currency)};
+    };
+    bool any = false;
+    each([&](const view::Posting& posting) {
+        table.measure(cells(posting));
+        any = true;
+    });
+    if (any) {
+        table.print_head();
+        auto change = changes.begin();
+        const auto tell_until = [&](std::int64_t hlc) {
+            for (; change != changes.end() && change->hlc < hlc; ++change) say("{}  {}\n", local_time(change->hlc), change_text(*change));
+        };
+        each([&](const view::Posting& posting) {
+            tell_until(posting.hlc);
+            table.print_row(cells(posting));
+        });
+        tell_until(std::numeric_limits<std::int64_t>::max());
+    } else {
+        for (const auto& change : changes) say("{}  {}\n", local_time(change.hlc), change_text(change));
+        say("{}\n", found.complete ? "Nothing was booked yet." : "Nothing that was booked is in memory.");
+    }
+    if (cut)
+        context.message(fmt::format("Only the newest {}: --limit shows more.", counted(options.bookings, "booking")));
+    else if (!found.complete)
+        context.message("Older bookings are not shown: the history does not reach back to the opening.");
+    context.message(missing_coverage(found.coverage));
+}
+
+// A number may be other accounts' too: whoever gave it alone is told.
+void name_others(Context& context, client::OperatorClient& client, const view::AccountRow& shown) {
+    const auto all = client.accounts_of({base::parts_of(shown.account).number});
+    if (!all || all->accounts.size() < 2) return;
+    std::string others;
+    for (const auto& row : all->accounts)
+        if (row.node != shown.node || row.account != shown.account) others += (others.empty() ? "" : ", ") + view::full_name(row) + " at " + row.node.name();
+    context.message("Other accounts with that number: " + others);
+}
+
+void history(Context& context, const AccountOptions& options, bool only_head) {
+    auto at = time_given("--at", options.at);
+    if (!context.take(at)) return;
+    auto* client = context.client();
+    if (!client) return;
+    auto found = client->history(base::account_number(options.account));
+    if (!context.take(found)) return;
+    name_others(context, *client, found->account);
+    auto at_minor = *at == 0 ? std::nullopt : view::balance_at(found->account, found->postings, *at);
+    if (*at != 0 && !at_minor && !found->account.opened) {  // the logs know
+        client::AccountList then;
+        then.accounts = {found->account};
+        then.at_minor = {std::nullopt};
+        const std::string missing = balances_at(*client, *at, then);
+        context.message(missing);
+        at_minor = then.at_minor.front();
+        if (!at_minor && missing.empty()) {  // there was no such account
+            found->account.opened = true;
+            found->account.known_hlc = 0;
+        }
+    }
+    if (*at != 0) {
+        std::erase_if(found->postings, [&](const view::Posting& posting) { return posting.hlc > *at; });
+        if (!at_minor && !found->account.opened) context.fail_expectation();  // asked for, and not known
+    }
+    bool cut = !only_head && found->postings.size() > options.bookings;
+    if (cut) found->postings.erase(found->postings.begin(), found->postings.end() - static_cast<std::ptrdiff_t>(options.bookings));
+    AccountBookings older;
+    if (!only_head && !cut && !found->complete && (*at == 0 || at_minor)) {
+        const auto& newer = found->postings;
+        const std::int64_t before = !newer.empty() ? newer.front().hlc : *at != 0 ? *at + 1 : std::numeric_limits<std::int64_t>::max();
+        older.read(*client, found->account, before, !newer.empty() ? newer.front().balance_minor - newer.front().amount_minor : at_minor.value_or(found->account.posted_minor),
+                   options.bookings - newer.size(), [&] {
+                       if (is_terminal(stderr) && options.bookings == AccountBookings::everything)
+                           context.message("There are very many. They are shown once all are read, back to the first one; --limit 100 shows the newest at once.");
+                   });
+        cut = older.more();
+        found->complete = older.whole();
+        if (older.whole()) {
+            found->account.opening_minor = found->account.known_minor = older.before_minor();
+            found->account.opened = true;
+            if (older.first_hlc() != 0) found->account.known_hlc = older.first_hlc();
+        }
+        if (!older.trouble().empty()) context.message("Older bookings cannot be read: " + older.trouble());
+    }
+    found->complete = found->complete && !cut;
+    const Bookings each = [&](const std::function<void(const view::Posting&)>& take) {
+        if (!older.each(take)) context.fail(base::data_loss("the temporary file with older bookings cannot be read"));
+        std::for_each(found->postings.begin(), found->postings.end(), take);
+    };
+    std::vector<view::GivenOrder> changes;
+    if (!only_head) changes = account_changes(context, *client, found->account);
+    if (*at != 0) std::erase_if(changes, [&](const view::GivenOrder& change) { return change.hlc > *at; });
+    if (cut && !found->postings.empty()) std::erase_if(changes, [&](const view::GivenOrder& change) { return change.hlc < found->postings.front().hlc; });
+    if (!context.json) return print_history(context, options, *found, *at, at_minor, only_head, cut, each, changes);
+    Json json = to_json(found->account);
+    if (*at != 0) json.update(at_json(found->account, *at, at_minor));
+    if (!only_head) {
+        json["postings"] = Json::array();
+        json["complete"] = found->complete;
+        json["changes"] = changes_json(changes);
+    }
+    json["coverage"] = to_json(found->coverage);
+    if (only_head || older.size() + found->postings.size() == 0) return context.print(json);
+    context.print_long(json, "postings", [&](const std::function<void(const Json&)>& take) {
+        each([&](const view::Posting& posting) {
+            take({{"at", posting.hlc},
+                  {"xid", posting.xid.text()},
+                  {"amount_minor", posting.amount_minor},
+                  {"balance_minor", posting.balance_minor}});
+        });
+    });
+}
+
+}  // namespace
+
+void add_account_commands(CLI::App& app, Context& context) {
+    auto* account = app.add_subcommand("account", "accounts: balances, holds, history");
+    account->require_subcommand(1);
+    auto options = std::make_shared<AccountOptions>();
+
+    auto* all = account->add_subcommand("list", "every account with its balance and what is on hold; the sums, where all are listed");
+    all->add_option("--filter", options->filter, "words of the number, the holder, the node or the currency; a number in any spelling; state:frozen, kind:wallet, node:B amount>100")->type_name("TEXT");
+    all->add_option("--limit", options->limit, "at most so many rows")->capture_default_str()->check(CLI::Range(1, 100'000));
+    auto* csv = all->add_flag("--csv", options->csv, "for spreadsheets; all that match, unless --limit is given");
+    all->callback([&context, options, all] {
+        constexpr std::size_t everything = 100'000'000;
+        if (options->csv && all->count("--limit") == 0) options->limit = everything;
+        list(context, *options);
+    });
+
+    auto* show = account->add_subcommand("show", "one account");
+    show->add_option("account", options->account, "its number; NUMBER@BANK where several banks have one")->required();
+    show->callback([&context, options] { history(context, *options, true); });
+
+    auto* past = account->add_subcommand("history", "what was booked on an account, and by which payment");
+    past->add_option("account", options->account, "its number; NUMBER@BANK where several banks have one")->required();
+    past->add_option("--limit", options->bookings, "only the newest so many; else all, back to the first one")->check(CLI::Range(1, 1'000'000'000));
+    past->callback([&context, options] { history(context, *options, false); });
+
+    add_account_locks(*account, context);
+    add_open_account(*account, context);
+    add_account_changes(*account, context);
+
+    for (auto* command : {all, show, past})
+        command->add_option("--at", options->at, "as it stood then: 09:15, 09:15:30 or 2026-11-20T09:15:30Z")->type_name("TIME");
+    csv->excludes(all->get_option("--at"));
+}
+
+}  // namespace indoubt::cli

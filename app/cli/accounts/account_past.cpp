@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/accounts/account_past.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "base/account_number.h"
+#include "view/filter/order_filter.h"
+
+namespace indoubt::cli {
+
+std::vector<view::GivenOrder> account_changes(Context& context, client::OperatorClient& client, const view::AccountRow& row) {
+    client::OrderQuestion question;
+    question.filter = "account:\"" + base::parts_of(row.account).number + "\"";
+    question.limit = std::numeric_limits<std::size_t>::max();
+    auto found = client.orders(question);
+    if (!found) {
+        if (found.error().code != base::ErrorCode::unimplemented)
+            context.message("How the account was changed cannot be read: " + found.error().message);
+        return {};
+    }
+    auto& changes = found->orders;
+    std::erase_if(changes, [&](const view::GivenOrder& order) {
+        return order.node != row.node || order.account != row.account || order.action == "open accounts" || view::is_refused(order);
+    });
+    std::reverse(changes.begin(), changes.end());
+    return std::move(changes);
+}
+
+std::string change_text(const view::GivenOrder& change) {
+    return change.action + " by " + change.actor + (change.reason.empty() ? "" : ": " + change.reason) + " (" + change.outcome + ")";
+}
+
+Json changes_json(const std::vector<view::GivenOrder>& changes) {
+    Json list = Json::array();
+    for (const auto& change : changes)
+        list.push_back({{"at", change.hlc},
+                        {"action", change.action},
+                        {"actor", change.actor},
+                        {"reason", change.reason},
+                        {"ticket", change.ticket},
+                        {"after", change.outcome}});
+    return list;
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/accounts/open_account.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "base/account_number.h"
+#include "base/written_amount.h"
+#include "cli/accounts/account_changes.h"
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+struct OpenOptions {
+    std::string account, node, currency, balance = "0", holder, bank, kind = "current", floor, ceiling, day_limit;
+    std::vector<std::string> aliases;
+};
+
+std::vector<std::string> account_kind_words() {
+    std::vector<std::string> words;
+    for (int kind = 0; kind <= events::account_kinds; ++kind) words.emplace_back(events::word(static_cast<events::AccountKind>(kind)));
+    return words;
+}
+
+bool take_life(Context& context, const OpenOptions& options, events::AccountLine& line) {
+    const auto words = account_kind_words();
+    line.kind = static_cast<events::AccountKind>(std::find(words.begin(), words.end(), options.kind) - words.begin());
+    for (const auto& [text, minor] : {std::pair{&options.floor, &line.floor_minor},
+                                      {&options.ceiling, &line.ceiling_minor},
+                                      {&options.day_limit, &line.day_limit_minor}}) {
+        if (text->empty()) continue;
+        auto typed = typed_bound(*text, line.currency);
+        if (!context.take(typed)) return false;
+        *minor = *typed;
+    }
+    for (const auto& alias : options.aliases) line.aliases += (line.aliases.empty() ? "" : " ") + alias;
+    return true;
+}
+
+// What the cluster knows of the account whose opening was lost; nothing: none was.
+std::optional<view::AccountRow> known_row(client::OperatorClient& client, const OpenOptions& options) {
+    const auto found = client.accounts_of({base::parts_of(base::account_number(options.account)).number});
+    if (!found) return std::nullopt;
+    for (const auto& row : found->accounts)
+        if (row.unopened && (options.node.empty() || row.node.name() == options.node)) return row;
+    return std::nullopt;
+}
+
+void open_account(Context& context, OpenOptions options) {
+    auto* client = context.client();
+    if (!client) return;
+    const auto lost = known_row(*client, options);
+    if (lost) {
+        options.node = lost->node.name();
+        if (options.currency.empty()) options.currency = lost->currency.code();
+        if (options.holder.empty()) options.holder = lost->holder;
+    }
+    if (options.node.empty()) return context.fail(base::invalid_argument("--node: name the participant that is to keep the account"));
+    auto node = base::NodeId::parse(options.node);
+    if (!context.take(node)) return;
+    auto currency = base::Currency::parse_any(options.currency.empty() ? "EUR" : options.currency);
+    if (!context.take(currency)) return;
+    auto balance = base::typed_amount(options.balance, *currency);
+    if (!context.take(balance)) return;
+    const base::AccountName name = base::parts_of(base::account_number(lost ? lost->account : options.account));
+    events::AccountLine line{name.number, options.holder, *currency, balance->minor, -1};
+    line.bank = options.bank.empty() ? name.bank : base::bank_code(options.bank);
+    if (!take_life(context, options, line)) return;
+    const std::string fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : "";
+    const auto others = client->accounts_of({line.account});
+    if (!fault.empty() && !lost && others && others->accounts.empty())
+        return context.fail(base::invalid_argument("the account " + line.account + " cannot be opened: " + fault));
+    if (others)
+        for (const auto& row : others->accounts)  // a second one would get money that is meant for the first
+            if (row.node != *node && row.account == line.name())
+                return context.fail(base::failed_precondition(
+                    "the account " + line.name() + " is at " + row.node.name() + " already" +
+                    (base::is_iban(line.account) ? "" : "; if this one is another bank's, name that with --bank")));
+    auto opened = client->open_accounts(*node, {line}, context.actor);
+    if (!context.take(opened)) return;
+    if (*opened == 0) context.fail_expectation();
+    if (context.json)
+        return context.print({{"account", line.name()}, {"node", node->name()}, {"opened", *opened}, {"was_lost", lost.has_value()}});
+    if (*opened == 0)
+        say("{} exists at {}; nothing was changed\n", line.name(), node->name());
+    else
+        say("{} at {}: opened with {}{}\n", line.name(), node->name(), money(balance->minor, *currency),
+            lost ? ", which is added to what its payments have proved" : "");
+}
+
+}  // namespace
+
+void tell_unopened(Context& context, const std::vector<view::AccountRow>& accounts) {
+    std::string names;
+    for (const auto& row : accounts)
+        if (row.unopened) names += (names.empty() ? "" : ", ") + row.account + " at " + row.node.name();
+    if (names.empty()) return;
+    context.message("The openings of these accounts are lost, so their balances lack what they were opened with: " + names +
+                    ". To add it: indoubtctl account open ACCOUNT --balance AMOUNT");
+}
+
+void add_open_account(CLI::App& account, Context& context) {
+    auto options = std::make_shared<OpenOptions>();
+    auto* command = account.add_subcommand("open", "opens an account; of one whose opening was lost, says what it was opened with");
+    command->add_option("account", options->account, "its number")->required();
+    command->add_option("--balance", options->balance, "what it is opened with, such as 2480.00")
+        ->type_name("DECIMAL")
+        ->capture_default_str();
+    command->add_option("--node,--at", options->node, "the participant that keeps it")->type_name("NODE");
+    command->add_option("--currency", options->currency, "ISO 4217 code (default: EUR)");
+    command->add_option("--holder", options->holder, "whose it is");
+    command->add_option("--bank", options->bank, "BIC, where the number does not identify the account alone");
+    command->add_option("--kind", options->kind, "whose it is, and what for")
+        ->capture_default_str()
+        ->check(CLI::IsMember(account_kind_words()));
+    add_account_limits(*command, options->floor, options->ceiling, options->day_limit);
+    command->add_option("--alias", options->aliases, "another name, such as phone:+4940123 or card:4471")->type_name("TEXT");
+    command->callback([&context, options] { open_account(context, *options); });
+}
+
+}  // namespace indoubt::cli

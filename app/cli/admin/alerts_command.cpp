@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// alerts: what is wrong, grouped by cause, as the console's Watch has it.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <memory>
+
+#include "cli/common/event_queue.h"
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+#include "cli/common/sum_json.h"
+#include "client/api/rule_calls.h"
+#include "client/batch/prospects.h"
+#include "engine/commit/declared.h"
+#include "events/schedule_alert_rule.h"
+#include "view/fold/cause_text.h"
+#include "view/fold/obstacles.h"
+#include "view/fold/other_program.h"
+#include "view/fold/turned_away.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+// As one word of a shell, whatever it holds.
+std::string filter_word(const std::string& text) {
+    std::string word = "'";
+    for (const char c : text) word += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    return word + "'";
+}
+
+// " (106 also wait for C)"
+std::string besides(const view::View& view, const view::Cause& cause) {
+    const auto others = view::waits_besides(view, cause);
+    if (others.payments == 0) return {};
+    return fmt::format(" ({} also {} for {})", count_text(others.payments), others.payments == 1 ? "waits" : "wait",
+                       fmt::join(others.names, ", "));
+}
+
+std::string begin_text(const view::View& view, const view::Cause& cause) {
+    const view::CauseBegin begin = view.begin_of(cause);
+    if (begin == view::CauseBegin::not_known) return "not known";
+    return local_time(cause.since_hlc) + (begin == view::CauseBegin::or_earlier ? " or earlier" : "");
+}
+
+// What settles all of it without forcing anything.
+std::string remedy(const view::View& view, const view::Cause& cause, const std::string& actor) {
+    using Kind = view::Cause::Kind;
+    if (cause.over()) return "none: it goes from this list at " + local_time(cause.leaves_hlc);
+    if (view::settles_itself(cause.node)) return "none: leave it alone";
+    const auto fault = view::fault_behind(view, cause);
+    std::string heal = fault ? "indoubtctl fault clear (a fault is on: " + fault->rule + ")" : std::string();
+    const bool away = cause.mended_hlc == 0 && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended);
+    if (fault && !away) return heal;
+    if (const std::size_t votes = view::still_collected(view, cause); votes > 0) {
+        const bool aborts = !view.shape() || !commit::declared_of(view.shape()->protocol.name).acceptors;
+        return "wait: " + (votes < cause.payments.size() ? "what is decided is told again, and " : std::string()) + count_text(votes) +
+               (votes == 1 ? " is " : " are ") + (aborts ? "aborted" : "decided") + " when the coordinator's time for votes runs out";
+    }
+    if (cause.mended_hlc != 0) return "wait: it is tried again by itself";
+    switch (cause.kind) {
+        case Kind::node_down:
+            return "indoubtctl node restart " + cause.node.name() + besides(view, cause) + (fault ? ", then " + heal : "");
+        case Kind::node_suspended:
+            return "indoubtctl node resume " + cause.node.name() + besides(view, cause) + (fault ? ", then " + heal : "");
+        case Kind::cut_link:
+            if (batch::prospects_of(view, cause.payments, actor).deliver_first())
+                return "indoubtctl tx deliver --filter cause:" + cause.place() + ", then indoubtctl fault clear" + besides(view, cause);
+            return "indoubtctl fault clear" + besides(view, cause);
+        case Kind::held_message:
+            return "indoubtctl fault clear";
+        case Kind::rule:
+            if (cause.rule == events::schedule_alert_rule)
+                return "indoubtctl scheduled list --filter state:refused,expired, then indoubtctl alerts --acknowledge";
+            return "indoubtctl tx list" + (cause.filter.empty() ? "" : " --filter " + filter_word(cause.filter));
+        default:
+            break;
+    }
+    return cause.payments.empty() ? "" : "indoubtctl tx advise " + cause.payments.front().short_text();
+}
+
+// In how many groups of a selection its payments would stand, as the console's cards say too.
+Json prospects_json(const batch::Prospects& all) {
+    return {{"safe", all.safe},
+            {"safe_after_one_step", all.safe_after_one_step},
+            {"undetermined", all.undetermined},
+            {"out_of_reach", all.out_of_reach},
+            {"claimed", all.claimed},
+            {"one_by_one", all.one_by_one},
+            {"over", all.over}};
+}
+
+Json alert_json(const view::View& view, const view::Cause& cause, const std::string& actor) {
+    Json payments = Json::array(), held = Json::array();
+    for (const auto& xid : cause.payments) payments.push_back(xid.text());
+    for (const auto& [currency, minor] : cause.held_minor)
+        held.push_back({{"amount_minor", total_json(minor)}, {"currency", currency.code()}});
+    return {{"id", cause.id()},
+            {"kind", std::string(view::word(cause.kind))},
+            {"node", cause.node.name()},
+            {"peer", cause.peer.empty() ? Json() : Json(cause.peer.name())},
+            {"both_ways", cause.both_ways},
+            {"text", view::text_at_the_door(view, cause)},
+            {"rule", cause.rule.empty() ? Json() : Json(cause.rule)},
+            {"filter", cause.kind == view::Cause::Kind::rule ? Json(cause.filter) : Json("cause:" + cause.id())},
+            {"since", cause.since_hlc},
+            {"begin", std::string(view::word(view.begin_of(cause)))},
+            {"mended", nullable(cause.mended_hlc)},
+            {"over", cause.over()},
+            {"first_due", nullable(cause.first_due_ns)},
+            {"payments", payments},
+            {"prospects", prospects_json(batch::prospects_of(view, cause.payments, actor))},
+            {cause.kind == view::Cause::Kind::damage ? "at_stake" : "on_hold", held}};
+}
+
+// The cluster has judged it already. Several services together, and an older one, tell their events only.
+base::Result<client::WhatIsWrong> what_is_wrong(Context& context, client::OperatorClient& client) {
+    if (context.targets().size() <= 1)
+        if (auto told = client.rules().what_is_wrong(); told || told.error().code != base::ErrorCode::unimplemented) return told;
+    const std::int64_t now = now_ns_of(client);
+    client::WhatIsWrong wrong;
+    if (const auto read = read_state(client, 0, [&](events::Event&& event) { wrong.known.fold(event); }); !read) return read.error();
+    wrong.causes = wrong.known.causes(std::max(now, wrong.known.last_hlc()));
+    return wrong;
+}
+
+void show_alerts(Context& context) {
+    auto* client = context.client();
+    if (!client) return;
+    const auto info = client->info();  // an unreachable cluster is an error now, not a silence
+    if (!info) return context.fail(info.error());
+    const auto wrong = what_is_wrong(context, *client);
+    if (!wrong) return context.fail(wrong.error());
+    const auto& [causes, view] = *wrong;
+    if (!std::all_of(causes.begin(), causes.end(), [](const auto& cause) { return cause.over(); })) context.fail_expectation();
+    if (context.json) {
+        Json list = Json::array();
+        for (const auto& cause : causes) list.push_back(alert_json(view, cause, context.actor));
+        return context.print(with_coverage({{"alerts", list}}, info->coverage));
+    }
+    if (causes.empty()) return say("Nothing is wrong.\n");
+    Table table({{"SINCE"},
+                 {"WHAT", Align::left, 0},
+                 {"PAYMENTS", Align::right},
+                 {"ON HOLD OR AT STAKE", Align::right},
+                 {"BEST NEXT STEP", Align::left, 0}});
+    for (const auto& cause : causes)
+        table.row({begin_text(view, cause),
+                   view::text_at_the_door(view, cause) + (cause.over() ? ", since " + local_time(cause.mended_hlc) : ""),
+                   count_text(cause.payments.size()), cause.held_minor.empty() ? "-" : amounts(cause.held_minor),
+                   remedy(view, cause, context.actor)});
+    table.print();
+}
+
+struct AlertsOptions {
+    bool acknowledge = false;
+    std::string reason;
+};
+
+void acknowledge_failed_payments(Context& context, const std::string& reason) {
+    auto* client = context.client();
+    if (!client) return;
+    if (const auto done = client->rules().remove(events::schedule_alert_rule, {context.actor, reason}); !done)
+        return context.fail(done.error());
+    if (context.json) return context.print({{"acknowledged", events::schedule_alert_rule}});
+    say("The alert \"{}\" is acknowledged. It fires again when another scheduled payment fails.\n", events::schedule_alert_rule);
+}
+
+}  // namespace
+
+void add_alerts_command(CLI::App& app, Context& context) {
+    auto* command = app.add_subcommand(
+        "alerts", "what is wrong, grouped by cause: who is down or slow, which link is cut, how many payments wait for it");
+    command->footer(
+        "The id in --json stays the same for as long as a cause lasts, and is another one when it comes back.\nExit code 1: something is "
+        "wrong. What is over is listed for some seconds more, and says so.");
+    auto options = std::make_shared<AlertsOptions>();
+    auto* acknowledge = command->add_flag("--acknowledge", options->acknowledge, "clear the alert about scheduled payments that failed");
+    command->add_option("--reason", options->reason, "why, for the audit")->type_name("TEXT")->needs(acknowledge);
+    command->callback(
+        [&context, options] { options->acknowledge ? acknowledge_failed_payments(context, options->reason) : show_alerts(context); });
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// audit: who did what, when and why.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "cli/admin/audit_rows.h"
+#include "cli/common/json.h"
+#include "cli/common/json_fields.h"
+#include "cli/common/render.h"
+#include "view/audit/order_result.h"
+#include "view/audit/presses.h"
+#include "view/export/csv_tables.h"
+#include "view/export/fields.h"
+#include "view/filter/order_filter.h"
+#include "view/fold/written_time.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+constexpr std::size_t audit_default = 200, audit_most = 10'000'000;
+
+struct AuditOptions {
+    std::string filter;
+    std::size_t limit = 0;  // 0: not said
+    bool csv = false;
+    bool each = false;
+};
+
+Json order_json(const view::GivenOrder& order) {
+    Json json{{"at", order.hlc},           {"actor", order.actor},
+              {"action", order.action},    {"xid", order.xid.empty() ? Json() : Json(order.xid.text())},
+              {"payment", order.payment},  {"account", order.account},
+              {"reason", order.reason},    {"ticket", order.ticket},
+              {"node", order.node.name()}, {"lsn", order.lsn},
+              {"outcome", order.outcome},  {"look_again_at", order.look_again_ns > 0 ? Json(order.look_again_ns) : Json()},
+              {"result", order.result}};
+    add_fields(json, order, false, {"hlc", "look_again_ns"});
+    return json;
+}
+
+void print_csv(const std::vector<view::GivenOrder>& orders) {
+    say("{}\n", "time,person,action,payment,xid,account,reason,ticket,node,record,outcome,result");
+    for (const auto& order : orders)
+        say("{}\n", view::csv_row({view::utc_text(order.hlc), order.actor, order.action, order.payment,
+                                   order.xid.empty() ? "" : order.xid.text(), order.account, order.reason, order.ticket, order.node.name(),
+                                   std::to_string(order.lsn), order.outcome, order.result}));
+}
+
+std::string reason_text(const view::GivenOrder& order) {
+    if (order.look_again_ns <= 0) return order.reason;
+    return order.reason + (order.reason.empty() ? "" : "; ") + "look again " + local_time(order.look_again_ns);
+}
+
+// What it was about: the payment as people and as the program call it, or an account.
+std::string order_subject(const view::GivenOrder& order) {
+    if (order.xid.empty()) return order.payment.empty() ? order.account : order.payment;
+    return order.payment.empty() ? order.xid.short_text() : order.payment + " " + order.xid.short_text();
+}
+
+void list_audit(Context& context, const AuditOptions& options) {
+    auto* client = context.client();
+    if (!client) return;
+    client::OrderQuestion question;
+    question.filter = view::filter_naming(options.filter, context.actor);
+    question.limit = options.limit > 0 ? options.limit : options.csv ? audit_most : audit_default;
+    auto found = client->orders(question);
+    if (!context.take(found)) return;
+    context.message(missing_coverage(found->coverage));
+    context.message(found->missing);
+    if (context.json)
+        return context.print({{"orders", list_of(found->orders, order_json)},
+                              {"more", found->more},
+                              {"missing", found->missing},
+                              {"coverage", to_json(found->coverage)}});
+    if (options.csv && found->more) context.message("The export stopped at --limit; more operator actions may match.");
+    if (options.csv) return print_csv(found->orders);
+    if (found->orders.empty()) {
+        say("{}\n", options.filter.empty() ? "Nobody has ordered anything yet." : "No such order was given.");
+        return;
+    }
+    auto presses = options.each ? base::Result<std::vector<view::Press>>(std::vector<view::Press>(found->orders.size()))
+                                : enough_rows([&](const auto& older) { return client->orders(older); }, question, *found);
+    if (!context.take(presses)) return;
+    if (options.each)
+        for (std::size_t i = 0; i < presses->size(); ++i) (*presses)[i].orders = {static_cast<std::uint32_t>(i)};
+    const bool more = found->more || presses->size() > question.limit;
+    if (presses->size() > question.limit) presses->resize(question.limit);
+    const bool many = std::any_of(presses->begin(), presses->end(), [](const view::Press& press) { return press.payments > 0; });
+    Table table({{"TIME"},
+                 {"PERSON", Align::left, 20},
+                 {"ACTION", Align::left, 40},
+                 {"PAYMENT", Align::left, 40},
+                 {"REASON", Align::left, 40},
+                 {"TICKET", Align::left, 16},
+                 {"NODE"},
+                 {"OUTCOME", Align::left, 40}});
+    for (const auto& press : *presses) {
+        const view::GivenOrder& order = found->orders[press.orders.front()];
+        const bool alone = press.payments == 0;
+        table.row({local_time(order.hlc), order.actor, order.action, alone ? order_subject(order) : view::subject_of(press),
+                   reason_text(order), order.ticket, alone ? view::node_of(order).name() : std::string(),
+                   alone ? view::shown_result(order) : view::result_of(press)});
+    }
+    table.print();
+    if (many) say("{}\n", "What was ordered for many payments at once is one line; --each has one for each payment");
+    if (more) say("The newest {}; more with --limit\n", count_text(presses->size()));
+}
+
+}  // namespace
+
+void add_audit_command(CLI::App& app, Context& context) {
+    auto* command = app.add_subcommand(
+        "audit", "who did what, when and why: every order, note, claim, fault, node action and payment by hand, newest first");
+    auto options = std::make_shared<AuditOptions>();
+    command->add_option("--filter", options->filter, "as of any list, such as 'by:ana at:09:00..09:15', is:refused or a reference")
+        ->type_name("EXPR");
+    command->add_option("--limit", options->limit, "at most so many (default: 200, with --csv all)")
+        ->check(CLI::Range(std::size_t{1}, audit_most));
+    command->add_flag("--each", options->each, "a line for each payment, also where one order was for many");
+    command->add_flag("--csv", options->csv, "for spreadsheets, with whole ids and times in UTC");
+    command->callback([&context, options] { list_audit(context, *options); });
+}
+
+}  // namespace indoubt::cli

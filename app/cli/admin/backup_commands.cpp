@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// backup DIR, restore DIR --data NEW.
+#include <fmt/format.h>
+
+#include <filesystem>
+
+#include "alerts/rules/book.h"
+#include "cli/admin/logs.h"
+#include "cli/common/context.h"
+#include "cli/common/render.h"
+#include "storage/backup/backup.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+Json manifest_json(const backup::Manifest& manifest) {
+    Json nodes = Json::array();
+    for (const auto& log : manifest.logs)
+        nodes.push_back({{"node", log.node.name()}, {"last_lsn", log.last_lsn}, {"bytes", log.bytes}, {"damage", log.damage}});
+    return {{"cluster", manifest.name},
+            {"identity", fmt::format("{:016x}", manifest.identity)},
+            {"cut", manifest.hlc},
+            {"nodes", nodes},
+            {"damaged", names_of(manifest.damaged())}};
+}
+
+// "47 records of 3 nodes"
+std::string size_text(const backup::Manifest& manifest) {
+    std::uint64_t records = 0, nodes = 0;
+    for (const auto& log : manifest.logs) {
+        records += log.last_lsn;
+        nodes += log.saved() ? 1 : 0;
+    }
+    return counted(records, "record") + " of " + counted(nodes, "node");
+}
+
+void print_damaged(const backup::Manifest& manifest) {
+    for (const auto& log : manifest.logs) {
+        if (log.damage.empty()) continue;
+        const std::string how =
+            log.saved() ? "IS NOT WHOLE: only " + counted(log.last_lsn, "record") + " could be read, from the first on" : "IS MISSING";
+        say("{} {}; its log was damaged when the backup was made\n", log.node.name(), how);
+    }
+}
+
+void make_backup(Context& context, const std::string& directory) {
+    auto running = cut_running(context, std::nullopt);
+    if (!context.take(running)) return;
+    const auto& cut = running->cut;
+    const backup::Source source{cut.data_directory, running->files, cut.hlc, cut.shape.identity, cut.shape.name};
+    auto manifest = backup::back_up(source, directory, tell_progress(context, "copied"));
+    if (!context.take(manifest)) return;
+
+    // What was written is read again, and judged as any log.
+    backup::VerifyOptions options;
+    options.progress = tell_progress(context, "verified");
+    const backup::Verdict verdict = backup::verify(backup::logs_of(*manifest, directory), options);
+    if (!verdict.whole()) context.fail_expectation();
+    std::vector<std::string> problems = verdict.problems;
+    for (const auto& node : verdict.nodes)
+        for (const auto& problem : node.problems) problems.push_back(node.node.name() + ": " + problem);
+    if (context.json) {
+        Json document{{"directory", directory}};
+        document.update(manifest_json(*manifest));
+        document["whole"] = verdict.whole();
+        document["problems"] = problems;
+        return context.print(document);
+    }
+    say("{}, all as of {}, are in {}\n", size_text(*manifest), local_time(manifest->hlc), directory);
+    print_damaged(*manifest);
+    for (const auto& problem : problems) say("NOT WHOLE, and so it is in the cluster: {}\n", problem);
+    say("A new data directory from it: indoubtctl restore {} --data NEW\n", directory);
+}
+
+void restore_backup(Context& context, const std::string& directory, const std::string& data) {
+    auto manifest = backup::restore(directory, data);
+    if (!context.take(manifest)) return;
+    if (context.json) {
+        Json document{{"data_directory", data}};
+        document.update(manifest_json(*manifest));
+        return context.print(document);
+    }
+    say("{} holds \"{}\" as of {}: {}\n", data, manifest->name, local_time(manifest->hlc), size_text(*manifest));
+    print_damaged(*manifest);
+    say("Start it with: indoubtd --data {}\n", data);
+    std::error_code code;
+    if (std::filesystem::exists(std::filesystem::path(data) / rules::book_file, code))
+        say("Its alerts stay in its windows, for the original may run on: `indoubtctl channel set --enable` lets them out.\n");
+    for (const auto node : manifest->damaged())
+        say("{0} then stays down until you decide that it goes on without what is missing: indoubtctl node restart {0} --accept-loss "
+            "--reason TEXT. It books again what the other nodes' logs prove.\n",
+            node.name());
+}
+
+}  // namespace
+
+void add_backup_commands(CLI::App& app, Context& context) {
+    auto directory = std::make_shared<std::string>(), data = std::make_shared<std::string>();
+    auto* save = app.add_subcommand("backup", "copy every log of the running cluster as of one moment, while it goes on paying");
+    save->add_option("directory", *directory, "new or empty")->required()->type_name("DIR");
+    save->callback([&context, directory] { make_backup(context, *directory); });
+    auto* back = app.add_subcommand("restore", "make a data directory from a backup; the original may go on beside it");
+    back->add_option("directory", *directory, "the backup")->required()->type_name("DIR");
+    back->add_option("--data", *data, "the data directory to make: new or empty")->required()->type_name("NEW");
+    back->callback([&context, directory, data] { restore_backup(context, *directory, *data); });
+}
+
+}  // namespace indoubt::cli

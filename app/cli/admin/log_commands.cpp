@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// log verify [--data DIR].
+#include <fmt/format.h>
+
+#include <chrono>
+#include <filesystem>
+
+#include "base/wide_sum.h"
+#include "cli/admin/logs.h"
+#include "cli/common/context.h"
+#include "cli/common/render.h"
+#include "cli/common/sum_json.h"
+#include "client/api/cut.h"
+#include "storage/backup/at_rest.h"
+#include "storage/backup/backup.h"
+#include "storage/backup/verify.h"
+
+namespace indoubt::cli {
+
+std::function<void(std::uint64_t)> tell_progress(const Context& context, const std::string& what) {
+    const auto told = std::make_shared<std::chrono::steady_clock::time_point>(std::chrono::steady_clock::now());
+    return [&context, told, what](std::uint64_t records) {
+        const auto now = std::chrono::steady_clock::now();
+        if (now - *told < std::chrono::seconds(5)) return;
+        *told = now;
+        context.message(fmt::format("{} {}", counted(records, "record"), what));
+    };
+}
+
+base::Result<RunningLogs> cut_running(const Context& context, const std::optional<client::Connection>& cluster) {
+    auto cut = client::cut_logs(cluster ? std::vector{*cluster} : context.targets());
+    if (!cut) return cut.error();
+    RunningLogs logs{std::move(*cut), {}};
+    for (const auto& log : logs.cut.logs) {
+        std::error_code code;
+        if (!std::filesystem::exists(logs.cut.data_directory, code))
+            return base::failed_precondition("the cluster keeps its files in " + logs.cut.data_directory +
+                                             ", which is not on this machine; run this command where it runs");
+        logs.files.push_back({log.node, log.database});
+    }
+    return logs;
+}
+
+namespace {
+
+Json verdict_json(const backup::Verdict& verdict) {
+    Json nodes = Json::array(), sums = Json::array();
+    for (const auto& node : verdict.nodes)
+        nodes.push_back({{"node", node.node.name()},
+                         {"database", node.database},
+                         {"whole", node.problems.empty()},
+                         {"records", node.records},
+                         {"last_lsn", node.last_lsn},
+                         {"snapshot_lsn", node.snapshot_lsn},
+                         {"lost", node.lost},
+                         {"problems", node.problems}});
+    for (const auto& sum : verdict.sums)
+        sums.push_back({{"currency", sum.currency.code()},
+                        {"posted_minor", wide_sum_json(sum.posted)},
+                        {"opened_minor", wide_sum_json(sum.money.opened)},
+                        {"on_its_way_minor", wide_sum_json(sum.money.on_its_way)},
+                        {"forced_minor", wide_sum_json(sum.money.forced)},
+                        {"unbooked_minor", wide_sum_json(sum.money.unbooked)},
+                        {"accounts_without_opening", sum.unopened},
+                        {"known", sum.known()},
+                        {"agrees", sum.agrees()}});
+    return {{"whole", verdict.whole()}, {"nodes", nodes}, {"sums", sums}, {"problems", verdict.problems}};
+}
+
+std::string sum_line(const backup::SumVerdict& sum) {
+    const auto text = [&sum](base::WideSum minor) { return base::wide_sum_text(minor, sum.currency); };
+    std::string line = text(sum.posted) + " on all accounts";
+    if (sum.money.on_its_way != 0) line += ", " + text(sum.money.on_its_way) + " on the way between two";
+    if (sum.money.forced != 0) line += ", " + text(sum.money.forced) + " of it by forced outcomes that contradict the decision";
+    if (!sum.known()) {
+        if (sum.money.unbooked != 0) line += ", " + text(sum.money.unbooked) + " lost and not booked again";
+        if (sum.unopened > 0)
+            line += fmt::format(", {} of them without what {} opened with", sum.unopened, sum.unopened == 1 ? "it was" : "they were");
+        return line + ": whether the sums agree cannot be known";
+    }
+    const base::WideSum more = sum.posted + sum.money.on_its_way - sum.money.opened - sum.money.forced;
+    return line + (more == 0 ? ": sums agree" : ": SUMS DO NOT AGREE, it should be " + text(sum.posted - more));
+}
+
+std::string state_of(const backup::NodeVerdict& node) {
+    if (!node.problems.empty()) return "NOT WHOLE: " + join(node.problems, "; ");
+    return node.lost.empty() ? "whole" : "whole since it went on without lost records (" + node.lost + ")";
+}
+
+void print_verdict(const backup::Verdict& verdict) {
+    Table table({{"NODE"}, {"RECORDS", Align::right}, {"SNAPSHOT OF", Align::right}, {"ITS LOG IS", Align::left, 0}});
+    for (const auto& node : verdict.nodes)
+        table.row(
+            {node.node.name(), count_text(node.records), node.snapshot_lsn == 0 ? "-" : count_text(node.snapshot_lsn), state_of(node)});
+    table.print();
+    for (const auto& problem : verdict.problems) say("{}\n", problem);
+    for (const auto& sum : verdict.sums) say("{}\n", sum_line(sum));
+    if (verdict.sums.empty()) say("Whether the sums agree cannot be known without all logs.\n");
+}
+
+void verify_logs(Context& context, const std::string& data) {
+    const auto running = data.empty() ? std::nullopt : client::running_on(data);
+    backup::VerifyOptions options;
+    options.progress = tell_progress(context, "verified");
+    std::vector<backup::LogFile> files;
+    std::optional<backup::AtRest> rest;
+    std::error_code ignored;
+    std::string directory = std::filesystem::absolute(data, ignored).lexically_normal().string();
+    auto looked = backup::AtRest::look(data);
+    // Where a cluster runs on it that is not announced, only --connect finds that.
+    const bool named = !context.connect.empty() && !looked && looked.error().code == base::ErrorCode::failed_precondition;
+    if (data.empty() || running || named) {
+        auto logs = cut_running(context, running);
+        if (!context.take(logs)) return;
+        files = std::move(logs->files);
+        options.until_hlc = logs->cut.hlc;
+        directory = logs->cut.data_directory;
+    } else {
+        if (!context.take(looked)) return;
+        rest = std::move(*looked);
+        if (backup::is_backup(data)) {
+            auto saved = backup::check_backup(data);
+            if (!context.take(saved)) return;
+            files = backup::logs_of(*saved, data);
+        } else {
+            files = backup::logs_in(data);
+        }
+        if (files.empty()) return context.fail(base::not_found("no node has a log in " + data + ": it is no data directory"));
+    }
+    const backup::Verdict verdict = backup::verify(files, options);
+    if (rest)
+        if (auto still = rest->still(); !still) return context.fail(still.error());
+    if (!verdict.whole()) context.fail_expectation();
+    if (!context.json) return print_verdict(verdict);
+    Json document{{"data_directory", directory}, {"running", options.until_hlc.has_value()}};
+    document.update(verdict_json(verdict));
+    context.print(document);
+}
+
+}  // namespace
+
+void add_log_commands(CLI::App& app, Context& context) {
+    auto* log = app.add_subcommand("log", "the nodes' logs, on which everything rests");
+    log->require_subcommand(1);
+    auto* command = log->add_subcommand("verify", "read every record of every node and say what is whole and what is not; changes nothing");
+    auto data = std::make_shared<std::string>();
+    command
+        ->add_option("--data", *data,
+                     "a data directory, also one on which no cluster runs, or a backup (default: that of the running cluster)")
+        ->type_name("DIR");
+    command->callback([&context, data] { verify_logs(context, *data); });
+}
+
+}  // namespace indoubt::cli

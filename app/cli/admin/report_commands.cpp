@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// report: what a colleague, a ticket or a file gets of one payment, of an incident or of a shift.
+#include "client/report/incident.h"
+#include "client/report/payment.h"
+
+#include "cli/common/find_payment.h"
+#include "cli/common/json.h"
+#include "cli/common/report_file.h"
+#include "cli/common/time_given.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+struct ReportOptions {
+    std::string payment, output, since, until;
+    double hours = 8;
+    bool html = false;
+};
+
+Json report_json(const report::Report& report) {
+    Json facts = Json::array(), plots = Json::array(), tables = Json::array();
+    for (const auto& fact : report.facts) {
+        if (fact.text.empty()) continue;
+        if (!fact.name.empty())
+            facts.push_back({{"name", fact.name}, {"text", fact.text}});
+        else if (!facts.empty())
+            facts.back()["text"] = facts.back()["text"].get<std::string>() + " " + fact.text;
+    }
+    for (const auto& table : report.tables) {
+        Json columns = Json::array();
+        for (const auto& column : table.columns) columns.push_back(column.title);
+        tables.push_back(
+            {{"title", table.title}, {"columns", columns}, {"rows", table.rows}, {"remark", report::joined(table.remarks, " ")}});
+    }
+    for (const auto& plot : report.plots) {
+        Json series = Json::array();
+        for (const auto& one : plot.series) {
+            Json values = Json::array();  // null: there is none
+            for (const double value : one.values) values.push_back(value < 0 ? Json() : Json(value));
+            series.push_back({{"name", one.name}, {"values", values}});
+        }
+        plots.push_back({{"title", plot.title},
+                         {"caption", report::joined(plot.caption, " ")},
+                         {"from_s", plot.from_s},
+                         {"bucket_s", plot.bucket_s},
+                         {"unit", plot.durations ? "ms" : "payments"},
+                         {"series", series}});
+    }
+    return {{"title", report.title}, {"subject", report.subject}, {"summary", report.summary}, {"facts", facts},
+            {"plots", plots},        {"tables", tables}};
+}
+
+report::Reader reader_of(const Context& context, client::OperatorClient& client) {
+    return {now_ns_of(client), view::local_zone, context.actor};
+}
+
+template <class Make>
+void write_report(Context& context, const ReportOptions& options, Make&& make) {
+    if (options.output.ends_with(".pdf"))
+        return context.fail(base::invalid_argument(
+            "--output: reports are written as text or HTML here; print the HTML file, or save the PDF in the console"));
+    auto file = ReportFile::open(options.output, "--output");
+    if (!context.take(file)) return;
+    auto* client = context.client();
+    if (!client) return;
+    auto report = make(*client);
+    if (!context.take(report)) return;
+    const bool html = options.html || options.output.ends_with(".html") || options.output.ends_with(".htm");
+    const std::string text = html ? report::html(*report) : report::plain_text(*report);
+    if (!file->wanted()) return context.json ? context.print(report_json(*report)) : say("{}", Lines{text});
+    if (const auto written = file->write(text); !written) return context.fail(written.error());
+    if (context.json) return context.print({{"file", file->name()}});
+    say("report: {}\n", file->name());
+}
+
+void add_form(CLI::App* command, const std::shared_ptr<ReportOptions>& options) {
+    command->add_flag("--html", options->html, "one HTML file that loads nothing, for a mail or a printer, instead of plain text");
+    command->add_option("--output", options->output, "write it there; a name that ends with .html gets HTML")->type_name("FILE");
+}
+
+// `until`: not said, or of now.
+void report_incident(Context& context, const ReportOptions& options) {
+    auto from = time_given("--since", options.since, Meant::begin), until = time_given("--until", options.until);
+    if (!context.take(from) || !context.take(until)) return;
+    if (*until != 0 && *until <= *from) return context.fail(base::invalid_argument("--since is not before --until"));
+    write_report(context, options, [&](client::OperatorClient& client) {
+        const report::Reader reader = reader_of(context, client);
+        return report::of_incident(client, {*from, *until == 0 ? reader.now_hlc : *until}, reader);
+    });
+}
+
+}  // namespace
+
+void add_report_commands(CLI::App& app, Context& context) {
+    auto* report = app.add_subcommand("report", "what a colleague, a ticket or a file gets of it: text or HTML");
+    report->require_subcommand(1);
+    auto options = std::make_shared<ReportOptions>();
+    auto* payment = report->add_subcommand(
+        "payment", "one payment: parties, state, advice, what to tell the customer, what happened, evidence, who did what");
+    payment->add_option("payment", options->payment, "its xid (whole or as shown), or any reference")->required()->type_name("XID");
+    add_form(payment, options);
+    payment->callback([&context, options] {
+        write_report(context, *options, [&](client::OperatorClient& client) -> base::Result<report::Report> {
+            const auto xid = find_payment(context, client, options->payment, For::looking);
+            if (!xid) return xid.error();
+            return report::of_payment(client, *xid, reader_of(context, client));
+        });
+    });
+
+    auto* incident = report->add_subcommand(
+        "incident", "a stretch of time: what was wrong, which payments waited for it and how they ended, who did what");
+    incident->add_option("--since", options->since, "its begin: 09:15, or with a date 2026-11-20T09:15")->required()->type_name("TIME");
+    incident->add_option("--until", options->until, "its end (default: now)")->type_name("TIME");
+    add_form(incident, options);
+    incident->callback([&context, options] { report_incident(context, *options); });
+
+    auto* shift = report->add_subcommand("shift", "the same of the last hours, and how much was paid and refused");
+    shift->add_option("--hours", options->hours, "so many")->check(CLI::Range(0.01, 10'000.0))->capture_default_str();
+    add_form(shift, options);
+    shift->callback([&context, options] {
+        write_report(context, *options, [&](client::OperatorClient& client) {
+            const report::Reader reader = reader_of(context, client);
+            return report::of_shift(client, {reader.now_hlc - static_cast<std::int64_t>(options->hours * 3600e9), reader.now_hlc}, reader);
+        });
+    });
+}
+
+}  // namespace indoubt::cli

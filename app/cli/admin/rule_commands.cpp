@@ -1,0 +1,378 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The alert-rule and channel commands: alert rules and their notification channels.
+#include <unistd.h>
+
+#include <algorithm>
+
+#include "alerts/rules/suggested.h"
+#include "base/bounded_read.h"
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+#include "cli/common/time_given.h"
+#include "client/api/rule_calls.h"
+#include "view/filter/written_limit.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+struct RuleOptions {
+    rules::Rule rule;
+    std::string within = "5m", since, reason, way;
+    std::vector<std::string> ring;
+    rules::WaySettings ways;
+    bool on = false;
+};
+
+constexpr const char* ways_off =
+    "this cluster is a restored copy: its alerts stay in the windows until `indoubtctl channel set --enable` lets them out";
+
+std::string span_text(std::int64_t seconds) {
+    if (seconds % 3600 == 0) return std::to_string(seconds / 3600) + "h";
+    if (seconds % 60 == 0) return std::to_string(seconds / 60) + "m";
+    return std::to_string(seconds) + "s";
+}
+
+std::vector<std::string> words_of(const std::vector<rules::Way>& ways) {
+    std::vector<std::string> words{"window"};
+    for (const rules::Way way : ways) words.emplace_back(rules::word(way));
+    return words;
+}
+
+Json rule_json(const rules::Rule& rule) {
+    return {{"name", rule.name}, {"filter", rule.filter}, {"when", rule.when}, {"within_s", rule.within_s}, {"ring", words_of(rule.ring)}};
+}
+
+Json ways_json(const rules::WaySettings& ways) { return {{"webhook", ways.webhook}, {"mail", ways.mail}, {"off", ways.off}}; }
+
+// The options as a rule; the service judges what they say.
+base::Result<rules::Rule> rule_given(const RuleOptions& options) {
+    rules::Rule rule = options.rule;
+    const auto within = view::written_duration_ns(options.within);
+    if (!within) return base::invalid_argument("--within: \"" + options.within + "\" is no span of time; write 30s, 5m or 1h");
+    rule.within_s = std::max<std::int64_t>(*within / 1'000'000'000, 1);
+    for (const auto& name : options.ring) {
+        const auto way = rules::way_of(name);
+        if (!way) return base::invalid_argument("--notify: " + way.error().message);
+        rule.ring.push_back(*way);
+    }
+    return rules::valid(std::move(rule));
+}
+
+void list_rules(Context& context) {
+    auto* client = context.client();
+    if (!client) return;
+    auto list = client->rules().list();
+    if (!context.take(list)) return;
+    context.message(list->trouble);
+    if (list->ways.off) context.message(ways_off);
+    if (context.json) {
+        const auto one = [](const client::RuleState& state) {
+            Json json = rule_json(state.rule);
+            json["rings"] = state.since_hlc != 0;
+            json["since"] = nullable(state.since_hlc);
+            json["says"] = state.says;
+            return json;
+        };
+        return context.print(with_coverage(
+            {{"rules", list_of(list->rules, one)}, {"ways", ways_json(list->ways)}, {"trouble", list->trouble}}, list->coverage));
+    }
+    if (list->rules.empty())
+        return say(
+            "There is no rule yet. `indoubtctl alert-rule suggest` has some that make sense at once, and `indoubtctl alert-rule add "
+            "--help` shows how "
+            "to make one.\n");
+    Table table({{"RULE", Align::left, 40},
+                 {"RINGS"},
+                 {"WHEN"},
+                 {"WITHIN", Align::right},
+                 {"OF", Align::left, 40},
+                 {"BY"},
+                 {"NOW", Align::left, 0}});
+    for (const auto& [rule, since, says] : list->rules)
+        table.row({rule.name, since == 0 ? Coloured("no") : Coloured("since " + local_time(since), "1;31"), rule.when,
+                   span_text(rule.within_s), rule.filter.empty() ? "all payments" : rule.filter, join(words_of(rule.ring), ", "), says});
+    table.print();
+}
+
+// A rule may name a way that leads nowhere yet.
+void warn_of_ways(Context& context, client::OperatorClient& client, const rules::Rule& rule) {
+    const auto list = client.rules().list();
+    if (!list) return;
+    for (const rules::Way way : rule.ring) {
+        if (way == rules::Way::mail && list->ways.mail.empty())
+            context.message("nobody gets a mail yet; `indoubtctl channel set --mail` sets who does");
+        if (way == rules::Way::webhook && list->ways.webhook.empty())
+            context.message("no webhook is set yet; `indoubtctl channel set --webhook` sets one");
+    }
+}
+
+void add_rule(Context& context, const RuleOptions& options) {
+    auto rule = rule_given(options);
+    if (!context.take(rule)) return;
+    auto* client = context.client();
+    if (!client) return;
+    auto kept = client->rules().set(*rule, {context.actor, options.reason});
+    if (!context.take(kept)) return;
+    warn_of_ways(context, *client, *kept);
+    if (context.json) return context.print(rule_json(*kept));
+    say("Rule \"{}\" rings when {} within {}. `indoubtctl alert-rule try` tells what it would have said of the past.\n", kept->name,
+        kept->when, span_text(kept->within_s));
+}
+
+void remove_rule(Context& context, const RuleOptions& options) {
+    auto* client = context.client();
+    if (!client) return;
+    if (const auto gone = client->rules().remove(options.rule.name, {context.actor, options.reason}); !gone)
+        return context.fail(gone.error());
+    if (context.json) return context.print({{"removed", options.rule.name}});
+    say("Rule \"{}\" is gone.\n", options.rule.name);
+}
+
+Json past_json(const client::PastAlert& alert) {
+    return {{"since", alert.from_hlc}, {"until", nullable(alert.until_hlc)}, {"text", alert.text}};
+}
+
+// One of those that are kept, by its name; or what the options say.
+base::Result<rules::Rule> rule_to_try(client::OperatorClient& client, const RuleOptions& options) {
+    if (!options.rule.when.empty()) {
+        RuleOptions named = options;
+        if (named.rule.name.empty()) named.rule.name = "trial";
+        return rule_given(named);
+    }
+    if (options.rule.name.empty()) return base::invalid_argument("name a rule that is kept, or say one with --when");
+    const auto list = client.rules().list();
+    if (!list) return list.error();
+    for (const auto& state : list->rules)
+        if (state.rule.name == options.rule.name) return state.rule;
+    return base::not_found("no rule is called \"" + options.rule.name +
+                           "\"; `indoubtctl alert-rule list` has them, and --when tries one that is not kept");
+}
+
+// Whoever sits there sees how far it is.
+base::Result<client::RuleTrial> on_the_past(const Context& context, client::OperatorClient& client, const rules::Rule& rule,
+                                            std::int64_t since) {
+    const bool shows = is_terminal(stderr) && !context.json;
+    const auto progress = [shows](double done) {
+        if (shows && done < 1) tell("\r{} % ", static_cast<int>(done * 100));
+    };
+    auto trial = client.rules().attempt(rule, since, progress);
+    if (shows) tell("\r");
+    return trial;
+}
+
+void try_rule(Context& context, const RuleOptions& options) {
+    auto since = time_given("--since", options.since, Meant::begin);
+    if (!context.take(since)) return;
+    auto* client = context.client();
+    if (!client) return;
+    auto rule = rule_to_try(*client, options);
+    if (!context.take(rule)) return;
+    auto trial = on_the_past(context, *client, *rule, *since);
+    if (!context.take(trial)) return;
+    context.message(trial->missing);
+    if (context.json)
+        return context.print(
+            with_coverage({{"rule", rule_json(*rule)},
+                           {"count", trial->count},
+                           {"alerts", list_of(trial->alerts, [](const client::PastAlert& alert) { return past_json(alert); })},
+                           {"from", trial->from_hlc},
+                           {"until", trial->until_hlc},
+                           {"payments", trial->payments},
+                           {"missing", trial->missing}},
+                          trial->coverage));
+    say("{} since {}, with {} that it counts.\n",
+        trial->count == 0 ? "It would not have rung"
+                          : "It would have rung " + (trial->count == 1 ? "once" : count_text(trial->count) + " times"),
+        local_time(trial->from_hlc), counted(trial->payments, "payment"));
+    if (trial->alerts.empty()) return;
+    Table table({{"SINCE"}, {"FOR", Align::right}, {"AT WORST", Align::left, 0}});
+    for (const auto& alert : trial->alerts)
+        table.row({local_time(alert.from_hlc), alert.until_hlc == 0 ? "still" : age(alert.until_hlc - alert.from_hlc), alert.text});
+    table.print();
+}
+
+// As a shell reads it.
+std::string command_for(const rules::Rule& rule) {
+    return "indoubtctl alert-rule add '" + rule.name + "' --when '" + rule.when + "' --within " + span_text(rule.within_s);
+}
+
+// Each on the past first, as `alert-rule try` does. None is kept by that.
+void suggest_rules(Context& context) {
+    auto* client = context.client();
+    if (!client) return;
+    auto list = client->rules().list();
+    if (!context.take(list)) return;
+    std::vector<rules::Rule> kept;
+    for (const auto& state : list->rules) kept.push_back(state.rule);
+    Json all = Json::array();
+    std::string missing;
+    std::vector<std::string> commands;
+    Table table({{"RULE", Align::left, 40}, {"RINGS WHEN"}, {"WITHIN", Align::right}, {"ON THE PAST", Align::left, 0}});
+    for (const rules::Rule& rule : rules::suggested_beside(kept)) {
+        auto trial = on_the_past(context, *client, rule, 0);
+        if (!context.take(trial)) return;
+        if (!trial->missing.empty()) missing = trial->missing;
+        table.row({rule.name, rule.when, span_text(rule.within_s),
+                   (trial->count == 0 ? "would not have rung" : "would have rung " + counted(trial->count, "time")) + " since " +
+                       local_time(trial->from_hlc)});
+        commands.push_back(command_for(rule));
+        Json one = rule_json(rule);
+        one["count"] = trial->count;
+        one["from"] = trial->from_hlc;
+        one["command"] = commands.back();
+        all.push_back(std::move(one));
+    }
+    context.message(missing);
+    if (context.json) return context.print({{"suggested", all}});
+    if (table.empty()) return say("All that would be suggested is kept already: `indoubtctl alert-rule list` has it.\n");
+    table.print();
+    say("\nNone of them is on. To keep one:\n");
+    for (const std::string& command : commands) say("  {}\n", command);
+}
+
+void print_ways(Context& context, const rules::WaySettings& ways) {
+    if (ways.off) context.message(ways_off);
+    if (context.json) return context.print(ways_json(ways));
+    say("webhook  {}\nmail     {}\n", ways.webhook.empty() ? "none" : ways.webhook, ways.mail.empty() ? "none" : join(ways.mail, ", "));
+}
+
+// "-": a line of standard input, for every user of this machine can read a command line. The next "-" takes the next line.
+base::Result<std::string> line_of(const std::string& option, const std::string& given) {
+    if (given != "-") return given;
+    if (::isatty(STDIN_FILENO) != 0) tell("{}: ", option);
+    constexpr std::size_t line_bytes_max = std::size_t{64} << 10;
+    auto read = base::read_line(STDIN_FILENO, "standard input", line_bytes_max);
+    if (!read) return base::invalid_argument(option + " -: " + read.error().message);
+    std::string line = std::move(read).value();
+    const auto blank = [](char c) { return c == ' ' || c == '\t' || c == '\r'; };
+    while (!line.empty() && blank(line.back())) line.pop_back();
+    if (line.empty()) return base::invalid_argument(option + " -: standard input holds no line for it; '' in place of - takes it away");
+    return line;
+}
+
+std::vector<std::string> parts_of(const std::string& list) {
+    std::vector<std::string> parts;
+    for (std::size_t from = 0; from <= list.size();) {
+        const std::size_t to = std::min(list.find(',', from), list.size());
+        parts.push_back(list.substr(from, to - from));
+        from = to + 1;
+    }
+    return parts;
+}
+
+// `given`: which of the two are to be changed.
+void set_ways(Context& context, const RuleOptions& options, bool webhook, bool mail) {
+    auto address = line_of("--webhook", options.ways.webhook);
+    if (!context.take(address)) return;
+    auto people = line_of("--mail", join(options.ways.mail, ","));
+    if (!context.take(people)) return;
+    auto* client = context.client();
+    if (!client) return;
+    if (!webhook && !mail && !options.on) {
+        const auto list = client->rules().list();
+        return list ? print_ways(context, list->ways) : context.fail(list.error());
+    }
+    rules::WaysChange change;
+    if (webhook) change.webhook = *address;
+    if (mail) {
+        change.mail = parts_of(*people);
+        std::erase(*change.mail, std::string());
+    }
+    if (options.on) change.off = false;
+    auto kept = client->rules().set(change, {context.actor, options.reason});
+    if (!context.take(kept)) return;
+    print_ways(context, *kept);
+}
+
+void test_way(Context& context, const RuleOptions& options) {
+    auto way = rules::way_of(options.way);
+    if (!context.take(way)) return;
+    auto* client = context.client();
+    if (!client) return;
+    auto told = client->rules().test(*way, {context.actor});
+    if (!context.take(told)) return;
+    if (context.json) return context.print({{"way", options.way}, {"text", *told}});
+    say("Sent: {}.\n", *told);
+}
+
+void describe_rule(CLI::App& command, RuleOptions& options) {
+    command.add_option("--filter", options.rule.filter, "the payments that the rule applies to (default: all)")->type_name("EXPR");
+    command.add_option("--within", options.within, "the sliding window over finished payments, from 10s to 24h")
+        ->type_name("SPAN")
+        ->capture_default_str();
+}
+
+void add_channel_commands(CLI::App& app, Context& context, const std::shared_ptr<RuleOptions>& options) {
+    auto* channel = app.add_subcommand("channel", "configure and test the notification channels for alerts");
+    channel->require_subcommand(1);
+    channel->add_subcommand("list", "show the webhook URL and the mail recipients")->callback([&context] {
+        set_ways(context, {}, false, false);
+    });
+
+    auto* change = channel->add_subcommand("set", "set the webhook URL or the mail recipients, and show the result");
+    auto* webhook = change
+                        ->add_option("--webhook", options->ways.webhook,
+                                     "an http or https URL that receives a JSON POST; '' removes it; - reads it from standard input, "
+                                     "which hides it from other users of this machine")
+                        ->type_name("URL");
+    auto* mail = change
+                     ->add_option("--mail", options->ways.mail,
+                                  "comma-separated recipients of mail sent through the local sendmail; '' removes them; - reads them "
+                                  "from standard input")
+                     ->type_name("ADDRESSES")
+                     ->delimiter(',')
+                     ->allow_extra_args(false);
+    change->add_flag("--enable", options->on, "enable notifications, which are disabled in a cluster restored from a backup");
+    change->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
+    change->callback([&context, options, webhook, mail] { set_ways(context, *options, webhook->count() > 0, mail->count() > 0); });
+
+    auto* test = channel->add_subcommand("test", "send a test notification and report the result");
+    test->add_option("channel", options->way, "window (the console), desktop, webhook or mail")
+        ->required()
+        ->check(CLI::IsMember({"window", "desktop", "webhook", "mail"}));
+    test->callback([&context, options] { test_way(context, *options); });
+}
+
+}  // namespace
+
+void add_rule_commands(CLI::App& app, Context& context) {
+    auto* rule = app.add_subcommand("alert-rule", "manage the rules that fire alerts");
+    rule->require_subcommand(1);
+    auto options = std::make_shared<RuleOptions>();
+    const std::string limits = "the condition: 'refused>20%', 'took>2s', 'age>10m', 'amount>100000 EUR' or 'count>1000'";
+
+    rule->add_subcommand("list", "list the alert rules and show which are firing")->callback([&context] { list_rules(context); });
+
+    auto* add = rule->add_subcommand("add", "add an alert rule, or replace the rule with the same name");
+    add->add_option("name", options->rule.name, "the name of the rule")->required();
+    add->add_option("--when", options->rule.when, limits)->type_name("CONDITION")->required();
+    describe_rule(*add, *options);
+    add->add_option("--notify", options->ring, "comma-separated channels to notify in addition to the console: desktop, webhook, mail")
+        ->type_name("CHANNELS")
+        ->delimiter(',')
+        ->allow_extra_args(false);
+    add->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
+    add->footer("Rate and latency conditions need at least 20 payments. An alert resolves when its condition has been false for a minute.");
+    add->callback([&context, options] { add_rule(context, *options); });
+
+    auto* remove = rule->add_subcommand("remove", "remove an alert rule and resolve its alert");
+    remove->add_option("name", options->rule.name, "the name of the rule")->required();
+    remove->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
+    remove->callback([&context, options] { remove_rule(context, *options); });
+
+    auto* attempt = rule->add_subcommand("try", "evaluate a rule against past payments without sending notifications");
+    attempt->add_option("name", options->rule.name, "an existing rule; omit it to try the condition given by --when");
+    attempt->add_option("--when", options->rule.when, limits)->type_name("CONDITION");
+    describe_rule(*attempt, *options);
+    attempt->add_option("--since", options->since, "the start of the time range (default: seven days ago)")->type_name("TIME");
+    attempt->callback([&context, options] { try_rule(context, *options); });
+
+    rule->add_subcommand("suggest", "suggest common rules and show how often each would have fired in the last week")->callback([&context] {
+        suggest_rules(context);
+    });
+
+    add_channel_commands(app, context, options);
+}
+
+}  // namespace indoubt::cli

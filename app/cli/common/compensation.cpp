@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/common/compensation.h"
+
+#include <fmt/format.h>
+
+#include "cli/common/render.h"
+#include "view/fold/damage.h"
+#include "view/fold/off_by.h"
+
+namespace indoubt::cli {
+
+std::vector<Owed> owed_of(client::OperatorClient& client, const view::Transaction& tx) {
+    std::vector<Owed> owed;
+    for (const auto& leg : view::owed(tx)) {
+        Owed one{leg, {}};
+        if (auto found = client.accounts(leg.name(), 100))
+            for (const auto& row : found->accounts)
+                if (row.node == leg.node && row.account == leg.name()) one.account = row;
+        owed.push_back(std::move(one));
+    }
+    return owed;
+}
+
+// A debit that is owed: the account has too much.
+void print_owed_table(const std::vector<Owed>& owed) {
+    Table table({{"NODE"}, {"ACCOUNT"}, {"HOLDER"}, {"HAS", Align::right}, {"WRONG BY", Align::right}, {"TO BOOK", Align::right}, {"THEN", Align::right}});
+    for (const auto& [leg, account] : owed) {
+        const std::int64_t due = leg.signed_minor();
+        const auto currency = leg.amount.currency;
+        table.row({leg.node.name(), leg.name(), account ? account->holder : "", account ? money(account->posted_minor, currency) : "not known",
+                   view::off_by(money(leg.amount.minor, currency), due < 0), money(due, currency), account ? money(account->posted_minor + due, currency) : "-"});
+    }
+    table.print();
+}
+
+Json to_json(const std::vector<Owed>& owed) {
+    Json list = Json::array();
+    for (const auto& [leg, account] : owed)
+        list.push_back({{"node", leg.node.name()},
+                        {"account", leg.name()},
+                        {"holder", account ? Json(account->holder) : Json()},
+                        {"amount_minor", leg.signed_minor()},
+                        {"currency", leg.amount.currency.code()},
+                        {"posted_minor", account ? Json(account->posted_minor) : Json()}});
+    return list;
+}
+
+void print_owed(client::OperatorClient& client, const view::Transaction& tx) {
+    const auto owed = owed_of(client, tx);
+    if (owed.empty()) return;
+    say("\n");
+    print_owed_table(owed);
+    say("Damage can be made good by booking what was decided: indoubtctl tx compensate {} --reason TEXT\n", tx.xid.text());
+}
+
+std::string damage_word(const view::Transaction& tx) { return view::compensated(tx) ? "  damage compensated" : tx.damage ? "  DAMAGE" : ""; }
+
+}  // namespace indoubt::cli

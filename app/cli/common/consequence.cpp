@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/common/consequence.h"
+
+#include "cli/common/render.h"
+#include "view/fold/decision_record.h"
+
+namespace indoubt::cli {
+
+Proof proof_of(const view::Transaction& tx) {
+    const auto known = view::known_decision(tx);
+    if (!known) return {};
+    const std::string outcome = known->outcome == events::Outcome::commit ? "COMMIT" : "ABORT", node = known->node.name();
+    if (known->lsn == 0) return {known->outcome, node + " decided " + outcome};
+    const auto* branch = known->node == tx.decided_at ? nullptr : tx.branch(known->node);
+    if (branch && branch->refusal != events::Refusal::none) return {known->outcome, "the refusal of " + node + " is on disk"};
+    return {known->outcome, outcome + " is on disk at " + node};
+}
+
+std::string Consequence::text() const {
+    const std::string stakes = stake.empty() ? "an amount that is not known here" : amounts(stake);
+    const char* other = commit ? "ABORT" : "COMMIT";
+    if (proof.outcome == events::Outcome::none)
+        return "No decision is known from any disk. If it was, or becomes, " + std::string(other) + ", " + branch.name() +
+               " contradicts it: " + stakes + " at stake.";
+    return contradicts() ? proof.text + ": what was forced at " + branch.name() + " contradicts it, " + stakes + " at stake."
+                         : proof.text + ": what was forced at " + branch.name() + " agrees with it.";
+}
+
+}  // namespace indoubt::cli

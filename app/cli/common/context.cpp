@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/common/context.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <cstdio>
+#include <cstdlib>
+#include <random>
+
+#include "client/api/running.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+const char* code_name(base::ErrorCode code) {
+    using base::ErrorCode;
+    switch (code) {
+        case ErrorCode::ok:
+            return "OK";
+        case ErrorCode::invalid_argument:
+            return "INVALID_ARGUMENT";
+        case ErrorCode::deadline_exceeded:
+            return "DEADLINE_EXCEEDED";
+        case ErrorCode::not_found:
+            return "NOT_FOUND";
+        case ErrorCode::already_exists:
+            return "ALREADY_EXISTS";
+        case ErrorCode::permission_denied:
+            return "PERMISSION_DENIED";
+        case ErrorCode::resource_exhausted:
+            return "RESOURCE_EXHAUSTED";
+        case ErrorCode::failed_precondition:
+            return "FAILED_PRECONDITION";
+        case ErrorCode::aborted:
+            return "ABORTED";
+        case ErrorCode::out_of_range:
+            return "OUT_OF_RANGE";
+        case ErrorCode::unimplemented:
+            return "UNIMPLEMENTED";
+        case ErrorCode::internal:
+            return "INTERNAL";
+        case ErrorCode::unavailable:
+            return "UNAVAILABLE";
+        case ErrorCode::data_loss:
+            return "DATA_LOSS";
+        case ErrorCode::unauthenticated:
+            return "UNAUTHENTICATED";
+    }
+    return "INTERNAL";
+}
+
+// What the person can do about it where the message cannot know: it comes from the other end.
+const char* hint(base::ErrorCode code) {
+    using base::ErrorCode;
+    switch (code) {
+        case ErrorCode::unavailable:
+            return "Is the cluster running? Start one with `indoubtd`, or name it with --connect HOST:PORT or --connect unix:PATH, or for a whole shell with INDOUBT_CONNECT.";
+        case ErrorCode::unauthenticated:
+            return "Every call needs a token: the one that the cluster wrote at its start, or your own; name its file with --token-file.";
+        default:
+            return nullptr;
+    }
+}
+
+}  // namespace
+
+client::OperatorClient* Context::client() {
+    auto found = client_if_any();
+    if (found) return *found;
+    fail(found.error());
+    return nullptr;
+}
+
+std::vector<client::Connection> Context::targets() const {
+    std::vector<client::Connection> named;
+    for (const std::string& target : connect) named.push_back({target, token_file});
+    if (auto shell = named.empty() ? client::named_by_shell() : std::nullopt) {
+        if (!token_file.empty()) shell->token_file = token_file;
+        named.push_back(std::move(*shell));
+    }
+    return named;
+}
+
+base::Result<client::OperatorClient*> Context::client_if_any() {
+    if (m_client) return m_client.get();
+    auto named = targets();
+    const bool local = named.empty();
+    const char* own = std::getenv(client::token_variable);
+    if (const std::string token = !token_file.empty() ? token_file : own ? own : ""; local && !token.empty()) named.push_back({{}, token});
+    auto connected = client::connect(named);
+    if (!connected) return connected.error();
+    if (local) tell_of_others();
+    m_client = std::move(*connected);
+    // With a token of one's own one is that person, whatever --as says: "claimed:me" and the like mean them.
+    const bool named_token = std::any_of(named.begin(), named.end(), [](const client::Connection& one) { return !one.token_file.empty(); });
+    if (named_token)
+        if (const auto people = m_client->people(); people && !people->owner) actor = people->you.name;
+    return m_client.get();
+}
+
+// Two that nobody can tell apart are refused (client::connect). One here and others elsewhere: scripts go on with the one they know.
+void Context::tell_of_others() const {
+    std::string here, elsewhere;
+    for (const auto& cluster : client::running()) (cluster.here ? here : elsewhere) += "\n  " + cluster.to_choose;
+    if (!here.empty() && !elsewhere.empty())
+        message("indoubtctl: talks to the cluster of this session:" + here + "\nOthers of yours run too; --connect ADDRESS or INDOUBT_CONNECT chooses one:" + elsewhere);
+}
+
+void Context::fail(const base::Error& error) {
+    using base::ErrorCode;
+    const bool state =
+        error.code == ErrorCode::failed_precondition || error.code == ErrorCode::aborted || error.code == ErrorCode::already_exists;
+    // A node that is down is the state of the cluster; a cluster that is not there is not.
+    const bool node_down = error.code == ErrorCode::unavailable && m_client && m_client->info();
+    exit_code = state || node_down ? exit_failed : exit_bad_input;
+    message("indoubtctl: " + error.message);
+    if (const char* what_to_do = node_down ? nullptr : hint(error.code)) message(what_to_do);
+    if (json) print({{"error", {{"code", code_name(error.code)}, {"message", error.message}}}});
+}
+
+void Context::message(const std::string& text) const {
+    if (!text.empty()) tell("{}\n", Lines{text});
+}
+
+void Context::print(const Json& document) const {
+    // Names from files may hold anything: what is not UTF-8 becomes a replacement character, never an exception.
+    say_json(document.dump(2, ' ', false, Json::error_handler_t::replace));
+    std::fflush(stdout);
+}
+
+void Context::print_long(const Json& document, const std::string& list, const Each& each) const {
+    const auto dumped = [](const Json& one) { return one.dump(2, ' ', false, Json::error_handler_t::replace); };
+    const std::string text = dumped(document), empty = "\"" + list + "\": [";  // quotes within a text are escaped: it stands there once
+    const std::size_t end = text.find(empty) + empty.size();
+    say_json(text.substr(0, end));
+    std::string last;
+    each([&](const Json& one) {
+        if (!last.empty()) say_json(last + ",");
+        last = "    ";
+        for (const char c : dumped(one)) (last += c) += c == '\n' ? "    " : "";
+    });
+    say_json(last);
+    say_json("  " + text.substr(end));
+    std::fflush(stdout);
+}
+
+std::string Context::new_key() {
+    std::random_device device;
+    return fmt::format("ctl-{:08x}{:08x}{:08x}{:08x}", device(), device(), device(), device());
+}
+
+std::int64_t now_ns() {
+    return std::chrono::duration_cast<std::chrono::nanoseconds>(std::chrono::system_clock::now().time_since_epoch()).count();
+}
+
+std::int64_t now_ns_of(client::OperatorClient& client) {
+    if (const auto clock = client.clock(); clock && clock->told_hlc != 0) return clock->told_hlc;
+    const auto newest = client.list({}, 1);  // an older service
+    return newest && newest->now_hlc != 0 ? newest->now_hlc : now_ns();
+}
+
+}  // namespace indoubt::cli

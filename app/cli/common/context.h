@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What every command shares: where to connect, how to print, which exit code. One thread.
+#pragma once
+#include <CLI/CLI.hpp>
+#include <functional>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "client/api/operator_client.h"
+#include "cli/common/say.h"
+
+namespace indoubt::cli {
+
+using Json = nlohmann::ordered_json;
+
+enum ExitCode : int { exit_ok = 0, exit_failed = 1, exit_bad_input = 2 };
+
+class Context {
+  public:
+    // Set by the global options.
+    std::vector<std::string> connect;
+    std::string token_file, actor;
+    bool json = false;
+    std::vector<std::string> words;  // the whole command line, to be repeated in advice
+
+    int exit_code = exit_ok;
+    int ended_by = 0;  // a signal that was heard and obeyed: the program still ends by it, so that a script around it ends too
+
+    // Connects at the first call. Null: told the user why, and set the exit code.
+    client::OperatorClient* client();
+
+    // The same for a command that can do without: an error instead of words.
+    base::Result<client::OperatorClient*> client_if_any();
+
+    // What --connect names, else INDOUBT_CONNECT; empty: the cluster that runs here.
+    std::vector<client::Connection> targets() const;
+
+    // Tells the user (stderr; with --json also {"error": ...} on stdout) and sets the exit code: 1 where the cluster's state forbids
+    // what was asked, 2 for anything the caller has to change.
+    void fail(const base::Error& error);
+    void fail_expectation() { exit_code = exit_failed; }  // the answer is printed; it is not the one hoped for
+    void message(const std::string& text) const;          // stderr; an empty text is none
+
+    // The value, or null after fail().
+    template <class T>
+    T* take(base::Result<T>& result) {
+        if (result) return &*result;
+        fail(result.error());
+        return nullptr;
+    }
+    template <class T>
+    const T* take(const base::Result<T>& result) {
+        if (result) return &*result;
+        fail(result.error());
+        return nullptr;
+    }
+
+    // With --json the one document; the human form is printed by the command itself.
+    void print(const Json& document) const;
+    // The same with a list that is too long for memory: `list` names it, and it is empty in the document. `each` hands over one after another,
+    // at least one.
+    using Each = std::function<void(const std::function<void(const Json&)>&)>;
+    void print_long(const Json& document, const std::string& list, const Each& each) const;
+
+    // Unless the caller named one: unique per intent.
+    static std::string new_key();
+
+  private:
+    void tell_of_others() const;
+    std::unique_ptr<client::OperatorClient> m_client;
+};
+
+// The current UTC time.
+std::int64_t now_ns();
+// The cluster's, by which its events are dated: ahead of ours after a clock was set back.
+std::int64_t now_ns_of(client::OperatorClient& client);
+
+// One function per group of commands; each adds its subcommands.
+void add_payment_commands(CLI::App& app, Context& context);      // submit, import, traffic
+void add_transaction_commands(CLI::App& app, Context& context);  // tx ...
+void add_type_commands(CLI::App& app, Context& context);         // type ...
+void add_parked_commands(CLI::App& app, Context& context);       // scheduled ...
+void add_node_commands(CLI::App& app, Context& context);         // node ..., fault ...
+void add_audit_command(CLI::App& app, Context& context);         // audit
+void add_person_commands(CLI::App& app, Context& context);       // user ...
+void add_alerts_command(CLI::App& app, Context& context);        // alerts
+void add_rule_commands(CLI::App& app, Context& context);         // alert-rule ..., channel ...
+void add_report_commands(CLI::App& app, Context& context);       // report ...
+void add_event_commands(CLI::App& app, Context& context);        // events
+void add_log_commands(CLI::App& app, Context& context);          // log ...
+void add_backup_commands(CLI::App& app, Context& context);       // backup, restore
+void add_account_commands(CLI::App& app, Context& context);      // account ...
+void add_settle_commands(CLI::App& app, Context& context);       // settle ...
+void add_database_commands(CLI::App& app, Context& context);     // database ...
+void add_branch_commands(CLI::App& app, Context& context);       // branches ...
+void add_simulate_command(CLI::App& app, Context& context);      // simulate
+void add_cost_command(CLI::App& app, Context& context);          // cost
+void add_ready_command(CLI::App& app, Context& context);         // ready
+void add_explore_command(CLI::App& app, Context& context);       // explore
+void add_bench_commands(CLI::App& app, Context& context);        // bench ...
+
+}  // namespace indoubt::cli

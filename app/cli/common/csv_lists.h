@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Lists for spreadsheets, with the same cells as what the console saves.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "cli/common/context.h"
+
+namespace indoubt::cli {
+
+// After a crash the newest payments are indexed anew; empty: whatever a list could miss is there.
+std::string still_indexed(std::int64_t indexed_hlc, std::int64_t now_hlc);
+
+// Page by page, the newest first, also what only the nodes' logs still know; 0: all that match.
+void print_payments_csv(Context& context, client::OperatorClient& client, const std::string& filter, std::size_t most);
+void print_accounts_csv(const std::vector<view::AccountRow>& accounts);
+// Those that were found already, and all that match over the whole history.
+void print_events_csv(client::OperatorClient& client, const std::vector<events::Event>& events);
+void print_all_events_csv(Context& context, client::OperatorClient& client, const std::string& filter);
+
+}  // namespace indoubt::cli

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Makes JSON of any struct that has a list of fields (events/fields.h, view/export/fields.h): each field under its name, so none can be
+// forgotten. For .cpp files only, as those lists are.
+#pragma once
+#include <initializer_list>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <type_traits>
+#include <variant>
+#include <vector>
+
+#include "cli/common/context.h"
+#include "events/fields.h"
+
+namespace indoubt::cli {
+
+// `all`: with those that are empty or zero. Otherwise they are left out.
+template <class T>
+Json fields_of(const T& value, bool all = false);
+
+// Amounts have two keys, "amount_minor" and "currency". Bytes are hexadecimal digits.
+struct JsonFields : events::ByType<JsonFields> {
+    Json json = Json::object();
+    bool all = false;
+
+    void optional_kind(int number, const char* name, const auto& x, int, const auto& always) {
+        if (always()) field(number, name, x);
+    }
+    template <class T>
+    void part(int number, const char* name, const T& x) {
+        if (all || x != T{}) field(number, name, x);
+    }
+    template <class T>
+    void part(int number, const char* name, const T& x, const auto& always) {
+        if (all || always() || x != T{}) field(number, name, x);
+    }
+    template <class T>
+    void payload(int number, const char* name, const events::Payload& x) {
+        if (const auto* held = std::get_if<std::shared_ptr<const T>>(&x)) field(number, name, *held);
+    }
+    void bytes(int, const char* name, const std::string& x) {
+        std::string digits;
+        for (const char byte : x)
+            for (const int shift : {4, 0}) digits += "0123456789abcdef"[static_cast<unsigned char>(byte) >> shift & 15];
+        if (all || !x.empty()) json[name] = digits;
+    }
+
+    template <class T>
+    void field(int, const char* name, const T& x) {
+        if constexpr (std::is_enum_v<T>) {
+            if constexpr (requires { word(x); })  // by the enum's own namespace; the others have no words for people
+                if (x != T{}) json[name] = std::string(word(x));
+        } else if constexpr (std::is_arithmetic_v<T>) {
+            if (all || x != T{}) json[name] = x;
+        } else {
+            json[name] = json_of(x);
+        }
+    }
+    void field(int, const char* name, const std::string& x) {
+        if (all || !x.empty()) json[name] = x;
+    }
+    void field(int, const char* name, const base::NodeId& x) {
+        if (!x.empty()) json[name] = x.name();
+    }
+    void field(int, const char* name, const base::Currency& x) {
+        if (!x.empty()) json[name] = x.code();
+    }
+    void field(int, const char* name, const base::Xid& x) {
+        if (!x.empty()) json[name] = x.text();
+    }
+    void field(int, const char* name, const events::InTheWay& x) {
+        for (const auto& xid : x.xids) json[name].push_back(xid.text());
+    }
+    void field(int, const char* name, const base::Amount& x) {
+        if (!x.currency.empty()) json[std::string(name) + "_minor"] = x.minor, json["currency"] = x.currency.code();
+    }
+    template <class T>
+    void field(int, const char* name, const std::shared_ptr<const T>& x) {
+        if (x) json[name] = json_of(*x);
+    }
+    template <class T>
+    void field(int, const char* name, const std::vector<T>& x) {
+        if (x.empty() && !all) return;
+        json[name] = Json::array();
+        for (const T& one : x) json[name].push_back(json_of(one));
+    }
+
+  private:
+    template <class T>
+    Json json_of(const T& x) const {
+        return fields_of(x, all);
+    }
+    Json json_of(const base::Xid& x) const { return x.text(); }
+    // Scripts read who ordered what, and why, from these keys, also where nothing was typed.
+    Json json_of(const events::OperatorNote& x) const { return fields_of(x, true); }
+    Json json_of(const events::Leg& x) const {
+        Json leg = fields_of(x, all);
+        if (all && x.bank.empty()) leg["bank"] = nullptr;
+        return leg;
+    }
+    // "COMMIT" says more than "DECISION".
+    Json json_of(const events::Record& x) const {
+        Json record = fields_of(x, all);
+        record["kind"] = events::word(x);
+        record["forced"] = x.forced;
+        return record;
+    }
+};
+
+template <class T>
+Json fields_of(const T& value, bool all) {
+    JsonFields fields;
+    fields.all = all;
+    visit_fields(fields, value);
+    return std::move(fields.json);
+}
+
+// Those of `value` that `json` does not have yet. `elsewhere`: those that it has under another name.
+template <class T>
+void add_fields(Json& json, const T& value, bool all = false, std::initializer_list<const char*> elsewhere = {}) {
+    Json rest = fields_of(value, all);
+    for (const char* name : elsewhere) rest.erase(name);
+    json.insert(rest.begin(), rest.end());
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/common/payments_at.h"
+
+#include <algorithm>
+
+#include "view/filter/filter.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+// What the branches wrote does not tell whether a payment was over, unless one of them was in doubt: only its manager's log does.
+bool may_have_been_over(const view::Transaction& payment, const client::Coverages& coverage) {
+    const bool unread =
+        std::any_of(coverage.begin(), coverage.end(), [&](const auto& one) { return !one.reached && one.node == payment.xid.coordinator; });
+    return unread && payment.open() &&
+           std::none_of(payment.branches.begin(), payment.branches.end(), [](const auto& branch) { return branch.in_doubt(); });
+}
+
+}  // namespace
+
+base::Result<client::TransactionList> payments_at(client::OperatorClient& client, const std::string& filter, std::size_t limit,
+                                                  std::int64_t at, view::Broken& broken) {
+    constexpr std::size_t records_of_a_payment = 10, records_most = 50'000;
+    const auto wanted = view::Filter::parse(filter);
+    if (!wanted) return wanted.error();
+    const auto moment = client.moment(at, std::min(2 * records_of_a_payment * limit, records_most));
+    if (!moment) return moment.error();
+    view::View then;
+    for (const auto& event : moment->state) then.fold(event);
+    for (const auto& event : moment->events)
+        if (event.hlc <= at) then.fold(event);
+    for (const auto& node : then.nodes()) {
+        broken.lives.emplace_back(node.node, node.incarnation);
+        if (node.state == view::NodeState::unknown)
+            broken.nodes.push_back({node.node, node.node.name() + " may have been down, no record tells"});
+        if (node.state == view::NodeState::down || node.state == view::NodeState::suspended)
+            broken.nodes.push_back({node.node, node.node.name() + " was " + std::string(view::word(node.state))});
+    }
+    broken.cuts = then.cuts();
+    client::TransactionList list;
+    list.now_hlc = at;
+    list.coverage = moment->coverage;
+    list.missing = moment->missing;
+    list.complete = moment->first && moment->missing.empty();
+    view::FilterContext context;
+    context.view = &then;
+    context.now_hlc = at;
+    context.zone = view::local_zone;
+    std::size_t untold = 0;
+    for (std::size_t i = then.size(); i-- > 0;) {
+        auto payment = then.find(then.at(i).xid);
+        if (!payment || !wanted->matches(*payment, context)) continue;
+        if (may_have_been_over(*payment, moment->coverage)) {
+            ++untold;
+            continue;
+        }
+        ++list.matched;
+        if (list.transactions.size() < limit) list.transactions.push_back(std::move(payment));
+    }
+    if (untold > 0)
+        list.missing += (list.missing.empty() ? "" : ". ") + std::to_string(untold) + (untold == 1 ? " payment" : " payments") +
+                        " left out: without the log of the node that managed them nobody knows whether they were over";
+    return list;
+}
+
+std::string balances_at(client::OperatorClient& client, std::int64_t at, client::AccountList& accounts) {
+    if (std::find(accounts.at_minor.begin(), accounts.at_minor.end(), std::nullopt) == accounts.at_minor.end()) return {};
+    const auto moment = client.moment(at, 2);
+    if (!moment) return moment.error().message;
+    if (!moment->missing.empty()) return moment->missing;
+    view::View then;
+    for (const auto& event : moment->state) then.fold(event);
+    for (const auto& event : moment->events)
+        if (event.hlc <= at) then.fold(event);
+    for (std::size_t i = 0; i < accounts.accounts.size(); ++i)
+        if (const auto row = then.account(accounts.accounts[i].node, accounts.accounts[i].account); row && !accounts.at_minor[i])
+            accounts.at_minor[i] = row->posted_minor;
+    return {};
+}
+
+}  // namespace indoubt::cli

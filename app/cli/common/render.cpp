@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/common/render.h"
+
+#include <fmt/format.h>
+#include <sys/ioctl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <clocale>
+#include <cstdlib>
+#include <ctime>
+#include <cwchar>
+
+#include "base/plain_text.h"
+#include "base/utf8.h"
+#include "base/wide_sum.h"
+#include "view/timeline/timeline_model.h"
+#include "payments/files/text.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+// Places on the screen: a Chinese character takes two, an accent that stands for itself none. Scripts that cut columns out of a file
+// count characters.
+std::size_t width(const std::string& text) {
+    static const locale_t unicode = ::newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
+    if (!is_terminal(stdout) || unicode == nullptr || !base::valid_utf8(text)) return workload::utf8_length(text);
+    const locale_t before = ::uselocale(unicode);
+    std::size_t places = 0;
+    for (std::size_t at = 0; at < text.size();) {
+        const int one = ::wcwidth(static_cast<wchar_t>(base::next_character(text, at)));
+        places += one < 0 ? 1 : static_cast<std::size_t>(one);
+    }
+    ::uselocale(before);
+    return places;
+}
+
+std::size_t width(const Coloured& cell) { return width(cell.word) + width(cell.rest); }
+
+std::string cut(const std::string& text, std::size_t most) {
+    if (width(text) <= most) return text;
+    std::string out = text;
+    while (!out.empty() && (!base::valid_utf8(out) || width(out) + 2 > most)) out.pop_back();
+    return out + "..";
+}
+
+std::string pad(const Coloured& cell, std::size_t size, Align align) {
+    const std::size_t have = width(cell);
+    const std::string space(size > have ? size - have : 0, ' ');
+    return align == Align::left ? text_for(stdout, cell) + space : space + text_for(stdout, cell);
+}
+
+}  // namespace
+
+std::vector<Coloured> Table::shown(std::vector<Coloured> cells) const {
+    for (std::size_t i = 0; i < cells.size(); ++i) {
+        cells[i].rest = text_for(stdout, std::string_view(cells[i].rest));
+        if (const std::size_t most = m_columns[i].width_max; most > 0) cells[i].rest = cut(cells[i].rest, most - std::min(most, width(cells[i].word)));
+    }
+    return cells;
+}
+
+void Table::measure(const std::vector<Coloured>& cells) {
+    if (m_widths.empty())
+        for (const Column& column : m_columns) m_widths.push_back(width(column.title));
+    const auto row = shown(cells);
+    for (std::size_t i = 0; i < row.size(); ++i) m_widths[i] = std::max(m_widths[i], width(row[i]));
+}
+
+std::string Table::line(const std::vector<Coloured>& cells) const {
+    std::string out;
+    for (std::size_t i = 0; i < m_columns.size(); ++i) {
+        if (i > 0) out += "  ";
+        out += pad(i < cells.size() ? cells[i] : Coloured(""), m_widths[i], m_columns[i].align);
+    }
+    while (out.ends_with(' ')) out.pop_back();
+    return out;
+}
+
+void Table::print_head() const {
+    std::vector<Coloured> titles;
+    for (const Column& column : m_columns) titles.push_back(column.title);
+    say("{}\n", Coloured(line(titles), "1"));
+}
+
+void Table::print_row(const std::vector<Coloured>& cells) const { fmt::print("{}\n", line(shown(cells))); }
+
+void Table::print() const {
+    Table measured(m_columns);
+    measured.measure({});
+    for (const auto& row : m_rows) measured.measure(row);
+    measured.print_head();
+    for (const auto& row : m_rows) measured.print_row(row);
+}
+
+std::string money(std::int64_t minor, base::Currency currency) {
+    return currency.empty() && minor == 0 ? "-" : base::text({minor, currency}, true);  // of a database's transaction nobody knows
+}
+
+std::string amounts(const events::Sums& sums) {
+    std::vector<std::string> parts;
+    for (const auto& [currency, minor] : sums)
+        parts.push_back(base::is_saturated(minor) ? base::total_text({minor, currency}) : money(minor, currency));
+    return join(parts, " and ");
+}
+
+std::string local_time(std::int64_t utc_ns) {
+    if (utc_ns == 0) return "-";
+    const std::time_t seconds = static_cast<std::time_t>(utc_ns / 1'000'000'000), today_seconds = std::time(nullptr);
+    std::tm local{}, today{};
+    localtime_r(&seconds, &local);
+    localtime_r(&today_seconds, &today);
+    const bool same_day = local.tm_yday == today.tm_yday && local.tm_year == today.tm_year;
+    const long offset = local.tm_gmtoff / 60;
+    return fmt::format("{}{:02}:{:02}:{:02}.{:03} {}{:02}:{:02}",
+                       same_day ? "" : fmt::format("{:04}-{:02}-{:02} ", local.tm_year + 1900, local.tm_mon + 1, local.tm_mday),
+                       local.tm_hour, local.tm_min, local.tm_sec, utc_ns / 1'000'000 % 1000, offset < 0 ? '-' : '+', std::abs(offset) / 60,
+                       std::abs(offset) % 60);
+}
+
+std::string age(std::int64_t ns) {
+    if (ns < 60'000'000'000) return view::duration_text(std::max<std::int64_t>(ns, 0));  // as `tx timeline` says it
+    const std::int64_t s = ns / 1'000'000'000;
+    if (s < 120) return fmt::format("{} s", s);
+    if (s < 7200) return fmt::format("{} min", s / 60);
+    if (s < 48 * 3600) return fmt::format("{} h {:02} min", s / 3600, s / 60 % 60);
+    return fmt::format("{} d", s / 86400);
+}
+
+std::string count_text(std::uint64_t value) {
+    std::string text = std::to_string(value);
+    for (std::size_t i = text.size(); i > 3; i -= 3) text.insert(i - 3, ",");
+    return text;
+}
+
+std::string counted(std::uint64_t count, std::string_view one) {
+    return count_text(count) + " " + std::string(one) + (count == 1 ? "" : "s");
+}
+
+std::string join(const std::vector<std::string>& parts, const std::string& between) {
+    std::string out;
+    for (const std::string& part : parts) out += (out.empty() ? "" : between) + part;
+    return out;
+}
+
+std::vector<std::string> names_of(const std::vector<base::NodeId>& nodes) {
+    std::vector<std::string> names;
+    for (const auto node : nodes) names.push_back(node.name());
+    return names;
+}
+
+std::string missing_coverage(const std::vector<client::Coverage>& coverage) {
+    std::vector<std::string> missing;
+    for (const auto& one : coverage)
+        if (!one.reached) missing.push_back(one.node.name() + (one.as_of_ns > 0 ? " (as of " + local_time(one.as_of_ns) + ")" : ""));
+    return missing.empty() ? "" : "Not reached: " + join(missing, ", ");
+}
+
+std::string event_line(const events::Event& event) {
+    return fmt::format("{}  {:<4} {:>4}.{:<7} {:<10}  {}", local_time(event.at_ns), event.node.name(), event.incarnation, event.seq,
+                       event.xid.empty() ? "" : event.xid.short_text(), events::title(event));
+}
+
+std::size_t terminal_width() {
+    winsize size{};
+    const bool known = isatty(STDOUT_FILENO) == 1 && ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col >= 60;
+    return known ? size.ws_col : 150;
+}
+
+Coloured state_colour(const std::string& word) {
+    const char* colour = word == "committed" || word == "up"       ? "32"
+                         : word == "in-doubt"                      ? "33"
+                         : word == "blocked" || word == "down"     ? "1;31"
+                         : word == "aborted" || word == "aborting" ? "90"
+                         : word == "committing"                    ? "36"
+                                                                   : "34";
+    return {word, colour};
+}
+
+}  // namespace indoubt::cli

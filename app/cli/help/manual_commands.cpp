@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/help/manual_commands.h"
+
+#include <unistd.h>
+
+#include "base/bounded_read.h"
+#include "cli/common/say.h"
+#include "cli/help/completion.h"
+#include "cli/help/man_page.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+struct ManualOptions {
+    std::string page = "indoubtctl", shell, program;
+};
+
+void collect(const CLI::App& app, const std::string& path, std::vector<HelpText>& helps) {
+    // App::help() would speak of the command that was chosen, which is this one.
+    helps.push_back(read_help(app.get_formatter()->make_help(&app, "indoubtctl" + path, CLI::AppFormatMode::Normal)));
+    helps.back().path = path;
+    for (const CLI::App* one : app.get_subcommands([](const CLI::App*) { return true; }))
+        collect(*one, path + " " + one->get_name(), helps);
+}
+
+// Our own from the commands there are, another program's from its help on stdin.
+base::Result<std::vector<HelpText>> helps_of(const CLI::App& program, const std::string& name) {
+    constexpr std::size_t help_bytes_max = std::size_t{1} << 20;
+    std::vector<HelpText> helps;
+    if (name == "indoubtctl") {
+        collect(program, "", helps);
+    } else if (name != "indoubt-filter") {
+        const auto help = base::read_to_end(STDIN_FILENO, "standard input", help_bytes_max);
+        if (!help) return help.error();
+        helps.push_back(read_help(*help));
+    }
+    return helps;
+}
+
+std::vector<std::string> others_of(const std::string& page) {
+    std::vector<std::string> others;
+    for (const char* one : {"indoubt(1)", "indoubtctl(1)", "indoubtd(1)", "indoubt-filter(7)"})
+        if (!std::string(one).starts_with(page + "(")) others.emplace_back(one);
+    return others;
+}
+
+}  // namespace
+
+void add_manual_commands(CLI::App& program, Context& context) {
+    auto options = std::make_shared<ManualOptions>();
+    const CLI::IsMember programs({"indoubtctl", "indoubtd", "indoubt"});
+
+    auto* manual = program.add_subcommand("manual", "a manual page, as man takes it");
+    manual->add_option("page", options->page, "which; of indoubtd and indoubt from their --help on stdin")
+        ->type_name("PAGE")
+        ->check(CLI::IsMember({"indoubtctl", "indoubtd", "indoubt", "indoubt-filter"}))
+        ->capture_default_str();
+    manual->callback([&program, &context, options] {
+        const auto helps = helps_of(program, options->page);
+        if (!context.take(helps)) return;
+        const std::string text =
+            options->page == "indoubt-filter" ? filter_man_page() : man_page(options->page, *helps, others_of(options->page));
+        if (context.json) return context.print({{"page", options->page}, {"text", text}});
+        say("{}", Lines{text});
+    });
+
+    auto* complete = program.add_subcommand("completion", "what a shell offers at the Tab key, as a script for it");
+    complete->add_option("shell", options->shell, "bash, zsh or fish")
+        ->type_name("SHELL")
+        ->required()
+        ->check(CLI::IsMember({"bash", "zsh", "fish"}));
+    options->program = "indoubtctl";
+    complete->add_option("--program", options->program, "for which; of indoubtd and indoubt from their --help on stdin")
+        ->type_name("NAME")
+        ->check(programs)
+        ->capture_default_str();
+    complete->callback([&program, &context, options] {
+        const auto helps = helps_of(program, options->program);
+        if (!context.take(helps)) return;
+        const std::string text = completion(options->shell, options->program, *helps);
+        if (context.json) return context.print({{"shell", options->shell}, {"text", text}});
+        say("{}", Lines{text});
+    });
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// explore: every reachable state of a protocol's real machines within a budget.
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <chrono>
+#include <fstream>
+
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+#include "verify/simulation/explore/run.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+using simulation::explore::Exploration;
+using simulation::explore::ExploreOptions;
+
+struct ExploreFlags {
+    ExploreOptions explore;
+    std::string detector = "none", out;
+    double memory_gib = 16;
+};
+
+Json budget_of(const ExploreFlags& options) {
+    const auto& setup = options.explore.setup;
+    return {{"participants", setup.participants}, {"faults", setup.faults},         {"crashes", setup.crashes},     {"restarts", setup.restarts},
+            {"partitions", options.explore.partitions}, {"max_ballot", setup.max_ballot}, {"detector", options.detector}, {"cooperative", setup.protocol.cooperative},
+            {"read_only", setup.read_only_votes}, {"lying_disks", setup.lying_disks}, {"max_memory_gib", options.memory_gib}, {"exact", options.explore.exact}, {"shortest", options.explore.shortest}, {"walks", options.explore.walks.walks}, {"seed", options.explore.walks.seed}};
+}
+
+// The keys are always there; null: not computed, and `reason` says why.
+Json advisor_json(const simulation::explore::AdvisorReport& advisor) {
+    if (!advisor.computed) return {{"evidence_classes", nullptr}, {"verdicts", nullptr}, {"unsound", nullptr}, {"incomplete", nullptr}, {"reason", advisor.why_not}, {"reduced", advisor.reduced}, {"assumptions", advisor.assumptions}, {"states", advisor.states}, {"seconds", advisor.seconds}};
+    Json verdicts = Json::object(), flaws = Json::array();
+    for (std::size_t i = 0; i < advisor.verdicts.size(); ++i) {
+        std::string name(commit::word(static_cast<commit::Verdict>(i)));
+        std::replace(name.begin(), name.end(), ' ', '_');
+        verdicts[name] = advisor.verdicts[i];
+    }
+    for (const auto& flaw : advisor.flaws)
+        flaws.push_back({{"kind", flaw.unsound ? "unsound" : "incomplete"}, {"classes", flaw.classes}, {"evidence", flaw.evidence}, {"verdict", flaw.verdict}, {"but", flaw.says}, {"way", flaw.steps}, {"shortest", !advisor.reduced}});
+    return {{"evidence_classes", advisor.evidence_classes}, {"verdicts", verdicts}, {"unsound", advisor.unsound}, {"incomplete", advisor.incomplete}, {"reason", nullptr},
+            {"reduced", advisor.reduced}, {"assumptions", advisor.assumptions}, {"states", advisor.states}, {"seconds", advisor.seconds}, {"flaws", flaws}};
+}
+
+void print(const simulation::explore::AdvisorReport& advisor) {
+    if (!advisor.computed) return say("the advisor was not checked: {}\n", advisor.why_not);
+    say("advisor: {} of what may be known, over {} in {:.1f} s:", counted(advisor.evidence_classes, "way"), counted(advisor.states, "state"), advisor.seconds);
+    for (std::size_t i = 0; i < advisor.verdicts.size(); ++i) say("{} {} {}", i == 0 ? "" : ",", count_text(advisor.verdicts[i]), commit::word(static_cast<commit::Verdict>(i)));
+    say("\n  {} unsound, {} incomplete\n", count_text(advisor.unsound), count_text(advisor.incomplete));
+    if (advisor.unsound == 0) say("  so what the advisor calls safe is safe in each of these states{}\n", advisor.incomplete == 0 ? ", and it calls nothing undetermined that is determined" : "");
+    if (!advisor.assumptions.empty()) say("  this is a search of its own, which allows more overtaking than the one above\n");
+    for (const auto& line : advisor.assumptions) say("  assumed: {}\n", line);
+    for (const auto& flaw : advisor.flaws) {
+        say("  {} ({}): {}\n    the advice is \"{}\", but {}\n", flaw.unsound ? "UNSOUND" : "incomplete", count_text(flaw.classes), flaw.evidence, flaw.verdict, flaw.says);
+        for (std::size_t i = 0; flaw.unsound && i < flaw.steps.size(); ++i) say("    {:4}  {}\n", i + 1, flaw.steps[i]);
+        if (flaw.unsound && advisor.reduced) say("    this way may not be the shortest; --exact searches for one that is\n");
+    }
+}
+
+// One file for the first violation; there is more than one only in a way of looking that ends with the first.
+bool write_scenario(Context& context, const ExploreFlags& options, const Exploration& found) {
+    if (options.out.empty()) return true;
+    if (found.violations.empty()) {
+        tell("no violation was found: {} is not written\n", options.out);
+        return true;
+    }
+    if (found.violations.front().scenario.empty()) {
+        context.fail(base::failed_precondition("--out: the way to the violation was not found within the bounds, so there is no scenario"));
+        return false;
+    }
+    std::ofstream file(options.out, std::ios::binary | std::ios::trunc);
+    file << found.violations.front().scenario;
+    file.flush();
+    if (file) return true;
+    context.fail(base::invalid_argument("--out: cannot write " + options.out));
+    return false;
+}
+
+void run(Context& context, ExploreFlags options) {
+    if (options.detector != "none" && options.detector != "perfect") return context.fail(base::invalid_argument("--detector: \"" + options.detector + "\" is none of perfect, none"));
+    options.explore.setup.accurate_detector = options.detector == "perfect";
+    options.explore.walks.memory_bytes_max = options.explore.bounds.memory_bytes_max = static_cast<std::uint64_t>(options.memory_gib * 1024 * 1024 * 1024);
+    auto asked = options.explore;
+    asked.ways = context.json;  // the text has no room for them
+    const bool watched = ::isatty(STDERR_FILENO) == 1;
+    auto told = std::chrono::steady_clock::now();
+    auto result = simulation::explore::explore(asked, [&](const simulation::explore::Progress& progress) {
+        if (const auto now = std::chrono::steady_clock::now(); watched && now - told > std::chrono::seconds(1)) {
+            told = now;
+            tell("\r{} states, {} generated, {} MiB ...   ", count_text(progress.states), count_text(progress.generated), progress.memory_bytes >> 20);
+        }
+        return true;
+    });
+    if (watched) tell("\r{:60}\r", "");
+    if (!context.take(result)) return;
+    const Exploration& found = *result;
+    if (!write_scenario(context, options, found)) return;
+    if (!found.violations.empty() || found.advisor.unsound > 0) context.fail_expectation();
+    const auto& walks = found.walks;
+    if (context.json) {
+        Json violations = Json::array();
+        for (const auto& one : found.violations) violations.push_back({{"invariant", one.invariant}, {"steps", one.steps.size()}, {"way", one.steps}, {"shortest", one.shortest}, {"scenario", one.scenario}});
+        Json blocked = Json::array();
+        for (const auto& one : found.blocking) blocked.push_back({{"who", one.who}, {"freed_by", one.freed_by}, {"states", one.states}, {"steps", one.steps}, {"scenario", one.scenario.empty() ? Json() : Json(one.scenario)}});
+        return context.print({{"protocol", options.explore.setup.protocol.name},
+                              {"participants", options.explore.setup.participants},
+                              {"budget", budget_of(options)},
+                              {"assumptions", found.assumptions},
+                              {"states", found.report.states},
+                              {"generated", found.report.generated},
+                              {"complete", found.report.complete},
+                              {"stopped", found.report.stopped},
+                              {"depth", found.report.depth},
+                              {"seconds", found.report.seconds},
+                              {"seconds_in_all", found.seconds},
+                              {"generated_per_s", static_cast<std::uint64_t>(static_cast<double>(found.report.generated) / std::max(found.report.seconds, 1e-9))},
+                              {"memory_bytes", found.report.memory_bytes},
+                              {"violations", violations},
+                              {"likely_states", found.likely_states},
+                              {"reduced", found.reduced},
+                              {"reductions", found.reductions},
+                              {"states_without_symmetry", found.states_unrenamed},
+                              {"walks", {{"walks", walks.walks}, {"steps", walks.steps}, {"seed", options.explore.walks.seed}, {"decided", walks.decided}, {"local_states", walks.local_states}, {"judged", walks.judged}, {"seconds", walks.seconds}, {"complete", false}}},
+                              {"blocked_states", found.classified ? Json(found.blocked_states) : Json()},
+                              {"undecided_states", found.classified ? Json(found.beyond_states) : Json()},
+                              {"blocking", blocked},
+                              {"advisor", advisor_json(found.advisor)}});
+    }
+    const auto& setup = options.explore.setup;
+    say("{}  {}, F = {}; {}, {}, ballots to {}, failure detector {}\n", setup.protocol.name, counted(setup.participants, "participant"), setup.faults,
+               setup.crashes == 1 ? "1 crash" : count_text(setup.crashes) + " crashes", counted(setup.restarts, "restart"),
+               setup.max_ballot, options.detector);
+    for (const auto& line : found.assumptions) say("  {}\n", line);
+    say("\n{}, {} generated in {:.2f} s ({} a second), depth {}, {} MiB\n", counted(found.report.states, "distinct state"), count_text(found.report.generated), found.report.seconds,
+               count_text(static_cast<std::uint64_t>(static_cast<double>(found.report.generated) / std::max(found.report.seconds, 1e-9))), found.report.depth, found.report.memory_bytes >> 20);
+    say("{:.2f} s in all\n", found.seconds);
+    say("{}\n", found.report.complete ? "complete within this budget" : "NOT complete: " + found.report.stopped);
+    for (const auto& line : found.reductions) say("  {}{}\n", found.reduced ? "taken together: " : "reduction: ", line);
+    if (found.states_unrenamed > 0) say("  {} without that exchange\n", counted(found.states_unrenamed, "state"));
+    if (walks.walks > 0)
+        say("{}, {} in {:.1f} s from seed {}, {} of them to a decision everywhere, through {} of single nodes; {} of them judged by every invariant; walks are never complete{}\n", counted(walks.walks, "random walk"), counted(walks.steps, "step"),
+                   walks.seconds, options.explore.walks.seed, count_text(walks.decided), counted(walks.local_states, "state"), count_text(walks.judged), walks.stopped.empty() ? "" : "; " + walks.stopped);
+    if (found.classified) say("{} in which somebody is blocked\n", counted(found.blocked_states, "state"));
+    else say("who is blocked was not asked: {}\n", found.report.complete ? "too many states" : "the search is not complete");
+    if (found.beyond_states > 0)
+        say("{} more in which somebody's decision takes a ballot above {}; whether it comes was not searched\n", count_text(found.beyond_states), setup.max_ballot);
+    for (const auto& one : found.blocking) say("  {} in {}; freed by: {}\n", one.who, counted(one.states, "state"), one.freed_by);
+    print(found.advisor);
+    if (found.violations.empty()) say("no violation\n");
+    for (const auto& one : found.violations) {
+        say("\n{} is broken after {}:\n", one.invariant, counted(one.steps.size(), "step"));
+        for (std::size_t i = 0; i < one.steps.size(); ++i) say("{:4}  {}\n", i + 1, one.steps[i]);
+        if (one.shortest) say("no way is shorter\n");
+        else if (found.likely_states > 0) say("this way may not be the shortest: it was found among {} along likely ways; --shortest searches on, which can take minutes\n", counted(found.likely_states, "state"));
+        else if (!one.steps.empty()) say("this way may not be the shortest: a random walk found it\n");
+    }
+}
+
+}  // namespace
+
+void add_explore_command(CLI::App& app, Context& context) {
+    auto* command = app.add_subcommand("explore", "every reachable state of a protocol's real machines, within a budget");
+    auto options = std::make_shared<ExploreFlags>();
+    auto& setup = options->explore.setup;
+    setup.participants = 2;
+    options->explore.advisor_states_max = simulation::explore::advisor_states_default;
+    command->add_option("--protocol", setup.protocol.name, "its name; counter-examples too")->type_name("NAME")->capture_default_str();
+    command->add_option("--participants", setup.participants, "N, 1 to 6")->type_name("N")->capture_default_str();
+    command->add_option("--faults", setup.faults, "F: 2F+1 acceptors or replicas")->type_name("F")->capture_default_str();
+    command->add_flag("--colocated", setup.colocated, "the managers live on participants' nodes");
+    command->add_option("--crashes", setup.crashes, "of all nodes together, at most 15")->type_name("K")->capture_default_str();
+    command->add_option("--restarts", setup.restarts, "of all nodes together, at most 15")->type_name("R")->capture_default_str();
+    command->add_flag("--partitions", options->explore.partitions, "messages may stay out for good: always so without a perfect detector, and never with one");
+    command->add_option("--max-ballot", setup.max_ballot, "elections, ballots and terms above it are not begun")->type_name("B")->capture_default_str();
+    command->add_option("--detector", options->detector, "perfect: accurate failure reports over links that lose nothing; none: any report at any time")->type_name("KIND")->capture_default_str();
+    command->add_flag("--cooperative", setup.protocol.cooperative, "in-doubt branches ask each other");
+    command->add_flag("--read-only", setup.read_only_votes, "the last branch only reads, and votes READ-ONLY; a single one may do either");
+    command->add_option("--readers", setup.readers, "with --read-only: so many branches, from the last on")->option_text("K=1");
+    command->add_flag("--lying-disks", setup.lying_disks, "outside of the model: a crash may lose what a disk had reported as written");
+    command->add_flag("--exact", options->explore.exact, "every state as it is: nothing is taken together (slower, far more states; the verdict is the same)");
+    command->add_flag("--shortest", options->explore.shortest, "do not try likely ways first: search on to a shortest way to a violation, however long that takes");
+    command->add_option("--walks", options->explore.walks.walks, "so many random walks after the search, deeper than it may have come; never complete")->type_name("N")->capture_default_str();
+    command->add_option("--seed", options->explore.walks.seed, "of the walks")->type_name("N")->capture_default_str();
+    command->add_option("--out", options->out, "write the violation there, as a scenario that `simulate` takes")->type_name("FILE");
+    command->add_option("--mutant", setup.protocol.name, "a counter-example by its name, in place of --protocol")->type_name("M");
+    command->add_option("--advisor-states", options->explore.advisor_states_max, "check the advisor too, over at most so many states (2000000 with several managers); 0: do not")->type_name("N")->capture_default_str();
+    command->add_option("--max-memory-gib", options->memory_gib, "stop there and say so")->type_name("G")->capture_default_str();
+    command->footer("Exit code 1: a violation was found, or advice that is not safe; the way there is printed, and whether it is a shortest one.\n"
+                    "Advice is unsound if it calls safe what is not, and incomplete if it calls undetermined what can end in one way only.\n"
+                    "A counter-example brings the participants, faults, crashes and restarts that it needs, unless you give them.");
+    // A counter-example fails where it has room to: what nobody has chosen is chosen so.
+    command->callback([&context, options, command] {
+        auto& asked = options->explore.setup;
+        const auto protocol = commit::find_protocol(asked.protocol.name);
+        if (const auto fails = protocol.ok() ? (*protocol)->refuted : commit::Refuted{}; fails.participants > 0) {
+            if (command->count("--participants") == 0) asked.participants = fails.participants;
+            if (command->count("--faults") == 0) asked.faults = fails.faults;
+            if (command->count("--crashes") == 0) asked.crashes = fails.crashes;
+            if (command->count("--restarts") == 0) asked.restarts = fails.crashes;
+        }
+        // With several managers the advisor's search is exact and does not complete, so it gives up sooner.
+        if (asked.faults > 0 && command->count("--advisor-states") == 0) options->explore.advisor_states_max = 2'000'000;
+        run(context, *options);
+    });
+}
+
+}  // namespace indoubt::cli

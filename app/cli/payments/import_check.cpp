@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// import FILE --check: what the import would do with each payment. Where no cluster answers, what the file alone tells.
+#include <fmt/format.h>
+
+#include <unistd.h>
+
+#include "cli/common/render.h"
+#include "cli/common/sum_json.h"
+#include "cli/payments/import_command.h"
+#include "client/import/account_places.h"
+#include "client/import/preview.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+using workload::Fate;
+
+constexpr std::size_t ordinary_most = 20;  // payments without anything to say, on a terminal
+
+// For scripts, which need a word that stays; people read workload::word().
+const char* name_of(Fate fate) {
+    switch (fate) {
+        case Fate::refused:
+            return "refused";
+        case Fate::unknown:
+            return "unknown";
+        case Fate::suspected:
+            return "suspected";
+        case Fate::paid_before:
+            return "paid_before";
+        case Fate::ahead:
+            return "ahead";
+        case Fate::now:
+            return "now";
+    }
+    return "unknown";
+}
+
+Json sums_json(const events::Sums& sums) {
+    Json json = Json::object();
+    for (const auto& [currency, minor] : sums) json[currency.code()] = total_json(minor);
+    return json;
+}
+
+Json preview_json(const workload::PaymentFile& file, const workload::Preview& preview) {
+    Json totals = Json::object(), rows = Json::array(), too_little = Json::array();
+    for (std::size_t i = 0; i < workload::fate_kinds; ++i)
+        totals[name_of(static_cast<Fate>(i))] = {{"payments", preview.totals[i].payments},
+                                                 {"sums_minor", sums_json(preview.totals[i].sums)}};
+    for (const auto& one : preview.short_of_money)
+        too_little.push_back({{"account", one.account},
+                              {"takes_minor", one.takes.minor},
+                              {"available_minor", one.available.minor},
+                              {"currency", one.takes.currency.code()}});
+    for (std::size_t i = 0; i < preview.rows.size(); ++i) {
+        const workload::PaymentOrder& order = file.orders[i];
+        const workload::PreviewRow& row = preview.rows[i];
+        rows.push_back({{"id", order.refs.end_to_end_id},
+                        {"position", row.position},
+                        {"fate", name_of(row.fate)},
+                        {"reason", row.reason},
+                        {"code", row.code},
+                        {"remark", row.remark},
+                        {"paid_on", row.paid_on},
+                        {"debtor_account", order.debtor.account},
+                        {"creditor_account", order.creditor.account},
+                        {"amount_minor", order.amount.minor},
+                        {"currency", order.amount.currency.code()},
+                        {"earlier", earlier_json(row.earlier)}});
+    }
+    return {{"totals", totals}, {"short_of_money", too_little}, {"accounts_to_open", preview.accounts_to_open}, {"rows", rows}};
+}
+
+std::string why(const workload::PreviewRow& row) {
+    std::string text = row.reason.empty() ? row.remark : row.reason;
+    if (row.fate == Fate::paid_before && row.earlier) text = row.earlier->xid.short_text() + " " + paid_then(*row.earlier);
+    if (row.fate == Fate::ahead && row.reason.empty()) text = "on " + row.paid_on + (text.empty() ? "" : "; " + text);
+    return row.code.empty() ? text : row.code + " " + text;
+}
+
+void print_totals(const workload::Preview& preview) {
+    for (std::size_t i = 0; i < workload::fate_kinds; ++i)
+        if (const workload::FateTotal& total = preview.totals[i]; total.payments > 0)
+            say("{:>9}  {:<19}  {}\n", count_text(total.payments), workload::word(static_cast<Fate>(i)), amounts(total.sums));
+}
+
+void print_warnings(const workload::Preview& preview, const ImportWords& words) {
+    for (const auto& one : preview.short_of_money)
+        say("{} has {} now, and {} are to be paid from it today: unless more comes in, some will be refused\n", one.account,
+            money(one.available.minor, one.available.currency), money(one.takes.minor, one.takes.currency));
+    if (const auto suspected = preview.total(Fate::suspected).payments; suspected > 0)
+        say("{} may have been paid before: look at the payment named beside each; --allow-duplicates pays them all the same\n",
+            count_text(suspected));
+    if (preview.strangers > 0)
+        say("{} refused for an account that nobody has: with --open-accounts 0 such accounts are opened, and they are paid\n",
+            count_text(preview.strangers));
+    if (preview.accounts_to_open > 0)
+        say("{} would be opened with {} each\n",
+            preview.accounts_to_open == 1 ? "1 account" : count_text(preview.accounts_to_open) + " accounts", words.open_accounts);
+}
+
+void print_rows(const workload::PaymentFile& file, const workload::Preview& preview) {
+    Table table({{"ROW", Align::right},
+                 {"WHAT HAPPENS"},
+                 {"AMOUNT", Align::right},
+                 {"END-TO-END ID", Align::left, 35},
+                 {"TO", Align::left, 40},
+                 {"WHY, OR WHEN", Align::left, 0}});
+    const bool all = ::isatty(STDOUT_FILENO) != 1;
+    std::size_t ordinary = 0;
+    for (const std::size_t i : preview.exceptions_first()) {
+        const workload::PreviewRow& row = preview.rows[i];
+        const workload::PaymentOrder& order = file.orders[i];
+        if (!all && row.fate >= Fate::ahead && ++ordinary > ordinary_most) continue;
+        table.row({std::to_string(row.position), std::string(workload::word(row.fate)), money(order.amount.minor, order.amount.currency),
+                   known_as(order), order.creditor.name.empty() ? order.creditor.account : order.creditor.name, why(row)});
+    }
+    if (table.empty()) return;
+    say("\n");
+    table.print();
+    if (ordinary > ordinary_most)
+        say("and {} more that are paid; into a file or with --json all are listed\n", count_text(ordinary - ordinary_most));
+}
+
+base::Result<workload::Preview> ask(Context& context, const ImportWords& words, const workload::PaymentFile& file) {
+    auto client = context.client_if_any();
+    if (!client) return client.error();
+    auto mapping = mapping_for(**client, words);
+    if (!mapping) return mapping.error();
+    return workload::preview_file(**client, file, *mapping, words.options(context));
+}
+
+}  // namespace
+
+void check_file(Context& context, const ImportWords& words) {
+    auto report_file = ReportFile::open(words.report);
+    if (!context.take(report_file)) return;
+    const auto file = read_file(context, words, *report_file);
+    if (!file) return;
+    const auto doubts = workload::doubtful_accounts(*file);
+    const auto preview = ask(context, words, *file);
+    // What is wrong with the words given is no cluster's fault.
+    if (!preview && preview.error().code == base::ErrorCode::invalid_argument) return context.fail(preview.error());
+    if (context.json) {
+        Json document{
+            {"file", file->name},          {"version", file->version}, {"message_id", file->message_id}, {"payments", file->orders.size()},
+            {"doubtful_accounts", doubts}, {"compared", preview.ok()}};
+        if (preview)
+            document.update(preview_json(*file, *preview));
+        else
+            document["not_compared"] = preview.error().message;
+        return context.print(document);
+    }
+    const std::string head =
+        fmt::format("{}: {}, message {}, {} {}", file->name, file->version.empty() ? "CSV" : file->version, file->message_id,
+                    count_text(file->orders.size()), file->orders.size() == 1 ? "payment" : "payments");
+    if (preview) {
+        say("{}; nothing was paid\n", head);
+        print_totals(*preview);
+        print_warnings(*preview, words);
+        return print_rows(*file, *preview);
+    }
+    say("{}; {}\n", head, doubts.empty() ? "in order" : "rejected will be, unless the account is there already:");
+    for (const auto& doubt : doubts) say("{}\n", doubt);
+    say("Only the file was read. What was paid before, and which accounts there are, a cluster tells: {}\n", preview.error().message);
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,344 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// import FILE: a pain.001 or CSV file of payments, a result line each, and a pain.002 status report.
+#include "cli/payments/import_command.h"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+
+#include "cli/payments/import_progress.h"
+#include "cli/payments/payments.h"
+#include "cli/common/render.h"
+#include "payments/files/csv_names.h"
+#include "client/import/status_report.h"
+#include "payments/files/text.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+constexpr std::int64_t booked_most_ms = 10'000;  // a branch that is down may stay so: then its payments are pending in the report
+constexpr std::size_t lines_most = 100;          // on a terminal; of more payments only those are listed that need a look
+
+using workload::Readings;
+
+// As people type them.
+std::optional<Readings::Dates> dates_of(const std::string& word) {
+    const std::string plain = CLI::detail::to_lower(word);
+    if (plain == "day-first" || plain == "day" || plain == "dmy") return Readings::Dates::day_first;
+    if (plain == "month-first" || plain == "month" || plain == "mdy") return Readings::Dates::month_first;
+    if (plain == "year-first" || plain == "year" || plain == "ymd") return Readings::Dates::year_first;
+    return std::nullopt;
+}
+std::optional<Readings::Decimal> decimal_of(const std::string& word) {
+    const std::string plain = CLI::detail::to_lower(word);
+    if (plain == "point" || plain == "dot" || plain == ".") return Readings::Decimal::point;
+    if (plain == "comma" || plain == ",") return Readings::Decimal::comma;
+    return std::nullopt;
+}
+
+// The names of our own that a CSV file may do without, over as many lines as they need.
+std::string optional_columns() {
+    constexpr std::size_t line_most = 108;
+    const std::string indent(12, ' ');
+    std::string text, line = indent;
+    for (std::size_t i = 0; i < workload::own_names.size(); ++i) {
+        if (i == workload::debtor_account || i == workload::creditor_account || i == workload::amount) continue;
+        const std::string_view name = workload::own_names[i].name;
+        if (line.size() + 1 + name.size() > line_most) {
+            text += line + '\n';
+            line = indent;
+        }
+        line += (line == indent ? "" : " ") + std::string(name);
+    }
+    return (text + line).substr(indent.size());
+}
+
+// A word as a shell takes it.
+std::string as_shell_word(const std::string& word) {
+    const bool plain = !word.empty() && std::all_of(word.begin(), word.end(), [](char c) {
+        return std::isalnum(static_cast<unsigned char>(c)) != 0 || std::string_view("_@%+=:,./-").find(c) != std::string_view::npos;
+    });
+    if (plain) return word;
+    std::string out = "'";
+    for (const char c : word) out += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    return out + "'";
+}
+
+// What settles the question, each as the words to add and what the file then says.
+struct Remedy {
+    std::string words, reading;
+};
+std::vector<Remedy> remedies_of(const workload::Question& question) {
+    using About = workload::Question::About;
+    if (question.about == About::payer) return {{"--from ACCOUNT", "the account that pays"}};
+    if (question.about == About::dates) {
+        const auto words = [](Readings::Dates order) { return "--dates " + std::string(workload::word(order)); };
+        return {{words(question.first_dates), question.first}, {words(question.second_dates), question.second}};
+    }
+    return {{"--decimal point", question.first}, {"--decimal comma", question.second}};
+}
+
+void tell_remedies(const Context& context, const workload::Question& question) {
+    const auto remedies = remedies_of(question);
+    std::string command;
+    for (const std::string& word : context.words) command += as_shell_word(word) + " ";
+    context.message(remedies.size() > 1 ? "Say which is meant:" : "Say it:");
+    for (const Remedy& remedy : remedies) context.message(fmt::format("  {}{}   # {}", command, remedy.words, remedy.reading));
+}
+
+Json question_json(const workload::Question& question) {
+    using About = workload::Question::About;
+    Json answers = Json::array();
+    for (const Remedy& remedy : remedies_of(question)) answers.push_back({{"option", remedy.words}, {"reading", remedy.reading}});
+    return {{"about", question.about == About::payer ? "payer" : question.about == About::dates ? "dates" : "decimal"},
+            {"column", question.column},
+            {"written", question.written},
+            {"answers", answers}};
+}
+
+Json result_json(const workload::PaymentOrder& order, const workload::OrderResult& result) {
+    Json json{{"id", order.refs.end_to_end_id},
+              {"position", order.position},
+              {"xid", result.xid.empty() ? Json() : Json(result.xid.text())},
+              {"outcome", std::string(workload::word(result.outcome))},
+              {"duplicate", result.duplicate},
+              {"reason", result.reason},
+              {"code", result.code},
+              {"remark", result.remark}};
+    json["amount_minor"] = order.amount.minor;
+    json["currency"] = order.amount.currency.code();
+    json["suspected"] = result.suspected;
+    json["parked_until"] = result.parked_until;
+    json["earlier"] = earlier_json(result.earlier);
+    return json;
+}
+
+void print_line(const workload::PaymentOrder& order, const workload::OrderResult& result) {
+    const bool paid_before = result.duplicate && result.outcome != workload::OrderOutcome::parked;
+    const std::string outcome = paid_before ? "paid before" : result.suspected ? "suspected duplicate" : std::string(workload::word(result.outcome));
+    std::string why = result.reason.empty() || paid_before ? result.remark : result.reason;
+    if (paid_before && result.earlier) why = paid_then(*result.earlier) + (why.empty() ? "" : "; " + why);
+    if (result.outcome == workload::OrderOutcome::parked && !result.reason.empty() && !result.remark.empty()) why += "; " + result.remark;
+    if (!result.code.empty()) why = result.code + " " + why;
+    say("{:>6}  {:<19}  {:>18}  {:<35}  {}  {}\n", order.position, outcome, money(order.amount.minor, order.amount.currency),
+               known_as(order), result.xid.empty() ? "          " : result.xid.short_text(), why);
+}
+
+void refuse(Context& context, const ImportWords& words, const base::Error& error, const workload::FileRefusal& refusal, ReportFile& report) {
+    const bool unreadable = error.code == base::ErrorCode::not_found;
+    context.message("indoubtctl: " + words.file + ": " + error.message);
+    if (refusal.question) tell_remedies(context, *refusal.question);
+    context.message("Nothing was paid.");
+    context.exit_code = exit_bad_input;
+    if (!unreadable)
+        if (auto written = report.write(workload::status_report(refusal, error.message, now_ns())); !written)
+            context.message(written.error().message);
+    if (!context.json) return;
+    Json document{{"file", words.file},
+                  {"payments", 0},
+                  {"accepted", 0},
+                  {"committed", 0},
+                  {"rejected", 0},
+                  {"duplicates", 0},
+                  {"results", Json::array()},
+                  {"error", {{"code", "INVALID_ARGUMENT"}, {"reason_code", refusal.code}, {"message", error.message}}}};
+    if (refusal.question) document["error"]["question"] = question_json(*refusal.question);
+    context.print(document);
+}
+
+void finish(Context& context, const ImportWords& words, const workload::PaymentFile& file, const workload::ImportReport& report,
+            ReportFile& report_file) {
+    const auto written = report_file.write(workload::status_report(file, report, now_ns()));
+    if (!written) context.message("indoubtctl: " + written.error().message + ", and import the file again: nothing is paid twice");
+    if (report.rejected > 0 || report.unknown > 0 || !written) context.fail_expectation();
+    const auto not_begun = std::count_if(report.results.begin(), report.results.end(), [](const workload::OrderResult& result) { return result.not_begun; });
+    if (context.json) {
+        Json results = Json::array();
+        for (std::size_t i = 0; i < file.orders.size(); ++i) results.push_back(result_json(file.orders[i], report.results[i]));
+        Json document{{"file", file.name},
+                      {"message_id", file.message_id},
+                      {"payments", file.orders.size()},
+                      {"accepted", report.accepted},
+                      {"committed", report.committed},
+                      {"rejected", report.rejected},
+                      {"duplicates", report.duplicates},
+                      {"suspected", report.suspected},
+                      {"unknown", report.unknown},
+                      {"not_begun", not_begun},
+                      {"parked", report.parked},
+                      {"accounts_opened", report.accounts_opened},
+                      {"remarks", file.remarks},
+                      {"results", results}};
+        if (!written) document["report_error"] = written.error().message;
+        return context.print(document);
+    }
+    say("{}: {}, {} committed, {} rejected, {} paid before{}\n", file.name, counted(file.orders.size(), "payment"), report.committed,
+               report.rejected - static_cast<std::uint64_t>(not_begun), report.duplicates,
+               report.unknown > 0 ? fmt::format(", {} without a decision yet: importing the file again is safe", report.unknown) : "");
+    if (not_begun > 0) say("{} not begun, for the import was stopped: import the file again, nothing is paid twice\n", not_begun);
+    if (report.suspected > 0)
+        say("{} of the rejected may have been paid before. Look at the payments named beside them; what is to be paid all the same is paid with --allow-duplicates\n", report.suspected);
+    if (report.parked > 0) say("{} kept until the day that the file names, and paid then: indoubtctl scheduled list\n", report.parked);
+    if (report.accounts_opened > 0) say("{} opened with {} each\n", report.accounts_opened == 1 ? "1 account" : count_text(report.accounts_opened) + " accounts", words.open_accounts);
+    const auto strangers = std::count_if(report.results.begin(), report.results.end(), [](const workload::OrderResult& result) { return result.code == "AC01" && !result.xid.empty(); });
+    if (strangers > 0 && words.open_accounts.empty())
+        say("{} rejected for an account that nobody has: with --open-accounts 0 the file is imported with such accounts opened\n", strangers);
+    if (written && report_file.wanted()) say("status report: {}\n", report_file.name());
+}
+
+void import(Context& context, const ImportWords& words) {
+    auto report_file = ReportFile::open(words.report);
+    if (!context.take(report_file)) return;
+    const auto file = read_file(context, words, *report_file);
+    if (!file) return;
+    auto* client = context.client();
+    if (!client) return;
+    auto mapping = mapping_for(*client, words);
+    if (!context.take(mapping)) return;
+    workload::ImportOptions how = words.options(context);
+    if (report_file->wanted()) how.booked_ms = std::min(how.patience_ms, booked_most_ms);
+    ImportProgress progress;
+    const bool all_lines = ::isatty(STDOUT_FILENO) != 1 || file->orders.size() <= lines_most;
+    std::stop_source stop;
+    how.stop = stop.get_token();
+    const auto look_whether_to_stop = [&stop] {
+        if (ended_by() != 0) stop.request_stop();
+    };
+    how.stage = [&](workload::ImportStage stage, std::size_t payments) {
+        look_whether_to_stop();
+        progress.begin(stage, payments);
+    };
+    how.progress = [&](const workload::PaymentOrder& order, const workload::OrderResult& result) {
+        const bool ordinary = result.outcome == workload::OrderOutcome::committed || (result.outcome == workload::OrderOutcome::parked && result.remark.empty());
+        if (!context.json && !result.not_begun && (all_lines || !ordinary)) {
+            progress.clear();
+            print_line(order, result);
+        }
+        progress.one_more();
+        look_whether_to_stop();
+    };
+    end_politely();
+    auto report = workload::import_payments(*client, *file, *mapping, how);
+    progress.clear();
+    context.ended_by = ended_by();
+    if (!context.take(report)) return;
+    finish(context, words, *file, *report, *report_file);
+}
+
+}  // namespace
+
+Readings ImportWords::readings() const {
+    return {from, dates_of(dates).value_or(Readings::Dates::unsaid), decimal_of(decimal).value_or(Readings::Decimal::unsaid)};
+}
+
+workload::ImportOptions ImportWords::options(const Context& context) const {
+    workload::ImportOptions how;
+    how.actor = context.actor;
+    if (!open_accounts.empty()) how.open_accounts = open_accounts;
+    how.now_ns = now_ns();
+    how.allow_duplicates = allow_duplicates;
+    how.in_flight_max = in_flight;
+    how.patience_ms = patience_s * 1000;
+    return how;
+}
+
+std::optional<workload::PaymentFile> read_file(Context& context, const ImportWords& words, ReportFile& report) {
+    workload::FileRefusal refusal;
+    auto file = workload::read_payment_file(words.file, &refusal, words.readings());
+    if (file) {
+        for (const std::string& remark : file->remarks) context.message(file->name + ": " + remark);
+        return std::move(*file);
+    }
+    refuse(context, words, file.error(), refusal, report);
+    return std::nullopt;
+}
+
+base::Result<workload::Mapping> mapping_for(client::OperatorClient& client, const ImportWords& words) {
+    auto mapping = workload::mapping_of(client);
+    if (!mapping || words.mapping.empty()) return mapping;
+    if (auto read = mapping->read_file(words.mapping); !read) return read.error();
+    return mapping;
+}
+
+std::string known_as(const workload::PaymentOrder& order) {
+    constexpr std::size_t width = 35;  // as long as an id may be
+    const std::string& id = order.refs.end_to_end_id;
+    if (!id.empty() && id != "NOTPROVIDED") return id;
+    std::string purpose = order.refs.reference;
+    while (workload::utf8_length(purpose) > width) purpose = workload::fitted(purpose, purpose.size() - 1);
+    return purpose;
+}
+
+Json earlier_json(const std::optional<client::EarlierPayment>& earlier) {
+    if (!earlier) return nullptr;
+    return {{"xid", earlier->xid.empty() ? Json() : Json(earlier->xid.text())},
+            {"paid_on", earlier->paid_on},
+            {"execution_date", earlier->execution_date},
+            {"id", earlier->end_to_end_id},
+            {"reference", earlier->reference},
+            {"file", earlier->file},
+            {"parked_until", earlier->parked_until},
+            {"withdrawn_on", earlier->withdrawn_on},
+            {"withdrawn_by", earlier->withdrawn_by},
+            {"withdrawn_reason", earlier->withdrawn_reason}};
+}
+
+std::string paid_then(const client::EarlierPayment& earlier) {
+    std::string text = "paid on " + earlier.paid_on;
+    for (const std::string* part : {&earlier.reference, &earlier.file})
+        if (!part->empty()) text += ", " + *part;
+    return text;
+}
+
+void add_import(CLI::App& app, Context& context) {
+    auto* command =
+        app.add_subcommand("import", "pay a file: ISO 20022 pain.001 (.03 to .12) or CSV; importing it again pays nothing twice");
+    auto options = std::make_shared<ImportWords>();
+    command->add_option("file", options->file, "the file")->required();
+    command
+        ->add_option("--open-accounts", options->open_accounts, "open unknown accounts with this balance; else their payments are rejected")
+        ->type_name("AMOUNT");
+    command
+        ->add_option("--mapping", options->mapping,
+                     "file of BIC=NODE lines and one default=hash|NODE|refuse (default: where the account is, else the cluster's own BICs, else hash)")
+        ->type_name("FILE");
+    command->add_option("--report", options->report, "write a pain.002 status report there, when every branch has booked or after 10 s")->type_name("OUT");
+    command->add_option("--from", options->from, "the account that pays, where the file does not say it")->type_name("ACCOUNT");
+    command->add_option("--dates", options->dates, "how 03/04/2026 or 26-12-28 is meant, where the file does not tell: day-first, month-first or year-first")
+        ->type_name("ORDER")
+        ->check([](const std::string& word) { return dates_of(word) ? "" : "write day-first, month-first or year-first"; });
+    command->add_option("--decimal", options->decimal, "what 1.234 or 1,234 has before its decimals, where the file does not tell: point or comma")
+        ->type_name("SIGN")
+        ->check([](const std::string& word) { return decimal_of(word) ? "" : "write point or comma"; });
+    command->add_flag("--allow-duplicates", options->allow_duplicates, "pay what is suspected to repeat an earlier payment; what was paid before is never paid again");
+    command->add_flag("--check", options->check_only, "show what would become of each payment; nothing is paid. Without a cluster: whether the file can be read");
+    command->add_option("--in-flight", options->in_flight, "payments under way at a time")
+        ->capture_default_str()
+        ->check(CLI::Range(1, 4096));
+    command->add_option("--timeout", options->patience_s, "seconds to wait for any reply before the remaining results are reported as unknown")
+        ->capture_default_str()
+        ->check(CLI::Range(1, 3600));
+    command->footer(
+        "Without --check the same command pays. A payment with a date ahead is kept and paid on that day. Ctrl+C ends what is under way; an\n"
+        "import again pays the rest.\n"
+        "\n"
+        "CSV: as banks, spreadsheets and accounting programs save it, also with titles above and a total below. A header line names the\n"
+        "columns as usual in English, German, French, Spanish, Italian, Dutch, Portuguese or Chinese, or in our own words:\n"
+        "  required: creditor_account amount, and debtor_account or --from\n"
+        "  optional: " + optional_columns() + "\n"
+        "\n"
+        "A file is refused whole, before any money moves, when it is broken, disagrees with its own counts or sums, holds an amount that its\n"
+        "currency cannot hold, or can be read in two ways. What was paid before is not paid again, also when the file was sorted or saved\n"
+        "anew; a suspected duplicate is listed beside the earlier payment and not paid. A row whose amount was corrected is paid, and what\n"
+        "was paid before stays paid: the row names it, so look with --check first. Rows that a list marks as cancelled or paid are rejected.\n"
+        "Only credit transfers are made: a list of direct debits is refused, and a row of another type or with an execution time later today\n"
+        "is rejected. An account may be named by its alias. Where funds or limits do not cover all rows, they are paid in the file's order.\n"
+        "Exit code 1: some payments were rejected, suspected to be duplicates, or are not decided yet. With --check it is 0 for\n"
+        "every file that can be read.");
+    command->callback([&context, options] { options->check_only ? check_file(context, *options) : import(context, *options); });
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What `import` shares with its check: the words given, and how a file that is refused is told.
+#pragma once
+#include "cli/common/context.h"
+#include "cli/common/report_file.h"
+#include "client/import/importer.h"
+
+namespace indoubt::cli {
+
+struct ImportWords {
+    std::string file, open_accounts, mapping, report, from, dates, decimal;
+    bool check_only = false, allow_duplicates = false;
+    std::size_t in_flight = 64;
+    std::int64_t patience_s = 30;
+
+    workload::Readings readings() const;
+    workload::ImportOptions options(const Context& context) const;
+};
+
+// The file, or null: the user was told why, also in the report.
+std::optional<workload::PaymentFile> read_file(Context& context, const ImportWords& words, ReportFile& report);
+// Where accounts are kept, with the rules of --mapping.
+base::Result<workload::Mapping> mapping_for(client::OperatorClient& client, const ImportWords& words);
+
+// In a list for people: its end-to-end id, or what the payment is for where the file has no ids.
+std::string known_as(const workload::PaymentOrder& order);
+Json earlier_json(const std::optional<client::EarlierPayment>& earlier);  // null: none
+std::string paid_then(const client::EarlierPayment& earlier);             // "paid on 2026-12-18, Invoice 17, first.csv"
+
+// --check: what would be done, without doing it.
+void check_file(Context& context, const ImportWords& words);
+
+}  // namespace indoubt::cli

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How far an import is: one line on the terminal that renews itself. It goes to stderr, so that it neither mixes with results that go to
+// a file nor with the document of --json. Where stderr is no terminal there is none. One thread.
+#pragma once
+#include <chrono>
+#include <string>
+
+#include "client/import/importer.h"
+
+namespace indoubt::cli {
+
+// "12,400 of 100,000 payments, 3,100 a second, 28 s left"
+std::string progress_text(std::size_t done, std::size_t all, std::chrono::milliseconds since);
+
+class ProgressLine {
+  public:
+    using Clock = std::chrono::steady_clock;
+    ProgressLine();
+    ~ProgressLine() { clear(); }
+    void show(const std::string& text);
+    bool is_old() const;  // time for a newer one
+    void clear();         // before anything else is printed
+
+  private:
+    const bool m_wanted;
+    bool m_shown = false;
+    Clock::time_point m_renewed;
+};
+
+class ImportProgress {
+  public:
+    void begin(workload::ImportStage stage, std::size_t payments);
+    void one_more();
+    void clear() { m_line.clear(); }
+
+  private:
+    ProgressLine m_line;
+    bool m_paying = false;
+    std::size_t m_done = 0, m_all = 0;
+    ProgressLine::Clock::time_point m_began;
+};
+
+// Ctrl+C, or a polite end by others. Before the first payment it ends the program as ever; then it is said at once, the import is to begin
+// nothing more, and only the second one ends the program.
+void end_politely();
+int ended_by();  // the signal; 0: none came
+
+}  // namespace indoubt::cli

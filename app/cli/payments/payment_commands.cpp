@@ -1,0 +1,411 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// submit, traffic.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <csignal>
+#include <optional>
+#include <thread>
+
+#include "cli/common/json.h"
+#include "cli/payments/payments.h"
+#include "base/account_number.h"
+#include "base/written_amount.h"
+#include "cli/common/render.h"
+#include "cli/payments/typed_payment.h"
+#include "view/filter/written_due.h"
+#include "payments/files/csv_dates.h"
+#include "payments/files/text.h"
+#include "client/load/traffic_run.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+struct SubmitOptions {
+    events::Payment payment;
+    std::string amount, currency, fee, protocol, wait = "decided", on, of, expires;
+    std::optional<client::ChainedPayment> continued;  // what --of names
+    std::string from_node, to_node, fee_account, fee_node;
+    bool cooperative = false, first = false;
+};
+
+// An account that nobody shows may be kept by a participant that did not start.
+base::Result<> all_are_up(client::OperatorClient& client, const std::string& account) {
+    const auto info = client.info();
+    if (!info) return info.error();
+    for (const auto& node : info->nodes)
+        if (!node.coordinator && node.state == "down")
+            return base::unavailable("nobody who is up has the account " + account + ", and node " + node.node.name() +
+                                     " is down: it may be there. `indoubtctl node list` says why, `indoubtctl node restart " + node.node.name() + "` starts it");
+    return base::Ok{};
+}
+
+// The participant that owns an account: named, or asked of the cluster, which also knows the holder's name. Where the participant is named,
+// the payment goes out even if the cluster cannot say whose account it is.
+base::Result<base::NodeId> owner_of(client::OperatorClient& client, const std::string& account, const std::string& named, std::string* holder) {
+    if (!named.empty() && (!holder || !holder->empty())) return base::NodeId::parse(named);
+    auto found = client.history(account);
+    if (!named.empty()) {
+        auto node = base::NodeId::parse(named);
+        if (node && found && found->account.node == *node) *holder = found->account.holder;
+        return node;
+    }
+    if (found && holder && holder->empty()) *holder = found->account.holder;
+    if (found) return found->account.node;
+    if (found.error().code != base::ErrorCode::not_found) return found.error();
+    if (auto up = all_are_up(client, account); !up) return up.error();
+    if (const std::string fault = base::number_fault(account); !fault.empty()) return base::not_found("no participant has the account " + account + ": " + fault);
+    return base::not_found("no participant has the account " + account +
+                           "; see `indoubtctl account list`, or name the participant with --from-node, --to-node or --fee-node");
+}
+
+// `account`: its number, or as NUMBER@BANK.
+base::Result<> add_leg(client::OperatorClient& client, events::Payment& payment, events::LegKind kind, const std::string& account,
+                       const std::string& node, events::Amount amount, std::string* holder = nullptr) {
+    auto owner = owner_of(client, account, node, holder);
+    if (!owner) return owner.error();
+    const auto [number, bank] = base::parts_of(account);
+    payment.legs.push_back({*owner, kind, number, amount, bank});
+    return base::Ok{};
+}
+
+// The accounts of the tour, found by whom they belong to.
+base::Result<> fill_first_payment(client::OperatorClient& client, SubmitOptions& options) {
+    const auto account_of = [&](const std::string& holder) -> base::Result<view::AccountRow> {
+        auto found = client.accounts(holder, 100);
+        if (!found) return found.error();
+        for (const auto& row : found->accounts)
+            if (row.holder == holder && row.currency == base::Currency::of("EUR")) return row;
+        if (auto up = all_are_up(client, "of " + holder); !up) return up.error();
+        return base::failed_precondition("--demo pays from the sandbox's own accounts, and this cluster has none of " + holder);
+    };
+    auto mara = account_of("Mara Lindholm");
+    if (!mara) return mara.error();
+    auto shop = account_of("Velo Atelier");
+    if (!shop) return shop.error();
+    options.payment.debtor.account = mara->account;
+    options.payment.debtor.name = mara->holder;
+    options.payment.creditor.account = shop->account;
+    options.payment.creditor.name = shop->holder;
+    options.amount = "120.00";
+    options.currency = "EUR";
+    if (options.payment.refs.reference.empty()) options.payment.refs.reference = "INV-2042";
+    auto fees = client.accounts("fees", 100);
+    if (!fees) return fees.error();
+    for (const auto& row : fees->accounts)
+        if (row.node != mara->node && row.node != shop->node && row.holder.find("fees") != row.holder.npos &&
+            row.currency == base::Currency::of("EUR")) {
+            options.fee = "0.60";
+            options.fee_account = row.account;
+            break;
+        }
+    return base::Ok{};
+}
+
+// A day ahead: the cluster keeps the payment until then, if it can.
+base::Result<> set_day(client::OperatorClient& client, const std::string& on, events::Payment& payment) {
+    const auto date = workload::parse_date(on);
+    if (!date || *date != on) return base::invalid_argument("--execution-date: " + workload::not_a_date(on));
+    const std::string today = workload::date_of_ns(now_ns());
+    if (*date < today) return base::invalid_argument("--execution-date: " + on + " is past; leave it out to pay today");
+    const auto info = client.info();
+    if (!info) return info.error();
+    if (*date > today && !info->keeps_dated) return base::failed_precondition("--execution-date: this cluster runs an older version, which would pay at once; start it with this one");
+    payment.execution_date = *date;
+    payment.due_at_ns = workload::end_of_day_ns(*date);
+    return base::Ok{};
+}
+
+base::Result<> complete(const Context& context, client::OperatorClient& client, SubmitOptions& options) {
+    if (!options.on.empty())
+        if (auto dated = set_day(client, options.on, options.payment); !dated) return dated;
+    if (!options.expires.empty()) {
+        const auto expiry = view::read_due(options.expires, now_ns(), view::local_zone);
+        if (!expiry || *expiry <= 0)
+            return base::invalid_argument("--expires: \"" + options.expires + "\" is not a time in the future; write 7d, 10 min, tomorrow 9:00 or 2027-01-03T09:00");
+        options.payment.expires_at_ns = *expiry;
+    }
+    if (!options.payment.type.empty()) {
+        auto continued = complete_typed(context, client, {options.of, options.amount, options.currency}, options.payment);
+        if (!continued) return continued.error();
+        options.continued = std::move(*continued);
+        return base::Ok{};
+    }
+    if (options.currency.empty()) options.currency = "EUR";
+    if (!options.fee_account.empty() && options.fee.empty()) return base::invalid_argument("--fee-account needs --fee, the amount that it takes");
+    if (!options.fee_node.empty() && options.fee.empty()) return base::invalid_argument("--fee-node needs --fee and --fee-account");
+    if (options.first) {
+        if (const auto currency = base::Currency::parse_any(options.currency); !currency || *currency != base::Currency::of("EUR"))
+            return base::invalid_argument("--currency: the demo payment is in EUR");
+        if (auto filled = fill_first_payment(client, options); !filled) return filled;
+    }
+    events::Payment& payment = options.payment;
+    if (payment.debtor.account.empty() || payment.creditor.account.empty() || options.amount.empty())
+        return base::invalid_argument(
+            "say who pays whom how much: --from ACCOUNT --to ACCOUNT --amount 120.00 (or --demo for the demo payment)");
+    const std::string from = base::account_number(payment.debtor.account), to = base::account_number(payment.creditor.account);
+    for (const auto& [party, name] : {std::pair(&payment.debtor, &from), std::pair(&payment.creditor, &to)}) {
+        const auto [number, bank] = base::parts_of(*name);
+        party->account = number;
+        party->bic = bank;
+    }
+    auto currency = base::Currency::parse_any(options.currency);
+    if (!currency) return base::invalid_argument("--currency: " + currency.error().message);
+    auto amount = base::typed_amount(options.amount, *currency);
+    if (!amount) return base::invalid_argument("--amount: " + amount.error().message);
+    if (amount->minor <= 0) return base::invalid_argument("--amount: a payment moves more than nothing");
+    payment.amount = *amount;
+    if (payment.idempotency_key.empty()) payment.idempotency_key = Context::new_key();
+
+    events::Amount credited = *amount;
+    std::optional<events::Amount> fee;
+    if (!options.fee.empty()) {
+        auto parsed = base::typed_amount(options.fee, *currency);
+        if (!parsed) return base::invalid_argument("--fee: " + parsed.error().message);
+        if (options.fee_account.empty()) return base::invalid_argument("--fee needs --fee-account, the account that takes it");
+        if (parsed->minor >= amount->minor) return base::invalid_argument("--fee: the fee is not less than the amount");
+        fee = *parsed;
+        credited.minor -= fee->minor;
+    }
+    if (auto added = add_leg(client, payment, events::LegKind::debit, from, options.from_node, *amount, &payment.debtor.name); !added)
+        return added;
+    if (auto added = add_leg(client, payment, events::LegKind::credit, to, options.to_node, credited, &payment.creditor.name); !added)
+        return added;
+    if (fee) {
+        if (auto added =
+                add_leg(client, payment, events::LegKind::fee, base::account_number(options.fee_account), options.fee_node, *fee);
+            !added)
+            return added;
+    }
+    return events::validate(payment);
+}
+
+base::Result<client::Wait> wait_of(const std::string& word) {
+    if (word == "none") return client::Wait::none;
+    if (word == "decided") return client::Wait::decided;
+    if (word == "applied") return client::Wait::applied;
+    return base::invalid_argument("--wait: \"" + word + "\"; choose none, decided or applied");
+}
+
+void submit(Context& context, SubmitOptions options) {
+    auto wait = wait_of(options.wait);
+    if (!context.take(wait)) return;
+    auto* client = context.client();
+    if (!client) return;
+    options.payment.by = workload::fitted(context.actor, base::limits::text_bytes_max);  // a long name refuses no payment
+    auto completed = complete(context, *client, options);
+    if (!context.take(completed)) return;
+    std::optional<events::ProtocolChoice> protocol;
+    if (!options.protocol.empty() || options.cooperative)
+        protocol = events::ProtocolChoice{options.protocol.empty() ? "2pc-pa" : options.protocol, options.cooperative};
+    auto reply = options.payment.idempotency_key.empty() ? submit_numbered(*client, *options.continued, options.payment, protocol, *wait)
+                                                         : client->submit(options.payment, protocol, *wait);
+    if (!context.take(reply)) return;
+    const bool parked = !reply->parked_until.empty();
+    const bool undecided = reply->outcome == events::Outcome::none && *wait != client::Wait::none && !parked;  // it was waited for, in vain
+    if (reply->outcome == events::Outcome::abort || undecided) context.fail_expectation();
+    const char* outcome = parked                                     ? "parked"
+                          : reply->outcome == events::Outcome::commit  ? "committed"
+                          : reply->outcome == events::Outcome::abort ? "aborted"
+                                                                     : "in-doubt";
+    if (context.json)
+        return context.print({{"xid", reply->xid.empty() ? Json() : Json(reply->xid.text())},
+                              {"outcome", outcome},
+                              {"applied", reply->applied},
+                              {"duplicate", reply->duplicate},
+                              {"refusal", std::string(events::word(reply->refusal))},
+                              {"reason", reply->text},
+                              {"idempotency_key", options.payment.idempotency_key},
+                              {"decided_us", reply->decided_us},
+                              {"applied_us", reply->applied_us},
+                              {"parked_until", reply->parked_until},
+                              {"type", options.payment.type},
+                              {"follows", options.payment.follows},
+                              {"follows_xid", options.continued ? Json(options.continued->xid.text()) : Json()}});
+    if (parked) {
+        say("{}  {}  until {}\n{}\n", money(options.payment.amount.minor, options.payment.amount.currency), state_colour(outcome), reply->parked_until, reply->text);
+        say("Until then: indoubtctl scheduled cancel {} --reason TEXT\n", options.payment.idempotency_key);
+        return;
+    }
+    events::Amount amount = options.payment.amount;
+    if (amount.minor == 0 && !reply->xid.empty())  // the service has worked out what was left
+        if (const auto chain = client->rules().types().chain(reply->xid))
+            for (const auto& one : *chain)
+                if (one.xid == reply->xid) amount = one.payment->amount;
+    say("{}  {}  {}\n", reply->xid.empty() ? "not begun" : reply->xid.short_text(), amount.minor == 0 ? "the rest" : money(amount.minor, amount.currency),
+               reply->outcome == events::Outcome::none ? "not decided" : state_colour(outcome));
+    if (const auto& original = options.continued)
+        say("{} of {}  {}  {}\n", options.payment.type, original->xid.short_text(), events::best_reference(*original->payment),
+            money(original->payment->amount.minor, original->payment->amount.currency));
+    if (!reply->text.empty()) say("{}\n", reply->text);
+    if (reply->duplicate) say("This key was used before: nothing was paid again.\n");
+    if (reply->outcome == events::Outcome::none)
+        say("Not decided yet. Look again with: indoubtctl tx show {}\n", reply->xid.text());
+    if (reply->decided_us > 0)
+        say("decided after {:.1f} ms{}\n", static_cast<double>(reply->decided_us) / 1000.0,
+                   reply->applied_us > 0
+                       ? fmt::format(", applied everywhere after {:.1f} ms", static_cast<double>(reply->applied_us) / 1000.0)
+                       : "");
+}
+
+void add_submit(CLI::App& app, Context& context) {
+    auto* command = app.add_subcommand("submit", "make one payment");
+    auto options = std::make_shared<SubmitOptions>();
+    auto& payment = options->payment;
+    command->add_option("--from", payment.debtor.account, "account that pays; NUMBER@BANK where several banks have one of that number")->type_name("ACCOUNT");
+    command->add_option("--to", payment.creditor.account, "account that receives, likewise")->type_name("ACCOUNT");
+    command->add_option("--amount", options->amount, "what is paid, such as 120.00; 1.250,50 and 1,250.50 are the same")->type_name("DECIMAL");
+    command->add_option("--currency", options->currency, "ISO 4217 code (default: EUR, or that of the payment named with --of)");
+    command->add_option("--fee", options->fee, "part of the amount that goes to --fee-account")->type_name("DECIMAL");
+    command->add_option("--fee-account", options->fee_account, "account that takes the fee")->type_name("ACCOUNT");
+    command->add_option("--from-node", options->from_node, "participant of the paying account (default: asked of the cluster)")
+        ->type_name("NODE");
+    command->add_option("--to-node", options->to_node, "participant of the receiving account")->type_name("NODE");
+    command->add_option("--fee-node", options->fee_node, "participant of the fee account")->type_name("NODE");
+    command->add_option("--from-name", payment.debtor.name, "who pays (default: the holder of the account)");
+    command->add_option("--to-name", payment.creditor.name, "who receives (default: the holder of the account)");
+    command->add_option("--reference", payment.refs.reference, "what the parties quote, such as INV-2042");
+    command->add_option("--end-to-end-id", payment.refs.end_to_end_id, "reference that travels to the receiver");
+    command->add_option("--instruction-id", payment.refs.instruction_id, "reference between payer and bank");
+    command->add_option("--uetr", payment.refs.uetr, "unique end-to-end transaction reference");
+    command->add_option("--key", payment.idempotency_key, "idempotency key: the same key never pays twice (default: a new one)");
+    command->add_option("--execution-date", options->on, "schedule the payment for this date, such as 2027-01-03 (default: pay now)")->type_name("DATE");
+    command->add_option("--protocol", options->protocol, "how it commits (default: the cluster's)")->type_name("NAME");
+    command->add_flag("--cooperative", options->cooperative, "branches in doubt may ask each other");
+    command->add_option("--wait", options->wait, "until when: none, decided, applied")->capture_default_str();
+    auto* type = command->add_option("--type", payment.type, "what kind of payment it is, such as card-authorise: `type list` has them (default: a transfer with the legs given here)");
+    auto* of = command->add_option("--of", options->of, "the payment that it continues: its XID, or its whole key or reference")->type_name("XID")->needs(type);
+    command->add_option("--code", payment.reason_code, "why money goes back, as ISO 20022 has it, such as AC04")->needs(type);
+    command->add_option("--expires", options->expires, "when an authorisation is released if it has not been captured: 7d, 'tomorrow 9:00', 2027-01-03T09:00 (default: never)")->type_name("TIME")->needs(type);
+    for (const char* given : {"--from-name", "--to-name"}) of->excludes(command->get_option(given));
+    for (const char* given : {"--amount", "--currency", "--of", "--expires", "--execution-date", "--type", "--key"})  // an unset shell variable must not mean the default
+        command->get_option(given)->check([](const std::string& value) { return value.empty() ? std::string("the value is empty") : std::string(); });
+    for (const char* given : {"--fee", "--fee-account", "--from-node", "--to-node", "--fee-node"}) type->excludes(command->get_option(given));
+    of->excludes(command->get_option("--from"))->excludes(command->get_option("--to"))->excludes(command->get_option("--execution-date"));
+    auto* first = command->add_flag("--demo", options->first,
+                                    "submit the demo payment: Mara Lindholm pays Velo Atelier 120.00 EUR, including a fee of 0.60");
+    for (const char* given : {"--from", "--to", "--amount", "--fee", "--fee-account", "--from-node", "--to-node", "--fee-node", "--from-name", "--to-name", "--type"})
+        first->excludes(command->get_option(given));
+    command->callback([&context, options] { submit(context, *options); });
+}
+
+std::sig_atomic_t g_stopped = 0;
+
+// What has become of a run's payments by now, also of those whose answer nobody waited for.
+struct Became {
+    std::uint64_t committed = 0, aborted = 0, open = 0;
+    bool indexing = false;  // the newest ones cannot be found yet
+    bool exact = true;      // false: the counts are lower bounds
+    std::uint64_t all() const { return committed + aborted + open; }
+};
+Became became_now(client::OperatorClient& client, const std::string& run) {
+    Became now;
+    const auto count = [&](const char* state) {
+        const auto found = client.list("ref:" + run + " " + state, 1);
+        now.indexing |= found && found->indexed_hlc != 0;
+        now.exact = now.exact && found && found->complete;
+        return found ? found->matched : 0;
+    };
+    now.committed = count("state:committed"), now.aborted = count("state:aborted"), now.open = count("is:open");
+    return now;
+}
+
+// Indexes may be some ten thousand payments behind when the traffic ends, and on a busy machine so may be what the service has heard.
+Became became_of(Context& context, client::OperatorClient& client, const std::string& run) {
+    const auto start = std::chrono::steady_clock::now();
+    const auto ended = client.clock();  // an older service has none
+    for (bool told = false;;) {
+        const auto clock = client.clock();
+        Became now = became_now(client, run);
+        now.indexing |= ended && clock && clock->told_hlc < ended->now_hlc;
+        if (!now.indexing || g_stopped || std::chrono::steady_clock::now() - start > std::chrono::minutes(1)) return now;
+        if (!told) context.message("Waiting until the payments are indexed; Ctrl+C ends it.");
+        told = true;
+        std::this_thread::sleep_for(std::chrono::milliseconds(500));
+    }
+}
+
+// What is to do about payments that hold up the others: nothing, while they are only many.
+std::string held_up_text(const workload::TrafficCounts& counts) {
+    return counts.held_up.empty() ? std::string() : "; " + counts.held_up + ". What keeps them, and what settles it: indoubtctl alerts";
+}
+
+void traffic(Context& context, workload::TrafficRun::Options options, double seconds) {
+    auto* client = context.client();
+    if (!client) return;
+    // Two that begin in the same second would pay under the same keys.
+    options.run = std::to_string(std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1));
+    const std::string run_reference = "MORNING-" + options.run;  // as each of its payments bears it
+    std::signal(SIGINT, [](int) { g_stopped = 1; });
+    std::signal(SIGTERM, [](int) { g_stopped = 1; });
+    workload::TrafficCounts counts;
+    {
+        workload::TrafficRun run(*client, options);
+        auto start = std::chrono::steady_clock::now();
+        auto shown = start;
+        constexpr auto answers_most = std::chrono::seconds(3);  // for those that are under way when the time is over
+        std::optional<std::chrono::steady_clock::time_point> ended;
+        for (;;) {
+            std::this_thread::sleep_for(std::chrono::milliseconds(100));
+            counts = run.counts();
+            const auto now = std::chrono::steady_clock::now();
+            if (counts.sent == 0) start = now;  // opening the accounts is no traffic
+            const bool over = seconds > 0 && now - start > std::chrono::duration<double>(seconds);
+            if (now - shown > std::chrono::seconds(2)) {
+                shown = now;
+                context.message(fmt::format("{} sent, {} committed, {} aborted, {} under way{}{}", counts.sent, counts.committed,
+                                            counts.aborted, counts.in_flight, counts.failed > 0 ? fmt::format(", {} without an answer", counts.failed) : "", counts.problem.empty() ? "" : "; " + counts.problem) + held_up_text(counts));
+            }
+            if (run.finished() || (ended && (g_stopped || now - *ended > answers_most))) break;
+            if (ended || (!over && !g_stopped)) continue;
+            ended = now;
+            g_stopped = 0;  // once more: do not wait for the answers
+            run.send_no_more();
+        }
+        counts = run.counts();
+    }
+    if (counts.sent == 0 && !counts.problem.empty()) return context.fail({base::ErrorCode::unavailable, counts.problem});
+    if (counts.failed > 0) context.fail_expectation();
+    const std::uint64_t unanswered = counts.failed + counts.in_flight;
+    g_stopped = 0;  // once more: do not wait for the indexes
+    const Became now = unanswered > 0 ? became_of(context, *client, run_reference) : Became{counts.committed, counts.aborted, 0};
+    if (context.json)
+        return context.print({{"sent", counts.sent},
+                              {"committed", counts.committed},
+                              {"aborted", counts.aborted},
+                              {"failed", counts.failed},
+                              {"in_flight", counts.in_flight},
+                              {"held_up", counts.held_up},
+                              {"now", {{"committed", now.committed}, {"aborted", now.aborted}, {"open", now.open}, {"complete", now.exact}}},
+                              {"reference", run_reference}});
+    say("{} sent: {} committed, {} aborted, {} without an answer{}\n", counted(counts.sent, "payment"), counts.committed, counts.aborted,
+               unanswered, (counts.problem.empty() ? "" : "; " + counts.problem) + held_up_text(counts));
+    if (unanswered == 0) return;
+    const char* rest = now.indexing ? "still being indexed" : now.exact ? "not known to the nodes that answer" : "not counted (these counts are lower bounds)";
+    say("What became of all of them by now: {} committed, {} aborted, {} open{}\n", now.committed, now.aborted, now.open,
+        now.all() < counts.sent ? fmt::format(", {} {}", counts.sent - now.all(), rest) : "");
+    say("They are listed by: indoubtctl tx list --filter 'ref:{}'\n", run_reference);
+}
+
+void add_traffic(CLI::App& app, Context& context) {
+    auto* command = app.add_subcommand("traffic", "a morning's payments between named parties, at a steady rate, until stopped");
+    auto options = std::make_shared<workload::TrafficRun::Options>();
+    auto seconds = std::make_shared<double>(0);
+    command->add_option("--rate", options->per_second, "payments per second")->capture_default_str()->check(CLI::Range(0.01, 100'000.0));
+    command->add_option("--seconds", *seconds, "stop after so long (default: Ctrl+C)");
+    command->add_option("--count", options->payments_max, "stop after so many payments");
+    command->add_option("--seed", options->seed, "the same seed gives the same payments")->capture_default_str();
+    command->callback([&context, options, seconds] { traffic(context, *options, *seconds); });
+}
+
+}  // namespace
+
+void add_payment_commands(CLI::App& app, Context& context) {
+    add_submit(app, context);
+    add_import(app, context);
+    add_traffic(app, context);
+}
+
+}  // namespace indoubt::cli

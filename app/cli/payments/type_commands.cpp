@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// type list|load: what kinds of payments there are, as lines of legs.
+#include "base/bounded_read.h"
+#include "cli/common/context.h"
+#include "client/api/type_calls.h"
+#include "payments/files/charset.h"
+#include "payments/types/file.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+void print_types(Context& context, const std::vector<client::PaymentType>& types) {
+    if (context.json) {
+        Json all = Json::array();
+        for (const auto& type : types)
+            all.push_back({{"name", type.name},
+                           {"line", type.line},
+                           {"after", type.after},
+                           {"asks_payer", type.asks_payer},
+                           {"asks_payee", type.asks_payee},
+                           {"asks_amount", type.asks_amount},
+                           {"loaded", type.loaded}});
+        return context.print({{"types", all}});
+    }
+    for (const auto& type : types) say("{}\n", type.line);  // as `type load` reads it
+}
+
+void list_types(Context& context, const std::string& filter) {
+    auto* client = context.client();
+    if (!client) return;
+    auto types = client->rules().types().fitting(filter);
+    if (context.take(types)) print_types(context, *types);
+}
+
+void load_types(Context& context, const std::string& path, const std::string& reason) {
+    const auto bytes = base::read_file(path, 2 * types::file_bytes_max);  // UTF-16 takes twice the space of the text that is loaded
+    if (!context.take(bytes)) return;
+    const auto text = workload::decode_guessed(*bytes);
+    if (!text) return context.fail(base::invalid_argument(path + ": " + text.error().message));
+    auto* client = context.client();
+    if (!client) return;
+    auto types = client->rules().types().load(text->utf8, {context.actor, reason, Context::new_key()});
+    if (!types) return context.fail({types.error().code, path + ": " + types.error().message});
+    print_types(context, *types);
+}
+
+}  // namespace
+
+void add_type_commands(CLI::App& app, Context& context) {
+    auto* type = app.add_subcommand("type", "kinds of payments, as lines of legs: list them, load your own");
+    type->require_subcommand(1);
+    auto* list = type->add_subcommand("list", "all of them, as a file has them");
+    auto filter = std::make_shared<std::string>();
+    list->add_option("--filter", *filter, "for example: type:card-*, follows:card-authorise, account:fees")->type_name("EXPR");
+    list->callback([&context, filter] { list_types(context, *filter); });
+    auto* load = type->add_subcommand("load", "types from a text file, beside those that there are; one with a known name takes its place");
+    auto path = std::make_shared<std::string>(), reason = std::make_shared<std::string>();
+    load->add_option("file", *path, "one type a line, as `type list` prints them; it replaces the file that was loaded before")
+        ->required()
+        ->type_name("FILE");
+    load->add_option("--reason", *reason, "why, for the audit")->required();
+    load->callback([&context, path, reason] { load_types(context, *path, *reason); });
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// `submit --type`: the service makes the legs. And what `tx show` says of payments that continue each other.
+#pragma once
+#include <optional>
+#include <string>
+
+#include "cli/common/context.h"
+#include "client/api/type_calls.h"
+
+namespace indoubt::cli {
+
+struct TypedOptions {
+    std::string of;                // names the payment that it continues, or the authorisation of that payment
+    std::string amount, currency;  // empty: not given
+};
+
+// `payment` has its type, and what else was given. Returns the payment that it continues, if any. A follow-up keeps an empty key if none
+// was given, and an empty amount for all that is left.
+base::Result<std::optional<client::ChainedPayment>> complete_typed(const Context& context, client::OperatorClient& client,
+                                                                   const TypedOptions& options, events::Payment& payment);
+
+// Submits a follow-up that has no key under the next numbered one. If another caller takes that number first, it takes the next.
+base::Result<client::SubmitReply> submit_numbered(client::OperatorClient& client, const client::ChainedPayment& before,
+                                                  events::Payment& payment, const std::optional<events::ProtocolChoice>& protocol,
+                                                  client::Wait wait);
+
+// "authorised 120.00 EUR, captured 80.00 EUR, refunded 30.00 EUR, net paid 50.00 EUR"; empty: it continues nothing, and nothing continues
+// it.
+std::string chain_text(client::OperatorClient& client, const base::Xid& xid);
+// Adds "continues", "continued_by", "left_minor", "next_key" and "next_types". An older service does not know.
+void add_chain(client::OperatorClient& client, const base::Xid& xid, Json& document);
+
+}  // namespace indoubt::cli

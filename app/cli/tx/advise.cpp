@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/tx/advise.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "view/advice/evidence.h"
+#include "view/advice/remedy.h"
+#include "view/advice/told.h"
+#include "cli/tx/advise_foreign.h"
+#include "cli/common/compensation.h"
+#include "client/batch/other_attempts.h"
+#include "client/batch/surroundings.h"
+#include "cli/common/find_payment.h"
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+#include "view/fold/damage.h"
+#include "view/fold/foreign.h"
+#include "view/fold/off_by.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+using commit::Ground;
+using commit::Verdict;
+
+std::string names(const std::vector<base::NodeId>& nodes, const std::string& between = " and ") {
+    std::vector<std::string> all;
+    for (const auto node : nodes) all.push_back(node.name());
+    return join(all, between);
+}
+
+// Where only a person can say how it is to end.
+std::string forced_next(const commit::Advice& advice, const view::Transaction& transaction) {
+    const std::string payment = transaction.xid.text();  // short ones may be alike
+    switch (advice.ground) {
+        case Ground::forced_for_good: return transaction.forced_open() ? "indoubtctl tx forget " + payment + " --branch NODE --reason TEXT; once for each branch" : "";
+        case Ground::forced_apart: return "indoubtctl tx resolve " + payment + " --commit --branch NODE --reason TEXT, or --rollback; once for each branch that did the other";
+        case Ground::records_lost: return "indoubtctl tx resolve " + payment + " --commit --branch NODE --reason TEXT, or --rollback; once for each branch, all alike";
+        default: return {};
+    }
+}
+
+// A branch that was forced against the decision: nobody waits for an answer, and money is wrong all the same.
+std::string damage_text(const advice::ForcedAgainst& against) {
+    return "Damage: the decision is " + std::string(events::word(against.proved)) + ", and " + names(against.branches) + " was forced the other way" + (against.stake.empty() ? "" : ": " + amounts(against.stake) + " wrong there");
+}
+
+void print_evidence(const std::vector<commit::Reading>& readings, const commit::Quorum& quorum) {
+    Table table({{"NODE"}, {"PART"}, {"SAYS"}, {"RECORD", Align::right}, {"READ"}});
+    const auto as_of = [](bool reached, std::int64_t when) { return reached ? std::string("now") : when > 0 ? "last seen " + local_time(when) : std::string("never"); };
+    for (const auto& reading : readings)
+        table.row({reading.node.name(), reading.coordinator ? "coordinator" : "branch", std::string(commit::word(reading)), reading.lsn > 0 ? std::to_string(reading.lsn) : "-", as_of(reading.reached, reading.as_of_ns)});
+    say("\n");
+    table.print();
+    if (quorum.size > 1) say("{} of {} decide it: {}\n", quorum.size, quorum.keepers.size(), [&] {
+        std::vector<std::string> all;
+        const auto heard = commit::together(quorum);
+        const auto cut_off = [&](base::NodeId node) { return std::find(heard.begin(), heard.end(), node) == heard.end(); };
+        for (const auto& keeper : quorum.keepers) all.push_back(keeper.node.name() + (!keeper.reached ? " (no answer)" : cut_off(keeper.node) ? " (cut off from the others)" : ""));
+        return join(all, ", ");
+    }());
+}
+
+// Whose account is wrong by how much, whichever way stands.
+void print_apart(const view::Transaction& tx) {
+    Table table({{"NODE"}, {"ACCOUNT"}, {"HAS BOOKED"}, {"IF COMMIT STANDS", Align::right}, {"IF ROLLBACK STANDS", Align::right}});
+    const auto wrong = [&](const events::Leg& owed) { return view::off_by(money(owed.amount.minor, owed.amount.currency), owed.signed_minor() < 0); };
+    for (const auto& leg : view::wrong_if(tx, events::Outcome::commit)) table.row({leg.node.name(), leg.name(), "nothing", wrong(leg), "right"});
+    for (const auto& leg : view::wrong_if(tx, events::Outcome::abort)) table.row({leg.node.name(), leg.name(), "its part", "right", wrong(leg)});
+    if (table.empty()) return;
+    say("\n");
+    table.print();
+}
+
+struct Known {
+    view::View view;
+    view::TransactionPtr payment;
+    client::Coverages coverage;
+    advice::OtherAttempts attempts;
+};
+
+// Nothing: it was said why.
+std::optional<Known> ask(Context& context, const base::Xid& xid) {
+    auto* client = context.client();
+    if (!client) return std::nullopt;
+    Known known;
+    auto events = client->timeline(xid, &known.coverage);
+    if (!context.take(events)) return std::nullopt;
+    auto info = client->info();
+    if (!context.take(info)) return std::nullopt;
+    known.attempts = batch::add_other_attempts(*client, *events);
+    known.view = batch::known_of(*client, std::move(*events), *info);
+    known.payment = known.view.find(xid);
+    if (known.payment) return known;
+    context.fail(base::failed_precondition("nothing is known of this payment any more: no node in reach has a record of it"));
+    return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<std::string> told_reason(Context& context, const std::string& reference, const std::string& words, const std::string& key) {
+    if (!words.empty()) return advice::told_note({words});
+    auto* client = context.client();
+    if (!client) return std::nullopt;
+    auto xid = find_payment(context, *client, reference, For::annotating, key);
+    if (!context.take(xid)) return std::nullopt;
+    const auto asked = ask(context, *xid);
+    if (!asked) return std::nullopt;
+    return advice::told_note(advice::customer_words(asked->view, *asked->payment, asked->attempts));
+}
+
+void advise(Context& context, const base::Xid& xid) {
+    const auto asked = ask(context, xid);
+    if (!asked) return;
+    const auto& [known, payment, coverage, attempts] = *asked;
+    const bool foreign = view::is_other_program(known, payment->xid.coordinator);
+    const std::string customer = foreign ? std::string() : join(advice::customer_words(known, *payment, attempts), " ");
+    const auto readings = advice::readings_of(known, *payment);
+    const auto quorum = advice::quorum_of(known, *payment);
+    const auto advice = commit::advise(readings, quorum);
+    const auto against = payment->damage && !payment->damage_open() ? advice::ForcedAgainst{} : advice::forced_against(known, *payment);
+    const ForeignWords there = foreign ? foreign_words(known, *payment, advice) : ForeignWords{};
+    const std::string safe = foreign ? there.next : advice::next_command(known, *payment, advice), next = safe.empty() && !foreign ? forced_next(advice, *payment) : safe;
+    if (context.json) {
+        Json evidence = Json::array();
+        for (const auto& one : readings)
+            evidence.push_back({{"node", one.node.name()}, {"coordinator", one.coordinator}, {"reached", one.reached}, {"says", commit::word(one)}, {"record", nullable(static_cast<std::int64_t>(one.lsn))}, {"as_of_ns", nullable(one.as_of_ns)}});
+        return context.print(with_coverage({{"xid", xid.text()}, {"verdict", commit::word(advice.verdict)}, {"reason", foreign ? there.reason : advice::reason_of(advice)}, {"what_to_do", foreign ? Json(there.title) : Json()}, {"next", next.empty() ? Json() : Json(next)},
+                                            {"to_tell", names_of(advice.to_tell)}, {"would_settle", names_of(advice.would_settle)}, {"rests_on", names_of(advice.rests_on)}, {"forced_against_it", names_of(against.branches)}, {"tell_customer", customer}, {"evidence", evidence}}, coverage));
+    }
+    if (foreign) {
+        say_foreign(there);
+        auto asked_here = readings;  // its manager is no node of this cluster
+        std::erase_if(asked_here, [&](const commit::Reading& one) { return one.node == payment->xid.coordinator; });
+        print_evidence(asked_here, quorum);
+        return context.message(missing_coverage(coverage));
+    }
+    std::string verdict = advice::verdict_text(advice, against);
+    verdict.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(verdict.front())));
+    if (!against.branches.empty()) say("{}.\n", damage_text(against));
+    if (against.branches.empty() || advice.verdict != Verdict::settled) say("{}: {}.\n", verdict, advice::reason_of(advice));
+    if (const auto stake = advice::at_stake(*payment, advice); !stake.empty()) say("{} at stake: no step is safe that can end the payment the other way.\n", amounts(stake));
+    if (std::string settled = advice::settled_by(advice); !settled.empty()) {
+        settled.front() = 'A';  // "An answer from T"
+        say("{} would settle it. How long it has waited is no evidence.\n", settled);
+    }
+    if (payment->damage_open()) say("To make it good, by booking there what was decided: {}\n{}\n", next, overdraft_hint);
+    else if (!safe.empty()) say("Next, and nothing is forced by it: {}\n", safe);
+    else if (advice.ground == Ground::records_lost) say("To force it: {}\n", next);
+    else if (advice.ground == Ground::ended_apart) print_apart(*payment);
+    else if (advice.ground == Ground::forced_apart) {
+        print_apart(*payment);
+        say("Choose what stands, as the customers were told: {}\nWhat those branches did is damage then, and can be made good: indoubtctl tx compensate {} --reason TEXT\n", next, xid.text());
+    }
+    else if (advice.ground == Ground::forced_for_good && !next.empty()) say("To take it off the lists; the log keeps it: {}\n", next);
+    say("Tell the customer: {}\n", customer);
+    print_evidence(readings, quorum);
+    context.message(missing_coverage(coverage));
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/tx/advise_foreign.h"
+
+#include <cctype>
+
+#include "cli/common/say.h"
+#include "view/advice/foreign.h"
+#include "view/fold/damage.h"
+#include "view/fold/other_program.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+using Ending = advice::ForeignAdvice::Ending;
+
+std::string together(const std::vector<std::string>& sentences) {
+    std::string all;
+    for (std::string one : sentences) {
+        if (one.empty()) continue;
+        one.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(one.front())));
+        all += (all.empty() ? "" : " ") + one + (one.back() == '.' ? "" : ".");
+    }
+    return all;
+}
+
+std::string next(Ending ending, const view::Transaction& t, const commit::Advice& advice) {
+    const std::string xid = t.xid.text(), resolve = "indoubtctl branches resolve " + xid;
+    switch (ending) {
+        case Ending::not_known:
+            return resolve + " --commit --reason TEXT, or --rollback";
+        case Ending::likely_roll_back:
+            return resolve + " --rollback --reason TEXT";
+        case Ending::commit:
+        case Ending::roll_back:
+            return "indoubtctl tx deliver " + xid;
+        case Ending::apart:
+            if (!advice.to_tell.empty()) return "indoubtctl tx deliver " + xid;
+            for (const auto& branch : t.branches)
+                if (view::damage_open(t, branch))
+                    return "indoubtctl tx forget " + xid + " --branch " + branch.node.name() + " --reason TEXT, once its data is right";
+            return {};
+        case Ending::leave_alone:
+        case Ending::over:
+            break;
+    }
+    return {};
+}
+
+}  // namespace
+
+ForeignWords foreign_words(const view::View& view, const view::Transaction& t, const commit::Advice& advice) {
+    if (view::put_right(t)) return {"Ended both ways, and put right", "Somebody has said that its data is right again.", {}, {}};
+    const auto known = advice::foreign_advice(view, t);
+    return {known.title, together(known.reason), together(known.settles), next(known.ending, t, advice)};
+}
+
+void say_foreign(const ForeignWords& words) {
+    say("{}{}\n{}\n", words.title, words.title.ends_with('?') ? "" : ".", words.reason);
+    if (!words.settles.empty()) say("{}\n", words.settles);
+    if (!words.next.empty()) say("Next: {}\n", words.next);
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/tx/force_request.h"
+
+#include "cli/common/render.h"
+#include "view/audit/past_requests.h"
+
+namespace indoubt::cli {
+
+void print_request(const view::ForceRequest& request) {
+    using End = view::ForceRequest::End;
+    say("\n{} asks to {}{}, at {}: {}\n", request.asked_by, events::word(request.kind()),
+        request.branch.empty() ? "" : " at " + request.branch.name(), local_time(request.asked_hlc), request.reason);
+    say("  on this evidence: {}\n", request.evidence);
+    if (request.end == End::approved)
+        say("  approved by {}\n", request.ended_by);
+    else if (view::is_withdrawn(request))
+        say("  withdrawn by {}{}\n", request.ended_by, request.ended_reason.empty() ? "" : ": " + request.ended_reason);
+    else if (request.end == End::declined)
+        say("  declined by {}: {}\n", request.ended_by, request.ended_reason);
+    else if (!request.changed.empty())
+        say("  lapsed at {}, for since then: {}\n", local_time(request.changed_hlc), request.changed);
+    else
+        say("  it waits for a second person: indoubtctl tx approve, or tx decline\n");
+}
+
+bool tell_asked(Context& context, const base::Xid& xid, const base::Error& error) {
+    if (context.json || !events::tells_of_request(error.message)) return false;
+    context.fail_expectation();
+    say("{}  {}\n", xid.short_text(), error.message);
+    say("{}\n", how_to_approve(xid));
+    return true;
+}
+
+std::string how_to_approve(const base::Xid& xid) {
+    return "To approve it: indoubtctl tx approve " + xid.short_text() +
+           ". `indoubtctl user add NAME --permissions approve` gives somebody the right.";
+}
+
+std::int64_t asked_at(client::OperatorClient& client, const base::Xid& xid) {
+    const auto payment = client.show(xid);
+    return payment && (*payment)->request ? (*payment)->request->asked_hlc : 0;
+}
+
+}  // namespace indoubt::cli

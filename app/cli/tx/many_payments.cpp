@@ -1,0 +1,294 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/tx/many_payments.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <csignal>
+
+#include "base/bounded_read.h"
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+#include "cli/common/sum_json.h"
+#include "cli/payments/import_progress.h"
+#include "client/batch/run.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+using batch::End;
+using client::Action;
+using commit::Verdict;
+
+constexpr std::size_t results_most = 100;  // on a terminal; of more payments only those are listed that need a look
+
+volatile std::sig_atomic_t g_many_ended_by = 0;
+
+void end_many(int signal) {
+    std::signal(signal, SIG_DFL);
+    g_many_ended_by = signal;
+    constexpr std::string_view text = "\nStopping: orders under way are waited for, no other begins. Once more ends at once.\n";
+    (void)!::write(STDERR_FILENO, text.data(), text.size());
+}
+
+std::string payments_text(std::size_t count) { return count == 1 ? "1 payment" : count_text(count) + " payments"; }
+
+std::string with_money(std::size_t count, const events::Sums& money) {
+    return payments_text(count) + (money.empty() ? "" : ", " + amounts(money));
+}
+
+// "Commit 20 payments, 41,200.00 EUR, and roll back 4 payments, 310.00 EUR"
+std::string intention(Action action, const batch::Summary& summary) {
+    struct Part {
+        std::string_view does;
+        std::size_t count = 0;
+        events::Sums money = {};
+    };
+    std::array<Part, 7> parts{
+        {{"commit"}, {"roll back"}, {"ask again for"}, {"claim"}, {"write this on"}, {"release"}, {"have a branch refuse"}}};
+    for (const batch::Group& group : summary.groups()) {
+        if (!group.order) continue;
+        std::size_t place = group.verdict == Verdict::safe_to_commit ? 0 : 1;
+        if (action == Action::retry) place = 2;
+        if (action == Action::claim) place = 3;
+        if (action == Action::note) place = 4;
+        if (action == events::OrderKind::release_claim) place = 5;
+        if (action == Action::refuse) place = 6;
+        parts[place].count += group.payments.size();
+        for (const auto& [currency, minor] : group.money) events::add(parts[place].money, currency, minor);
+    }
+    std::string text;
+    for (const Part& part : parts)
+        if (part.count > 0) text += fmt::format("{}{} {}", text.empty() ? "" : ", and ", part.does, with_money(part.count, part.money));
+    if (!text.empty()) text.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
+    return text;
+}
+
+std::string reasons_text(const batch::Group& group) {
+    std::string text;
+    for (const auto& [reason, count] : group.reasons) {
+        if (reason.empty()) continue;
+        text += (text.empty() ? "" : "; ") + reason + (group.reasons.size() > 1 ? " (" + count_text(count) + ")" : "");
+    }
+    return text;
+}
+
+std::string what_becomes(const batch::Group& group) {
+    if (!group.order) return "left out";
+    return group.verdict == Verdict::safe_to_commit || group.verdict == Verdict::safe_to_roll_back
+               ? std::string(commit::word(group.verdict))
+               : std::string(events::word(group.order->order));
+}
+
+// What to type next about those that this order leaves out; empty: nothing is left to do.
+std::string next_command(const batch::Group& group, const std::string& filter) {
+    if (group.order || group.left == batch::Left::over) return {};
+    if (group.instead) {
+        std::string quoted;
+        for (const char c : filter) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
+        return fmt::format("indoubtctl tx {} --filter '{}'", events::word(group.instead->order), quoted);
+    }
+    const std::string_view command = group.left == batch::Left::claimed ? "claim" : "advise";
+    return fmt::format("indoubtctl tx {} {}", command, group.payments.front().xid.short_text());
+}
+
+bool is_complete(const batch::Summary& summary) { return summary.over_before_exact && summary.missing.empty(); }
+
+void print(const batch::Summary& summary, const std::string& filter) {
+    if (summary.payments() + summary.over_before == 0)
+        return say("{}\n", is_complete(summary) ? "No payment matches." : "No payment was found, but the search is incomplete.");
+    Table table({{"PAYMENTS", Align::right}, {"AMOUNT", Align::right}, {"WHAT"}, {"WHY", Align::left, 0}});
+    for (const bool ordered : {true, false})
+        for (const batch::Group& group : summary.groups())
+            if (group.order.has_value() == ordered)
+                table.row({count_text(group.payments.size()), group.money.empty() ? "-" : amounts(group.money), what_becomes(group),
+                           reasons_text(group)});
+    if (summary.over_before > 0)
+        table.row({(summary.over_before_exact ? "" : "at least ") + count_text(summary.over_before), "-", "left out",
+                   "over before, nothing is left to do"});
+    table.print();
+    for (const batch::Group& group : summary.groups())
+        if (const std::string next = next_command(group, filter); !next.empty())
+            say("Next for {} left out, {}: {}\n", payments_text(group.payments.size()), reasons_text(group), next);
+}
+
+Json money_json(const events::Sums& money) {
+    Json all = Json::array();
+    for (const auto& [currency, minor] : money) all.push_back({{"currency", currency.code()}, {"amount_minor", total_json(minor)}});
+    return all;
+}
+
+Json summary_json(const batch::Summary& summary, const std::string& filter) {
+    Json groups = Json::array();
+    for (const batch::Group& group : summary.groups()) {
+        Json reasons = Json::array();
+        for (const auto& [reason, count] : group.reasons) reasons.push_back({{"reason", reason}, {"payments", count}});
+        const std::string next = next_command(group, filter);
+        groups.push_back({{"order", group.order ? Json(events::word(group.order->order)) : Json()},
+                          {"verdict", commit::word(group.verdict)},
+                          {"reasons", reasons},
+                          {"next", next.empty() ? Json() : Json(next)},
+                          {"payments", group.payments.size()},
+                          {"amounts", money_json(group.money)},
+                          {"xids", list_of(group.payments, [](const batch::Member& one) { return one.xid.text(); })}});
+    }
+    return {{"payments", summary.payments()}, {"over_before", summary.over_before},     {"complete", is_complete(summary)},
+            {"missing", summary.missing},     {"amounts", money_json(summary.money())}, {"groups", groups}};
+}
+
+// A person says yes, once. Nobody is asked who cannot answer.
+bool agreed(const std::string& question) {
+    tell("{}? y/N ", question);
+    constexpr std::size_t answer_bytes_max = 4096;
+    const auto answer = base::read_line(STDIN_FILENO, "standard input", answer_bytes_max);
+    return answer && (*answer == "y" || *answer == "Y" || *answer == "yes");
+}
+
+struct Results {
+    std::array<std::size_t, 6> count{};
+    std::size_t aborted_by_then = 0, committed_by_then = 0, settled = 0;  // the first two: by nobody's order
+    Json json = Json::array();
+    std::size_t of(End end) const { return count[static_cast<std::size_t>(end)]; }
+};
+
+// The service says "done: delivered to B" itself.
+std::string outcome_text(const batch::Outcome& outcome) {
+    if (outcome.by_itself != events::Outcome::none) return outcome.text;
+    const std::string end(batch::word(outcome.end));
+    if (outcome.text.empty() || outcome.text.starts_with(end)) return outcome.text.empty() ? end : outcome.text;
+    return end + ": " + outcome.text;
+}
+
+void add(Results& results, const Context& context, const batch::Group& group, std::size_t index, const batch::Outcome& outcome,
+         bool shown) {
+    const batch::Member& member = group.payments[index];
+    results.settled += batch::is_settled(outcome, group.order->order);
+    if (outcome.by_itself == events::Outcome::none)
+        ++results.count[static_cast<std::size_t>(outcome.end)];
+    else
+        ++(outcome.by_itself == events::Outcome::commit ? results.committed_by_then : results.aborted_by_then);
+    if (context.json)
+        results.json.push_back(
+            {{"xid", member.xid.text()},
+             {"reference", member.reference},
+             {"result", batch::word(outcome.end)},
+             {"text", outcome.text},
+             {"ended_by_itself", outcome.by_itself == events::Outcome::none ? Json() : Json(events::word(outcome.by_itself))}});
+    else if (shown)
+        say("{}  {}  {}\n", member.xid.short_text(), member.reference, outcome_text(outcome));
+}
+
+Results carry_out(Context& context, client::OperatorClient& client, view::View nodes, const batch::Summary& summary,
+                  const batch::Intent& intent) {
+    Results results;
+    ProgressLine line;
+    batch::Surroundings surroundings(std::move(nodes));
+    const std::size_t all = summary.ordered();
+    const bool all_lines = ::isatty(STDOUT_FILENO) != 1 || all <= results_most;
+    const auto began = ProgressLine::Clock::now();
+    std::size_t over = 0;
+    for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, end_many);
+    for (const batch::Group& group : summary.groups()) {
+        if (!group.order) continue;
+        std::vector<bool> heard(group.payments.size());
+        const auto told = [&](std::size_t index, const batch::Outcome& outcome) {
+            heard[index] = true;
+            ++over;
+            const bool shown = all_lines || !batch::is_settled(outcome, group.order->order);
+            if (shown && !context.json) line.clear();
+            add(results, context, group, index, outcome, shown);
+            const auto since = ProgressLine::Clock::now() - began;
+            if (line.is_old()) line.show(progress_text(over, all, std::chrono::duration_cast<std::chrono::milliseconds>(since)));
+        };
+        const auto outcomes = batch::run(client, surroundings, summary.wanted(), group, intent, told, [] { return g_many_ended_by == 0; });
+        line.clear();
+        for (std::size_t i = 0; i < outcomes.size(); ++i)  // those that nobody came to
+            if (!heard[i]) add(results, context, group, i, outcomes[i], all_lines);
+    }
+    context.ended_by = g_many_ended_by;
+    return results;
+}
+
+void print(const Results& results, std::size_t all) {
+    std::string text = fmt::format("{} of {} done", count_text(results.of(End::done)), payments_text(all));
+    const auto by_themselves = [&text](std::size_t count, std::string_view how) {
+        if (count > 0) text += fmt::format(", {} had ended by {} ({})", count_text(count), count == 1 ? "itself" : "themselves", how);
+    };
+    by_themselves(results.aborted_by_then, "aborted");
+    by_themselves(results.committed_by_then, "committed");
+    for (const End end : {End::in_part, End::refused, End::changed, End::not_known, End::not_tried})
+        if (results.of(end) > 0) text += fmt::format(", {} {}", count_text(results.of(end)), batch::word(end));
+    say("{}\n", text);
+}
+
+// The summary may have gone from the screen by now, and "47 of 47 done" alone sounds like all of them.
+void print_left_out(const batch::Summary& summary) {
+    std::size_t left = 0;
+    std::vector<std::string> reasons;
+    for (const batch::Group& group : summary.groups()) {
+        if (group.order || group.left == batch::Left::over) continue;
+        left += group.payments.size();
+        for (const auto& [reason, count] : group.reasons) reasons.push_back(reason + " (" + count_text(count) + ")");
+    }
+    if (left > 0) say("{} left out: {}\n", payments_text(left), fmt::format("{}", fmt::join(reasons, "; ")));
+}
+
+}  // namespace
+
+void order_many(Context& context, Action action, const ForMany& options) {
+    auto* client = context.client();
+    if (!client) return;
+    auto nodes = batch::Surroundings::read(*client);
+    if (!context.take(nodes)) return;
+    ProgressLine line;
+    const auto summary = batch::summarize(*client, *nodes, options.filter, {action, context.actor}, [&](std::size_t found) {
+        if (line.is_old()) line.show("looking for payments: " + count_text(found));
+        return true;
+    });
+    line.clear();
+    if (!summary) return context.fail(summary.error());
+    if (!context.json) print(*summary, options.filter);
+    context.message(summary->missing);
+    const std::size_t all = summary->ordered();
+    const batch::Intent intent{context.actor, options.reason, options.ticket, options.key.empty() ? Context::new_key() : options.key,
+                               options.look_again_ns};
+    Json document{{"filter", options.filter},
+                  {"order", events::word(action)},
+                  {"summary", summary_json(*summary, options.filter)},
+                  {"ordered", false}};
+    if (!summary->rest_is_over()) context.fail_expectation();  // something is left that this does not settle
+    if (all == 0) {
+        if (context.json) context.print(document);
+        return;
+    }
+    const bool can_answer = !context.json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1;
+    if (!options.yes && !can_answer) {
+        if (context.json) context.print(document);
+        context.message(intention(action, *summary) + ": nothing is ordered yet. With --yes it is.");
+        context.exit_code = exit_bad_input;
+        return;
+    }
+    if (!options.yes && !agreed(intention(action, *summary))) {
+        context.message("Nothing was ordered.");
+        return context.fail_expectation();
+    }
+    Results results = carry_out(context, *client, std::move(*nodes), *summary, intent);
+    if (results.settled != all) context.fail_expectation();
+    if (context.json) {
+        document["ordered"] = true;
+        document["idempotency_key"] = intent.key;
+        document["results"] = std::move(results.json);
+        return context.print(document);
+    }
+    print(results, all);
+    print_left_out(*summary);
+    if (results.of(End::not_tried) + results.of(End::not_known) > 0)
+        context.message("The same command with --key " + intent.key + " goes on, and orders nothing twice.");
+}
+
+}  // namespace indoubt::cli

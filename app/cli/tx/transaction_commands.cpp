@@ -1,0 +1,448 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// tx list|show|timeline|advise|abort|resolve|forget|retry|refuse|deliver|note|claim.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+
+#include "view/advice/if_forced.h"
+#include "cli/tx/advise.h"
+#include "client/batch/surroundings.h"
+#include "verify/checks/summary.h"
+#include "engine/commit/cost.h"
+#include "cli/tx/compensate_command.h"
+#include "cli/common/compensation.h"
+#include "cli/common/consequence.h"
+#include "cli/common/csv_lists.h"
+#include "cli/common/event_queue.h"
+#include "events/hand_over.h"
+#include "events/references.h"
+#include "events/replication.h"
+#include "cli/common/find_payment.h"
+#include "cli/tx/force_request.h"
+#include "cli/common/json.h"
+#include "cli/tx/many_payments.h"
+#include "cli/common/payments_at.h"
+#include "cli/common/render.h"
+#include "cli/common/time_given.h"
+#include "cli/payments/typed_payment.h"
+#include "view/fold/damage.h"
+#include "view/fold/forced_ways.h"
+#include "view/filter/filter.h"
+#include "view/queries/iso_status.h"
+#include "view/timeline/timeline_model.h"
+#include "view/filter/written_due.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+struct PaymentOptions {
+    std::string filter, reference, branch, reason, ticket, key, at, due;
+    bool commit = false, rollback = false, yes = false, csv = false, told = false;
+    std::size_t limit = 100;
+    std::int64_t asked_at = 0;
+};
+
+std::string parties(const events::Payment& payment) {
+    const auto name = [](const events::Party& party) { return party.name.empty() ? events::mask_account(party.account) : party.name; };
+    return name(payment.debtor) + " -> " + name(payment.creditor);
+}
+
+void list(Context& context, const PaymentOptions& options) {
+    auto at = time_given("--at", options.at);
+    if (!context.take(at)) return;
+    auto* client = context.client();
+    if (!client) return;
+    view::Broken broken;
+    const std::string filter = view::filter_naming(options.filter, context.actor);
+    if (options.csv) return print_payments_csv(context, *client, filter, options.limit);
+    auto found = *at == 0 ? client->list(filter, options.limit) : payments_at(*client, filter, options.limit, *at, broken);
+    if (!context.take(found)) return;
+    if (*at != 0) context.message(found->missing);
+    const std::string unindexed = still_indexed(found->indexed_hlc, found->now_hlc);
+    context.message(unindexed);
+    if (*at == 0) broken = batch::broken_around(*client, found->coverage, found->transactions);
+    if (context.json) {
+        const Json rows = list_of(found->transactions, [&](const auto& tx) { return to_json(*tx, found->now_hlc, broken); });
+        return context.print({{"transactions", rows}, {"matched", found->matched}, {"complete", found->complete}, {"coverage", to_json(found->coverage)}});
+    }
+    Table table({{"PAYMENT"},
+                 {"REFERENCE", Align::left, 24},
+                 {"PARTIES", Align::left, 44},
+                 {"AMOUNT", Align::right},
+                 {"STATE"},
+                 {"AGE", Align::right},
+                 {"ON HOLD", Align::right},
+                 {"CAUSE", Align::left, 70}});
+    for (const auto& tx : found->transactions) {
+        static const events::Payment none;
+        const auto& payment = tx->payment ? *tx->payment : none;
+        std::string forced;  // not the sum of what all branches did: nobody can force "mixed"
+        for (const auto& way : view::forced_ways(*tx)) forced += way.outcome == events::Outcome::commit ? " H:commit" : " H:rollback";
+        table.row({tx->xid.short_text(), events::best_reference(payment), parties(payment),
+                   money(payment.amount.minor, payment.amount.currency),
+                   state_colour(std::string(view::word(tx->state))) + forced + damage_word(*tx),
+                   age(tx->age_ns(found->now_hlc)), tx->held_minor() ? money(tx->held_minor(), payment.amount.currency) : "-",
+                   tx->open() || tx->reason.empty() ? view::why(*tx, broken) : view::why_aborted(*tx)});
+    }
+    const std::size_t rows = found->transactions.size();
+    const bool gaps = !found->missing.empty() || !unindexed.empty();
+    if (table.empty() && gaps)
+        say("No payment was found, but the search is incomplete.\n");
+    else if (table.empty())
+        say("{}\n", options.filter.empty() ? "No payments yet. Make one: indoubtctl submit --demo" : "No payment matches.");
+    else
+        table.print();
+    if (found->matched > rows)
+        say("{} of {}{}; --limit shows more\n", count_text(rows), found->complete ? "" : "at least ", count_text(found->matched));
+    else if (!found->complete && rows == options.limit)
+        say("{0} of at least {0}; --limit may show more\n", count_text(rows));
+    const bool all_reached = std::all_of(found->coverage.begin(), found->coverage.end(), [](const auto& one) { return one.reached; });
+    if (!found->complete && all_reached && *at != 0 && found->missing.empty())
+        context.message("Payments that were over long before then are not among them.");
+    else if (!found->complete && all_reached && *at == 0 && !found->missing.empty())
+        context.message(found->missing);
+    else if (!found->complete && all_reached && *at == 0 && found->indexed_hlc == 0 && rows < options.limit)
+        context.message("The logs could not be searched to their end, so older payments may be missing.");
+    context.message(missing_coverage(found->coverage));
+}
+
+void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::Broken& broken) {
+    static const events::Payment none;
+    const auto& payment = tx.payment ? *tx.payment : none;
+    say("{}  {}  {}  {}\n", events::best_reference(payment), money(payment.amount.minor, payment.amount.currency), parties(payment),
+               state_colour(std::string(view::word(tx.state))) + damage_word(tx));
+    say("{}  {}{}  begun {}{}\n", tx.xid.text(), tx.protocol.name, tx.protocol.cooperative ? " (cooperative)" : "",
+               local_time(tx.begun_hlc), (tx.open() ? ", " : ", took ") + age(tx.age_ns(now_hlc)) + (tx.open() ? " ago" : ""));
+    if (!tx.reason.empty()) say("aborted because: {}  (pain.002: {})\n", view::why_aborted(tx), view::iso_text(tx));
+    if (const std::string cause = view::why(tx, broken); !cause.empty()) say("{}\n", cause);
+    const bool waits = std::any_of(tx.branches.begin(), tx.branches.end(), [](const auto& branch) { return branch.phase == view::BranchPhase::prepared; });
+    if (const Proof proof = proof_of(tx); waits && proof.outcome != events::Outcome::none)
+        say("{}: what is still in doubt can be told so, which forces nothing: indoubtctl tx deliver {}\n", proof.text, tx.xid.text());
+    if (!payment.remark.empty()) say("{}\n", payment.remark);
+    if (tx.look_again_ns != 0) say("look at it again: {}\n", local_time(tx.look_again_ns));
+    if (tx.to_tell()) say("ended: tell the customer; then indoubtctl tx note {} --customer-informed{}\n", tx.xid.short_text(), tx.told_hlc == 0 ? ", or tx release" : "");
+    const auto line = [](std::string_view name, const std::string& value) {
+        if (!value.empty()) say("  {:<22} {}\n", name, value);
+    };
+    for (const events::ReferenceKind& kind : events::reference_kinds) line(kind.title, payment.refs.*kind.text);
+    line("key", payment.idempotency_key);
+    line("made by", payment.by);
+    if (payment.expires_at_ns != 0) line("expires", local_time(payment.expires_at_ns));
+}
+
+// Who has done what about it, and why: orders, notes, claims.
+void print_orders(client::OperatorClient& client, const base::Xid& xid) {
+    Table table({{"WHEN"}, {"WHO"}, {"DID"}, {"AT"}, {"WHY", Align::left, 90}, {"CASE"}});
+    const auto events = client.timeline(xid);
+    if (!events) return;
+    for (const auto& event : *events)
+        if (const auto* record = event.record(); event.kind == events::EventKind::append && record && record->kind == events::RecordKind::order && record->order) {
+            const events::OperatorNote order = events::as_given(*record->order);
+            table.row({local_time(event.at_ns), order.actor, order.action, event.node.name(), order.reason, order.ticket});
+        }
+    if (table.empty()) return;
+    say("\n");
+    table.print();
+}
+
+struct Shown {
+    client::OperatorClient* client;
+    view::TransactionPtr transaction;
+    client::Coverages coverage;
+};
+
+// The payment that is meant; nothing: it was said why.
+std::optional<Shown> look_up(Context& context, const PaymentOptions& options, For purpose) {
+    auto* client = context.client();
+    if (!client) return std::nullopt;
+    auto xid = find_payment(context, *client, options.reference, purpose);
+    if (!context.take(xid)) return std::nullopt;
+    Shown shown{client, {}, {}};
+    auto found = client->show(*xid, &shown.coverage);
+    if (!context.take(found)) return std::nullopt;
+    shown.transaction = std::move(*found);
+    return shown;
+}
+
+void show(Context& context, const PaymentOptions& options) {
+    const auto shown = look_up(context, options, For::looking);
+    if (!shown) return;
+    const auto& [client, found, coverage] = *shown;
+    const view::Transaction& tx = *found;
+    const auto broken = batch::broken_around(*client, coverage, {found});
+    const std::int64_t now = now_ns_of(*client);
+    if (context.json) {
+        Json document = detail_json(tx, now, broken);
+        add_chain(*client, tx.xid, document);
+        return context.print(with_coverage(std::move(document), coverage));
+    }
+    print_head(tx, now, broken);
+    if (const std::string chain = chain_text(*client, tx.xid); !chain.empty()) say("{}\n", chain);
+    if (tx.payment) {
+        Table legs({{"LEG"}, {"NODE"}, {"ACCOUNT"}, {"AMOUNT", Align::right}});
+        for (const auto& leg : tx.payment->legs)
+            legs.row({std::string(events::word(leg.kind)), leg.node.name(), leg.name(),
+                      money(leg.kind == events::LegKind::check ? leg.amount.minor : leg.signed_minor(), leg.amount.currency)});
+        say("\n");
+        legs.print();
+    }
+    Table branches({{"BRANCH"}, {"STATE"}, {"VOTE"}, {"ON HOLD", Align::right}, {"FORCED"}, {"ACK"}, {"WHY", Align::left, 90}});
+    for (const auto& branch : tx.branches) {
+        branches.row({branch.node.name(), view::blocked(tx, branch) ? state_colour("blocked") : std::string(branch.state()),
+                      std::string(events::word(branch.vote)),
+                      branch.held_minor && tx.payment ? money(branch.held_minor, tx.payment->amount.currency) : "-",
+                      branch.heuristic == events::Heuristic::none ? "-" : std::string(events::word(branch.heuristic)),
+                      acknowledged(tx, branch) ? "yes" : "-", view::why(tx, branch, broken)});
+    }
+    say("\n");
+    branches.print();
+    print_owed(*client, tx);
+    if (tx.request) print_request(*tx.request);
+    if (tx.order) print_orders(*client, tx.xid);
+    context.message(missing_coverage(coverage));
+}
+
+// What happened to whole nodes while a payment ran: who was down, suspended or cut off.
+void add_nodes(client::OperatorClient& client, std::vector<events::Event>& events) {
+    if (events.empty()) return;
+    const std::int64_t begin = events.front().hlc, end = events.back().hlc;
+    auto beside = recent_events(client, batch::beside_most, [&](const events::Event& event) {
+        const bool meanwhile = event.hlc <= end || events::of_group(event);  // a slow replica answers when all is over
+        return event.xid.empty() && event.hlc >= begin && meanwhile && event.kind != events::EventKind::balance;
+    });
+    std::move(beside.begin(), beside.end(), std::back_inserter(events));
+}
+
+// As the console judges it, by what the cluster still knows of it.
+std::vector<checks::CheckResult> judge(const std::vector<events::Event>& events, const std::vector<base::NodeId>& managers) {
+    checks::CheckContext how;
+    how.parts = true;
+    how.managers = managers;
+    return checks::check_all(events, how);
+}
+
+void timeline(Context& context, const PaymentOptions& options) {
+    auto* client = context.client();
+    if (!client) return;
+    auto xid = find_payment(context, *client, options.reference, For::looking);
+    if (!context.take(xid)) return;
+    client::Coverages coverage;
+    auto events = client->timeline(*xid, &coverage);
+    if (!context.take(events)) return;
+    tell_unreadable(context, *events);
+    view::TimelineOptions how;
+    events::ClusterShape shape;
+    if (auto info = client->info()) {
+        for (const auto& member : info->shape.members) how.titles.emplace_back(member.node, member.title);
+        shape = info->shape;
+    }
+    const auto own = static_cast<std::ptrdiff_t>(events->size());
+    add_nodes(*client, *events);
+    const auto invariants = judge(*events, shape.managers());
+    const auto summary = checks::summarize(invariants);
+    if (summary.broken > 0) context.fail_expectation();
+    if (context.json) {
+        Json list = Json::array();
+        std::for_each(events->begin(), events->begin() + own, [&](const auto& event) { list.push_back(to_json(event)); });
+        return context.print(with_coverage({{"xid", xid->text()}, {"events", list}, {"invariants", to_json(invariants)}}, coverage));
+    }
+    how.bill = [&shape](const std::string& protocol, std::uint32_t n, std::uint32_t noes, std::uint32_t readers) {
+        const auto due = commit::cost_in(shape, protocol, n, noes, readers);
+        return due ? view::TimelineBill{due->messages, due->forced_writes, due->delays.value_or(0)} : view::TimelineBill{};
+    };
+    say("{}\n", Lines{view::render_text(view::make_timeline(*xid, std::move(*events), how), terminal_width())});
+    say("{}\n", Lines{checks::text(summary)});
+    context.message(missing_coverage(coverage));
+}
+
+void order(Context& context, const PaymentOptions& options, client::Action action) {
+    if (!options.filter.empty() && !options.reference.empty()) return context.fail(base::invalid_argument("name one payment, or with --filter many; not both"));
+    const auto look_again = options.due.empty() ? base::Result<std::int64_t>(std::int64_t{0}) : view::read_due(options.due, now_ns(), view::local_zone);
+    if (!look_again) return context.fail(base::invalid_argument("--due: " + look_again.error().message));
+    if (!options.filter.empty()) return order_many(context, action, {options.filter, options.reason, options.ticket, options.key, options.yes, *look_again});
+    if (options.reference.empty()) return context.fail(base::invalid_argument("name the payment: by its XID, whole or short (7f3a..91c2), or by a reference; or many with --filter"));
+    if (action == client::Action::refuse && options.branch.empty()) return context.fail(base::invalid_argument("name the participant that is to refuse, with --branch"));
+    auto* client = context.client();
+    if (!client) return;
+    const bool tells = action == client::Action::deliver || action == client::Action::retry;
+    const bool annotates = action == client::Action::note || action == client::Action::claim || action == client::Action::release_claim;
+    auto xid = find_payment(context, *client, options.reference, annotates ? For::annotating : tells ? For::telling : For::acting, options.key);
+    if (!context.take(xid)) return;
+    client::OrderRequest request;
+    request.xid = *xid;
+    request.action = action;
+    if (!options.branch.empty()) {
+        auto node = base::NodeId::parse(options.branch);
+        if (!context.take(node)) return;
+        request.branch = *node;
+    }
+    request.actor = context.actor;
+    request.reason = options.reason;
+    request.ticket = options.ticket;
+    request.idempotency_key = options.key.empty() ? Context::new_key() : options.key;
+    request.look_again_ns = *look_again;
+    if (action == events::OrderKind::approve_request || action == events::OrderKind::decline_request) request.asked_hlc = options.asked_at != 0 ? options.asked_at : asked_at(*client, *xid);
+    std::optional<Consequence> consequence;
+    if ((action == client::Action::force_commit || action == client::Action::force_rollback) && request.branch) {
+        if (auto before = client->show(*xid)) {
+            const view::Transaction& tx = **before;
+            const auto* forced = tx.branch(*request.branch);  // before: then this order says what stands, and forces nothing
+            if (!forced || forced->heuristic == events::Heuristic::none) {
+                const bool commit = action == client::Action::force_commit;
+                const auto outcome = commit ? events::Outcome::commit : events::Outcome::abort;
+                const auto wrong = advice::wrong_after(tx, commit ? events::Outcome::abort : events::Outcome::commit, {outcome, {*request.branch}});
+                consequence = {proof_of(tx), wrong.stake, commit, *request.branch};
+            }
+        }
+    }
+    std::string taken_from;  // who has it until now
+    if (action == client::Action::claim)
+        if (const auto before = client->show(*xid); before && (*before)->claimed_by != context.actor) taken_from = (*before)->claimed_by;
+    auto reply = client->order(request);
+    if (!reply && tell_asked(context, *xid, reply.error())) return;
+    if (!context.take(reply)) {
+        // The cluster is there and has understood: it says no.
+        if (reply.error().code == base::ErrorCode::permission_denied) context.fail_expectation();
+        const bool forces = action == client::Action::force_commit || action == client::Action::force_rollback;
+        if (const auto now = forces ? client->show(*xid) : base::Result<view::TransactionPtr>(view::TransactionPtr()); now && *now && (*now)->to_approve())
+            context.message(how_to_approve(*xid));
+        return;
+    }
+    if (!reply->missed.empty()) context.fail_expectation();
+    if (context.json) {
+        Json document{{"xid", xid->text()}, {"text", reply->text}, {"idempotency_key", request.idempotency_key}};
+        if (consequence) {
+            document["known_decision"] = consequence->proof.outcome == events::Outcome::none     ? Json()
+                                         : consequence->proof.outcome == events::Outcome::commit ? Json("COMMIT")
+                                                                                                 : Json("ABORT");
+            document["contradicts"] = consequence->contradicts();
+            document["consequence"] = consequence->text();
+        }
+        if (!taken_from.empty()) document["taken_over_from"] = taken_from;
+        document["missed"] = names_of(reply->missed);
+        document["coverage"] = to_json(reply->coverage);
+        return context.print(document);
+    }
+    say("{}  {}{}\n", xid->short_text(), reply->text, taken_from.empty() ? "" : ", taken over from " + taken_from);
+    if (!reply->missed.empty()) context.message("Not done at " + join(names_of(reply->missed), ", ") + ": order it again when that can be reached" + (options.key.empty() ? "." : ", with another --key: this one is answered as now."));
+    if (consequence) say("{}\n", Lines{consequence->text()});
+    context.message(missing_coverage(reply->coverage));
+}
+
+CLI::App* on_payment(CLI::App* tx, const std::shared_ptr<PaymentOptions>& options, const char* name, const char* help) {
+    auto* command = tx->add_subcommand(name, help);
+    command->add_option("payment", options->reference, "its XID (whole or as listed), key or reference; an action that moves money needs the whole of it")
+        ->required()
+        ->type_name("XID");
+    return command;
+}
+
+void add_due(CLI::App* command, const std::shared_ptr<PaymentOptions>& options) {
+    command->add_option("--due", options->due, "look at it again then, whoever has it: 14:00, '10 min', 'tomorrow 9:00', 2026-12-22T09:00, or none")->type_name("TIME");
+}
+
+// One payment, or with --filter many.
+void or_many(CLI::App* command, const std::shared_ptr<PaymentOptions>& options) {
+    command->get_option("payment")->required(false);
+    auto* filter = command->add_option("--filter", options->filter, "in place of one payment, all that fit: they are shown first")->type_name("EXPR");
+    command->add_flag("--yes", options->yes, "with --filter: order it without being asked")->needs(filter);
+}
+
+void add_order(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOptions>& options, const char* name, const char* help,
+               client::Action action, bool branch) {
+    auto* command = on_payment(tx, options, name, help);
+    const bool answers = action == events::OrderKind::approve_request || action == events::OrderKind::decline_request;
+    const bool many = action != client::Action::forget && !answers;
+    auto* where = branch ? command->add_option("--branch", options->branch, "the participant")->required(!many)->type_name("NODE") : nullptr;
+    command->add_option("--reason", options->reason, "why; it is recorded")->type_name("TEXT");
+    command->add_option("--ticket", options->ticket, "the case it belongs to");
+    command->add_option("--key", options->key, "idempotency key of the order (default: a new one)");
+    if (answers) command->add_option("--requested-at", options->asked_at, "answer only the request made at this time (asked_at in `tx show --json`)")->type_name("TIME");
+    command->callback([&context, options, action] { order(context, *options, action); });
+    if (many) or_many(command, options);
+    if (action == client::Action::claim || action == events::OrderKind::release_claim) add_due(command, options);
+    if (many && where) where->excludes(command->get_option("--filter"));  // of many payments each has its own
+}
+
+void add_resolve(CLI::App* tx, Context& context, const std::shared_ptr<PaymentOptions>& options) {
+    auto* command =
+        on_payment(tx, options, "resolve", "force an outcome at one branch without its coordinator: cannot be undone, only compensated. "
+                                  "Above a set amount it only asks for a second person's approval (exit code 1)");
+    auto* commit = command->add_flag("--commit", options->commit, "post the branch");
+    auto* rollback = command->add_flag("--rollback", options->rollback, "release the branch");
+    commit->excludes(rollback);
+    command->add_option("--branch", options->branch, "the participant where it happens")->required()->type_name("NODE");
+    command->add_option("--reason", options->reason, "why; it is recorded with your name")->required()->type_name("TEXT");
+    command->add_option("--ticket", options->ticket, "the case it belongs to");
+    command->add_option("--key", options->key, "idempotency key of the order (default: a new one)");
+    command->callback([&context, options] {
+        if (!options->commit && !options->rollback) return context.fail(base::invalid_argument("say which way: --commit or --rollback"));
+        order(context, *options, options->commit ? client::Action::force_commit : client::Action::force_rollback);
+    });
+}
+
+}  // namespace
+
+void add_transaction_commands(CLI::App& app, Context& context) {
+    auto* tx = app.add_subcommand("tx", "payments: list, show, timeline, and what an operator may do about them");
+    tx->require_subcommand(1);
+    auto options = std::make_shared<PaymentOptions>();
+
+    auto* all = tx->add_subcommand("list", "payments, newest first");
+    all->add_option("--filter", options->filter, "for example: is:stuck age>30s node:B")->type_name("EXPR");
+    all->add_option("--limit", options->limit, "at most so many rows")->capture_default_str()->check(CLI::Range(1, 100'000));
+    all->add_option("--at", options->at, "as they stood then: 09:15, 09:15:30 or 2026-11-20T09:15:30Z")->type_name("TIME");
+    all->add_flag("--csv", options->csv, "for spreadsheets, with whole ids; all that match, unless --limit is given")->excludes(all->get_option("--at"));
+    all->callback([&context, options, all] {
+        if (options->csv && all->count("--limit") == 0) options->limit = 0;
+        list(context, *options);
+    });
+
+    on_payment(tx, options, "show", "one payment: references, legs, branches, who waits for what")->callback([&context, options] {
+        show(context, *options);
+    });
+    on_payment(tx, options, "timeline", "every event of one payment, in causal order, a column per node")->callback([&context, options] {
+        timeline(context, *options);
+    });
+    on_payment(tx, options, "advise", "what is safe to do about a payment, why, and on what that rests")->callback([&context, options] {
+        auto* client = context.client();
+        if (!client) return;
+        auto xid = find_payment(context, *client, options->reference, For::advising);
+        if (context.take(xid)) advise(context, *xid);
+    });
+
+    add_order(tx, context, options, "abort", "abort at the coordinator: safe, and refused once it has decided", client::Action::abort,
+              false);
+    add_resolve(tx, context, options);
+    add_order(tx, context, options, "approve", "carry out the forced outcome that somebody else has asked for", events::OrderKind::approve_request, false);
+    add_order(tx, context, options, "decline", "do not carry it out, and say why; or withdraw what you have asked for yourself", events::OrderKind::decline_request, false);
+    add_order(tx, context, options, "forget", "drop a finished branch that an operator had forced; one that contradicts the decision needs --reason", client::Action::forget, true);
+    add_compensate(tx, context);
+    add_order(tx, context, options, "retry", "ask the coordinator again, or send its decision again", client::Action::retry, false);
+    add_order(tx, context, options, "refuse", "have a branch that has not voted force its refusal", client::Action::refuse, true);
+    auto* note = on_payment(tx, options, "note", "write a remark on a payment into the log, under your name; nothing else happens");
+    note->add_option("words", options->reason, "the remark")->type_name("TEXT");
+    note->add_flag("--customer-informed", options->told, "record that the customer was informed; the note defaults to the wording from `tx advise`");
+    note->add_option("--ticket", options->ticket, "the case it belongs to");
+    note->add_option("--key", options->key, "idempotency key of the order (default: a new one)");
+    note->callback([&context, options] {
+        if (!options->filter.empty() && options->reason.empty()) std::swap(options->reason, options->reference);  // the only word is the remark
+        if (options->told && (!options->reason.empty() || !options->reference.empty())) {
+            const auto told = told_reason(context, options->reference, options->reason, options->key);
+            if (!told) return;
+            options->reason = *told;
+        }
+        if (options->reason.empty() && options->due.empty()) return context.fail(base::invalid_argument("a note needs words behind the payment, or behind --filter EXPR"));
+        order(context, *options, client::Action::note);
+    });
+    or_many(note, options);
+    add_due(note, options);
+    add_order(tx, context, options, "claim", "say that you work on a payment, also to take it over from somebody; nothing else happens", client::Action::claim, false);
+    add_order(tx, context, options, "release", "say that you no longer work on a payment that you have claimed", events::OrderKind::release_claim, false);
+    add_order(tx, context, options, "deliver", "pass a decision that is proved on to the branches that lack it", client::Action::deliver,
+              false);
+}
+
+}  // namespace indoubt::cli

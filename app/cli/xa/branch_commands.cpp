@@ -1,0 +1,423 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// branches list|show|resolve: what is prepared at the attached databases, whose it is, and what to do with it.
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <memory>
+#include <set>
+
+#include "cli/common/find_payment.h"
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+#include "cli/xa/branch_filter.h"
+#include "cli/xa/branch_known.h"
+#include "cli/xa/databases.h"
+#include "view/fold/foreign.h"
+#include "xa/databases/judge.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+using databases::Global;
+using databases::Judgement;
+using databases::Way;
+
+struct BranchOptions {
+    std::string id, server, reason, ticket, filter;
+    bool commit = false, rollback = false;
+    std::vector<std::string> decisions;
+};
+
+struct AllPrepared {
+    std::vector<databases::Surveyed> servers;
+    std::vector<databases::Decisions> decisions;
+    std::multimap<std::string, RecordedDecision> recorded;
+    std::vector<Global> transactions;
+    std::vector<std::string> unchecked;  // servers whose branches are not known
+};
+
+// A replica's branches are those of its primary. MariaDB has no identifier that the two share, so any primary is taken for it.
+bool is_checked(const databases::Surveyed& one, const std::vector<databases::Surveyed>& servers) {
+    if (!one.look || !one.look->replica) return one.look.ok();
+    const auto& about = one.server->about();
+    return std::any_of(servers.begin(), servers.end(), [&](const databases::Surveyed& other) {
+        return other.look && !other.look->replica && other.server->about().engine == about.engine &&
+               (about.engine == databases::Engine::mariadb || other.server->about().identity == about.identity);
+    });
+}
+
+// The manager's log, together with the decision that `indoubtd --databases` has recorded.
+Judgement judged(const Global& global, const AllPrepared& all) {
+    using Sure = Judgement::Sure;
+    Judgement judgement = judge(global, all.decisions);
+    if (judgement.sure == Sure::leave_alone || judgement.conflict) return judgement;
+    for (auto [entry, end] = all.recorded.equal_range(global.id); entry != end; ++entry) {
+        const RecordedDecision& recorded = entry->second;
+        const auto covered = [&](const databases::Place& place) { return recorded.servers.contains(place.server); };
+        if (std::none_of(global.places.begin(), global.places.end(), covered)) continue;
+        const Way way = recorded.commits ? Way::commit : Way::rollback;
+        const std::string why = std::string(word(way)) + " is the recorded decision (" + recorded.reason + ")";
+        if (judgement.sure == Sure::certain && judgement.way != way) return {Sure::unknown, {}, why + ", but " + judgement.why, true};
+        if (judgement.sure == Sure::certain) continue;
+        if (!std::all_of(global.places.begin(), global.places.end(), covered))
+            return {Sure::unknown, {}, why + " for only some of these branches; the others may belong to a later use of the id", true};
+        judgement = {Sure::certain, way, why};
+    }
+    return judgement;
+}
+
+std::optional<AllPrepared> all_prepared(Context& context, const BranchOptions& options) {
+    AllPrepared all;
+    for (const std::string& directory : options.decisions) {
+        auto read = databases::Decisions::read(directory);
+        if (!context.take(read)) return std::nullopt;
+        std::move(read->begin(), read->end(), std::back_inserter(all.decisions));
+    }
+    auto servers = surveyed(context);
+    if (!servers) return std::nullopt;
+    const auto attached = databases::Attached::read(databases::Attached::file());
+    for (const std::string& directory : attached ? attached->decisions() : std::vector<std::string>{}) {
+        auto read = databases::Decisions::read(directory);
+        if (read) {
+            std::move(read->begin(), read->end(), std::back_inserter(all.decisions));
+            continue;
+        }
+        all.decisions.push_back(databases::Decisions::unreadable(directory));
+        context.message(read.error().message + ". `indoubtctl database decisions --forget " + directory + "` ends this message");
+    }
+    all.servers = std::move(*servers);
+    all.transactions = databases::together(all.servers);
+    if (!all.transactions.empty()) all.recorded = recorded_decisions(context);
+    for (const auto& one : all.servers) {
+        if (!is_checked(one, all.servers)) all.unchecked.push_back(one.attached.name);
+        if (!one.look)
+            context.message("not everything is known: " + one.attached.name + " does not answer: " + one.look.error().message);
+        else if (one.look->replica)
+            context.message(one.attached.name + " is a replica: what is prepared is listed and settled at its primary");
+    }
+    return all;
+}
+
+std::string whose(const databases::Maker& maker) {
+    const std::string name(databases::name(maker.manager));
+    if (name.empty()) return "not known";
+    return maker.instance.empty() ? name : name + ", " + maker.instance;
+}
+
+std::string advice(const Judgement& judgement) {
+    return (judgement.way ? std::string(word(*judgement.way)) + ", " : std::string()) + std::string(word(judgement.sure));
+}
+
+const databases::Surveyed& server_of(const AllPrepared& all, const databases::Place& place) {
+    return *std::find_if(all.servers.begin(), all.servers.end(), [&](const auto& one) { return one.attached.name == place.server; });
+}
+
+Json branch_json(const databases::Place& place, const databases::Server& server, const Judgement& judgement) {
+    const auto& branch = place.branch;
+    Json json{{"server", place.server},
+              {"engine", databases::name(place.engine)},
+              {"id", branch.listed},
+              {"database", branch.database},
+              {"owner", branch.owner},
+              {"prepared_at", nullable(branch.prepared_ms * 1'000'000)},
+              {"transactions_since", branch.horizon_age}};
+    const auto command = [&](Way way) { return judgement.offers(way) ? Json(server.command(branch, way)) : Json(); };
+    if (!branch.maker.leave_alone) json["commands"] = {{"commit", command(Way::commit)}, {"rollback", command(Way::rollback)}};
+    return json;
+}
+
+// What it holds, in place of a look at each branch of a long list.
+Json held_json(const databases::Place& place, databases::Server& server) {
+    const auto held = server.held(place.branch);
+    if (!held) return {{"error", held.error().message}};
+    const auto table = [](const auto& one) {
+        return Json{{"name", one.name}, {"mode", one.mode}, {"rows", one.rows ? Json(*one.rows) : Json()}};
+    };
+    const auto waiter = [](const auto& one) {
+        return Json{{"session", one.session},
+                    {"user", one.user},
+                    {"query", one.query},
+                    {"waits_ns", one.waits_ms ? Json(*one.waits_ms * 1'000'000) : Json()}};
+    };
+    const auto session = [](const auto& one) {
+        return Json{{"user", one.user}, {"program", one.program}, {"from", one.from}, {"count", one.count}};
+    };
+    return {{"known", held->known},
+            {"tables", list_of(held->tables, table)},
+            {"waiters", list_of(held->waiters, waiter)},
+            {"connected", list_of(held->connected, session)},
+            {"missing", held->missing}};
+}
+
+Json transaction_json(const Global& global, const AllPrepared& all, bool whole) {
+    const Judgement judgement = judged(global, all);
+    const auto kept = databases::keeping(global.maker());
+    const auto branch = [&](const databases::Place& place) {
+        auto& server = *server_of(all, place).server;
+        Json json = branch_json(place, server, judgement);
+        if (whole) json["held"] = held_json(place, server);
+        return json;
+    };
+    return {{"id", global.id},
+            {"manager", databases::word(global.maker().manager)},
+            {"instance", global.maker().instance},
+            {"global_id", global.maker().global},
+            {"since", nullable(global.since_ms * 1'000'000)},
+            {"branches", list_of(global.places, branch)},
+            {"advice", judgement.way ? Json(word(*judgement.way)) : Json()},
+            {"sure", word(judgement.sure)},
+            {"why", judgement.why},
+            {"decision", {{"kept", kept.where}, {"absent_means", kept.absent}, {"settles_itself", kept.by_itself}}}};
+}
+
+void show_prepared(const AllPrepared& all, bool none, const std::string& filter) {
+    if (all.transactions.empty() && !all.unchecked.empty()) return;
+    if (none) return say("Nothing is prepared at {}.\n", counted(all.servers.size(), "server"));
+    if (all.transactions.empty()) return say("Nothing that is prepared fits {}.\n", filter);
+    Table table({{"ID"}, {"MANAGER", Align::left, 44}, {"AGE", Align::right}, {"PREPARED AT", Align::left, 40}, {"WHAT TO DO"}});
+    const std::int64_t now = now_ns();
+    for (const Global& global : all.transactions) {
+        std::vector<std::string> places;
+        for (const auto& place : global.places)
+            if (places.empty() || places.back() != place.server) places.push_back(place.server);
+        const Judgement judgement = judged(global, all);
+        table.row({global.id, whose(global.maker()), global.since_ms == 0 ? "not known" : age(now - global.since_ms * 1'000'000),
+                   join(places, ", "), advice(judgement)});
+    }
+    table.print();
+    say("\n`indoubtctl branches show ID` explains one of them.\n");
+}
+
+void say_unchecked(const AllPrepared& all) {
+    if (!all.unchecked.empty()) say("Incomplete: it is not known what is prepared at {}.\n", join(all.unchecked, ", "));
+}
+
+void list_branches(Context& context, const BranchOptions& options) {
+    auto all = all_prepared(context, options);
+    if (!all) return;
+    const bool none = all->transactions.empty();
+    if (const auto fit = keep_fitting(all->transactions, options.filter, now_ns()); !fit) return context.fail(fit.error());
+    const auto apart = ended_apart(context);
+    if (!all->unchecked.empty()) context.fail_expectation();
+    if (context.json)
+        return context.print(
+            {{"transactions", list_of(all->transactions, [&](const Global& global) { return transaction_json(global, *all, false); })},
+             {"ended_both_ways", list_of(apart, apart_json)},
+             {"databases", list_of(all->servers, server_json)},
+             {"unchecked", all->unchecked}});
+    show_prepared(*all, none, options.filter);
+    say_unchecked(*all);
+    std::for_each(apart.begin(), apart.end(), say_apart);
+}
+
+void show_place(const databases::Place& place, const databases::Surveyed& at, const Judgement& judgement) {
+    const auto& branch = place.branch;
+    say("\n{}  {} {}{}\n", place.server, databases::name(place.engine), at.server->about().version,
+        branch.database.empty() ? std::string() : ", database " + branch.database + ", owner " + branch.owner);
+    if (branch.horizon_age > 0) say("  VACUUM keeps the dead rows of {} that began since\n", counted(branch.horizon_age, "transaction"));
+    const auto held = at.server->held(branch);
+    if (!held)
+        say("  what it has locked cannot be told: {}\n", held.error().message);
+    else {
+        for (const auto& table : held->tables)
+            say("  locked: {}{}\n", table.name, table.rows ? ", " + counted(*table.rows, "row") : std::string());
+        for (const auto& waiter : held->waiters)
+            say("  session {} of {} waits for it, {}: {}\n", waiter.session, waiter.user,
+                waiter.waits_ms ? age(*waiter.waits_ms * 1'000'000) : "not known for how long", waiter.query);
+        if (held->waiters.empty()) say("  {}\n", held->known ? "nobody waits for it" : "who waits for it is not known");
+        for (const auto& session : held->connected) say("  still connected: {}\n", databases::told(session));
+        for (const auto& missing : held->missing) say("  ({})\n", missing);
+    }
+    for (const Way way : {Way::commit, Way::rollback})
+        if (judgement.offers(way) && judgement.way.value_or(way) == way) say("  {}\n", at.server->command(branch, way));
+}
+
+// The one that the options name; null: the user was told.
+const Global* find(Context& context, const AllPrepared& all, const std::string& typed) {
+    auto meant = listed_id(context, typed);
+    if (!context.take(meant)) return nullptr;
+    const std::string& id = *meant;
+    const auto fits = [&](const Global& global) {
+        return global.id.starts_with(id) || global.maker().global == id ||
+               std::any_of(global.places.begin(), global.places.end(), [&](const auto& place) { return place.branch.listed == id; });
+    };
+    const auto found = std::find_if(all.transactions.begin(), all.transactions.end(), fits);
+    if (found == all.transactions.end() && !all.unchecked.empty()) {
+        context.fail(base::failed_precondition(typed + " was not found, but it may be prepared at " + join(all.unchecked, ", ")));
+        return nullptr;
+    }
+    if (found == all.transactions.end()) {
+        const auto apart = ended_apart(context);
+        const bool known = std::any_of(apart.begin(), apart.end(), [&](const EndedApart& one) { return one.id == id || one.name == id; });
+        context.fail(base::not_found("nothing that is prepared has the id " + typed +
+                                     (known ? ": it has ended, and not everywhere alike. `indoubtctl branches list` tells where" : "")));
+        return nullptr;
+    }
+    if (std::find_if(found + 1, all.transactions.end(), fits) == all.transactions.end()) return &*found;
+    context.fail(base::invalid_argument("several transactions have an id that begins with " + typed + "; write more of it"));
+    return nullptr;
+}
+
+void show_branch(Context& context, const BranchOptions& options) {
+    const auto all = all_prepared(context, options);
+    const Global* const found = all ? find(context, *all, options.id) : nullptr;
+    if (!found) return;
+    const bool complete = all->unchecked.empty() || found->maker().alone;
+    if (!complete) context.fail_expectation();
+    if (context.json) {
+        Json json = transaction_json(*found, *all, true);
+        json["unchecked"] = all->unchecked;
+        return context.print(json);
+    }
+
+    const Judgement judgement = judged(*found, *all);
+    const auto kept = databases::keeping(found->maker());
+    say("Transaction {}  {}\n  its manager's name for it: {}\n", found->id, whose(found->maker()), found->maker().global);
+    if (found->since_ms != 0)
+        say("  since {}, {} ago\n", local_time(found->since_ms * 1'000'000), age(now_ns() - found->since_ms * 1'000'000));
+    say("\nWhat to do: {}\n  {}\n", advice(judgement), judgement.why);
+    if (judgement.sure != Judgement::Sure::leave_alone) {
+        say("  The decision is kept {}; {}.\n", kept.where, kept.absent);
+        if (!kept.by_itself.empty()) say("  The manager may settle it without you: {}.\n", kept.by_itself);
+        say("  Nobody here knows whether that manager still runs. Make sure that it is stopped, or has given up this transaction.\n");
+    }
+    for (const auto& place : found->places) show_place(place, server_of(*all, place), judgement);
+    if (!complete) say_unchecked(*all);
+    for (const EndedApart& one : ended_apart(context))
+        if (one.id == found->id) say_apart(one);
+}
+
+// As the program that stands for the servers names it. Another manager may have given the same id, and a plain name is one server's own.
+base::Result<view::TransactionPtr> named_there(client::OperatorClient& client, const Global& found) {
+    constexpr std::size_t most = 1000;
+    const std::string& name = found.maker().global;
+    const auto manager = base::NodeId::of(databases::node_name(found.maker().manager));
+    // The second filter finds a Narayana transaction that an earlier version recorded under its unsigned name.
+    for (const std::string& filter : {name.empty() ? "is:open" : "is:open ref:" + quoted(name), std::string("is:open")}) {
+        const auto all = client.list(filter, most);
+        if (!all) return all.error();
+        for (const auto& transaction : all->transactions) {
+            if (transaction->xid.coordinator != manager || id_of(transaction->xid) != found.id) continue;
+            for (const auto& place : found.places)
+                // One that has ended there and is listed again is another transaction, though the first may still be open elsewhere.
+                if (const auto* branch = transaction->branch(base::NodeId::of(place.server)); branch && branch->in_doubt())
+                    return transaction;
+        }
+    }
+    return base::unavailable("the program that stands for your databases does not list it: it waits 5 seconds for its manager. Try again");
+}
+
+// The service checks the servers that it watches. This covers those that it does not: they were attached later or to another environment.
+base::Result<> covers_all_servers(const view::Transaction& transaction, const Global& found, const AllPrepared& all) {
+    const std::string& environment = server_of(all, found.places.front()).attached.environment;
+    for (const auto& one : all.servers)
+        if (!one.look && !found.maker().alone && one.attached.environment == environment)
+            return base::failed_precondition("no branch was resolved: " + one.attached.name +
+                                             " does not answer and may hold one. Use --server to resolve a single server regardless");
+    for (const auto& place : found.places)
+        if (const auto* branch = transaction.branch(base::NodeId::of(place.server)); !branch || !branch->in_doubt())
+            return base::failed_precondition("no branch was resolved: the service does not list the branch at " + place.server +
+                                             ". Try again in a few seconds, or restart the service if it does not watch that server");
+    return base::Ok{};
+}
+
+// Asks the server again. If it does not answer, the service's own read-back counts.
+bool is_still_prepared(const databases::Place& place, const AllPrepared& all) {
+    const auto look = server_of(all, place).server->look();
+    return look && std::any_of(look->branches.begin(), look->branches.end(), [&](const databases::Branch& branch) {
+               return branch.listed == place.branch.listed && branch.transaction == place.branch.transaction;
+           });
+}
+
+// By the program that stands for the servers: it writes down who settles what and why, and reads back what came of it.
+void resolve_branch(Context& context, const BranchOptions& options) {
+    if (!options.commit && !options.rollback) return context.fail(base::invalid_argument("say which way: --commit or --rollback"));
+    const auto all = all_prepared(context, options);
+    const Global* const found = all ? find(context, *all, options.id) : nullptr;
+    if (!found) return;
+    auto* client = context.client();
+    if (!client) return;
+    const auto info = client->info();
+    if (info && !view::has_databases(info->shape))
+        return context.fail(base::failed_precondition(
+            "the cluster " + info->shape.name +
+            " has no databases. Start `indoubt --databases` or `indoubtd --databases`, and name it with --connect"));
+    auto named = named_there(*client, *found);
+    if (!context.take(named)) return;
+    const view::Transaction& transaction = **named;
+    // The service may read another list of log directories than this command does.
+    const Judgement logged = judge(*found, all->decisions);
+    if (transaction.decision == events::Outcome::none && logged.sure == Judgement::Sure::certain &&
+        !logged.offers(options.commit ? Way::commit : Way::rollback))
+        return context.fail(base::failed_precondition("no branch was resolved: " + logged.why));
+    if (options.server.empty())
+        if (const auto covered = covers_all_servers(transaction, *found, *all); !covered) return context.fail(covered.error());
+    client::OrderRequest request;
+    request.xid = transaction.xid;
+    request.action = options.commit ? client::Action::force_commit : client::Action::force_rollback;
+    if (!options.server.empty()) {
+        auto node = base::NodeId::parse(options.server);
+        if (!context.take(node)) return;
+        request.branch = *node;
+    }
+    request.actor = context.actor;
+    request.reason = options.reason;
+    request.ticket = options.ticket;
+    request.idempotency_key = Context::new_key();
+    auto reply = client->order(request);
+    if (!context.take(reply)) return;
+    std::set<std::string> unresolved;
+    for (const auto& server : reply->missed) unresolved.insert(server.name());
+    for (const auto& place : found->places)
+        if (is_still_prepared(place, *all)) unresolved.insert(place.server);
+    if (options.server.empty() ? !unresolved.empty() : unresolved.contains(options.server)) context.fail_expectation();
+    const std::vector<std::string> left(unresolved.begin(), unresolved.end());
+    if (context.json)
+        return context.print(with_coverage({{"xid", transaction.xid.text()}, {"text", reply->text}, {"left", left}}, reply->coverage));
+    // Nothing is forced there: who settles it stands in for a manager that does not, or carries out what that one has decided.
+    std::string text = reply->text;
+    constexpr std::string_view forced = "forced ";
+    if (const auto at = text.find(forced); at != std::string::npos) text.erase(at, forced.size());
+    say("{}  {}\n", found->id, text);
+    if (!left.empty()) context.message("Not resolved at " + join(left, ", ") + ". Repeat the command for what is left.");
+}
+
+}  // namespace
+
+void add_branch_commands(CLI::App& app, Context& context) {
+    constexpr const char* named_by = "as `branches list` has it, the name that a server lists, or the xid that the console shows";
+    auto* group =
+        app.add_subcommand("branches", "transactions that are prepared at your databases: whose they are and what to do with them");
+    group->require_subcommand(1);
+    auto options = std::make_shared<BranchOptions>();
+    const auto decisions = [&](CLI::App* command) {
+        command
+            ->add_option("--decisions", options->decisions,
+                         "a directory with Narayana's object store or Atomikos' tmlog*.log; may be given several times")
+            ->type_name("DIR")
+            ->allow_extra_args(false);
+    };
+    auto* list = group->add_subcommand("list", "all of them, over all attached servers");
+    decisions(list);
+    list->add_option("--filter", options->filter,
+                     "as of any list, for example: manager:narayana age>1h server:orders database:shop owner:app")
+        ->type_name("EXPR");
+    list->callback([&context, options] { list_branches(context, *options); });
+    auto* show = group->add_subcommand("show", "one of them: its decision, its locks, who waits, and the command for each server");
+    show->add_option("id", options->id, named_by)->required()->type_name("ID");
+    decisions(show);
+    show->callback([&context, options] { show_branch(context, *options); });
+
+    auto* resolve = group->add_subcommand("resolve", "settle one of them at every server, and read back what came of it");
+    resolve->add_option("id", options->id, named_by)->required()->type_name("ID");
+    auto* commit = resolve->add_flag("--commit", options->commit, "its changes stand");
+    resolve->add_flag("--rollback", options->rollback, "its changes go")->excludes(commit);
+    resolve->add_option("--server", options->server, "only there; the others are told with `tx deliver`")->type_name("NAME");
+    resolve->add_option("--reason", options->reason, "how you know; it is recorded with your name")->required()->type_name("TEXT");
+    resolve->add_option("--ticket", options->ticket, "the case it belongs to")->type_name("TEXT");
+    resolve->footer("It needs `indoubt --databases` or `indoubtd --databases`, which keeps who settled what and why.");
+    resolve->callback([&context, options] { resolve_branch(context, *options); });
+}
+
+}  // namespace indoubt::cli

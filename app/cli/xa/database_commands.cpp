@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// database add|list|remove|drill: PostgreSQL and MariaDB servers whose prepared transactions are watched.
+#include <signal.h>
+
+#include <memory>
+
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+#include "cli/xa/databases.h"
+#include "xa/databases/address.h"
+#include "xa/databases/attaching.h"
+#include "xa/databases/decisions.h"
+#include "xa/databases/terminal_password.h"
+#include "xa/drill/stuck.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+using databases::Attached;
+using databases::AttachedServer;
+
+struct DatabaseOptions {
+    AttachedServer server;
+    std::string service, option_file, group;
+};
+
+// The address that the options stand for.
+base::Result<std::string> uri_given(const DatabaseOptions& options) {
+    if (!options.server.uri.empty()) return options.server.uri;
+    if (!options.service.empty()) return databases::uri_of_service(options.service);
+    if (!options.option_file.empty()) return databases::uri_of_option_file(options.option_file, options.group);
+    return base::invalid_argument("where is it? Name its URI, or --service, or --option-file");
+}
+
+void add_database(Context& context, DatabaseOptions options) {
+    auto uri = uri_given(options);
+    if (!context.take(uri)) return;
+    options.server.uri = *uri;
+    auto attached = Attached::read(Attached::file());
+    if (!context.take(attached)) return;
+    const auto before = attached->servers();
+    if (const auto added = attached->add(options.server); !added) return context.fail(added.error());
+    // It is kept though it does not answer now: it may be down, which is when it is needed.
+    const auto found = databases::try_out(options.server, before, databases::terminal_password);
+    if (!found.same_as.empty())
+        return context.fail({base::ErrorCode::already_exists, "this server is attached already, as " + found.same_as +
+                                                                  ": all its databases are looked at through one of them"});
+    if (const auto written = attached->write(); !written) return context.fail(written.error());
+    if (context.json) return context.print(server_json(found.asked));
+    const auto& [server, open, look] = found.asked;
+    if (!look) {
+        context.message(server.name + " does not answer: " + look.error().message);
+        return say("{} is attached all the same.\n", server.name);
+    }
+    for (const auto& remark : found.remarks) context.message(server.name + ": " + remark);
+    say("{} is attached: {} {}{}, {} prepared. `indoubtctl branches list` shows them.\n", server.name,
+        databases::name(open->about().engine), open->about().version, look->replica ? std::string(", a replica") : std::string(),
+        count_text(look->branches.size()) + (look->branches.size() == 1 ? " branch" : " branches"));
+}
+
+void list_databases(Context& context) {
+    const auto all = surveyed(context);
+    if (!all) return;
+    if (context.json) return context.print({{"databases", list_of(*all, server_json)}});
+    Table table({{"NAME"}, {"SERVER"}, {"ENVIRONMENT"}, {"PREPARED", Align::right}, {"ADDRESS", Align::left, 0}});
+    for (const auto& [attached, open, look] : *all) {
+        if (!look) {
+            table.row({attached.name, Coloured("does not answer", "1;31"), attached.environment, "?", attached.uri});
+            context.message(attached.name + ": " + look.error().message);
+            continue;
+        }
+        for (const auto& warning : open->about().warnings) context.message(attached.name + ": " + warning);
+        table.row({attached.name,
+                   std::string(databases::name(open->about().engine)) + " " + open->about().version + (look->replica ? ", replica" : ""),
+                   attached.environment, count_text(look->branches.size()), attached.uri});
+    }
+    table.print();
+}
+
+void remove_database(Context& context, const std::string& name) {
+    auto attached = Attached::read(Attached::file());
+    if (!context.take(attached)) return;
+    if (const auto removed = attached->remove(name); !removed) return context.fail(removed.error());
+    if (const auto written = attached->write(); !written) return context.fail(written.error());
+    if (context.json) return context.print({{"removed", name}});
+    say("{} is no longer attached. Nothing was changed at the server.\n", name);
+}
+
+void read_decisions(Context& context, const std::string& directory, bool forget) {
+    auto attached = Attached::read(Attached::file());
+    if (!context.take(attached)) return;
+    const std::string whole = std::filesystem::absolute(directory).string();
+    if (forget) {
+        if (const auto gone = attached->remove_decisions(whole); !gone) return context.fail(gone.error());
+    } else {
+        if (const auto found = databases::Decisions::read(whole); !found) return context.fail(found.error());
+        attached->add_decisions(whole);
+    }
+    if (const auto written = attached->write(); !written) return context.fail(written.error());
+    if (context.json) return context.print({{"decisions", attached->decisions()}});
+    if (forget) return say("Decisions in {} are no longer read.\n", whole);
+    say("Decisions in {} are read from now on: `indoubtctl branches list` says what they mean.\n", whole);
+}
+
+void run_drill(Context& context) {
+    // Taken by sigwait below, so that the servers end in order.
+    sigset_t ends;
+    sigemptyset(&ends);
+    for (const int signal : {SIGINT, SIGTERM, SIGHUP}) sigaddset(&ends, signal);
+    ::pthread_sigmask(SIG_BLOCK, &ends, nullptr);
+    context.message("starting two private servers; this takes a few seconds");
+    auto stuck = drill::Stuck::start();
+    if (!context.take(stuck)) return;
+    if (const auto listed = (*stuck)->list(); !listed) return context.fail(listed.error());
+    if (context.json)
+        context.print({{"databases", {(*stuck)->postgres().name, (*stuck)->mariadb().name}}, {"decisions", (*stuck)->logs().string()}});
+    else
+        say("Two private servers are up, with transactions that nobody finishes. In another terminal:\n\n"
+            "  indoubtctl branches list\n"
+            "  indoubt --databases            the same in a window, where they can be settled\n\n"
+            "Ctrl+C ends the drill, and nothing of it stays.\n");
+    std::fflush(stdout);
+    int signal = 0;
+    ::sigwait(&ends, &signal);
+}
+
+}  // namespace
+
+std::optional<std::vector<databases::Surveyed>> surveyed(Context& context) {
+    auto attached = Attached::read(Attached::file());
+    if (!context.take(attached)) return std::nullopt;
+    if (attached->servers().empty()) {
+        context.fail(
+            base::not_found("no database is attached yet. `indoubtctl database add NAME URI` attaches one, and `indoubtctl database drill` "
+                            "starts two to practise on"));
+        return std::nullopt;
+    }
+    return databases::survey(attached->servers(), databases::terminal_password);
+}
+
+Json server_json(const databases::Surveyed& one) {
+    Json json{
+        {"name", one.attached.name}, {"uri", one.attached.uri}, {"environment", one.attached.environment}, {"reached", bool(one.look)}};
+    if (!one.look) {
+        json["error"] = one.look.error().message;
+        return json;
+    }
+    const auto& about = one.server->about();
+    json["engine"] = databases::name(about.engine);
+    json["version"] = about.version;
+    json["replica"] = one.look->replica;
+    json["prepared"] = one.look->branches.size();
+    json["warnings"] = about.warnings;
+    return json;
+}
+
+void add_database_commands(CLI::App& app, Context& context) {
+    auto* group = app.add_subcommand("database", "PostgreSQL and MariaDB servers of your own, whose prepared transactions you want to see");
+    group->require_subcommand(1);
+    auto options = std::make_shared<DatabaseOptions>();
+
+    auto* add = group->add_subcommand("add", "attach a server; it is only read");
+    add->add_option("name", options->server.name, "what to call it here, 1 to 8 letters, digits and '-'")->required()->type_name("NAME");
+    auto* uri = add->add_option("uri", options->server.uri, "postgresql://USER@HOST/DATABASE or mariadb://USER@HOST, without a password")
+                    ->type_name("URI");
+    auto* service =
+        add->add_option("--service", options->service, "a service of PostgreSQL's pg_service.conf")->type_name("NAME")->excludes(uri);
+    auto* file = add->add_option("--option-file", options->option_file, "an option file of MariaDB")
+                     ->type_name("FILE")
+                     ->excludes(uri)
+                     ->excludes(service);
+    add->add_option("--group", options->group, "its group, beside [client]")->type_name("NAME")->needs(file);
+    add->add_option("--environment", options->server.environment, "sandbox, drill, test or production")
+        ->type_name("NAME")
+        ->capture_default_str();
+    add->footer("Passwords stay in the databases' own files (~/.pgpass, ~/.my.cnf), or you are asked for them at each command.");
+    add->callback([&context, options] { add_database(context, *options); });
+
+    group->add_subcommand("list", "the servers that are attached, and how many branches are prepared there")->callback([&context] {
+        list_databases(context);
+    });
+
+    auto* remove = group->add_subcommand("remove", "forget a server; nothing changes there");
+    remove->add_option("name", options->server.name, "as `database list` has it")->required()->type_name("NAME");
+    remove->callback([&context, options] { remove_database(context, options->server.name); });
+
+    auto* decisions =
+        group->add_subcommand("decisions", "read what transaction managers have decided: Narayana's object store, Atomikos' tmlog*.log");
+    auto directory = std::make_shared<std::string>();
+    auto forget = std::make_shared<bool>(false);
+    decisions->add_option("directory", *directory, "where it lies, at whatever depth")->required()->type_name("DIR");
+    decisions->add_flag("--forget", *forget, "read it no longer");
+    decisions->callback([&context, directory, forget] { read_decisions(context, *directory, *forget); });
+
+    auto* practise = group->add_subcommand("drill", "start two private servers with stuck transactions, to practise on");
+    practise->footer(
+        "It needs the packages postgresql, mariadb-server-core and mariadb-client-core. The servers listen on this computer alone and end "
+        "with the command.");
+    practise->callback([&context] { run_drill(context); });
+}
+
+}  // namespace indoubt::cli

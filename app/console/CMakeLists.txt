@@ -1,0 +1,28 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# One static library per entry, named console_ and the last part of its folder. ARROWS and LAYERS are as in backend/CMakeLists.txt; BACKEND
+# are the backend libraries that it may include.
+include(IndoubtConsole)
+include(IndoubtTranslations)
+indoubt_console_library(ui/theme)
+indoubt_console_library(ui/widgets ARROWS theme)
+indoubt_console_library(ui/plots   ARROWS theme widgets PRIVATE_LIBRARIES QCustomPlotQt6::QCustomPlotQt6)
+
+indoubt_console_library(feed LAYERS session text stream queries filter invariants actions
+                        ARROWS widgets theme BACKEND client batch report view commit advice checks)
+
+indoubt_console_library(places/log      ARROWS feed widgets theme BACKEND view wire)
+indoubt_console_library(places/timeline ARROWS log feed widgets theme BACKEND types client view commit)
+indoubt_console_library(places/imports  ARROWS feed widgets theme BACKEND import view)
+indoubt_console_library(places/watch    ARROWS imports feed widgets plots theme BACKEND types client rules view)
+indoubt_console_library(places/desk     ARROWS timeline feed widgets theme BACKEND advice view commit)
+indoubt_console_library(places/money    ARROWS imports feed widgets theme BACKEND clearing client view)
+indoubt_console_library(places/lab      ARROWS timeline feed widgets theme BACKEND commit simulation)
+
+indoubt_console_library(shell LAYERS startup frame dialogs notifications reports tour xa
+                        ARROWS imports watch desk timeline log money lab feed widgets theme
+                        BACKEND types databases drill client report import load cluster commit)
+indoubt_translations(console_shell)
+
+add_executable(indoubt shell/main.cpp)
+target_link_libraries(indoubt PRIVATE console_shell indoubt_settings indoubt_allocator)
+indoubt_inlines_from(indoubt base events commit ledger view checks runtime wire storage transport service cluster simulation)

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "feed/actions/csv_file.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QProgressDialog>
+#include <QSaveFile>
+#include <QTimer>
+#include <atomic>
+
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "ui/widgets/export_dialog.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::feed {
+
+namespace {
+
+struct CsvFile {
+    Q_DECLARE_TR_FUNCTIONS(CsvFile)
+};
+
+struct Saving {
+    std::atomic<std::uint64_t> rows{0};
+    std::stop_source stop;
+};
+struct Saved {
+    QString problem, missing;
+};
+
+Saved writeCsv(const QString& path, const CsvTable& table, client::OperatorClient* client, Saving& saving) {
+    QSaveFile file(path);
+    const auto unwritten = [&] { return Saved{CsvFile::tr("%1 could not be written: %2").arg(path, file.errorString()), {}}; };
+    if (!file.open(QIODevice::WriteOnly)) return unwritten();
+    bool written = true;
+    const auto line = [&](const view::CsvCells& cells) {
+        const std::string text = view::csv_row(cells) + "\r\n";
+        written = written && file.write(text.data(), static_cast<qint64>(text.size())) == static_cast<qint64>(text.size());
+        if (!written) saving.stop.request_stop();
+    };
+    file.write("\xEF\xBB\xBF");  // else Excel takes it for an older encoding
+    line(table.heads);
+    const auto missing = table.rows(client, saving.stop.get_token(), [&](const view::CsvCells& cells) {
+        line(cells);
+        ++saving.rows;
+    });
+    if (!written) return unwritten();
+    if (saving.stop.stop_requested()) return {CsvFile::tr("Stopped: nothing was saved."), {}};
+    if (!missing) return {CsvFile::tr("Not saved. %1").arg(errorText(missing.error())), {}};
+    if (!file.commit()) return unwritten();
+    return {{}, *missing};
+}
+
+QProgressDialog* showSaving(QWidget* parent, const std::shared_ptr<Saving>& saving) {
+    constexpr int shownAfterMs = 600, againMs = 200;
+    const auto words = [saving] { return counted(saving->rows.load(), CsvFile::tr("1 row written"), CsvFile::tr("%1 rows written")); };
+    auto* window = new QProgressDialog(words(), CsvFile::tr("Stop"), 0, 0, parent);
+    window->setObjectName(QStringLiteral("savingCsv"));
+    window->setWindowTitle(widgets::titleText(CsvFile::tr("Saving the table")));
+    QObject::connect(window, &QProgressDialog::canceled, window, [saving] { saving->stop.request_stop(); });
+    QObject::connect(window, &QObject::destroyed, [saving] { saving->stop.request_stop(); });  // the window it belongs to goes
+    auto* again = new QTimer(window);
+    QObject::connect(again, &QTimer::timeout, window, [window, words] { window->setLabelText(words()); });
+    again->start(againMs);
+    QTimer::singleShot(shownAfterMs, window, [window, saving] {
+        if (!saving->stop.stop_requested()) window->show();
+    });
+    return window;
+}
+
+}  // namespace
+
+view::CsvLook csvLook(const Context& context) {
+    const auto say = [](const std::string& text) { return widgets::withoutIsolates(said(text)).toStdString(); };
+    return {clockOf(context.session->zone()), !context.session->unmasked(), say};
+}
+
+void saveCsv(const Context& context, QWidget* parent, const QString& path, const CsvTable& table) {
+    const auto saving = std::make_shared<Saving>();
+    auto* window = showSaving(parent, saving);
+    const auto done = [context, window, path, saving](const Saved& saved) {
+        const auto rows = saving->rows.load();
+        window->deleteLater();
+        if (!saved.problem.isEmpty()) return context.navigator->say(saved.problem, true);
+        const QString name = QDir::toNativeSeparators(path);
+        const QString words =
+            rows == 1 ? CsvFile::tr("Saved 1 row: %1").arg(name) : CsvFile::tr("Saved %1 rows: %2").arg(countText(rows), name);
+        context.navigator->say(saved.missing.isEmpty() ? words : words + QStringLiteral(". ") + saved.missing, !saved.missing.isEmpty());
+    };
+    if (context.executor->hasClient())
+        context.executor->run(
+            window, {},
+            [path, table, saving](client::OperatorClient& client) -> base::Result<Saved> {
+                return writeCsv(path, table, &client, *saving);
+            },
+            [done](const base::Result<Saved>& saved) {
+                done(saved ? *saved : Saved{errorText(saved.error()), {}});
+            });
+    else
+        context.executor->background(
+            window, {}, [path, table, saving] { return writeCsv(path, table, nullptr, *saving); }, done);
+}
+
+void askToSaveCsv(const Context& context, QWidget* parent, const QString& title, const QString& name,
+                  const std::function<CsvTable()>& table) {
+    auto* dialog = new widgets::ExportDialog(title, name, {{CsvFile::tr("Table for spreadsheets, CSV"), QStringLiteral("csv")}}, parent);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    QObject::connect(dialog, &widgets::ExportDialog::chosen, parent,
+                     [context, parent, table](const QString& path) { saveCsv(context, parent, path, table()); });
+    dialog->open();
+}
+
+}  // namespace indoubt::console::feed

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "feed/actions/many_orders.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+
+namespace indoubt::console::feed {
+
+batch::Summary summaryOf(const view::View& view, const std::vector<base::Xid>& payments, const batch::Wanted& wanted) {
+    batch::Summary summary(wanted);
+    for (const auto& xid : payments) {
+        if (const auto payment = view.find(xid)) {
+            summary.add(view, *payment);
+        } else if (wanted.order == client::Action::note) {
+            view::Transaction older;
+            older.xid = xid;
+            summary.add(view, older);
+        }
+    }
+    return summary;
+}
+
+void ManyOrders::LeftOut::add(const std::string& reason, std::size_t count) {
+    payments += count;
+    const auto known = std::find_if(reasons.begin(), reasons.end(), [&](const auto& one) { return one.first == reason; });
+    if (known == reasons.end())
+        reasons.emplace_back(reason, count);
+    else
+        known->second += count;
+}
+
+QString ManyOrders::LeftOut::why() const {
+    constexpr qsizetype named_most = 5;  // a notice has few lines
+    if (reasons.size() == 1) return said(reasons.front().first);
+    const auto with = [](const QString& reason, std::size_t count) {
+        return ManyOrders::tr("%1 (%2)", "a reason, for how many").arg(reason, countText(count));
+    };
+    QStringList all;
+    std::size_t others = 0;
+    for (const auto& [reason, count] : reasons) {
+        if (all.size() < named_most)
+            all << with(said(reason), count);
+        else
+            others += count;
+    }
+    if (others > 0) all << with(ManyOrders::tr("other reasons"), others);
+    return all.join(ManyOrders::tr("; ", "between reasons"));
+}
+
+ManyOrders::ManyOrders(const Context& context, QObject* parent) : QObject(parent), m_context(context), m_executor(context.executor) {
+    m_look.setInterval(150);
+    connect(&m_look, &QTimer::timeout, this, [this] {
+        countDown(over());
+        emit progressed();
+    });
+    connect(m_executor, &Executor::ordersUnwanted, this, &ManyOrders::cancel);
+}
+
+ManyOrders::~ManyOrders() {
+    cancel();
+    countDown(m_all);
+}
+
+void ManyOrders::countDown(std::size_t over) {
+    if (m_state && m_executor) m_executor->endOrders(over - std::exchange(m_state->counted, over));
+}
+
+void ManyOrders::cancel() {
+    if (m_state) m_state->cancelled = true;
+}
+
+void ManyOrders::start(const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups, const batch::Intent& intent) {
+    if (m_state) return;
+    m_state = std::make_shared<State>();
+    m_results.clear();
+    m_all = 0;
+    m_leftOut = {};
+    for (const auto& group : groups)
+        if (group.order) m_all += group.payments.size();
+    for (const bool claimed : {true, false})  // first those of which somebody can be asked
+        for (const auto& group : groups)
+            if (!group.order && group.left != batch::Left::over && (group.left == batch::Left::claimed) == claimed)
+                for (const auto& [reason, count] : group.reasons) m_leftOut.add(reason, count);
+    m_look.start();
+    m_context.executor->addOrders(m_all);
+    const auto work = std::make_shared<const std::vector<batch::Group>>(std::move(groups));
+    // The nodes as the console knows them now; the run asks the cluster from then on.
+    auto call = [state = m_state, wanted, work, intent,
+                 view = m_context.feed->newest()](client::OperatorClient& client) -> base::Result<Results> {
+        Results results;
+        batch::Surroundings nodes(view);
+        for (const auto& group : *work) {
+            if (!group.order) continue;
+            auto outcomes = batch::run(
+                client, nodes, wanted, group, intent, [&](std::size_t, const batch::Outcome&) { ++state->over; },
+                [&] { return !state->cancelled; });
+            for (std::size_t i = 0; i < outcomes.size(); ++i) results.push_back({group.payments[i], std::move(outcomes[i])});
+        }
+        return results;
+    };
+    m_context.executor->run(this, what, std::move(call), [this, work](const base::Result<Results>& answer) {
+        if (answer.ok())
+            m_results = *answer;
+        else  // there is no cluster to ask
+            for (const auto& group : *work)
+                for (const auto& payment : group.payments)
+                    if (group.order) m_results.push_back({payment, {batch::End::not_tried, answer.error().message}});
+        countDown(m_all);
+        m_state.reset();
+        m_look.stop();
+        emit finished();
+    });
+}
+
+}  // namespace indoubt::console::feed

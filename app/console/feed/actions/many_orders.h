@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Carries out what a summary says of many payments (backend/batch), off the GUI thread: how far it is, a way to end it, and a result for
+// each payment. GUI thread.
+#pragma once
+#include <QObject>
+#include <QPointer>
+#include <QTimer>
+#include <atomic>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "client/batch/run.h"
+#include "feed/stream/place.h"
+
+namespace indoubt::console::feed {
+
+// What is safe to do about these payments as `view` knows them. Those that it does not know are over since long and in no group; only a
+// note is for them too. Any thread; 5,000 payments take longer than a frame.
+batch::Summary summaryOf(const view::View& view, const std::vector<base::Xid>& payments, const batch::Wanted& wanted);
+
+class ManyOrders : public QObject {
+    Q_OBJECT
+  public:
+    struct Result {
+        batch::Member payment;
+        batch::Outcome outcome;
+    };
+    using Results = std::vector<Result>;
+    // Of those that were asked for: nobody is to take them for done. What is over needs no order, and does not count.
+    struct LeftOut {
+        std::size_t payments = 0;
+        std::vector<std::pair<std::string, std::size_t>> reasons;  // and for how many each holds
+        void add(const std::string& reason, std::size_t count);
+        QString why() const;  // "Ben has claimed it (2); T is down (1)"
+    };
+
+    explicit ManyOrders(const Context& context, QObject* parent = nullptr);
+    ~ManyOrders() override;  // as cancel()
+
+    // Every payment of these groups that has an order. `what` names it where running calls are shown.
+    void start(const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups, const batch::Intent& intent);
+    void cancel();  // orders under way are waited for, no other begins
+    bool running() const { return m_state != nullptr; }
+    std::size_t over() const { return m_state ? m_state->over.load() : m_results.size(); }
+    std::size_t all() const { return m_all; }
+    const Results& results() const { return m_results; }  // of the last one that finished
+    const LeftOut& leftOut() const { return m_leftOut; }
+
+  signals:
+    void progressed();  // several times a second while it runs
+    void finished();
+
+  private:
+    void countDown(std::size_t over);
+    struct State {
+        std::atomic<bool> cancelled = false;
+        std::atomic<std::size_t> over = 0;
+        std::size_t counted = 0;  // of them, as the executor knows
+    };
+    Context m_context;
+    QPointer<Executor> m_executor;  // it may go first
+    QTimer m_look;
+    std::shared_ptr<State> m_state;  // null: nothing runs
+    std::size_t m_all = 0;
+    Results m_results;
+    LeftOut m_leftOut;
+};
+
+}  // namespace indoubt::console::feed

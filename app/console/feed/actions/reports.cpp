@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "feed/actions/reports.h"
+
+#include "feed/text/reasons.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::feed {
+
+// A report leaves the program: accounts stand there in full only for whoever has had it recorded that they read them. In the sandbox the
+// console shows them in full without that.
+report::Reader readerOf(const Context& context) {
+    const Session& session = *context.session;
+    const bool recorded = session.unmasked() && session.environment() != theme::Environment::Sandbox;
+    return {context.feed->nowHlc(), clockOf(session.zone()), session.actor(), recorded};
+}
+
+void sayReport(report::Report& report) {
+    const auto plain = [](const QString& text) { return widgets::withoutIsolates(text).toStdString(); };
+    report::translate(
+        report, [&](const std::string& text) { return plain(orderText(text)); },
+        [&](const std::string& text) { return plain(reasonText(text)); });
+    report.language = QCoreApplication::translate("Reports", "en", "the language of a page, as HTML names it").toStdString();
+}
+
+std::optional<report::Report> reportNow(const Context& context, const base::Xid& xid) {
+    const Feed& feed = *context.feed;
+    const auto payment = feed.view().find(xid);
+    if (!payment) return std::nullopt;
+    report::KnownPayment known;
+    known.view = feed.view();
+    known.broken = report::broken_in(known.view);
+    const view::EventRows& rows = feed.rows();
+    for (const view::RowId id : rows.node_rows())
+        if (feed.isLive() || rows.position_of(id) < feed.shownEvents()) known.marks.push_back(rows.event(id));
+    std::sort(known.marks.begin(), known.marks.end(),
+              [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
+    const auto events = feed.eventsOf(xid);
+    known.orders = report::orders_in(events);
+    known.told = advice::told_at_servers(events);
+    known.events = events;
+    report::Report made = report::of_payment(known, *payment, readerOf(context));
+    sayReport(made);
+    if (const QString notKnown = feed.notKnownThen(); !notKnown.isEmpty())
+        made.summary.insert(made.summary.begin(), widgets::withoutIsolates(notKnown).toStdString());
+    return made;
+}
+
+QString ticketText(const Context& context, const base::Xid& xid) {
+    const auto report = reportNow(context, xid);
+    return report ? exact(report::plain_text(*report)) : QString();
+}
+
+}  // namespace indoubt::console::feed

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "feed/filter/filter_language.h"
+
+#include <QCoreApplication>
+
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+
+namespace indoubt::console::feed {
+
+namespace {
+
+// The language counts bytes of UTF-8, the field counts characters.
+int characters(const std::string& text, std::size_t bytes) { return static_cast<int>(QString::fromUtf8(text.data(), static_cast<qsizetype>(std::min(bytes, text.size()))).size()); }
+
+QString nounOf(const QString& field) {
+    const auto tr = [](const char* text) { return QCoreApplication::translate("indoubt::console::feed", text); };
+    if (field.isEmpty()) return tr("fields");
+    if (field == QLatin1String("kind")) return tr("kinds");
+    if (field == QLatin1String("node")) return tr("nodes");
+    if (field == QLatin1String("state")) return tr("states");
+    if (field == QLatin1String("message")) return tr("messages");
+    if (field == QLatin1String("record")) return tr("records");
+    return tr("values");
+}
+
+class Language : public widgets::FilterLanguage {
+  public:
+    explicit Language(const Context& context) : m_context(context) {}
+
+    widgets::FilterVerdict check(const QString& text) const override {
+        widgets::FilterVerdict verdict;
+        const std::string utf8 = text.toStdString();
+        view::Filter filter;
+        view::FilterError error;
+        verdict.ok = view::Filter::parse(utf8, filter, error);
+        if (!verdict.ok) {
+            verdict.errorFrom = characters(utf8, error.at);
+            verdict.errorLength = std::max(1, characters(utf8, error.at + error.length) - verdict.errorFrom);
+            verdict.message = said(error.message);
+        } else {
+            verdict.remark = said(filter.hint());
+        }
+        for (const auto& chip : view::filter_chips(utf8)) {
+            const int from = characters(utf8, chip.from);
+            verdict.terms.push_back({from, characters(utf8, chip.to) - from});
+        }
+        return verdict;
+    }
+
+    widgets::CompletionList complete(const QString& text, int cursor) const override {
+        const std::string utf8 = text.toStdString();
+        const auto completion = view::complete_filter(utf8, text.left(cursor).toUtf8().size(), &m_context.feed->view());
+        widgets::CompletionList list;
+        const int from = characters(utf8, completion.from);
+        list.replaces = {from, characters(utf8, completion.to) - from};
+        const QString title = qs(completion.title);
+        const auto colon = title.indexOf(QStringLiteral(": "));
+        list.subject = colon < 0 ? said(title) : title.left(colon + 1);
+        list.hint = colon < 0 ? QString() : said(title.mid(colon + 2));
+        // What was typed narrows the list: said beside how many there are in all.
+        const std::string open = utf8.substr(0, completion.from) + utf8.substr(std::min(completion.to, utf8.size()));
+        list.all = static_cast<int>(std::max(view::complete_filter(open, completion.from, &m_context.feed->view()).candidates.size(), completion.candidates.size()));
+        list.noun = nounOf(qs(completion.field));
+        for (const auto& candidate : completion.candidates) list.items.push_back({exact(candidate.text), {}, said(candidate.description), -1});
+        return list;
+    }
+
+  private:
+    Context m_context;
+};
+
+}  // namespace
+
+std::unique_ptr<widgets::FilterLanguage> paymentFilterLanguage(const Context& context) { return std::make_unique<Language>(context); }
+
+PaymentFilter compilePaymentFilter(const QString& text, const Context& context) {
+    PaymentFilter compiled;
+    view::FilterError error;
+    compiled.ok = view::Filter::parse(text.toStdString(), compiled.filter, error);
+    if (!compiled.ok) {
+        compiled.error = said(error.message);
+        return compiled;
+    }
+    if (compiled.filter.empty()) return compiled;
+    compiled.matches = [filter = compiled.filter, zone = clockOf(context.session->zone()), actor = context.session->actor(), watched = context.session->watched()](const view::View& view, const view::Transaction& transaction, std::int64_t nowHlc) {
+        view::FilterContext about;
+        about.view = &view;
+        about.now_hlc = nowHlc;
+        about.zone = zone;
+        about.actor = actor;
+        about.watched = watched.get();
+        return filter.matches(transaction, about);
+    };
+    return compiled;
+}
+
+std::function<EmptyFilterHint(const std::stop_token&)> emptyFilterHintLater(const QString& text, Counted counted, const Context& context) {
+    const auto compiled = compilePaymentFilter(text, context);
+    if (!compiled.ok || compiled.filter.conjuncts().size() < 2) return [](const std::stop_token&) { return EmptyFilterHint(); };
+    struct Asked {
+        view::Filter filter;
+        view::View view;
+        view::EventRows rows;
+        std::size_t events;
+        std::int64_t now;
+        view::Zone zone;
+        std::string actor;
+        std::shared_ptr<const Watched> watched;
+    };
+    const auto& feed = *context.feed;
+    const bool ofEvents = counted == Counted::Events;
+    return [asked = Asked{compiled.filter, feed.view(), ofEvents ? feed.rows() : view::EventRows(), feed.shownEvents(), feed.nowHlc(),
+                          clockOf(context.session->zone()), context.session->actor(), context.session->watched()},
+            ofEvents](const std::stop_token& stop) {
+        view::FilterContext about;
+        about.view = &asked.view;
+        about.now_hlc = asked.now;
+        about.zone = asked.zone;
+        about.actor = asked.actor;
+        about.watched = asked.watched.get();
+        const auto events = [&](const view::Filter& part) {
+            view::EventMatcher matcher(part, asked.rows, about);
+            std::size_t count = 0;
+            asked.rows.scan(0, std::min(asked.events, asked.rows.size()), [&](std::size_t, view::RowId id, const view::EventRow& row) {
+                count += matcher.matches(id, row);
+                return !stop.stop_requested();
+            });
+            return count;
+        };
+        const auto payments = [&](const view::Filter& part) {
+            constexpr std::size_t look_most = 20'000;  // the newest ones; a hint need not be exact and must be quick
+            const std::size_t size = asked.view.size();
+            std::size_t count = 0;
+            for (std::size_t i = size - std::min(size, look_most); i < size && !stop.stop_requested(); ++i)
+                count += part.matches(asked.view.at(i), about);
+            return count;
+        };
+        return ofEvents ? view::removes_most(asked.filter, events) : view::removes_most(asked.filter, payments);
+    };
+}
+
+QString emptyFilterWords(const EmptyFilterHint& most) {
+    if (most.matches == 0) return {};
+    return QCoreApplication::translate("Filter", "%1 removes most: without it %2 match.").arg(qs(most.term), countText(most.matches));
+}
+
+}  // namespace indoubt::console::feed

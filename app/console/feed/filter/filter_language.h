@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The one filter language for the filter fields: verdicts, chips and completion, and a compiled filter for lists of payments.
+// GUI thread; the compiled predicate may be called from any thread.
+#pragma once
+#include <functional>
+#include <memory>
+#include <stop_token>
+
+#include "feed/stream/place.h"
+#include "view/filter/filter.h"
+#include "ui/widgets/filter_field.h"
+
+namespace indoubt::console::feed {
+
+// Must not outlive the context.
+std::unique_ptr<widgets::FilterLanguage> paymentFilterLanguage(const Context& context);
+
+struct PaymentFilter {
+    bool ok = true;
+    QString error;
+    view::Filter filter;
+    // Null: everything matches.
+    std::function<bool(const view::View&, const view::Transaction&, std::int64_t nowHlc)> matches;
+};
+PaymentFilter compilePaymentFilter(const QString& text, const Context& context);
+
+// For "0 match": which term removes most, or an empty text. It counts for a moment: feed/filter/filter_hint.h has it done by a worker.
+using EmptyFilterHint = view::FilterRemoval;
+enum class Counted : std::uint8_t { Payments, Events };  // what the list shows
+std::function<EmptyFilterHint(const std::stop_token&)> emptyFilterHintLater(const QString& text, Counted counted, const Context& context);
+QString emptyFilterWords(const EmptyFilterHint& hint);
+
+}  // namespace indoubt::console::feed

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "feed/filter/row_language.h"
+
+#include "feed/text/said.h"
+#include "view/filter/account_words.h"
+
+namespace indoubt::console::feed {
+
+namespace {
+
+class RowLanguage : public widgets::FilterLanguage {
+  public:
+    using Problem = std::string (*)(const std::string& text);  // empty: there is none
+    explicit RowLanguage(Problem problem) : m_problem(problem) {}
+
+    widgets::FilterVerdict check(const QString& text) const override {
+        const std::string problem = m_problem(text.toStdString());
+        if (problem.empty()) return {};
+        // The words before the first that brings this problem are not marked.
+        qsizetype from = 0;
+        for (qsizetype to = text.indexOf(u' '); to >= 0 && m_problem(text.left(to).toStdString()) != problem; to = text.indexOf(u' ', from))
+            from = to + 1;
+        if (from == text.size()) from = 0;
+        return {false, static_cast<int>(from), static_cast<int>(text.size() - from), said(problem), {}, {}};
+    }
+    widgets::CompletionList complete(const QString&, int) const override { return {}; }
+
+  private:
+    Problem m_problem;
+};
+
+}  // namespace
+
+const widgets::FilterLanguage* accountsLanguage() {
+    static const RowLanguage language([](const std::string& text) { return view::AccountWords(text).problem(); });
+    return &language;
+}
+
+const widgets::FilterLanguage* positionsLanguage() {
+    static const RowLanguage language([](const std::string& text) {
+        const auto filter = view::RowFilter::parse(text, view::RowsOf::positions);
+        return filter ? std::string() : filter.error().message;
+    });
+    return &language;
+}
+
+}  // namespace indoubt::console::feed

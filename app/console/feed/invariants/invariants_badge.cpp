@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "feed/invariants/invariants_badge.h"
+
+#include "feed/invariants/invariants_sheet.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/theme.h"
+
+namespace indoubt::console::feed {
+
+QString restText(const checks::Summary& summary) {
+    QStringList parts;
+    if (summary.in_part > 0) parts << InvariantsBadge::tr("%1 as far as traced").arg(summary.in_part);
+    if (summary.not_traced > 0) parts << InvariantsBadge::tr("%1 not traced").arg(summary.not_traced);
+    if (summary.not_exercised > 0) parts << InvariantsBadge::tr("%1 not exercised").arg(summary.not_exercised);
+    return listed(parts);
+}
+
+InvariantsBadge::InvariantsBadge(const Context& context, Invariants* invariants, QWidget* parent)
+    : Chip({}, theme::Glyph::None, parent), m_context(context), m_invariants(invariants) {
+    setObjectName(QStringLiteral("invariantsBadge"));
+    setPressable(true);
+    connect(invariants, &Invariants::changed, this, [this] {
+        tell();
+        emit refreshed();
+    });
+    connect(this, &QAbstractButton::clicked, this, &InvariantsBadge::press);
+    tell();
+}
+
+void InvariantsBadge::setOfNow(bool ofNow) {
+    if (m_ofNow == ofNow) return;
+    m_ofNow = ofNow;
+    tell();
+    emit refreshed();
+}
+
+void InvariantsBadge::tell() {
+    const auto dated = [this](const QString& words) { return m_ofNow ? tr("Now: %1").arg(words) : words; };
+    const Verdict& verdict = m_invariants->verdict();
+    const checks::Summary& summary = verdict.summary;
+    if (!known()) return hide();
+    if (verdict.broken()) {
+        const QString name = invariantName(summary.first.name);
+        setGlyph(theme::Glyph::Blocked);
+        setText(dated(tr("Broken: %1").arg(name)));
+        setTail(summary.broken > 1 && !m_short ? tr("and %1 more").arg(summary.broken - 1) : QString());
+        const QString why = said(summary.first.why);
+        setToolTip(why + u'\n' + (summary.first.event ? tr("Press to see the event that broke it.") : tr("Press for the list.")));
+        setAccessibleName(dated(tr("Invariant broken: %1. %2").arg(name, why)));
+        return;
+    }
+    const int held = summary.holds;
+    const auto hold = static_cast<std::uint64_t>(held);
+    setGlyph(held > 0 ? theme::Glyph::Check : theme::Glyph::None);
+    const QString words = counted(hold, tr("1 invariant holds"), tr("%1 invariants hold"));
+    setText(dated(held == 0 ? tr("Invariants") : m_short ? counted(hold, tr("1 invariant"), tr("%1 invariants")) : words));  // the tick says the rest
+    const QString rest = restText(summary);
+    setTail(m_short && held > 0 ? QString() : rest);
+    const QString whole = held > 0 ? (rest.isEmpty() ? words : listed({words, rest})) : tr("Invariants: %1").arg(rest);
+    const QString except = summary.except.empty() ? QString() : u'\n' + tr("But %1.").arg(said(summary.except));
+    setToolTip(whole + except + u'\n' + tr("Press for the list."));
+    setAccessibleName(dated(whole + except));
+}
+
+void InvariantsBadge::setShort(bool isShort) {
+    if (m_short == isShort) return;
+    m_short = isShort;
+    tell();
+}
+
+QColor InvariantsBadge::edge(const theme::Tokens& tokens) const { return isBroken() ? tokens.state(theme::PaymentState::Blocked) : Chip::edge(tokens); }
+
+void InvariantsBadge::press() {
+    const Verdict& verdict = m_invariants->verdict();
+    if (!verdict.broken() || !verdict.summary.first.event) return openSheet();
+    const events::EventRef event = *verdict.summary.first.event;
+    if (verdict.brokenAt.empty()) {  // of no payment: a Raft group's, a node's
+        m_context.selection->selectEvent(event, {});
+        m_context.navigator->open(QStringLiteral("log"));
+        return;
+    }
+    m_context.navigator->openPayment(QStringLiteral("timeline"), verdict.brokenAt);
+    m_context.selection->selectEvent(event, verdict.brokenAt);
+}
+
+void InvariantsBadge::openSheet() {
+    auto* sheet = new InvariantsSheet(m_invariants, window());
+    sheet->setAttribute(Qt::WA_DeleteOnClose);
+    sheet->open();
+}
+
+}  // namespace indoubt::console::feed

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// "10 invariants hold, 9 not exercised", or the first one that is broken, by name. Pressed it opens the event that broke it, else the list of
+// all of them with what was judged.
+#pragma once
+#include "feed/invariants/invariants.h"
+#include "ui/widgets/chip.h"
+
+namespace indoubt::console::feed {
+
+class InvariantsBadge : public widgets::Chip {
+    Q_OBJECT
+  public:
+    InvariantsBadge(const Context& context, Invariants* invariants, QWidget* parent = nullptr);
+    bool isBroken() const { return m_invariants->verdict().broken(); }
+    bool known() const { return m_invariants->verdict().known(); }  // else there is nothing to show
+    void setShort(bool isShort);  // without what was not judged, where there is no room
+    void setOfNow(bool ofNow);    // beside what is past: says that it tells of now
+    void openSheet();  // the list, also where one is broken
+
+  signals:
+    void refreshed();
+
+  protected:
+    QColor edge(const theme::Tokens& tokens) const override;
+    bool strongText() const override { return isBroken(); }
+
+  private:
+    void tell();
+    void press();
+    Context m_context;
+    Invariants* m_invariants;
+    bool m_short = false, m_ofNow = false;
+};
+
+// What is not said to hold, and why: "3 as far as traced, 9 not exercised".
+QString restText(const checks::Summary& summary);
+// The name of an invariant, as the checkers or the explorer call it; what it demands; and what was found, in words.
+QString invariantName(const std::string& name);
+QString invariantRule(const std::string& name);
+QString standingText(const checks::CheckResult& result);
+
+}  // namespace indoubt::console::feed

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "feed/queries/payments_begun.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace indoubt::console::feed {
+
+namespace {
+constexpr std::int64_t of_a_second = 1'000'000'000;
+// What was told is in the logs soon after; while these are read anew it takes longer.
+constexpr int on_disk_s = 2, again_s = 10, again_most_s = 320;
+}  // namespace
+
+PaymentsBegun::PaymentsBegun(const Context& context, QObject* parent) : QObject(parent), m_context(context) {
+    connect(context.feed, &Feed::secondPassed, this, &PaymentsBegun::look);
+    connect(context.feed, &Feed::advanced, this, [this](const FeedDelta& delta) {
+        if (!delta.restarted) return;
+        m_before.reset();
+        m_paid.reset();
+        m_counted = {};
+        m_wait = 0;
+        m_patience = again_s;
+    });
+}
+
+bool PaymentsBegun::toldAll() const {
+    const Feed& feed = *m_context.feed;
+    return feed.wholeHlc() == 0 || (feed.span().first_hlc != 0 && feed.wholeHlc() <= feed.span().first_hlc);
+}
+
+bool PaymentsBegun::canBeRead() const {
+    const auto& nodes = m_context.feed->newest().nodes();
+    return std::none_of(nodes.begin(), nodes.end(),
+                        [](const view::NodeRow& row) { return row.coordinator && row.state == view::NodeState::down; });
+}
+
+std::optional<quint64> PaymentsBegun::count() const {
+    const Feed& feed = *m_context.feed;
+    const quint64 here = feed.view().begun();
+    if (feed.isFar()) {
+        const bool told = feed.view().flow_since() != 0 || feed.stretch().first;
+        return told && (feed.stretch().missing.isEmpty() || canBeRead()) ? std::optional(here) : std::nullopt;
+    }
+    if (toldAll()) return here;
+    if (!m_before) return std::nullopt;
+    return static_cast<quint64>(static_cast<qint64>(here) + *m_before);
+}
+
+void PaymentsBegun::look() {
+    const Feed& feed = *m_context.feed;
+    if (!canBeRead()) {  // it is asked soon after that
+        m_wait = on_disk_s;
+        m_patience = again_s;
+    }
+    if (m_busy || toldAll() || !canBeRead() || !feed.connected() || feed.reading() || feed.span().first_hlc == 0 ||
+        !m_context.executor->hasClient())
+        return;
+    const view::View& newest = feed.newest();
+    if (m_before && newest.gaps() == m_counted.gaps) return;
+    if (m_counted.atHlc == 0) {
+        m_counted = {newest.last_hlc(), newest.begun(), newest.gaps()};
+        m_wait = on_disk_s;
+    } else if (--m_wait <= 0) {
+        ask();
+    }
+}
+
+void PaymentsBegun::ask() {
+    m_busy = true;
+    const auto count =
+        [at = m_counted.atHlc](client::OperatorClient& client) -> base::Result<std::pair<quint64, std::shared_ptr<const PaidBefore>>> {
+        const auto moment = client.moment(at, 2);
+        if (!moment) return moment.error();
+        view::View then;
+        for (const auto& event : moment->state) then.fold(event);
+        for (const auto& event : moment->events)
+            if (event.hlc <= at) then.fold(event);
+        if (then.flow_since() == 0 && !moment->first) return base::unavailable(moment->missing);
+        const std::int64_t since = then.flow_since();
+        return std::pair(quint64{then.begun()}, std::make_shared<const PaidBefore>(PaidBefore{then.flow(since), since, at / of_a_second}));
+    };
+    m_context.executor->run(this, {}, count, [this, of = m_counted](const auto& told) {
+        m_busy = false;
+        m_wait = m_patience = std::min(std::max(2 * m_patience, again_s), again_most_s);  // what is behind is read meanwhile
+        if (of.atHlc != m_counted.atHlc || !told.ok()) return;
+        m_before = static_cast<qint64>(told->first) - static_cast<qint64>(of.here);
+        m_paid = told->second;
+        m_patience = 0;
+        m_counted.atHlc = 0;
+        emit changed();
+    });
+}
+
+}  // namespace indoubt::console::feed

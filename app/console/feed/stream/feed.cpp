@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "feed/stream/feed.h"
+
+#include <QScopeGuard>
+#include <algorithm>
+#include <chrono>
+
+#include "feed/stream/feed_inside.h"
+#include "feed/stream/nodes_shown.h"
+#include "feed/session/steady.h"
+#include "feed/text/wording.h"
+
+namespace indoubt::console::feed {
+
+namespace {
+
+std::int64_t wallNs() { return std::chrono::duration_cast<std::chrono::nanoseconds>(std::chrono::system_clock::now().time_since_epoch()).count(); }
+constexpr std::int64_t second_ns = 1'000'000'000, activity_seconds_max = 86'400;
+
+}  // namespace
+
+Feed::Feed(QObject* parent) : Feed(0, parent) {}
+
+Feed::Feed(std::size_t eventsMax, QObject* parent) : QObject(parent), m_inside(std::make_unique<Inside>(this, eventsMax)), m_wallNs(wallNs) {
+    qRegisterMetaType<FeedDelta>();
+    m_inside->second.setInterval(1000);
+    connect(&m_inside->ask, &QTimer::timeout, this, &Feed::askClock);
+    connect(&m_inside->second, &QTimer::timeout, this, &Feed::secondPassed);
+    connect(&m_inside->second, &QTimer::timeout, this, &Feed::askSpan);
+    m_inside->second.start();
+    connect(&m_inside->play, &QTimer::timeout, this, &Feed::playOn);
+}
+
+Feed::~Feed() = default;
+
+void Feed::setMemory(std::size_t bytes) { m_inside->engine.setMemory(bytes); }
+
+void Feed::attach(std::shared_ptr<client::OperatorClient> client) {
+    auto* inside = m_inside.get();
+    inside->client = client;
+    inside->untilSpan = 0;
+    m_attached = m_reading = true;
+    m_wholeHlc = m_wallNs();  // until the cluster says more
+    m_span = {};
+    m_behind = m_turnedAway = false;
+    m_oldMarks.clear();
+    inside->ask.start();
+    inside->pool.start([inside, client] {
+        inside->subscription.reset();
+        inside->engine.restart();
+        inside->subscription = client->watch(inside->engine, 0);
+    });
+    askSpan();
+}
+
+void Feed::detach() {
+    auto* inside = m_inside.get();
+    inside->client.reset();
+    inside->ask.stop();
+    m_attached = m_behind = false;
+    inside->pool.start([inside] { inside->subscription.reset(); });
+}
+
+void Feed::inject(std::vector<events::Event> batch) { m_inside->engine.events(std::move(batch)); }
+
+void Feed::drain() {
+    Publication p;
+    if (!m_inside->engine.take(p)) return;
+    m_turnHlc = 0;
+    // What was shown goes with the publication, and that is freed where it was made: thousands of shares of the state are.
+    const auto rest = qScopeGuard([&] { m_inside->engine.letGo(std::move(p)); });
+    if (p.restarted) {
+        m_marks.clear();
+        m_activity.clear();
+        m_told = {};
+        askClock();
+        m_mode = TimeMode::Live;
+        m_far = m_loading = false;
+        m_stretch = {};
+        m_inside->past.forget();
+    }
+    const quint64 before = p.folded ? 0 : m_total;
+    std::optional<events::EventRef> aim;  // what a paused view stands behind, before the places change
+    if (p.folded && !m_far && m_mode == TimeMode::Paused && m_target > 0 && m_target <= m_rows.size()) {
+        const auto& row = m_rows.row(m_rows.at(static_cast<std::size_t>(m_target - 1)));
+        aim = events::EventRef{m_rows.node(row), row.incarnation, row.seq};
+    }
+    std::swap(m_newest, p.newest);
+    std::swap(m_rows, p.rows);
+    m_total = m_rows.size();
+    m_generation = p.generation;
+    m_firstCut = p.firstCut;
+    m_foldedAway = p.foldedAway;
+    m_firstHlc = p.firstHlc;
+    const bool other = std::exchange(m_reading, p.reading) != p.reading;
+    m_marks.insert(m_marks.end(), p.marks.begin(), p.marks.end());
+    for (const auto& second : p.activity) {
+        const auto it = std::lower_bound(m_activity.begin(), m_activity.end(), second.second, [](const ActivitySecond& a, std::int64_t s) { return a.second < s; });
+        if (it != m_activity.end() && it->second == second.second) it->events += second.events;
+        else m_activity.insert(it, second);
+    }
+    // The bar begins where time travel does.
+    const std::int64_t oldest = std::max(p.firstHlc, m_activity.empty() ? 0 : (m_activity.back().second - activity_seconds_max) * second_ns);
+    std::erase_if(m_activity, [&](const ActivitySecond& second) { return second.second < oldest / second_ns; });
+    if (p.folded) std::erase_if(m_marks, [&](const TimeBarMark& mark) { return mark.hlc < oldest; });
+    if (p.sinceHlc) m_wholeHlc = p.sinceHlc;
+    if (p.arrivedAtNs) heard(p, p.reading || other);
+    if (p.connection) contact(m_stream = qs(*p.connection));
+    emit arrived();
+    if (m_mode == TimeMode::Live) {
+        const bool moved = p.any && (m_total != before || p.restarted || p.folded || !p.changed.empty());
+        m_view = m_newest;
+        m_shown = m_total;
+        if (moved) {
+            std::sort(p.changed.begin(), p.changed.end());
+            p.changed.erase(std::unique(p.changed.begin(), p.changed.end()), p.changed.end());
+            emit advanced({std::move(p.changed), std::min(p.firstRow, before), m_total, p.reordered, p.restarted || p.folded, p.restarted || p.folded, p.restarted});
+        }
+        if (other) emit timeChanged();
+        return;
+    }
+    if (other) emit timeChanged();
+    if (p.folded && m_far) {
+        if (m_backTo) scrubToTime(*m_backTo);  // the places that were ordered are over
+        return;
+    }
+    if (p.folded) {
+        const auto place = aim ? placeOf(*aim) : std::nullopt;
+        takeFolded(place ? *place + 1 : 0);
+        return;
+    }
+    if (p.past && p.past->number == m_seekNumber) {
+        const bool far = std::exchange(m_far, false);
+        if (far) m_inside->past.forget();
+        m_stretch = {};
+        m_loading = false;
+        m_view = std::move(p.past->view);
+        stand(p.past->events, far);
+        return;
+    }
+    // Late events may have gone in before the cut: the same moment is now one place further, and knows more.
+    if (!m_far && !m_loading && (p.reordered || p.told) && m_shown > 0)
+        if (const auto place = placeOf({m_cut.node, m_cut.incarnation, m_cut.seq}); place && (p.told || *place + 1 != m_shown)) seek(*place + 1);
+}
+
+QString Feed::notKnown() const {
+    if (outOfTouch()) return tr("Not known: no contact.");
+    if (reading()) return tr("Not known yet: still reading.");
+    return lookAtServers(newest(), liveHlc()) ? tr("The servers are being asked.") : QString();
+}
+
+std::int64_t Feed::liveHlc() const {
+    if (m_lostHlc) return m_lostHlc;
+    if (!m_standsInTurn) return runningHlc();
+    if (m_turnHlc == 0) {
+        m_turnHlc = runningHlc();
+        QMetaObject::invokeMethod(
+            const_cast<Feed*>(this), [this] { m_turnHlc = 0; }, Qt::QueuedConnection);
+    }
+    return m_turnHlc;
+}
+std::int64_t Feed::nowHlc() const { return m_mode == TimeMode::Live ? liveHlc() : m_cutHlc; }
+
+events::Position Feed::lastPosition() const {
+    const view::EventRows& all = rows();
+    if (m_shown == 0 || m_shown > all.size()) return {};
+    return all.position(all.row(all.at(static_cast<std::size_t>(m_shown - 1))));
+}
+
+events::EventRef Feed::lastShown() const {
+    const events::Position last = lastPosition();
+    return {last.node, last.incarnation, last.seq};
+}
+
+std::optional<quint64> Feed::placeOf(const events::EventRef& event) const {
+    const view::RowId id = rows().find(event);
+    if (id == view::no_row) return std::nullopt;
+    return rows().position_of(id);
+}
+
+std::vector<events::Event> Feed::eventsOf(const base::Xid& xid) const {
+    std::vector<events::Event> events;
+    const view::EventRows& all = rows();
+    for (const view::RowId id : all.rows_of(xid))
+        if (m_mode == TimeMode::Live || all.position_of(id) < m_shown) events.push_back(all.event(id));
+    return events;
+}
+
+void Feed::wantTrace(const base::Xid& xid) {
+    auto* inside = m_inside.get();
+    if (!inside->client || xid.empty()) return;
+    inside->pool.start([inside, client = inside->client, xid] {
+        // A service that has the trace no longer, or does not answer, changes nothing here: the pane says "not traced".
+        if (!client->keep_trace(xid).ok()) return;
+        auto events = client->timeline(xid);
+        if (!events.ok() || events->empty()) return;
+        inside->past.tell(xid, *events);
+        inside->engine.told(xid, std::move(events.value()));
+    });
+}
+
+}  // namespace indoubt::console::feed

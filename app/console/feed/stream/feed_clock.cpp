@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What time it is: for the cluster, and for the view, which may be late.
+#include <algorithm>
+#include <utility>
+
+#include "feed/session/steady.h"
+#include "feed/stream/feed_inside.h"
+#include "feed/text/wording.h"
+
+namespace indoubt::console::feed {
+
+namespace {
+constexpr std::int64_t day_ns = 86'400'000'000'000;
+constexpr std::int64_t behind_from_ns = 3'000'000'000, behind_until_ns = 1'500'000'000;
+constexpr std::int64_t late_most_ns = 10'000'000'000, fresh_ns = 2'000'000'000;  // of a cluster that does not tell the time
+}  // namespace
+
+std::int64_t Feed::runningHlc() const {
+    if (m_endsAfterNs > 0) return m_lastHlc + m_endsAfterNs;
+    if (m_attached && m_told.known()) return m_reading ? m_told.now(steadyNs()) : m_told.hlc(steadyNs());
+    const std::int64_t wall = m_wallNs(), since = m_lastHlc ? m_lastHlc + (steadyNs() - m_lastHlcAtNs) : 0;
+    // Simulated and recorded time is far from ours: follow the events alone. A cluster lives now, however long it has been idle.
+    if (!m_attached && m_lastHlc && wall - m_lastHlc > day_ns) return since;
+    return std::max(wall, since);  // a clock behind the cluster's would give negative ages
+}
+
+std::int64_t Feed::lagNs() const {
+    if (m_attached && m_told.known()) return m_reading ? 0 : m_told.late_ns(steadyNs());
+    // An older service does not say what time it is there. What came late after a gap says nothing of now: a stream that is read and silent
+    // is not behind.
+    return steadyNs() - m_lastHlcAtNs > fresh_ns ? 0 : m_lagNs;
+}
+
+bool Feed::behind() const { return m_behind && lagNs() > behind_until_ns; }
+
+void Feed::heard(const Publication& news, bool past) {
+    const std::int64_t now = steadyNs();
+    m_told.heard(news.heardHlc, now);
+    m_lastHlc = news.lastHlc;
+    m_lastHlcAtNs = now;
+    // From the event to here. What is told of the past is old without anybody being late: then only our own share.
+    m_lagNs = m_wallNs() - m_lastHlc;
+    if (past || m_lagNs > late_most_ns) m_lagNs = now - news.arrivedAtNs;
+    m_lagNs = std::max<std::int64_t>(m_lagNs, 0);
+    if (m_connection != m_stream) contact(m_stream);
+}
+
+void Feed::askClock() {
+    auto* inside = m_inside.get();
+    if (!inside->client || inside->asks) return;
+    inside->asks = true;
+    inside->clock.start([this, client = inside->client] {
+        const std::int64_t asked = steadyNs();
+        const auto clock = client->clock();
+        const std::int64_t came = steadyNs();
+        QMetaObject::invokeMethod(
+            this,
+            [this, client, clock, asked, came] {
+                m_inside->asks = false;
+                if (client == m_inside->client) clockTold(clock, asked, came);
+            },
+            Qt::QueuedConnection);
+    });
+}
+
+// Without an answer and without events the cluster is not there, although nothing has broken: its process may be suspended.
+void Feed::clockTold(const base::Result<client::ClusterClock>& clock, std::int64_t askedAtNs, std::int64_t cameAtNs) {
+    if (clock) {
+        m_told.answered({clock->now_hlc, clock->told_hlc, clock->newest_hlc}, askedAtNs, cameAtNs);
+        if (m_connection != m_stream) contact(m_stream);
+    } else if (clock.error().code == base::ErrorCode::unimplemented) {
+        m_inside->ask.stop();
+    } else if (clock.error().code == base::ErrorCode::unauthenticated) {
+        m_inside->ask.stop();  // until the stream is back
+        m_turnedAway = true;
+        contact(m_stream.isEmpty() ? qs(clock.error().message) : m_stream);
+    } else if (clock.error().code == base::ErrorCode::deadline_exceeded && m_connection.isEmpty() && m_lastHlcAtNs < askedAtNs) {
+        contact(tr("The cluster does not answer."));
+    }
+    m_behind = connected() && lagNs() > (m_behind ? behind_until_ns : behind_from_ns);
+}
+
+void Feed::contact(const QString& trouble) {
+    const bool was = m_connection.isEmpty();
+    const std::int64_t now = runningHlc();
+    m_connection = trouble;
+    if (trouble.isEmpty() && std::exchange(m_turnedAway, false) && m_attached) m_inside->ask.start();
+    m_lostHlc = m_connection.isEmpty() ? 0 : was && m_lastHlc ? now : m_lostHlc;
+    emit connectionChanged(m_connection);
+}
+
+}  // namespace indoubt::console::feed

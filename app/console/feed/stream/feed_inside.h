@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What Feed holds beside its values; include from feed*.cpp only.
+#pragma once
+#include <QThreadPool>
+#include <QTimer>
+
+#include "feed/stream/feed.h"
+#include "feed/stream/feed_engine.h"
+#include "feed/stream/past_window.h"
+
+namespace indoubt::console::feed {
+
+struct Feed::Inside {
+    Inside(Feed* feed, std::size_t eventsMax)
+        : engine(
+              [feed] {
+                  QMetaObject::invokeMethod(
+                      feed, [feed] { feed->drain(); }, Qt::QueuedConnection);
+              },
+              eventsMax),
+          past([feed](PastShown&& shown) {
+              auto arrived = std::make_shared<PastShown>(std::move(shown));
+              QMetaObject::invokeMethod(
+                  feed, [feed, arrived] { feed->arrive(std::move(*arrived)); }, Qt::QueuedConnection);
+          }) {
+        pool.setMaxThreadCount(1);
+        clock.setMaxThreadCount(1);
+        ask.setInterval(500);
+    }
+    ~Inside() {
+        clock.waitForDone();
+        pool.waitForDone();
+        subscription.reset();
+    }
+    FeedEngine engine;
+    PastWindow past;
+    std::shared_ptr<client::OperatorClient> client;
+    std::unique_ptr<client::Subscription> subscription;  // touched on the pool's one thread only, and at the end
+    QThreadPool pool, clock;
+    QTimer second, play, ask;
+    bool asks = false;  // what time it is there: one call at a time
+    base::Xid playing;
+    bool held = false;  // the replay of it stands still
+    void endReplay() {
+        play.stop();
+        held = false;
+    }
+    int untilSpan = 0;  // seconds until the whole history is asked for again
+};
+
+}  // namespace indoubt::console::feed

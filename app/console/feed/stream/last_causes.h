@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What was wrong when somebody asked last. With thousands of stuck payments it takes milliseconds to derive, and all panes ask in the same
+// turn of the event loop. While time goes on, causes that hold up about as many payments keep their places. GUI thread.
+#pragma once
+#include <cstdint>
+#include <utility>
+#include <vector>
+
+#include "view/queries/held_order.h"
+
+namespace indoubt::console::feed {
+
+class LastCauses {
+  public:
+    // `events`: how many the view has folded.
+    const std::vector<view::Cause>& of(const view::View& view, std::uint64_t events, std::int64_t nowHlc) {
+        constexpr std::int64_t soon = 50'000'000;  // nobody sees a cause begin so much later
+        const Key key{events, view.last_hlc(), nowHlc / soon};
+        if (key != m_key) {
+            constexpr std::int64_t goes_on = 10'000'000'000;  // else another moment is looked at
+            auto causes = view.causes(nowHlc);
+            if (nowHlc >= m_nowHlc && nowHlc - m_nowHlc < goes_on) view::hold_order(causes, m_causes);
+            m_causes = std::move(causes);
+            m_nowHlc = nowHlc;
+            m_key = key;
+        }
+        return m_causes;
+    }
+
+  private:
+    struct Key {
+        std::uint64_t events = 0;
+        std::int64_t last_hlc = -1, now = 0;
+        bool operator==(const Key&) const = default;
+    };
+    Key m_key;
+    std::int64_t m_nowHlc = 0;
+    std::vector<view::Cause> m_causes;
+};
+
+}  // namespace indoubt::console::feed

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "feed/stream/time_marks.h"
+
+#include "feed/text/wording.h"
+
+namespace indoubt::console::feed {
+
+std::optional<TimeBarMark> markOf(const events::Event& event, std::vector<base::NodeId>& down) {
+    using Kind = TimeBarMark::Kind;
+    const auto mark = [&](Kind kind, const QString& text) { return TimeBarMark{kind, event.hlc, event.node, text}; };
+    const QString id = qs(event.node.name());
+    switch (event.kind) {
+        case events::EventKind::crash:
+            down.push_back(event.node);
+            return mark(Kind::Crash, Feed::tr("%1 crashed").arg(id));
+        case events::EventKind::restart:
+            if (std::erase(down, event.node) == 0) return std::nullopt;
+            return mark(Kind::Restart, Feed::tr("%1 back").arg(id));
+        case events::EventKind::suspend:
+            return mark(Kind::Suspend, Feed::tr("%1 suspended").arg(id));
+        case events::EventKind::fault_on:
+            if (const auto* note = event.note()) return mark(note->text.rfind("cut ", 0) == 0 ? Kind::Cut : Kind::Fault, qs(note->text));
+            return std::nullopt;
+        default:
+            return std::nullopt;
+    }
+}
+
+}  // namespace indoubt::console::feed

@@ -1,0 +1,421 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "feed/text/cause_words.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+#include <unordered_set>
+
+#include "client/batch/prospects.h"
+#include "client/batch/summary.h"
+#include "engine/commit/declared.h"
+#include "events/schedule_alert_rule.h"
+#include "feed/text/evidence.h"
+#include "feed/text/fault_words.h"
+#include "feed/text/said.h"
+#include "view/fold/cause_text.h"
+#include "view/fold/foreign.h"
+#include "view/fold/obstacles.h"
+#include "view/fold/other_program.h"
+#include "view/fold/turned_away.h"
+
+namespace indoubt::console::feed {
+
+namespace {
+
+// Users name their own rules. Only the name of the built-in alert is translated.
+QString ruleTitle(const std::string& rule) { return rule == events::schedule_alert_rule ? said(rule) : qs(rule); }
+
+struct Causes {
+    Q_DECLARE_TR_FUNCTIONS(Causes)
+};
+
+QString payments(std::size_t count) { return count == 1 ? Causes::tr("1 payment") : Causes::tr("%1 payments").arg(countText(count)); }
+
+// Every payment is in one of these numbers: the groups of the Desk's selection have the same names.
+QString prospectsText(const batch::Prospects& all) {
+    QStringList parts;
+    if (all.undetermined) parts << Causes::tr("%1 undetermined").arg(countText(all.undetermined));
+    if (all.safe_after_one_step) parts << Causes::tr("%1 safe after one step").arg(countText(all.safe_after_one_step));
+    if (all.safe) parts << Causes::tr("%1 safe").arg(countText(all.safe));
+    if (all.out_of_reach) parts << Causes::tr("%1 out of reach").arg(countText(all.out_of_reach));
+    if (all.claimed) parts << Causes::tr("%1 claimed").arg(countText(all.claimed));
+    if (all.one_by_one) parts << Causes::tr("%1 one by one").arg(countText(all.one_by_one));
+    if (all.over) parts << Causes::tr("%1 over").arg(countText(all.over));
+    return listed(parts);
+}
+
+// What the best next step leaves: nothing needs forcing only where an answer will tell how each payment ends.
+QString remarkOn(const batch::Prospects& all) {
+    if (all.forced_at_risk) return counted(all.forced_at_risk, Causes::tr("1 was forced, and may turn out to be damage."), Causes::tr("%1 were forced, and may turn out to be damage."));
+    const auto claimed = [](std::size_t count, std::size_t of) -> QString {
+        if (count == 0) return {};
+        return u' ' + (of == 1 ? Causes::tr("Somebody else has claimed it.") : Causes::tr("Others have claimed %1 of them.").arg(countText(count)));
+    };
+    if (const std::size_t count = all.for_a_person + all.claimed_for_a_person)
+        return counted(count, Causes::tr("1 is undetermined: a person may have to decide it."), Causes::tr("%1 are undetermined: a person may have to decide them.")) + claimed(all.claimed_for_a_person, count);
+    if (const std::size_t count = all.undetermined + all.claimed_undetermined)
+        return counted(count, Causes::tr("Until then 1 is undetermined."), Causes::tr("Until then %1 are undetermined.")) + claimed(all.claimed_undetermined, count);
+    return Causes::tr("Nothing needs forcing.");
+}
+
+// Where a majority of the managers keeps the decisions, and too few of them are there: how many have to come back, and not which.
+QString tooFewManagers(const view::View& view) {
+    const auto shape = view.shape();
+    if (!shape || commit::declared_of(shape->protocol.name).keepers != commit::Keepers::managers) return {};
+    const auto managers = shape->managers();
+    std::size_t down = 0;
+    for (const auto node : managers) down += view.node(node) && view.node(node)->state == view::NodeState::down;
+    const std::size_t spare = (managers.size() - 1) / 2;
+    if (managers.size() == 1 || down <= spare) return {};
+    const QString so = Causes::tr("%1 of %2 managers are down").arg(down).arg(managers.size());
+    return down - spare == 1 ? Causes::tr("%1: any one of them back is enough.").arg(so) : Causes::tr("%1: any %2 of them back are enough.").arg(so).arg(down - spare);
+}
+
+void fillDown(CauseWords& words, const view::View& view, const view::Cause& cause, const QString& id) {
+    const view::NodeRow* row = view.node(cause.node);
+    words.best = Causes::tr("Best next step: bring %1 back.").arg(id);
+    const QString quorum = view.shape() && view.shape()->manages(cause.node) ? tooFewManagers(view) : QString();
+    if (!quorum.isEmpty()) words.remark = quorum;
+    static constexpr std::string_view refused = "it did not start: ";  // then bringing it back needs more than a click
+    if (row && row->why_down.starts_with(refused)) words.remark = Causes::tr("It did not start: %1.").arg(said(row->why_down.substr(refused.size())));
+    words.steps = {{Causes::tr("Restart %1").arg(id), QStringLiteral("node.restart.") + id}};
+    if (!view.shape() || !view::has_databases(*view.shape())) return;
+    words.best = Causes::tr("Best next step: bring that server back.");  // it is asked again every second
+    if (row) words.remark = said(row->why_down);
+    words.steps.clear();
+}
+
+// One vote was lost on its way. Nobody is silent, and nothing decided is there to be passed on.
+void fillLost(CauseWords& words, const view::Cause& cause, const QString& id, const QString& since) {
+    const QString coordinator = qs(cause.payments.front().coordinator.name());
+    words.title = id == coordinator ? Causes::tr("Votes not received by %1 since %2").arg(id, since) : Causes::tr("Votes of %1 lost since %2").arg(id, since);
+    words.best = Causes::tr("They end when %1's time for votes runs out.").arg(coordinator);
+    words.remark = Causes::tr("Or abort at the coordinator while it still collects.");
+    words.steps = {{Causes::tr("Settle"), QString::fromLatin1(settle_at_desk)}};
+}
+
+// What is sent again gets lost again, and new payments get stuck, for as long as the fault is on. Who is away has to come back, too.
+void fillFault(CauseWords& words, const view::FaultRow& fault, bool away) {
+    const QString rule = qs(fault.rule), sentence = faultText(rule);
+    const QString on = Causes::tr("A fault is on: %1.").arg(sentence.isEmpty() ? rule : sentence);
+    const SafeStep heal{Causes::tr("Heal all"), QStringLiteral("fault.clear")};  // what is stuck is delivered again then, without an order
+    if (away) {
+        words.remark = words.remark == Causes::tr("Nothing needs forcing.") ? on : words.remark + u' ' + on;
+        words.steps << heal;
+        return;
+    }
+    words.best = Causes::tr("Best next step: heal all.");
+    words.remark = on;
+    words.steps = {heal};
+}
+
+// A link that is whole again brings no vote back that was lost: only what is decided is told again.
+void fillWhole(CauseWords& words, const view::View& view, const view::Cause& cause) {
+    const std::size_t votes = view::still_collected(view, cause), told = cause.payments.size() - votes;
+    if (votes == 0) return;
+    const QString id = qs(cause.payments.front().coordinator.name());
+    const bool aborts = !view.shape() || !commit::declared_of(view.shape()->protocol.name).acceptors;
+    const QString end = aborts ? counted(votes, Causes::tr("1 is aborted when %1's time for votes runs out."), Causes::tr("%1 are aborted when %2's time for votes runs out."))
+                               : counted(votes, Causes::tr("1 is decided when %1's time for votes runs out."), Causes::tr("%1 are decided when %2's time for votes runs out."));
+    words.best = end.arg(id);
+    if (told > 0) words.remark = counted(told, Causes::tr("1 is decided, and told again within seconds."), Causes::tr("%1 are decided, and told again within seconds."));
+    else words.steps = {{Causes::tr("Settle"), QString::fromLatin1(settle_at_desk)}};  // to ask again brings no vote
+}
+
+// Whoever settles these stops the subscription for good: nothing here leads there.
+void fillSubscription(CauseWords& words, const QString& since) {
+    words.title = Causes::tr("A PostgreSQL subscription has prepared these since %1").arg(since);
+    words.best = Causes::tr("Leave them alone: it ends them by itself.");
+    words.remark = Causes::tr("If they stay for long, look whether the publisher answers.");
+    words.detail.clear();
+    words.steps.clear();
+}
+
+// What nothing waits for any more is still listed for a while. It says since when it is over and when it goes, and asks for nothing.
+void fillOver(CauseWords& words, const view::Cause& cause, const QString& id, const QString& since, const QString& leaves) {
+    using Kind = view::Cause::Kind;
+    words.glyph = theme::Glyph::Check;
+    words.title = cause.kind == Kind::lock_wait ? Causes::tr("No wait behind a lock since %1").arg(since)
+                  : cause.in_time               ? Causes::tr("%1 in time again since %2").arg(id, since)
+                                                : Causes::tr("Over since %1: nothing waits for %2").arg(since, id);
+    words.best = Causes::tr("Nothing is to be done.");
+    words.remark = Causes::tr("This goes from the list at %1.").arg(leaves);
+    words.steps.clear();
+}
+
+}  // namespace
+
+Advice adviceOf(const view::View& view, const view::Transaction& t, const std::string& actor) {
+    if (!t.open()) return Advice::None;
+    const batch::Judgement judged = batch::judge(view, t, {std::nullopt, actor});
+    if (judged.left == batch::Left::out_of_reach) return Advice::OutOfReach;
+    if (judged.left == batch::Left::claimed) return Advice::Claimed;
+    if (judged.left == batch::Left::other) return Advice::OneByOne;
+    switch (judged.verdict) {
+        case commit::Verdict::safe_to_commit: return Advice::SafeToCommit;
+        case commit::Verdict::safe_to_roll_back: return Advice::SafeToRollBack;
+        case commit::Verdict::safe_once_fenced: return Advice::SafeAfterOneStep;
+        case commit::Verdict::undetermined: return Advice::Undetermined;
+        case commit::Verdict::settled: return Advice::Settling;
+    }
+    return Advice::None;
+}
+
+QString adviceWord(Advice advice) {
+    switch (advice) {
+        case Advice::None: return {};
+        case Advice::Settling: return Causes::tr("over", "a payment");
+        case Advice::SafeToCommit: return Causes::tr("safe to commit");
+        case Advice::SafeToRollBack: return Causes::tr("safe to roll back");
+        case Advice::SafeAfterOneStep: return Causes::tr("safe after one step");
+        case Advice::Undetermined: return Causes::tr("undetermined");
+        case Advice::OutOfReach: return Causes::tr("out of reach");
+        case Advice::Claimed: return Causes::tr("claimed");
+        case Advice::OneByOne: return Causes::tr("one by one");
+    }
+    return {};
+}
+
+QString adviceWord(const view::View& view, const view::Transaction& transaction, const std::string& actor) {
+    const auto advice = adviceOf(view, transaction, actor);
+    if (advice == Advice::None || forcedAgainst(view, transaction).branches.empty()) return adviceWord(advice);
+    return Causes::tr("damage: force against decision");
+}
+
+// Forced outcomes at a node are one cause for as long as any is listed. Its id tells since when the first of them is, and changes when somebody
+// forgets that one: whoever has opened the cause would find it no more.
+QString keyOf(const view::Cause& cause) {
+    const bool forced = cause.kind == view::Cause::Kind::heuristic || cause.kind == view::Cause::Kind::damage;
+    return qs(forced ? cause.place() : cause.id());
+}
+
+static std::unordered_set<base::Xid, base::IdHash> paymentsIn(const std::vector<view::Cause>& causes) {
+    std::unordered_set<base::Xid, base::IdHash> payments;
+    for (const auto& cause : causes) payments.insert(cause.payments.begin(), cause.payments.end());
+    return payments;
+}
+
+std::size_t heldUp(const std::vector<view::Cause>& causes) { return paymentsIn(causes).size(); }
+
+QString stuckText(const view::View& view, const std::vector<view::Cause>& causes, std::int64_t nowHlc) {
+    if (view.shape() && view::has_databases(*view.shape())) return Causes::tr("prepared, not ended");  // they do not get on by themselves
+    const auto held = paymentsIn(causes);
+    std::size_t getOn = 0;
+    for (const auto& xid : view.open_transactions())
+        if (!held.contains(xid) && view.find(xid)->stuck(nowHlc)) ++getOn;
+    if (getOn == 0) return Causes::tr("in doubt > 2 s");
+    return getOn == 1 ? Causes::tr("in doubt > 2 s, 1 gets on") : Causes::tr("in doubt > 2 s, %1 get on").arg(countText(getOn));
+}
+
+QString countedText(const std::vector<view::Cause>& causes) {
+    const auto lasting = std::count_if(causes.begin(), causes.end(), [](const view::Cause& cause) { return !cause.over(); });
+    if (lasting == 0) return Causes::tr("over", "all causes that are listed");
+    const QString number = counted(static_cast<std::uint64_t>(lasting), Causes::tr("1 cause"), Causes::tr("%1 causes"));
+    const std::size_t all = causes.size() > 1 ? heldUp(causes) : 0;
+    if (all == 0) return number;
+    return Causes::tr("%1, %2", "payments in all, causes").arg(counted(all, Causes::tr("1 payment in all"), Causes::tr("%1 payments in all")), number);
+}
+
+QString beginText(view::CauseBegin begin, const QString& time) {
+    if (begin == view::CauseBegin::not_known) return Causes::tr("an unknown time", "since");
+    return begin == view::CauseBegin::known ? time : Causes::tr("%1 or earlier", "a time").arg(time);
+}
+
+static CauseWords wordsWith(const view::View& view, const view::Cause& cause, const batch::Prospects& prospects, std::int64_t nowHlc, const Session& session) {
+    using Kind = view::Cause::Kind;
+    CauseWords words;
+    const bool foreign = view::is_foreign(view, cause.node);
+    const QString id = foreign ? said(view::program_name(view, cause)) : qs(cause.node.name()), peer = qs(cause.peer.name());
+    const std::int64_t from = cause.mended_hlc ? cause.mended_hlc : cause.since_hlc;
+    const view::CauseBegin begin = cause.mended_hlc ? view::CauseBegin::known : view.begin_of(cause);
+    const QString since = beginText(begin, timeText(from, session.zone(), Precision::Seconds));
+    const std::int64_t age = std::max<std::int64_t>(nowHlc - from, 0);
+    words.key = keyOf(cause);
+    // It ticks in seconds; after a minute those only take the room of the cause's name.
+    const std::int64_t second = 1'000'000'000, tick = age < 60 * second ? second : 60 * second;
+    words.age = ageText(age < second ? age : age / tick * tick);
+    constexpr std::int64_t hour = 3600;
+    words.longestAge = ageText((age < hour * second ? hour - 60 : 24 * hour - 60) * second);
+    if (begin == view::CauseBegin::or_earlier)
+        for (QString* text : {&words.age, &words.longestAge}) *text += u'+';
+    if (begin == view::CauseBegin::not_known) words.age = words.longestAge = QStringLiteral("?");
+    words.size = view::waited_for_besides(view, cause, nowHlc) ? Causes::tr("nothing waits for it alone")
+                 : cause.payments.empty() ? Causes::tr("nothing waits")
+                 : cause.kind == Kind::damage && !cause.held_minor.empty() ? Causes::tr("%1, %2 at stake").arg(payments(cause.payments.size()), amountsText(cause.held_minor))
+                 : cause.kind == Kind::heuristic && cause.held_minor.empty() ? payments(cause.payments.size())  // over: it waits for a person
+                 : cause.held_minor.empty() ? (cause.payments.size() == 1 ? Causes::tr("1 payment waits") : Causes::tr("%1 wait").arg(payments(cause.payments.size())))
+                                            : Causes::tr("%1, %2 on hold").arg(payments(cause.payments.size()), amountsText(cause.held_minor));
+    const bool turnsAway = view::turns_payments_away(view, cause);
+    if (turnsAway && words.size == Causes::tr("nothing waits")) words.size = Causes::tr("new payments are turned away");
+    else if (turnsAway) words.allSize = Causes::tr("%1; new ones are turned away", "how many payments wait").arg(words.size);
+    if (words.allSize.isEmpty()) words.allSize = words.size;
+    if (cause.first_due_ns) words.due = Causes::tr("first due %1").arg(dueText(cause.first_due_ns, nowHlc, session.zone()));
+    // Its log entry says what the rule read when it began to ring. The rule's own row says what it reads now.
+    const QString read = Causes::tr("%1, at %2", "what an alert rule read, and when").arg(said(cause.said), since);
+    QString sentence = cause.kind == Kind::rule ? ruleTitle(cause.rule) + QStringLiteral(": ") + read : said(view::text(view, cause));
+    if (!sentence.isEmpty() && cause.kind != Kind::rule) sentence[0] = sentence[0].toUpper();  // a rule's name stays as it was typed
+    words.sentence = cause.over() ? Causes::tr("%1, since %2.", "what is over, since when").arg(sentence, since) : Causes::tr("%1 (%2).", "what is wrong, for how long").arg(sentence, begin == view::CauseBegin::not_known ? Causes::tr("not known since when") : words.age);
+    words.detail = prospectsText(prospects);
+    words.remark = remarkOn(prospects);
+    const SafeStep heal{Causes::tr("Heal all"), QStringLiteral("fault.clear")};
+    const SafeStep deliver{Causes::tr("Deliver again"), QStringLiteral("cause.deliver")};
+    const auto settle = [](const QString& label) { return QList<SafeStep>{{label, QString::fromLatin1(settle_at_desk)}}; };
+    const auto retry = [](const QString& label) { return SafeStep{label, QStringLiteral("cause.retry")}; };
+    switch (cause.kind) {
+        case Kind::node_down:
+            words.glyph = theme::Glyph::Crash;
+            words.title = Causes::tr("%1 down since %2").arg(id, since);
+            fillDown(words, view, cause, id);
+            break;
+        case Kind::node_suspended:
+            words.glyph = theme::Glyph::Suspended;
+            words.title = Causes::tr("%1 suspended since %2").arg(id, since);
+            words.best = Causes::tr("Best next step: resume %1.").arg(id);
+            words.steps = {{Causes::tr("Resume %1").arg(id), QStringLiteral("node.resume.") + id}};
+            break;
+        case Kind::no_answer:
+            words.glyph = theme::Glyph::Undetermined;
+            words.title = cause.late ? Causes::tr("%1 slow since %2").arg(id, since) : Causes::tr("No answer from %1 since %2").arg(id, since);
+            words.best = cause.late ? Causes::tr("Best next step: see what keeps %1 busy.").arg(id) : Causes::tr("Best next step: ask %1 again.").arg(id);
+            words.steps = {retry(Causes::tr("Ask %1 again").arg(id))};
+            if (cause.said.empty() || !cause.payments.empty()) break;
+            words.size = words.allSize = said(cause.said);  // nobody is stuck, and each payment takes long
+            words.remark.clear();
+            words.steps.clear();
+            break;
+        case Kind::held_message:
+            words.glyph = theme::Glyph::HeldBack;
+            words.title = Causes::tr("Message held since %1").arg(since);
+            words.best = Causes::tr("Best next step: release it.");
+            // Of a payment that is as good as decided, the coordinator collects no votes any more.
+            if (prospects.safe < cause.payments.size()) words.remark = Causes::tr("Or abort at the coordinator while it still collects.");
+            words.steps = {heal};
+            break;
+        case Kind::cut_link:
+            words.glyph = theme::Glyph::Partition;
+            words.title = (cause.both_ways ? Causes::tr("Link %1 - %2 cut since %3") : Causes::tr("Link %1 → %2 cut since %3")).arg(id, peer, since);
+            words.best = Causes::tr("Best next step: heal the link.");
+            words.steps = {heal};
+            if (!prospects.deliver_first()) {
+                // Some can be ended at once, others need another step: the selection has a button for each.
+                if (prospects.deliverable > 0) words.steps << settle(Causes::tr("Settle"));
+                break;
+            }
+            words.best = Causes::tr("Best next step: deliver what is decided.");
+            words.remark = Causes::tr("An order needs no link. Then heal it.");
+            words.steps = {{Causes::tr("Deliver"), deliver.command}, heal};
+            break;
+        case Kind::lock_wait:
+            words.glyph = theme::Glyph::Lock;
+            words.title = Causes::tr("Waiting behind a lock since %1").arg(since);
+            words.best = Causes::tr("Best next step: settle the payment that holds it.");
+            words.remark.clear();
+            break;
+        case Kind::not_delivered:
+            words.glyph = theme::Glyph::Committing;
+            words.title = cause.late ? Causes::tr("%1 slow since %2").arg(id, since) : Causes::tr("Not delivered to %1 since %2").arg(id, since);
+            words.best = Causes::tr("Best next step: deliver it again.");
+            words.remark = Causes::tr("Passing it on is not forcing.");
+            words.steps = {deliver};
+            if (!cause.late && view::lacks_votes(view, cause)) fillLost(words, cause, id, since);
+            break;
+        case Kind::heuristic:
+            words.glyph = theme::Glyph::Heuristic;
+            words.title = Causes::tr("Forced outcomes since %1").arg(since);
+            words.best = Causes::tr("Best next step: compare with the coordinator, then forget.");
+            words.remark.clear();
+            words.detail.clear();  // each is looked at by itself
+            words.steps = settle(Causes::tr("Compare"));
+            break;
+        case Kind::damage:
+            words.glyph = theme::Glyph::Damage;
+            words.title = Causes::tr("Damage since %1").arg(since);
+            words.best = Causes::tr("Best next step: compensate.");
+            words.remark.clear();
+            words.detail.clear();
+            words.steps = settle(Causes::tr("Compensate"));
+            break;
+        case Kind::lost_records:
+            words.glyph = theme::Glyph::Undetermined;
+            words.title = Causes::tr("Records of %1 lost").arg(id);
+            words.best = Causes::tr("Best next step: settle each payment on the Desk.");
+            words.remark.clear();
+            words.steps = settle(Causes::tr("Settle"));
+            break;
+        case Kind::not_known:
+            words.glyph = theme::Glyph::Undetermined;
+            words.title = (cause.said.empty() ? Causes::tr("Cause not known since %1") : Causes::tr("Payments slow since %1")).arg(since);
+            words.best = cause.said.empty() ? Causes::tr("Best next step: see how each payment stands now.")
+                                            : Causes::tr("Best next step: see in the timeline of a payment where its time goes.");
+            words.remark.clear();
+            break;
+        case Kind::rule:
+            words.glyph = theme::Glyph::Bell;
+            words.title = Causes::tr("%1 since %2", "an alert rule by its name, and when it began to ring").arg(ruleTitle(cause.rule), since);
+            words.size = read;
+            words.best = Causes::tr("Best next step: look at the payments that it counts.");
+            words.remark.clear();
+            words.steps = {SafeStep{Causes::tr("Single payments"), {}}, SafeStep{Causes::tr("The rule"), QStringLiteral("watch.rules")}};
+            break;
+    }
+    if (foreign) {
+        words.title = Causes::tr("%1 has not ended these since %2").arg(id, since);
+        words.best = Causes::tr("Best next step: find out how each was to end.");
+        words.remark.clear();
+        words.steps = settle(Causes::tr("Settle"));
+    }
+    if (foreign && view::settles_itself(cause.node)) fillSubscription(words, since);
+    if (cause.kind == Kind::damage && view.shape() && view::has_databases(*view.shape())) {
+        words.title = Causes::tr("Ended both ways since %1").arg(since);
+        words.best = Causes::tr("Best next step: put the data right there by hand.");
+        words.steps = settle(Causes::tr("Settle"));
+    }
+    if (cause.node == view::own_node) {
+        words.title = Causes::tr("Decided, not carried out since %1").arg(since);
+        words.best = Causes::tr("Best next step: deliver it to the servers.");
+        words.remark = Causes::tr("Passing it on is not forcing.");
+        words.steps = {deliver};
+    }
+    const auto fault = view::fault_behind(view, cause);
+    if (cause.over()) {
+        fillOver(words, cause, id, since, timeText(cause.leaves_hlc, session.zone(), Precision::Seconds));
+    } else if (cause.mended_hlc) {
+        words.glyph = theme::Glyph::Restart;
+        words.title = cause.kind == Kind::cut_link ? Causes::tr("Link %1 - %2 whole since %3").arg(id, peer, since) : Causes::tr("%1 back since %2").arg(id, since);
+        words.best = Causes::tr("They are tried again by themselves within seconds.");
+        words.remark.clear();
+        words.steps = {retry(Causes::tr("Try again now"))};
+        fillWhole(words, view, cause);
+    }
+    if (fault) fillFault(words, *fault, !cause.mended_hlc && (cause.kind == Kind::node_down || cause.kind == Kind::node_suspended));
+    if (words.remark == Causes::tr("Nothing needs forcing."))
+        if (const auto asked = std::count_if(cause.payments.begin(), cause.payments.end(), [&](const base::Xid& xid) {
+                const auto payment = view.find(xid);
+                return payment && payment->to_approve();
+            }))
+            words.remark = counted(static_cast<std::uint64_t>(asked), Causes::tr("1 request to force an outcome waits for approval."),
+                                   Causes::tr("%1 requests to force an outcome wait for approval."));
+    const auto others = view::waits_besides(view, cause);
+    if (others.payments > 0) {
+        QStringList names;
+        for (const auto& name : others.names) names << qs(name);
+        const QString all = names.join(QStringLiteral(", "));
+        const QString too = others.payments == 1 ? Causes::tr("1 also waits for %1.").arg(all)
+                                                 : Causes::tr("%1 also wait for %2.").arg(countText(others.payments), all);
+        const bool usual = words.remark.isEmpty() || words.remark == Causes::tr("Nothing needs forcing.");
+        words.remark = usual ? too : words.remark + u' ' + too;
+    }
+    if (!cause.payments.empty()) words.steps << SafeStep{words.steps.size() > 1 || cause.mended_hlc ? Causes::tr("Payments") : Causes::tr("Single payments"), {}};  // three have to fit
+    words.spare = !fault && others.payments == 0 && (words.remark == Causes::tr("Nothing needs forcing.") || (cause.kind != Kind::node_down && words.remark != remarkOn(prospects)));
+    return words;
+}
+
+CauseWords wordsOf(const view::View& view, const view::Cause& cause, std::int64_t nowHlc, const Session& session) {
+    return wordsWith(view, cause, batch::prospects_of(view, cause.payments, session.actor()), nowHlc, session);
+}
+
+CauseWords headOf(const view::View& view, const view::Cause& cause, std::int64_t nowHlc, const Session& session) {
+    return wordsWith(view, cause, {}, nowHlc, session);
+}
+
+}  // namespace indoubt::console::feed

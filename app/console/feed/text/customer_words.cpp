@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "feed/text/customer_words.h"
+
+#include <QStringList>
+
+#include "view/advice/customer.h"
+#include "feed/text/said.h"
+
+namespace indoubt::console::feed {
+
+QString customerWords(const view::View& view, const view::Transaction& transaction) {
+    return saidToCustomer(advice::customer_words(view, transaction));
+}
+
+QString saidToCustomer(const std::vector<std::string>& sentences) {
+    QStringList all;
+    for (const std::string& sentence : sentences) all << said(sentence);
+    return all.join(u' ');
+}
+
+}  // namespace indoubt::console::feed

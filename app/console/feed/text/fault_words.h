@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a fault does, in a sentence. Its rule ("drop COMMIT from T to B always") is a language of its own that people type, read by
+// engine/runtime/faults.h; whoever only reads of it gets it from here, through said(). Any thread.
+#pragma once
+#include <QString>
+
+namespace indoubt::console::feed {
+
+// Empty: it is no rule, or one that events are told with as well ("drop COMMIT to B" says that one was lost).
+QString faultText(const QString& rule);
+
+}  // namespace indoubt::console::feed

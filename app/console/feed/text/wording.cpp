@@ -1,0 +1,298 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "feed/text/wording.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QLocale>
+#include <QRegularExpression>
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+#include "base/shown_text.h"
+#include "engine/commit/machine.h"
+#include "events/references.h"
+#include "feed/text/said.h"
+#include "view/fold/damage.h"
+#include "view/fold/forced_ways.h"
+
+namespace indoubt::console::feed {
+
+namespace {
+
+constexpr std::int64_t ms_ns = 1'000'000, s_ns = 1'000'000'000;
+
+struct Wording {
+    Q_DECLARE_TR_FUNCTIONS(Wording)
+};
+
+QDateTime at(std::int64_t utcNs, Zone zone) {
+    const auto utc = QDateTime::fromMSecsSinceEpoch(utcNs / ms_ns, Qt::UTC);
+    return zone == Zone::Utc ? utc : utc.toLocalTime();
+}
+
+// Zones change on a quarter of an hour. A list asks this for every row it paints, and the system reads its zone anew each time.
+std::int64_t offsetSeconds(std::int64_t utcSecond, Zone zone) {
+    if (zone == Zone::Utc) return 0;
+    struct Known { std::int64_t quarter = -1, offset = 0; };
+    thread_local std::array<Known, 64> known;
+    const std::int64_t quarter = utcSecond / 900;
+    auto& one = known[static_cast<std::size_t>(quarter) % known.size()];
+    if (one.quarter != quarter) one = {quarter, QDateTime::fromSecsSinceEpoch(utcSecond, Qt::LocalTime).offsetFromUtc()};
+    return one.offset;
+}
+
+// One decimal below 100, none from there on: "5.8", "41", "312".
+QString shortNumber(double value, bool decimal) {
+    return decimal && value < 99.95 ? QString::number(value, 'f', value == std::floor(value) ? 0 : 1) : QString::number(std::floor(value), 'f', 0);
+}
+
+bool fromRightToLeft(const QString& text) {
+    return std::any_of(text.begin(), text.end(), [](QChar c) {
+        if (c.unicode() < 0x590) return false;
+        return c.isSurrogate() ? c.unicode() == 0xd802 || c.unicode() == 0xd803 || c.unicode() == 0xd83a || c.unicode() == 0xd83b
+                               : c.direction() == QChar::DirR || c.direction() == QChar::DirAL;
+    });
+}
+
+}  // namespace
+
+QString exact(std::string_view text) { return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size())); }
+
+QString qs(std::string_view text) {
+    if (std::all_of(text.begin(), text.end(), [](char c) { return c >= 0x20 && c < 0x7f; })) return QString::fromLatin1(text.data(), static_cast<qsizetype>(text.size()));
+    const QString shown = exact(base::shown(text));
+    return fromRightToLeft(shown) ? QChar(0x2068) + shown + QChar(0x2069) : shown;
+}
+
+QString filterTerm(const char* field, std::string_view value) {
+    QString quoted = exact(value);
+    quoted.replace(u'\\', QStringLiteral("\\\\")).replace(u'"', QStringLiteral("\\\""));
+    static const QRegularExpression signs(QStringLiteral("[\\s\",()\\\\*]"));
+    return QLatin1String(field) + u':' + (value.empty() || quoted.contains(signs) ? u'"' + quoted + u'"' : quoted);
+}
+
+QString timeText(std::int64_t utcNs, Zone zone, Precision precision) {
+    constexpr std::int64_t day = 86'400;
+    const std::int64_t second = utcNs / s_ns, today = QDateTime::currentSecsSinceEpoch();
+    const std::int64_t local = second + offsetSeconds(second, zone);
+    if (utcNs >= 0 && local / day == (today + offsetSeconds(today, zone)) / day) {
+        const auto two = [](QChar* to, std::int64_t value) {
+            to[0] = QChar(u'0' + static_cast<char16_t>(value / 10));
+            to[1] = QChar(u'0' + static_cast<char16_t>(value % 10));
+        };
+        QString clock(QStringLiteral("00:00:00.000"));
+        QChar* to = clock.data();
+        two(to, local % day / 3600);
+        two(to + 3, local % 3600 / 60);
+        two(to + 6, local % 60);
+        const std::int64_t thousandths = utcNs % s_ns / ms_ns;
+        to[9] = QChar(u'0' + static_cast<char16_t>(thousandths / 100));
+        two(to + 10, thousandths % 100);
+        clock.truncate(precision == Precision::Minutes ? 5 : precision == Precision::Seconds ? 8 : 12);
+        return clock;
+    }
+    return momentText(utcNs, QDateTime::currentMSecsSinceEpoch() * ms_ns, zone, precision);
+}
+
+static QString clockText(const QDateTime& time, Precision precision) {
+    return time.toString(precision == Precision::Minutes   ? QStringLiteral("HH:mm")
+                         : precision == Precision::Seconds ? QStringLiteral("HH:mm:ss")
+                                                           : QStringLiteral("HH:mm:ss.zzz"));
+}
+
+int offsetMinutes(std::int64_t utcNs, Zone zone) { return at(utcNs, zone).offsetFromUtc() / 60; }
+
+QString offsetText(std::int64_t utcNs, Zone zone) {
+    const int minutes = offsetMinutes(utcNs, zone);
+    return QStringLiteral("%1%2:%3").arg(minutes < 0 ? QChar(u'−') : QChar(u'+')).arg(std::abs(minutes) / 60, 2, 10, QLatin1Char('0')).arg(std::abs(minutes) % 60, 2, 10, QLatin1Char('0'));
+}
+
+QString zoneText(std::int64_t utcNs, Zone zone) {
+    return zone == Zone::Utc ? QStringLiteral("+00:00 UTC") : Wording::tr("%1 local").arg(offsetText(utcNs, zone));
+}
+
+// Half a day either way no clock time can be mistaken for another day's.
+static bool saidByClock(std::int64_t dueNs, std::int64_t nowNs, Zone zone) {
+    return std::abs(dueNs - nowNs) < 12 * 3600 * s_ns || at(dueNs, zone).date() == at(nowNs, zone).date();
+}
+
+QString dueShort(std::int64_t dueNs, std::int64_t nowNs, Zone zone) {
+    const QDateTime due = at(dueNs, zone);
+    if (saidByClock(dueNs, nowNs, zone)) return due.toString(QStringLiteral("HH:mm"));
+    return QLocale::c().toString(due.date(), Wording::tr("d MMM", "a date as Qt writes it: 21 Nov"));
+}
+
+QString dueText(std::int64_t dueNs, std::int64_t nowNs, Zone zone) {
+    if (dueNs == 0) return {};
+    const QDateTime due = at(dueNs, zone);
+    if (dueNs < nowNs) return Wording::tr("past %1").arg(timeText(dueNs, zone, Precision::Minutes));
+    const QString clock = due.toString(QStringLiteral("HH:mm"));
+    if (dueNs - nowNs < 3600 * s_ns) return Wording::tr("%1, in %2 min").arg(clock).arg((dueNs - nowNs) / (60 * s_ns));
+    if (saidByClock(dueNs, nowNs, zone)) return clock;
+    return QLocale::c().toString(due.date(), Wording::tr("d MMM", "a date as Qt writes it: 21 Nov"));
+}
+
+QString hourText(std::int64_t dueNs, std::int64_t nowNs, Zone zone) {
+    return dueNs - nowNs < 3600 * s_ns ? dueText(dueNs, nowNs, zone) : momentText(dueNs, nowNs, zone, Precision::Minutes);
+}
+
+QString momentText(std::int64_t utcNs, std::int64_t nowNs, Zone zone, Precision precision) {
+    const QDateTime then = at(utcNs, zone);
+    return then.date() == at(nowNs, zone).date() ? clockText(then, precision) : datedText(utcNs, nowNs, zone, precision);
+}
+
+QString datedText(std::int64_t utcNs, std::int64_t nowNs, Zone zone, Precision precision) {
+    const QDateTime then = at(utcNs, zone);
+    const bool this_year = then.date().year() == at(nowNs, zone).date().year();
+    const QString day = this_year ? Wording::tr("d MMM", "a date as Qt writes it: 21 Nov") : Wording::tr("d MMM yyyy", "a date as Qt writes it");
+    return QLocale::c().toString(then.date(), day) + QStringLiteral(", ") + clockText(then, precision);
+}
+
+QString ageText(std::int64_t ns) {
+    ns = std::max<std::int64_t>(ns, 0);
+    if (ns < ms_ns) return Wording::tr("%1 µs").arg(ns / 1000);
+    if (ns < s_ns) return Wording::tr("%1 ms").arg(shortNumber(static_cast<double>(ns) / ms_ns, true));
+    if (ns < 9'950 * ms_ns) return Wording::tr("%1 s").arg(shortNumber(static_cast<double>(ns) / s_ns, true));
+    const std::int64_t seconds = std::max<std::int64_t>(ns / s_ns, 10);
+    if (seconds < 60) return Wording::tr("%1 s").arg(seconds);
+    if (seconds < 3600) return seconds % 60 ? Wording::tr("%1 min %2 s").arg(seconds / 60).arg(seconds % 60) : Wording::tr("%1 min").arg(seconds / 60);
+    if (seconds < 86400) return Wording::tr("%1 h %2 min").arg(seconds / 3600).arg(seconds % 3600 / 60);
+    return Wording::tr("%1 d %2 h").arg(seconds / 86400).arg(seconds % 86400 / 3600);
+}
+
+QString endText(const view::Transaction& t, std::int64_t nowHlc) {
+    if (t.contradictory()) {
+        QStringList ends;
+        for (const view::Branch& branch : t.branches) ends << QStringLiteral("%1 %2").arg(qs(branch.node.name()), said(view::word(branch.phase)));
+        return listed(ends);
+    }
+    const QString age = ageText(t.age_ns(nowHlc));
+    // It became heuristic when somebody forced it, long before all branches had ended.
+    return stateOf(t) == theme::PaymentState::Heuristic ? Wording::tr("ended after %1").arg(age) : Wording::tr("after %1").arg(age);
+}
+
+QString countText(std::uint64_t count) { return QLocale(QLocale::English).toString(static_cast<qulonglong>(count)); }
+
+QString counted(std::uint64_t count, const QString& one, const QString& many) { return count == 1 ? one : many.arg(countText(count)); }
+
+QString amountText(std::int64_t minor, base::Currency currency, bool sign) {
+    if (currency.empty() && minor == 0) return {};  // a transaction of a database, which says nothing of money
+    QString number = qs(base::decimal_text(minor, currency.minor_digits(), true));
+    if (number.startsWith(u'-')) number[0] = QChar(u'−');
+    else if (sign && minor > 0) number.prepend(u'+');
+    return number + u' ' + qs(currency.code());
+}
+
+widgets::Amount amountOf(const events::Amount& amount) { return {amount.minor, qs(amount.currency.code()), amount.currency.minor_digits()}; }
+
+// The account currency of most payments first would need counts; EUR first is what a reader of this cluster expects.
+QList<widgets::Amount> amountsOf(const std::map<base::Currency, std::int64_t>& minor) {
+    QList<widgets::Amount> amounts;
+    for (const auto& [currency, value] : minor)
+        amounts.insert(currency == base::Currency::of("EUR") ? 0 : amounts.size(), amountOf({value, currency}));
+    return amounts;
+}
+
+QString amountsText(const std::map<base::Currency, std::int64_t>& minor) {
+    QStringList parts;
+    for (const auto& amount : amountsOf(minor)) parts << widgets::amountText(amount);
+    return parts.isEmpty() ? QStringLiteral("0") : listed(parts);
+}
+
+theme::PaymentState stateOf(const view::Transaction& t) {
+    using P = theme::PaymentState;
+    if (t.contradictory()) return P::Damage;
+    if (t.damage && !view::compensated(t)) return P::Damage;
+    if (t.heuristic != events::Heuristic::none && !view::compensated(t)) return P::Heuristic;
+    switch (t.state) {
+        case view::PaymentState::active: return P::Active;
+        case view::PaymentState::preparing: return P::Preparing;
+        case view::PaymentState::in_doubt: return P::InDoubt;
+        case view::PaymentState::blocked: return P::Blocked;
+        case view::PaymentState::committing: return P::Committing;
+        case view::PaymentState::committed: return P::Committed;
+        case view::PaymentState::aborting: return P::Aborting;
+        case view::PaymentState::aborted: return P::Aborted;
+    }
+    return P::Active;
+}
+
+// Nobody carries out what is decided for databases until somebody says so.
+static bool waitsForSomebody(const view::Transaction& t) {
+    const bool decided = t.state == view::PaymentState::committing || t.state == view::PaymentState::aborting;
+    return decided && t.payment && t.payment->legs.empty() && t.payment->amount.currency.empty();
+}
+
+QString stateWord(const view::Transaction& t) {
+    if (t.contradictory()) return Wording::tr("contradictory");
+    if (view::compensated(t)) return Wording::tr("%1, compensated").arg(theme::stateWord(stateOf(t)));
+    if (t.damage) return Wording::tr("damage");
+    if (const auto ways = view::forced_ways(t); !ways.empty())  // not Transaction::heuristic: nobody can force "mixed"
+        return ways.size() > 1                                  ? Wording::tr("forced both ways")
+               : ways.front().outcome == events::Outcome::commit ? Wording::tr("forced COMMIT")
+                                                                 : Wording::tr("forced ROLLBACK");
+    if (waitsForSomebody(t)) return Wording::tr("decided");
+    return theme::stateWord(stateOf(t));
+}
+
+theme::Glyph voteGlyph(const view::Transaction& t, base::NodeId node) {
+    const view::Branch* branch = t.branch(node);
+    if (!branch) return theme::Glyph::VoteNotEnrolled;
+    switch (branch->vote) {
+        case events::Vote::yes: return theme::Glyph::VoteYes;
+        case events::Vote::no: return theme::Glyph::VoteNo;
+        case events::Vote::read_only: return theme::Glyph::VoteReadOnly;
+        case events::Vote::none: break;
+    }
+    return theme::Glyph::VotePending;
+}
+
+QString accountText(std::string_view account, const Session& session) {
+    return session.unmasked() ? qs(account) : qs(events::mask_account(account));
+}
+
+QString partiesText(const view::Transaction& t) {
+    if (!t.payment) return Wording::tr("not seen yet");
+    if (t.payment->legs.empty() && t.payment->creditor == events::Party{}) return said(t.payment->debtor.name);  // it pays nobody: who has made it
+    return partiesText(t.payment->debtor, t.payment->creditor);
+}
+
+QString partiesText(const events::Party& debtor, const events::Party& creditor) {
+    const auto name = [](const events::Party& party) { return qs(party.name.empty() ? events::mask_account(party.account) : party.name); };
+    return name(debtor) + QStringLiteral(" → ") + name(creditor);
+}
+
+QString referenceText(const view::Transaction& t) {
+    if (t.payment) {
+        const std::string& best = events::best_reference(*t.payment);
+        if (!best.empty()) return qs(best);
+    }
+    return qs(t.xid.short_text());
+}
+
+QString referenceText(const events::References& refs) { return qs(refs.reference.empty() ? refs.end_to_end_id : refs.reference); }
+
+QString nodeTitle(const view::View& view, base::NodeId node) {
+    const view::NodeRow* row = view.node(node);
+    return row && !row->title.empty() ? said(row->title) : qs(node.name());
+}
+
+QString otherProtocol(const view::View& view) {
+    const auto* shape = view.shape();
+    if (!shape || shape->protocol.name.starts_with("2pc")) return {};
+    const auto own = commit::find_protocol(shape->protocol.name);
+    return own.ok() ? said((*own)->title) : qs(shape->protocol.name);
+}
+
+QString ended(const QString& sentence) {
+    return sentence.isEmpty() || sentence.endsWith(u'.') || sentence.endsWith(u'。') ? sentence : sentence + Wording::tr(".", "ends a sentence");
+}
+
+QString errorText(const base::Error& error) {
+    QString message = said(error.message);
+    if (!message.isEmpty()) message[0] = message[0].toUpper();
+    return ended(message);
+}
+
+}  // namespace indoubt::console::feed

@@ -1,0 +1,493 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/advice_pane.h"
+
+#include <QApplication>
+#include <QFocusFrame>
+#include <QHBoxLayout>
+#include <QMenu>
+#include <QPainter>
+#include <QPushButton>
+#include <QResizeEvent>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <utility>
+
+#include "places/desk/compensate_dialog.h"
+#include "places/desk/facts_list.h"
+#include "places/desk/force_dialog.h"
+#include "places/desk/log_reading.h"
+#include "places/desk/outcome_check.h"
+#include "places/desk/request_box.h"
+#include "places/desk/told_box.h"
+#include "feed/text/reasons.h"
+#include "feed/text/said.h"
+#include "ui/theme/metrics.h"
+#include "ui/theme/style.h"
+#include "ui/theme/theme.h"
+#include "view/fold/foreign.h"
+#include "ui/widgets/aimed.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::desk {
+
+using feed::qs;
+using theme::TextRole;
+using widgets::Ink;
+using widgets::Markup;
+using widgets::TextLabel;
+
+namespace {
+
+TextLabel* wrapped(const QString& text, TextRole role, Ink ink, QWidget* parent) {
+    auto* label = new TextLabel(text, role, ink, parent);
+    label->setWordWrap(true);
+    return label;
+}
+
+void clear(QLayout* layout) {
+    while (auto* item = layout->takeAt(0)) {
+        if (auto* widget = item->widget()) widget->deleteLater();
+        if (item->layout()) clear(item->layout());
+        delete item;
+    }
+}
+
+// While somebody aims at a button, each keeps its place, also one that is no longer for anything, and a new one comes behind. What is for
+// nothing any more goes as soon as no other stands below it.
+QList<AdviceAction> inPlace(const QList<AdviceAction>& before, QList<AdviceAction> now) {
+    QList<AdviceAction> all;
+    for (const auto& old : before) {
+        // There is one to deliver what is decided, whichever node proves it by now.
+        const auto same = std::find_if(now.begin(), now.end(), [&](const auto& one) { return one.act == old.act && (one.node == old.node || one.act == Act::Deliver); });
+        all << (same == now.end() ? AdviceAction{Act::None, old.label, old.node} : *same);
+        if (same != now.end()) now.erase(same);
+    }
+    all += now;
+    while (!all.isEmpty() && all.last().act == Act::None) all.removeLast();
+    return all;
+}
+
+// Towards the end of the payment, by the rules of its protocol.
+bool leadsOn(Act act) {
+    return act == Act::AskCoordinator || act == Act::Restart || act == Act::Deliver || act == Act::AbortAtCoordinator || act == Act::AskToRefuse;
+}
+
+// What came of an order, apart from the verdict: a framed note with its sign.
+class ResultBox : public QWidget {
+  public:
+    using QWidget::QWidget;
+
+  protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        const auto& tokens = theme::tokensOf(this);
+        painter.setPen(tokens.border);
+        painter.setBrush(tokens.panel);
+        painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), theme::grid::radius, theme::grid::radius);
+    }
+};
+
+// A block on panel fill: what to tell the customer.
+class PanelBox : public QWidget {
+  public:
+    using QWidget::QWidget;
+
+  protected:
+    void paintEvent(QPaintEvent*) override {
+        QPainter painter(this);
+        const auto& tokens = theme::tokensOf(this);
+        painter.fillRect(rect(), tokens.panel);
+        painter.fillRect(0, 0, width(), 1, tokens.border);
+        painter.fillRect(0, height() - 1, width(), 1, tokens.border);
+    }
+};
+
+}  // namespace
+
+AdvicePane::AdvicePane(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
+    setObjectName(QStringLiteral("advicePane"));
+    setAccessibleName(tr("Advice"));
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    m_head = new widgets::PaneHead(tr("Advice"), this);
+    outer->addWidget(m_head);
+    auto* scroll = m_scroll = new QScrollArea(this);
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setWidgetResizable(true);
+    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    theme::setBarOverMargin(scroll);  // what came of an order must not move the buttons
+    m_body = new QWidget(scroll);
+    scroll->setWidget(m_body);
+    scroll->viewport()->setAutoFillBackground(false);
+    m_body->setAutoFillBackground(false);
+    outer->addWidget(scroll, 1);
+    auto* body = theme::tight<QVBoxLayout>(m_body);
+    m_nothing = wrapped({}, TextRole::Body, Ink::Muted, m_body);
+    m_nothing->setMargin(14);
+    m_nothing->setAlignment(Qt::AlignTop);
+    body->addWidget(m_nothing, 1);
+    m_case = new QWidget(m_body);
+    body->addWidget(m_case, 1);
+
+    // Two halves: under each other at the right of the case, side by side below it.
+    m_halves = new QBoxLayout(QBoxLayout::TopToBottom, m_case);
+    m_halves->setContentsMargins(0, 0, 0, 0);
+    m_halves->setSpacing(0);
+    m_halves->addWidget(makeVerdict());
+    auto* second = new QWidget(m_case);
+    auto* column = theme::tight<QVBoxLayout>(second);
+    column->addWidget(makeCustomer());
+    auto* facts = new QWidget(second);
+    auto* factLines = new QVBoxLayout(facts);
+    factLines->setContentsMargins(16, 14, 16, 8);
+    factLines->setSpacing(8);
+    m_rests = new FactsList(tr("RESTS ON"), facts);
+    m_rests->setObjectName(QStringLiteral("restsOn"));
+    m_why = wrapped({}, TextRole::Small, Ink::Muted, facts);
+    m_why->setObjectName(QStringLiteral("adviceWhy"));
+    m_why->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
+    m_why->setFocusPolicy(Qt::TabFocus);
+    m_why->setAccessibleName(tr("Why this verdict"));
+    connect(m_why, &QLabel::linkActivated, this, [this] {
+        m_explained = !m_explained;
+        refresh();
+    });
+    m_rule = new widgets::Rule(Qt::Horizontal, true, facts);
+    m_next = new FactsList(tr("NEXT"), facts);
+    m_next->setObjectName(QStringLiteral("adviceNext"));
+    factLines->addWidget(m_rests);
+    factLines->addWidget(m_why);
+    factLines->addSpacing(4);
+    factLines->addWidget(m_rule);
+    factLines->addSpacing(2);
+    factLines->addWidget(m_next);
+    column->addWidget(facts);
+    column->addStretch(1);
+    m_force = widgets::linkButton(tr("Force an outcome..."), second);
+    m_force->setObjectName(QStringLiteral("forceLink"));
+    m_forceWhy = wrapped({}, TextRole::Small, Ink::Muted, second);
+    m_forceWhy->setObjectName(QStringLiteral("forceWhyNot"));
+    auto* foot = new QVBoxLayout;
+    foot->setContentsMargins(16, 8, 16, 14);
+    foot->setSpacing(2);
+    foot->addWidget(m_force, 0, Qt::AlignLeft);
+    foot->addWidget(m_forceWhy);
+    column->addLayout(foot);
+    m_halves->addWidget(second, 1);
+    connect(m_force, &QPushButton::clicked, this, &AdvicePane::chooseForce);
+    connect(context.selection, &feed::Selection::paymentChanged, this, [this] {
+        m_order.reset();
+        m_resultBox->hide();
+        m_explained = false;
+        m_watching = false;
+        refresh();
+        m_scroll->verticalScrollBar()->setValue(0);
+    });
+    addCommands();
+    refresh();
+}
+
+QWidget* AdvicePane::makeVerdict() {
+    auto* top = new QWidget(m_case);
+    auto* lines = new QVBoxLayout(top);
+    lines->setContentsMargins(14, 16, 14, 16);
+    lines->setSpacing(10);
+    m_request = new RequestBox(m_context, top);
+    connect(m_request, &RequestBox::answered, this, &AdvicePane::answerRequest);
+    lines->addWidget(m_request);
+    auto* titleLine = new QHBoxLayout;
+    titleLine->setSpacing(8);
+    m_glyph = new widgets::GlyphLabel(theme::Glyph::Undetermined, 20, top);
+    m_title = new TextLabel({}, TextRole::Title, Ink::Text, top);
+    m_title->setObjectName(QStringLiteral("adviceTitle"));
+    m_title->setWordWrap(true);
+    titleLine->addWidget(m_glyph, 0, Qt::AlignVCenter);
+    titleLine->addWidget(m_title, 1);
+    lines->addLayout(titleLine);
+    m_reason = wrapped({}, TextRole::Body, Ink::Text, top);
+    m_reason->setObjectName(QStringLiteral("adviceReason"));
+    m_reason->setProperty("indoubtRing", true);  // the focus rests there when its button has gone, or below
+    m_reason->setFocusPolicy(Qt::ClickFocus);    // no stop for Tab, but it goes on from there
+    lines->addWidget(m_reason);
+    m_settles = wrapped({}, TextRole::Body, Ink::Text, top);
+    lines->addWidget(m_settles);
+    m_resultBox = new ResultBox(top);
+    auto* note = new QHBoxLayout(m_resultBox);
+    note->setContentsMargins(8, 8, 8, 8);
+    note->setSpacing(8);
+    m_resultGlyph = new widgets::GlyphLabel(theme::Glyph::Clock, 16, m_resultBox);
+    m_result = wrapped({}, TextRole::Body, Ink::Text, m_resultBox);
+    m_result->setObjectName(QStringLiteral("adviceResult"));
+    m_result->setProperty("indoubtRing", true);
+    m_result->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
+    connect(m_result, &QLabel::linkActivated, this, [this](const QString& filter) { m_context.navigator->openFiltered(QStringLiteral("log"), filter); });
+    note->addWidget(m_resultGlyph, 0, Qt::AlignTop);
+    note->addWidget(m_result, 1);
+    m_resultBox->hide();
+    m_actions = new QVBoxLayout;
+    m_actions->setSpacing(8);
+    m_actions->setContentsMargins(0, 2, 0, 0);
+    lines->addLayout(m_actions);
+    lines->addWidget(m_resultBox);  // below what was pressed: buttons do not move away from under the hand
+    m_off = wrapped({}, TextRole::Small, Ink::Muted, top);
+    m_off->setObjectName(QStringLiteral("adviceOff"));
+    lines->addWidget(m_off);
+    lines->addStretch(1);
+    return top;
+}
+
+QWidget* AdvicePane::makeCustomer() {
+    auto* box = new PanelBox(m_case);
+    auto* lines = new QVBoxLayout(box);
+    lines->setContentsMargins(14, 12, 14, 14);
+    lines->setSpacing(8);
+    auto* head = new QHBoxLayout;
+    m_customerHead = new TextLabel(tr("TELL THE CUSTOMER"), TextRole::Caps, Ink::Muted, box);
+    m_customerHead->setObjectName(QStringLiteral("customerHead"));
+    head->addWidget(m_customerHead);
+    head->addStretch();
+    auto* copy = widgets::secondaryButton(tr("Copy"), box, true);
+    copy->setObjectName(QStringLiteral("copyCustomer"));
+    copy->setAccessibleName(tr("Copy the words for the customer"));
+    m_copyCustomer = copy;
+    head->addWidget(copy);
+    lines->addLayout(head);
+    m_customer = wrapped({}, TextRole::Body, Ink::Text, box);
+    m_customer->setObjectName(QStringLiteral("customerWords"));
+    lines->addWidget(m_customer);
+    m_told = new ToldBox(m_context, box);
+    lines->addWidget(m_told);
+    m_beside = wrapped({}, TextRole::Small, Ink::Muted, box);
+    m_beside->setObjectName(QStringLiteral("alsoOpen"));
+    m_beside->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
+    m_beside->setAccessibleName(tr("What else is open for this customer"));
+    lines->addWidget(m_beside);
+    connect(m_beside, &QLabel::linkActivated, this, [this](const QString& target) {
+        if (const auto xid = base::Xid::parse(target.toStdString()); xid.ok()) m_context.selection->selectPayment(*xid);
+        else m_context.navigator->openFiltered(QStringLiteral("desk"), target);
+    });
+    connect(copy, &QPushButton::clicked, this, [this] {
+        widgets::copyText(m_customer->property("plain").toString());
+        m_context.navigator->say(tr("Copied."));
+    });
+    return box;
+}
+
+void AdvicePane::focusInEvent(QFocusEvent* event) {
+    if (!m_step) return Surface::focusInEvent(event);
+    setFocusPolicy(Qt::NoFocus);
+    m_step->setFocus(event->reason());
+}
+
+void AdvicePane::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    m_halves->setDirection(event->size().width() >= 480 ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    m_halves->setStretch(0, event->size().width() >= 480 ? 1 : 0);
+}
+
+QString AdvicePane::whyOff() const {
+    const QString at = feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds);
+    if (m_context.feed->isPast()) return tr("The past, as of %1: read only. Nothing here can be acted on.").arg(at);
+    if (!m_context.executor->hasClient()) return tr("As of %1; no cluster is connected, nothing here can be acted on.").arg(at);
+    if (m_context.feed->outOfTouch()) return tr("As of %1; the cluster does not answer, nothing here can be acted on.").arg(at);
+    return {};
+}
+
+void AdvicePane::refresh() {
+    m_xid = m_context.selection->xid();
+    const auto& view = m_context.feed->view();
+    const bool reading = m_context.feed->partly();  // half of what happened proves nothing
+    const auto transaction = m_xid.empty() || reading ? nullptr : view.find(m_xid);
+    m_nothing->setText(reading ? m_context.feed->notKnown() : tr("Select a payment: its evidence, what may safely be done, and what to tell the customer stand here."));
+    m_nothing->setVisible(!transaction);
+    m_case->setVisible(transaction != nullptr);
+    m_head->setRemark(transaction ? feed::referenceText(*transaction) : QString());  // whoever looks at the queue reads here whom it is about
+    if (!transaction) {
+        m_head->setRight({});
+        return;
+    }
+    const QString untouchable = whyOff();  // by anybody
+    const bool answering = m_request->isAncestorOf(window()->focusWidget());
+    m_request->show(*transaction, untouchable);
+    const QString off = untouchable.isEmpty() ? m_context.session->whyNot(&view::Person::act) : untouchable;
+    // What could have been said then is not what holds now: it is not told and not copied.
+    const bool past = !m_context.feed->actable();
+    m_customerHead->setText(past ? tr("TO TELL THEN") : tr("TELL THE CUSTOMER"));
+    m_copyCustomer->setEnabled(!past);
+    m_copyCustomer->setToolTip(past ? off : QString());
+    m_head->setRight(past ? tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)) : m_context.session->databases() ? QString() : tr("read %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Minutes)));
+    const auto advice = feed::advise(view, *transaction);
+    const auto words = wordsOf(view, *transaction, advice, m_context.session->faultsAllowed());
+    const auto put = [](TextLabel* label, const QString& text) {
+        if (label->text() != text) label->setText(text);  // a text that is being read or selected is not laid out anew
+        label->setVisible(!text.isEmpty());
+    };
+    const bool aimed = isAimed();
+    for (auto* above : {m_title, m_reason, m_settles}) widgets::keepHeight(above, aimed);
+    m_glyph->setGlyph(words.glyph);
+    put(m_title, words.title);
+    const auto mark = [](TextLabel* label, const Markup& text) {
+        label->setMarkup(text);
+        label->setVisible(!text.isEmpty());
+    };
+    mark(m_reason, words.reason);
+    const QString muted = theme::tokensOf(this).muted.name();
+    mark(m_settles, words.settles.isEmpty() ? Markup() : Markup::of(tr("<span style='color:%1'>Would settle it:</span> %2"), muted, words.settles));
+    m_customer->setProperty("plain", words.customer);
+    mark(m_customer, Markup::of(QStringLiteral("<span style='font-size:15px'>\"%1\"</span>"), words.customer));
+    m_told->show(*transaction);
+    m_told->parentWidget()->setVisible(!words.customer.isEmpty());  // databases have none
+    mark(m_beside, alsoOpen(view, *transaction, theme::tokensOf(this).text));
+    put(m_off, off);
+    fillActions(words, !off.isEmpty());
+    // Once a request is answered its buttons go, and Enter must not press what comes next.
+    if (answering && !m_request->isAncestorOf(window()->focusWidget())) restingPlace()->setFocus(Qt::ShortcutFocusReason);
+    fillFacts(*transaction, words);
+    checkOrder(*transaction);
+    const QString whyNot = transaction->open() ? whyNotForce(*transaction, advice.verdict) : QString();
+    const bool can = off.isEmpty() && transaction->open() && whyNot.isEmpty();
+    m_force->setVisible(transaction->open() && !words.customer.isEmpty());  // else the buttons above end it at all servers
+    // Else it would hand the focus on to what comes next, and the pane scroll there.
+    if (!can && window()->focusWidget() == m_force) restingPlace()->setFocus(Qt::OtherFocusReason);
+    m_force->setEnabled(can);
+    m_force->setToolTip(can ? tr("Decide for one branch without the coordinator") : !off.isEmpty() ? off : whyNot);
+    put(m_forceWhy, off.isEmpty() && !view::is_other_program(view, m_xid.coordinator) ? whyNot : QString());  // to be read without a mouse
+}
+
+void AdvicePane::fillFacts(const view::Transaction& transaction, const AdviceWords& words) {
+    const auto& view = m_context.feed->view();
+    const std::int64_t now = m_context.feed->nowHlc();
+    const bool past = !m_context.feed->actable();
+    const auto rows = evidenceRows(view, transaction, now, *m_context.session, past);
+    const auto readings = feed::readingsOf(view, transaction);
+    QList<QPair<QString, QString>> facts;
+    for (int i = 0; i < rows.size(); ++i) {
+        const auto& reading = readings[static_cast<std::size_t>(i)];
+        if (reading.coordinator && view::is_foreign(view, reading.node)) continue;  // nobody can ask it
+        const auto* node = view.node(reading.node);
+        const QString says = rows[i].cells[0].plate + u' ' + rows[i].cells[2].text;
+        facts.append({reading.lsn ? tr("%1, record %2").arg(says, feed::countText(reading.lsn)) : says,
+                      reading.reached || !node || node->since_hlc == 0 ? rows[i].cells[5].text : wholeAgeText(now - node->since_hlc)});
+    }
+    m_rests->setFacts(facts);
+    Markup why = tr("Not used: ages, retries, trace.");
+    why.add(Markup::link(QStringLiteral("why"), m_explained ? tr("Less") : tr("Why"), theme::tokensOf(this).text));
+    if (m_explained) why += u'\n' + words.rule;
+    m_why->setMarkup(why);
+    const auto next = past ? QList<QPair<QString, QString>>{} : nextSteps(view, transaction, now, *m_context.session);  // what came next is on record
+    m_rule->setVisible(!next.isEmpty());
+    m_next->setVisible(!next.isEmpty());
+    m_next->setFacts(next);
+}
+
+void AdvicePane::checkOrder(const view::Transaction& transaction) {
+    if (!m_order) {
+        // What was said of it no longer holds once the payment has moved on.
+        Standing now = standingOf(transaction);
+        if (m_resultForces) now.forced = m_resultAt.forced;
+        if (!m_resultStays && now != m_resultAt) hideResult();
+        return;
+    }
+    if (!m_order->answered) return;
+    const auto checked = checkOutcome(m_context.feed->view(), transaction, m_order->action, m_order->branch, m_order->since.nsecsElapsed());
+    showResult(checked.good ? theme::Glyph::Check : checked.final ? theme::Glyph::Undetermined : theme::Glyph::Clock, checked.text);
+    if (checked.final) m_order.reset();
+}
+
+AdvicePane::Standing AdvicePane::standingOf(const view::Transaction& transaction) {
+    const auto isForced = [](const view::Branch& branch) { return branch.heuristic != events::Heuristic::none; };
+    return {transaction.state, transaction.decision, transaction.request ? transaction.request->asked_hlc : 0,
+            std::count_if(transaction.branches.begin(), transaction.branches.end(), isForced)};
+}
+
+void AdvicePane::hideResult() {
+    if (m_result->hasFocus()) m_reason->setFocus(Qt::OtherFocusReason);
+    m_resultBox->hide();
+}
+
+// `logFilter`: where the Log shows what the words speak of.
+void AdvicePane::showResult(theme::Glyph glyph, const QString& text, const QString& logFilter) {
+    m_resultStays = m_resultForces = false;
+    m_resultGlyph->setGlyph(glyph);
+    Markup words = text;
+    if (!logFilter.isEmpty()) words.add(Markup::link(logFilter, tr("Show its events"), theme::tokensOf(this).text));
+    m_result->setMarkup(words);
+    if (const auto t = m_context.feed->view().find(m_xid)) m_resultAt = standingOf(*t);  // it holds until the payment moves on
+    m_resultBox->show();
+    if (!std::exchange(m_fromTop, false)) return;
+    m_body->layout()->activate();
+    m_scroll->verticalScrollBar()->setValue(0);
+    m_scroll->ensureWidgetVisible(m_resultBox, 0, 8);  // in a low window that matters more than what is above it
+}
+
+// At a button of the payment that is shown still.
+bool AdvicePane::isAimed() const {
+    return !m_shownActions.isEmpty() && m_shownActions.first() == qs(m_xid.text()) && widgets::isAimedAt(m_actions->parentWidget());
+}
+
+void AdvicePane::fillActions(const AdviceWords& words, bool off) {
+    // After a step by key nothing is under a pointer: no button has to keep its place.
+    const bool keeps = isAimed() && (!m_order || m_actions->parentWidget()->underMouse());
+    const QList<AdviceAction> actions = keeps ? inPlace(m_placed, words.actions) : words.actions;
+    QStringList labels{qs(m_xid.text())};  // a button acts for the payment it was made for
+    for (const auto& action : actions) labels << QString::number(int(action.act)) + action.label + action.whyNot;
+    const bool asked = m_request->nextStep() != nullptr;  // then the focus begins there: who opened the request came for it
+    labels << (!asked ? QString() : m_request->hasSaferStep() ? QStringLiteral("asked") : QStringLiteral("only asked"));
+    labels << (off ? QStringLiteral("off") : QString()) << (m_watching ? QStringLiteral("watching") : QString());
+    if (labels == m_shownActions) return;  // a button under the hand is not replaced
+    const bool same = !m_shownActions.isEmpty() && m_shownActions.first() == labels.first();
+    m_shownActions = labels;
+    m_placed = actions;
+    const auto nameOf = [](const QPushButton* button) { return button->objectName() + button->property("node").toString(); };
+    QString focused;
+    for (auto* button : findChildren<QPushButton*>())
+        if (button->hasFocus() && m_actions->indexOf(button) >= 0) focused = nameOf(button);
+    const bool awaited = std::exchange(m_awaits, false) && same && m_result->hasFocus();
+    const auto* ring = window()->findChild<QFocusFrame*>();
+    const bool ringed = ring && ring->isVisible() && ring->widget() == QApplication::focusWidget();
+    clear(m_actions);
+    bool first = !asked || m_request->hasSaferStep();
+    QPushButton *begin = nullptr, *again = nullptr, *next = nullptr;
+    for (const auto& action : actions) {
+        // To forget a damage is the last step of it, never the thing to press first.
+        auto* button = first && !action.mayHarm && !(action.act == Act::Forget && words.glyph == theme::Glyph::Damage) ? widgets::primaryButton(action.label, this) : widgets::secondaryButton(action.label, this);
+        first = false;
+        button->setObjectName(QStringLiteral("act.%1").arg(int(action.act)) + (action.act == Act::Forget ? QStringLiteral(".") + qs(action.node.name()) : QString()));
+        if (action.act == Act::None) button->setObjectName(QStringLiteral("actOver"));
+        button->setProperty("node", qs(action.node.name()));  // what may be done at several
+        button->setEnabled(action.act != Act::None && (!off || action.act == Act::ShowRecord) && action.whyNot.isEmpty() && !(action.act == Act::TellMe && m_watching));
+        button->setToolTip(action.whyNot);
+        if (action.act == Act::TellMe && m_watching) button->setText(tr("You will be told"));
+        connect(button, &QPushButton::clicked, this, [this, action] { act(action); });
+        m_actions->addWidget(button);
+        button->show();  // the layout would do so later, and what is hidden takes no focus
+        if (!action.whyNot.isEmpty()) m_actions->addWidget(wrapped(action.whyNot, TextRole::Small, Ink::Muted, this));  // no key reaches a tool tip
+        if (button->isEnabled() && !begin && !action.mayHarm) begin = button;
+        if (button->isEnabled() && !next && leadsOn(action.act) && !action.mayHarm) next = button;
+        if (button->isEnabled() && same && nameOf(button) == focused) again = button;
+    }
+    // F6 goes to the first step. Where the one that had the focus is gone, Enter must not press another in its place: but whoever has just
+    // taken that step goes on with the next one, as soon as there is one.
+    // The pane itself takes no focus by Tab: Tab would jump to that step, over all buttons before it. A focus proxy would do the same.
+    setFocusPolicy(Qt::NoFocus);
+    m_step = asked ? m_request->nextStep() : begin;
+    if (focused.isEmpty() && !awaited) return;
+    const bool goesOn = !again && same && (m_order || awaited);
+    m_awaits = goesOn && !next;
+    QWidget* to = again ? again : goesOn && next ? next : restingPlace();
+    to->setFocus(ringed ? Qt::ShortcutFocusReason : Qt::OtherFocusReason);
+}
+
+// Where Enter does nothing: what came of an order, else why it stands as it does.
+QWidget* AdvicePane::restingPlace() const { return m_resultBox->isVisible() ? m_result : m_reason; }
+
+void AdvicePane::setWatching(bool watching) {
+    m_watching = watching;
+    refresh();
+}
+
+}  // namespace indoubt::console::desk

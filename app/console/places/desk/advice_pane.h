@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The right of the Desk: the verdict on the selected payment, what it rests on, what to tell the customer, and the actions that
+// fit, the safe ones first. Forcing is a small link at the bottom. Bound to the xid it shows, never to a row.
+#pragma once
+#include <QElapsedTimer>
+#include <QPointer>
+#include <optional>
+
+#include "places/desk/advice_words.h"
+#include "places/desk/case_facts.h"
+#include "ui/widgets/fwd.h"
+#include "ui/widgets/pane_head.h"
+
+class QBoxLayout;
+class QPushButton;
+class QScrollArea;
+class QVBoxLayout;
+
+namespace indoubt::console::desk {
+
+class FactsList;
+class RequestBox;
+class ToldBox;
+
+class AdvicePane : public widgets::Surface {
+    Q_OBJECT
+  public:
+    AdvicePane(const feed::Context& context, QWidget* parent);
+    void refresh();                              // from the view, for the selected payment
+    void setWatching(bool watching);             // somebody waits to be told
+    QWidget* nextStep() const { return m_step; } // the focus of the pane goes there; null: there is none
+
+  signals:
+    void tellMe(const indoubt::base::Xid& xid);
+    void forceChosen(const indoubt::console::desk::Force& force);  // a preview, nothing is sent
+
+  protected:
+    void resizeEvent(QResizeEvent*) override;
+    void focusInEvent(QFocusEvent*) override;
+
+  private:
+    struct Order {
+        client::Action action;
+        std::optional<base::NodeId> branch;
+        bool answered;
+        QElapsedTimer since;
+    };
+    QWidget* makeVerdict();
+    QWidget* makeCustomer();
+    QString whyOff() const;   // why nothing can be acted on; empty: it can
+    void act(const AdviceAction& action);
+    // For the payment it was meant for, whichever is shown by now: what came of it is said here, or else at the window's foot.
+    void send(const base::Xid& xid, client::Action action, std::optional<base::NodeId> branch, const QString& reason, const QString& what, const QString& ticket = {});
+    void follow(client::Action action, std::optional<base::NodeId> branch);
+    void chooseForce();
+    void addCommands();
+    // Why no outcome of this payment can be forced, whoever asks; empty: one can.
+    QString whyNotForce(const view::Transaction& transaction, commit::Verdict verdict) const;
+    void openForce(const base::Xid& xid, const Force& force);
+    void sayOf(const base::Xid& xid, const QString& text, bool problem = false);
+    void answerRequest(const base::Xid& xid, std::int64_t askedHlc, client::Action action, const QString& reason);
+    void showRecord(const AdviceAction& action);
+    void abortAtCoordinator();
+    void settle(events::Outcome outcome);
+    void forget(const AdviceAction& action);
+    void compensate(const AdviceAction& action);
+    bool isAimed() const;
+    QWidget* restingPlace() const;
+    void fillActions(const AdviceWords& words, bool off);
+    void fillFacts(const view::Transaction& transaction, const AdviceWords& words);
+    void readLog(const AdviceAction& action);
+    void showResult(theme::Glyph glyph, const QString& text, const QString& logFilter = {});
+    void checkOrder(const view::Transaction& transaction);
+
+    feed::Context m_context;
+    base::Xid m_xid;
+    std::optional<Order> m_order;  // sent or carried out; its outcome is still being checked
+    QList<AdviceAction> m_placed;  // as the buttons stand
+    QStringList m_shownActions;
+    widgets::PaneHead* m_head;
+    QScrollArea* m_scroll;
+    QWidget* m_body;
+    widgets::GlyphLabel *m_glyph, *m_resultGlyph;
+    widgets::TextLabel *m_title, *m_reason, *m_settles, *m_customer, *m_customerHead, *m_nothing, *m_result, *m_off, *m_why, *m_beside, *m_forceWhy;
+    QVBoxLayout* m_actions;
+    RequestBox* m_request;
+    ToldBox* m_told;
+    QBoxLayout* m_halves;
+    FactsList *m_rests, *m_next;
+    QWidget *m_case, *m_rule, *m_resultBox;
+    struct Standing {  // what a result speaks of: it is old once that has changed
+        view::PaymentState state = view::PaymentState::active;
+        events::Outcome decision = events::Outcome::none;
+        std::int64_t askedHlc = 0;  // of the last request to force an outcome
+        std::ptrdiff_t forced = 0;  // branches
+        friend bool operator==(const Standing&, const Standing&) = default;
+    };
+    static Standing standingOf(const view::Transaction& transaction);
+    void hideResult();
+    Standing m_resultAt;           // of the payment when the result was shown
+    bool m_resultForces = false;   // it tells of what is forced a moment later
+    bool m_resultStays = false;  // somebody else was first: that says why the payment has moved on
+    QPushButton *m_force, *m_copyCustomer;
+    bool m_watching = false, m_explained = false;
+    bool m_fromTop = false;  // what comes of the order is read from the top on
+    bool m_awaits = false;  // the next step: the focus waits for it at what came of the one before
+    QPointer<QWidget> m_step;
+};
+
+}  // namespace indoubt::console::desk

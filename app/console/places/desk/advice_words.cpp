@@ -1,0 +1,412 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/advice_words.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+
+#include "view/advice/remedy.h"
+#include "places/desk/case_facts.h"
+#include "places/desk/foreign_words.h"
+#include "places/desk/words.h"
+#include "events/order.h"
+#include "events/stake.h"
+#include "feed/text/customer_words.h"
+#include "feed/text/evidence.h"
+#include "feed/text/off_by.h"
+#include "feed/text/said.h"
+#include "feed/queries/vote_time.h"
+#include "view/fold/damage.h"
+#include "view/fold/foreign.h"
+#include "view/fold/other_program.h"
+#include "view/queries/same_payer.h"
+#include "view/fold/why.h"
+
+namespace indoubt::console::desk {
+
+using commit::Ground;
+using commit::Verdict;
+using feed::nodeTitle;
+using feed::qs;
+using widgets::Markup;
+
+namespace {
+
+// "T wrote COMMIT to disk (record 13)": also of a node that is down now, for a durable fact stays true.
+QString recordOf(const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool commits) {
+    const QString word = commits ? tr("COMMIT") : tr("ABORT");
+    const bool coordinator = advice.node == t.xid.coordinator;
+    const QString who = coordinator ? qs(advice.node.name()) : nodeTitle(view, advice.node);
+    if (!advice.lsn) return tr("%1 knows the decision: %2.").arg(who, word);
+    const QString record = feed::countText(advice.lsn);
+    if (!feed::reached(view, advice.node)) return tr("%1 wrote %2 to disk before it went down (record %3).").arg(who, word, record);
+    return coordinator ? tr("%1 holds its %2 on disk (record %3).").arg(who, word, record) : tr("%1 holds the coordinator's %2 on disk (record %3).").arg(who, word, record);
+}
+
+AdviceAction deliver(const commit::Advice& advice, bool commits) {
+    const int count = static_cast<int>(advice.to_tell.size());
+    return {Act::Deliver, count == 1 ? tr("Deliver %1 to 1 branch").arg(commits ? tr("COMMIT") : tr("ROLLBACK")) : tr("Deliver %1 to %2 branches").arg(commits ? tr("COMMIT") : tr("ROLLBACK")).arg(count), advice.node};
+}
+
+// Who is down answers nobody and hears nothing. Each of them may be the one that knows, or that has to be told.
+void offerStart(AdviceWords& words, const view::View& view, const std::vector<base::NodeId>& nodes, bool faultsAllowed) {
+    if (!faultsAllowed) return;
+    for (const auto node : nodes) words.actions << AdviceAction{Act::Restart, startLabel(view, node), node};
+}
+
+// A coordinator that is not there answers nobody, and nobody can read its log. Branches that cooperate ask each other, too.
+void offerAsking(AdviceWords& words, const view::View& view, const view::Transaction& t) {
+    if (t.protocol.cooperative || feed::reached(view, t.xid.coordinator))
+        words.actions << AdviceAction{Act::AskCoordinator, tr("Ask %1 now").arg(qs(t.xid.coordinator.name())), t.xid.coordinator};
+}
+
+QString namesOf(const std::vector<base::NodeId>& nodes, const QString& between) {
+    QStringList names;
+    for (const auto& node : nodes) names << qs(node.name());
+    return names.join(between);
+}
+
+// What a majority can do or has done, as the command line and reports say it.
+QString proofOf(const commit::Advice& advice) {
+    const QString text = feed::said(advice::reason_of(advice));
+    return tr("%1.").arg(text.left(1).toUpper() + text.mid(1));
+}
+
+// Others keep the decision too, and too few of them can be reached: one more of them would do, whichever it is.
+void fillOutOfReach(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
+    const QString T = qs(t.xid.coordinator.name());
+    words.glyph = theme::Glyph::Undetermined;
+    words.title = tr("Undetermined");
+    words.reason = proofOf(advice);
+    words.reason.add(Markup::of(tr("Both endings are possible. <b>How long it has waited is not evidence.</b>")));
+    words.settles = feed::ended(feed::said(advice::settled_by(advice)));
+    offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
+    words.actions << AdviceAction{Act::AskCoordinator, tr("Ask again now"), t.xid.coordinator};
+    words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator};
+    words.rule = tr("With this protocol %1 does not decide alone: a majority does. Those out of reach may be one, and may have ended it either way.").arg(T);
+}
+
+// Waiting helps only where a branch is away that may know.
+void fillLost(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
+    const QString T = qs(t.xid.coordinator.name());
+    words.glyph = theme::Glyph::Undetermined;
+    words.title = tr("Undetermined");
+    words.reason = tr("%1 has lost its records of that time, and no branch that answers knows the decision. Both endings are possible.").arg(T);
+    if (advice.would_settle.empty()) words.settles = feed::ended(tr("a person's decision, the same at every branch"));
+    else words.settles = feed::ended(feed::said(advice::settled_by(advice)));
+    offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
+    words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator};
+    words.rule = tr("A coordinator without a record proves an abort only if its log is whole. What its customer was told may say how it was decided.");
+}
+
+// No decision will ever come, and money does not add up.
+void fillApart(AdviceWords& words, const view::View& view, const view::Transaction& t) {
+    words.glyph = theme::Glyph::Damage;
+    words.title = tr("Forced both ways");
+    words.reason = tr("%1 has lost its records of that time, and the branches were forced both ways. Money is wrong until all say the same.").arg(qs(t.xid.coordinator.name()));
+    for (const auto& branch : t.branches) {
+        if (!t.payment || branch.heuristic == events::Heuristic::none) continue;
+        const bool commits = branch.heuristic == events::Heuristic::commit;
+        words.reason.add((commits ? tr("%1 has booked %2.") : tr("%1 has not booked %2.")).arg(nodeTitle(view, branch.node), feed::amountsText(events::stake_of(*t.payment, branch.node))));
+    }
+    words.settles = feed::ended(tr("a person's decision, the same at every branch"));
+    words.rule = tr("Whoever decides what stands says so in a terminal, for each branch that did the other: indoubtctl tx resolve. What it did is damage then, and can be compensated here.");
+}
+
+// "Mara Lindholm has 120.00 EUR too much."
+QString wrongAccounts(const view::View& view, const std::vector<events::Leg>& legs) {
+    QStringList wrong;
+    for (const auto& leg : legs) {
+        const auto account = view.account(leg.node, leg.name());
+        const QString who = account && !account->holder.empty() ? qs(account->holder) : qs(events::mask_account(leg.account));
+        wrong << tr("%1 has %2.").arg(who, feed::offByText(-leg.signed_minor(), leg.amount.currency));  // what it still has to book is what it lacks
+    }
+    return wrong.join(u' ');
+}
+
+// Some committed, others did not, and nobody was forced. No order can change what they did.
+void fillBroken(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice) {
+    words.glyph = theme::Glyph::Damage;
+    words.title = tr("Ended both ways");
+    words.reason = tr("%1 committed and others rolled back, though nobody was forced: the protocol did not keep its promise.").arg(namesOf(advice.rests_on, tr(" and ")));
+    for (const auto& [stands, heading] : {std::pair{events::Outcome::commit, tr("If COMMIT is to stand:")}, {events::Outcome::abort, tr("If ROLLBACK is to stand:")}})
+        if (const QString wrong = wrongAccounts(view, view::wrong_if(t, stands)); !wrong.isEmpty()) words.reason.add(heading + u' ' + wrong);
+    words.settles = feed::ended(tr("a person's decision, the same at every branch"));
+    words.rule = tr("A branch that has ended takes no order: whoever keeps the accounts has to put them right.");
+}
+
+// There is a step that ends it, and it can make wrong what was forced: it is said, and no button takes it.
+void fillAgainst(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
+    const auto T = t.xid.coordinator;
+    words.glyph = theme::Glyph::Undetermined;
+    words.title = tr("Undetermined");
+    words.reason = proofOf(advice);
+    if (const auto stake = advice::at_stake(t, advice); !stake.empty()) words.reason += Markup::of(tr(" <b>%1 at stake.</b>"), feed::amountsText(stake));
+    words.settles = feed::ended(feed::said(advice::settled_by(advice)));
+    words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), T};
+    if (advice.ground == Ground::quorum_in_reach || advice.ground == Ground::one_way_left) {
+        words.actions << AdviceAction{Act::AskCoordinator, tr("Ask again now"), T};
+    } else if (!feed::reached(view, T)) {
+        words.reason.add(tr("If %1 comes back without a decision, it rolls back as well.").arg(qs(T.name())));
+        offerStart(words, view, {T}, faultsAllowed);
+    }
+    words.rule = tr("What was forced is an operator's choice, no knowledge of the decision. ") + tr("No step is safe that can end the payment the other way.");
+}
+
+// Whoever comes back may bring either outcome, and one of them makes damage of what was forced. Waiting stands first then.
+void warnOfForced(AdviceWords& words, const view::Transaction& t, const commit::Advice& advice) {
+    const auto forced = advice::forced_at_risk(t, advice);
+    if (forced.empty()) return;
+    if (advice.against.empty()) {  // else its reason says so
+        words.reason.add(tr("What was forced at %1 is damage if it was decided the other way.").arg(namesOf(forced, tr(" and "))));
+        if (const auto stake = advice::at_stake(t, advice); !stake.empty()) words.reason += Markup::of(tr(" <b>%1 at stake.</b>"), feed::amountsText(stake));
+    }
+    for (auto& action : words.actions) action.mayHarm = action.act == Act::Restart || action.act == Act::AskCoordinator;
+    std::stable_partition(words.actions.begin(), words.actions.end(), [](const AdviceAction& action) { return !action.mayHarm; });
+}
+
+void fillOpen(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
+    if (!advice.against.empty()) return fillAgainst(words, view, t, advice, faultsAllowed);
+    if (advice.ground == Ground::quorum_out_of_reach) return fillOutOfReach(words, view, t, advice, faultsAllowed);
+    if (advice.ground == Ground::records_lost) return fillLost(words, view, t, advice, faultsAllowed);
+    if (advice.ground == Ground::forced_apart) return fillApart(words, view, t);
+    if (advice.ground == Ground::ended_apart) return fillBroken(words, view, t, advice);
+    const QString T = qs(t.xid.coordinator.name());
+    words.glyph = theme::Glyph::Undetermined;
+    words.title = tr("Undetermined");
+    words.reason = Markup::of(tr("Nobody we can reach knows, and both endings are possible. Every branch that answers said YES; only %1 may have decided. <b>How long it has waited is not evidence.</b>"), T);
+    words.settles = feed::ended(feed::said(advice::settled_by(advice)));
+    auto start = advice::all_to_start(view, advice);
+    if (start.empty() && !feed::reached(view, t.xid.coordinator)) start.push_back(t.xid.coordinator);
+    offerStart(words, view, start, faultsAllowed);
+    offerAsking(words, view, t);
+    if (feed::reached(view, t.xid.coordinator)) words.actions << AdviceAction{Act::ReadLog, tr("Read %1's log").arg(T), t.xid.coordinator};
+    words.actions << AdviceAction{Act::TellMe, tr("Tell me when %1 answers").arg(T), t.xid.coordinator};
+    const bool forced = std::any_of(t.branches.begin(), t.branches.end(), [](const view::Branch& b) { return b.heuristic != events::Heuristic::none; });
+    words.rule = (forced ? tr("What was forced is an operator's choice, no knowledge of the decision. ") : tr("Every branch in reach is prepared: it may neither commit nor roll back alone. ")) +
+                 tr("%1 decides COMMIT only after all YES, so it may have; it may as well have gone down before. No record in reach excludes either.").arg(T);
+}
+
+// Forced against what is proved: the amount is said now, not only once the branch has heard the decision.
+Markup damageAhead(const view::View& view, const feed::ForcedAgainst& against) {
+    QStringList where;
+    for (const auto& node : against.branches) where << feed::nodeTitle(view, node);
+    const QString forced = against.proved == events::Outcome::commit ? tr("ROLLBACK") : tr("COMMIT");
+    Markup text = tr("%1 was forced at %2 against it: damage, recorded as soon as the decision reaches it.").arg(forced, where.join(tr(" and ")));
+    if (!against.stake.empty()) text += Markup::of(tr(" <b>%1 at stake.</b>"), feed::amountsText(against.stake));
+    return text.add(tr("It cannot be undone, only compensated, once the decision is there."));
+}
+
+// "By Ana: customer waits, OPS-7.", of everybody who has forgotten or compensated a branch.
+QString orderedText(const view::Transaction& t, events::OrderKind order) {
+    QStringList all;
+    for (const auto& branch : t.branches) {
+        const auto& by = branch.closed_by;
+        if (!by || by->action != events::word(order)) continue;
+        const QString one = tr("By %1: %2.").arg(qs(by->actor), qs(by->reason + (by->ticket.empty() ? "" : ", " + by->ticket)));
+        if (!all.contains(one)) all << one;
+    }
+    return all.isEmpty() ? QString() : u' ' + all.join(u' ');
+}
+
+// Damage that its branch has on record: whose account is wrong by how much, and the way to put it right. That waits for no other branch.
+QString damageOnRecord(AdviceWords& words, const view::View& view, const view::Transaction& t) {
+    const QString text = tr("A forced outcome contradicts the decision. %1 at stake.").arg(feed::amountsText(t.damages())) + u' ';
+    if (!t.damage_open()) return text + tr("It was forgotten and can no longer be compensated here. Whether it was made good elsewhere is not known here.") + orderedText(t, events::OrderKind::forget);
+    for (const auto& branch : t.branches)
+        if (view::damage_open(t, branch)) words.actions << AdviceAction{Act::Compensate, tr("Compensate at %1...").arg(qs(branch.node.name())), branch.node};
+    return text + wrongAccounts(view, view::owed(t)) + u' ' + tr("It cannot be undone, only compensated: by booking there what was decided.") + u' ' +
+           tr("If an account has already spent that money, first grant it an overdraft or pay money in.");
+}
+
+// Everything that was forced against what is proved: on record already, or as soon as its branch hears the decision.
+Markup damageText(AdviceWords& words, const view::View& view, const view::Transaction& t, const feed::ForcedAgainst& against) {
+    words.glyph = theme::Glyph::Damage;
+    Markup text;
+    if (t.damage && !view::compensated(t)) text.add(damageOnRecord(words, view, t));
+    feed::ForcedAgainst ahead{against.proved, {}, {}};
+    events::Stake stake;
+    for (const auto& node : against.branches) {
+        if (t.branch(node)->damage) continue;
+        ahead.branches.push_back(node);
+        if (t.payment) stake.add_branch(*t.payment, node);
+    }
+    ahead.stake = stake.sums();
+    if (!ahead.branches.empty()) text.add(damageAhead(view, ahead));
+    return text;
+}
+
+void fillSafe(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
+    const bool commits = advice.verdict == Verdict::safe_to_commit;
+    words.glyph = theme::Glyph::Check;
+    words.title = commits ? tr("Safe to commit") : tr("Safe to roll back");
+    switch (advice.ground) {
+        case Ground::presumed_abort: words.reason = tr("%1 has read its decision log again and holds no decision: presumed abort.").arg(qs(advice.node.name())); break;
+        case Ground::forced_refusal: words.reason = tr("%1 refused, and its refusal is on disk: no commit is possible.").arg(nodeTitle(view, advice.node)); break;
+        case Ground::quorum_chose: words.reason = proofOf(advice); break;
+        default: words.reason = recordOf(view, t, advice, commits);
+    }
+    const auto against = feed::forcedAgainst(view, t);
+    if (!against.branches.empty()) {
+        words.title = commits ? tr("Commits with damage") : tr("Rolls back with damage");
+        words.reason.add(damageText(words, view, t, against)).add(tr("The other branches cannot end any other way: passing it on to them is not forcing."));
+    } else {
+        words.reason.add(Markup::of(tr("This payment cannot end any other way. <b>Passing it on is not forcing.</b>")));
+    }
+    words.rule = commits ? tr("A decision on disk is never taken back. Whoever asks the coordinator will be told the same.") : tr("Without a decision on disk, or with a refusal there, the coordinator can only answer ABORT: presumed abort.");
+    // A delivery names one record that proves it; what only several prove together they tell themselves.
+    AdviceAction tell = advice.ground == Ground::quorum_chose ? AdviceAction{Act::AskCoordinator, tr("Ask again now"), t.xid.coordinator} : deliver(advice, commits);
+    const auto start = advice::start_first(view, advice);
+    if (!start.empty()) tell.whyNot = (isSuspended(view, start) ? tr("Resume %1 first: no branch that waits for this can hear it.") : tr("Start %1 first: no branch that waits for this is up.")).arg(qs(start.name()));
+    offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
+    words.actions << tell;
+    if (advice.lsn) words.actions << AdviceAction{Act::ShowRecord, tr("Show the record"), advice.node, {}, advice.lsn};
+    if (!feed::reached(view, t.xid.coordinator)) words.actions << AdviceAction{Act::TellMe, tr("Tell me when %1 answers").arg(qs(t.xid.coordinator.name())), t.xid.coordinator};
+}
+
+void fillFence(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
+    words.glyph = theme::Glyph::Clock;
+    words.title = tr("Safe after one step");
+    if (advice.ground == Ground::quorum_in_reach || advice.ground == Ground::one_way_left) {
+        words.reason = proofOf(advice);
+        words.actions << AdviceAction{Act::AskCoordinator, tr("Ask again now"), t.xid.coordinator};
+        words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator};
+        words.rule = tr("With this protocol a majority decides, also without %1. Two majorities always share a member, so they never end it differently.").arg(qs(t.xid.coordinator.name()));
+        return;
+    }
+    if (advice.ground == Ground::abort_at_coordinator) {
+        words.reason = tr("%1 still collects votes. An abort there is the coordinator's own decision: every branch will follow it, and nothing is forced.").arg(qs(advice.node.name()));
+        words.actions << AdviceAction{Act::AbortAtCoordinator, tr("Abort at %1").arg(qs(advice.node.name())), advice.node};
+        words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), advice.node};
+    } else if (const auto start = advice::start_first(view, advice); !start.empty()) {
+        const auto* away = view.node(advice.node);
+        const QString reason = away && away->state == view::NodeState::suspended
+                                   ? tr("%1 was suspended before this payment began. So it has not voted, and without its YES nobody commits. "
+                                        "It can be ended as soon as %2 is back.")
+                                   : tr("%1 was down before this payment began. So it has not voted, and without its YES nobody commits. It can be ended as soon as %2 is back.");
+        words.reason = reason.arg(nodeTitle(view, advice.node), qs(start.name()));
+        offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
+        words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator};
+    } else {
+        words.reason = tr("%1 has not voted. Once its refusal is on disk, no commit is possible. If it has voted meanwhile, nothing changes and we look again.").arg(nodeTitle(view, advice.node));
+        words.actions << AdviceAction{Act::AskToRefuse, tr("Ask %1 to refuse").arg(qs(advice.node.name())), advice.node};
+        offerAsking(words, view, t);
+    }
+    words.rule = tr("As long as one vote is missing and its branch refuses first, COMMIT can never be decided: it needs every YES.");
+}
+
+void fillSettled(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advice) {
+    words.rule = tr("The decision and every branch agree; readings of different times may be put together, for durable facts do not change.");
+    words.glyph = theme::Glyph::Check;
+    const bool commits = t.decision == events::Outcome::commit || t.state == view::PaymentState::committed;
+    const auto against = feed::forcedAgainst(view, t);
+    if (t.damage || !against.branches.empty())
+        words.rule = tr("The decision is on disk and so is what was forced against it: neither is ever taken back. What one branch did is not what the others did.");
+    if (view::compensated(t) && against.branches.empty()) {
+        words.title = tr("Damage compensated");
+        words.reason = tr("What was forced contradicted the decision, with %1 at stake. Every account now says what was decided.").arg(feed::amountsText(t.damages())) + orderedText(t, events::OrderKind::compensate);
+    } else if (t.damage || !against.branches.empty()) {
+        words.title = tr("Damage");
+        words.reason = tr("The decision is %1.").arg(commits ? tr("COMMIT") : tr("ABORT"));
+        words.reason.add(damageText(words, view, t, against));
+    } else {
+        words.title = commits ? tr("Committed") : tr("Rolled back");
+        const auto forced = std::count_if(t.branches.begin(), t.branches.end(), [](const view::Branch& b) { return b.heuristic != events::Heuristic::none; });
+        if (advice.ground == Ground::forced_for_good) {
+            words.reason = tr("Every branch was forced, and %1 has lost its records of that time: nobody will ever know how it was decided.").arg(qs(advice.node.name()));
+            words.rule = tr("What was forced is all that there is. Forgetting it takes it off the lists; the log keeps it.");
+        } else if (forced) words.reason = tr("What was forced agrees with the decision: no damage. %1").arg(t.forced_open() ? tr("Forget it when it has been compared.") : QString());
+        else words.reason = commits ? tr("Every branch says committed. Nothing is left to do.") : tr("No branch has booked anything. Nothing is on hold for this payment.");
+        if (!commits && !t.reason.empty()) words.reason.add(tr("Reason: %1.").arg(feed::said(view::why_aborted(t))));
+    }
+    for (const auto& branch : t.branches) {
+        if (branch.heuristic == events::Heuristic::none || branch.phase == view::BranchPhase::forgotten || view::compensated(t, branch)) continue;
+        const QString id = qs(branch.node.name());
+        words.actions << AdviceAction{Act::Forget, tr("Forget the forced branch at %1").arg(id), branch.node,
+                                      branch.heard || advice.ground == Ground::forced_for_good ? QString() : tr("%1 has not heard the decision of %2 yet: forgetting now could hide damage.").arg(id, qs(t.xid.coordinator.name()))};
+    }
+}
+
+// Some servers committed and others did not, and a person has put the data right since. Who still has to hear of the decision does.
+void fillPutRight(AdviceWords& words, const view::Transaction& t) {
+    words.glyph = theme::Glyph::Check;
+    words.title = tr("Ended both ways, put right");
+    words.reason = (t.decision == events::Outcome::commit ? tr("The decision is COMMIT, and %1 had rolled back.") : tr("The decision is ROLLBACK, and %1 had committed.")).arg([&] {
+        std::vector<base::NodeId> against;
+        for (const auto& branch : t.branches)
+            if (branch.damage) against.push_back(branch.node);
+        return namesOf(against, tr(" and "));
+    }());
+    words.reason.add(tr("Its data is right again.") + orderedText(t, events::OrderKind::forget));
+}
+
+}  // namespace
+
+bool isSuspended(const view::View& view, base::NodeId node) {
+    const auto* row = view.node(node);
+    return row && row->state == view::NodeState::suspended;
+}
+
+QString startLabel(const view::View& view, base::NodeId node) {
+    return (isSuspended(view, node) ? tr("Resume %1") : tr("Restart %1")).arg(qs(node.name()));
+}
+
+QList<QPair<QString, QString>> nextSteps(const view::View& view, const view::Transaction& t, std::int64_t nowHlc, const feed::Session& session) {
+    QList<QPair<QString, QString>> steps;
+    if (!t.open() || view::is_foreign(view, t.xid.coordinator)) return steps;
+    const QString T = qs(t.xid.coordinator.name());
+    std::uint32_t asks = 0;
+    std::int64_t last = 0;
+    QStringList who;
+    for (const auto& branch : t.branches) {
+        if (!branch.in_doubt() || !feed::reached(view, branch.node)) continue;
+        who << qs(branch.node.name());
+        asks = std::max(asks, branch.asks);
+        last = std::max(last, branch.asked_hlc);
+    }
+    if (!who.isEmpty()) {
+        steps.append({tr("%1 ask %2 again by themselves").arg(feed::listed(who), T), {}});
+        if (who.size() == 1) steps.last().first = tr("%1 asks %2 again by itself").arg(who.first(), T);
+        if (asks && last) steps.append({tr("asked %1 so far, last").arg(feed::counted(asks, tr("once"), tr("%1 times"))), nowHlc - last < 1'000'000'000 ? tr("now") : tr("%1 ago").arg(wholeAgeText(nowHlc - last))});
+    }
+    if (t.decision != events::Outcome::none && !feed::reached(view, t.xid.coordinator)) steps.append({tr("%1 tells all as soon as it is back").arg(T), {}});
+    if (const std::int64_t ms = feed::voteTimeMs(session); ms > 0 && feed::coordinatorFact(view, t) == commit::Fact::preparing)
+        steps.append({tr("%1 gives up by itself, and aborts").arg(T),
+                      tr("in %1").arg(wholeAgeText(std::max<std::int64_t>(t.begun_hlc + ms * 1'000'000 - nowHlc, 0)))});
+    if (t.payment && t.payment->due_at_ns) steps.append({tr("due"), feed::dueText(t.payment->due_at_ns, nowHlc, session.zone())});
+    return steps;
+}
+
+Markup alsoOpen(const view::View& view, const view::Transaction& t, const QColor& ink) {
+    constexpr std::size_t named_most = 2;
+    const auto others = view::open_of_same_payer(view, t);
+    if (others.empty()) return {};
+    Markup text = tr("Also open for this customer:");
+    for (std::size_t i = 0; i < std::min(others.size(), named_most); ++i)
+        text.add(Markup::of(tr("%1 (%2)"), Markup::link(qs(others[i]->xid.text()), feed::referenceText(*others[i]), ink), feed::stateWord(*others[i])));
+    if (others.size() > named_most)
+        text.add(Markup::link(feed::filterTerm("account", t.payment->debtor.account) + QStringLiteral(" is:open"), tr("and %1 more").arg(others.size() - named_most), ink));
+    return text;
+}
+
+AdviceWords wordsOf(const view::View& view, const view::Transaction& t, const commit::Advice& advice, bool faultsAllowed) {
+    AdviceWords words;
+    if (view::is_foreign(view, t.xid.coordinator)) {
+        fillForeign(words, view, t, advice);
+        if (view::put_right(t)) fillPutRight(words, t);
+        return words;
+    }
+    words.customer = feed::customerWords(view, t);
+    switch (advice.verdict) {
+        case Verdict::undetermined:
+            fillOpen(words, view, t, advice, faultsAllowed);
+            warnOfForced(words, t, advice);
+            break;
+        case Verdict::safe_to_commit:
+        case Verdict::safe_to_roll_back: fillSafe(words, view, t, advice, faultsAllowed); break;
+        case Verdict::safe_once_fenced: fillFence(words, view, t, advice, faultsAllowed); break;
+        case Verdict::settled: fillSettled(words, view, t, advice); break;
+    }
+    return words;
+}
+
+}  // namespace indoubt::console::desk

@@ -1,0 +1,347 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/case_facts.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "view/advice/foreign.h"
+#include "places/desk/case_cells.h"
+#include "places/desk/request_box.h"
+#include "places/desk/words.h"
+#include "events/hand_over.h"
+#include "events/lapse.h"
+#include "events/references.h"
+#include "feed/text/reasons.h"
+#include "feed/text/said.h"
+#include "places/timeline/follow_dialog.h"
+#include "view/fold/damage.h"
+#include "view/fold/foreign.h"
+#include "view/queries/iso_status.h"
+#include "view/fold/why.h"
+
+namespace indoubt::console::desk {
+
+using events::Heuristic;
+using events::Outcome;
+using cells::money;
+using cells::plate;
+using cells::text;
+using feed::qs;
+using theme::Glyph;
+using view::BranchPhase;
+using widgets::Tone;
+
+namespace {
+
+QString recordText(const QString& word, std::uint64_t lsn) { return lsn ? tr("%1, record %2").arg(word, feed::countText(lsn)) : word; }
+
+// The stream is the reading: a node that is reached has told all that it has, however long nothing has happened.
+QString readText(const view::View& view, base::NodeId node, const feed::Session& session) {
+    const auto* row = view.node(node);
+    if (!row || !row->last_hlc) return tr("never");
+    return feed::reached(view, node) ? tr("now") : feed::timeText(row->last_hlc, session.zone(), feed::Precision::Seconds);
+}
+
+// Its log may tell, and that is read elsewhere.
+CellRow foreignRow(const view::Transaction& t) {
+    const auto node = t.xid.coordinator;
+    const QString kept = feed::said(advice::kept_where(t));
+    CellRow row;
+    if (const auto log = advice::in_its_log(t); !log.place.empty()) {
+        const bool decided = log.decision != events::Outcome::none;
+        const Cell says = log.decision == events::Outcome::commit ? Cell{tr("COMMIT"), Tone::Text, Glyph::Committed}
+                          : decided                               ? Cell{QStringLiteral("ROLLBACK"), Tone::Text, Glyph::Aborted}
+                                                                  : Cell{tr("no decision"), Tone::Text, Glyph::Undetermined};
+        const QString means = decided ? tr("proves the decision") : tr("most likely ROLLBACK");
+        row.cells = {plate(node), text(qs(node.name())), says, text(qs(log.place)), text(means, Tone::Muted), text(tr("its log"), Tone::Muted)};
+        return row;
+    }
+    row.cells = {plate(node), text(qs(node.name())), Cell{tr("cannot be asked"), Tone::Text, Glyph::Undetermined}, text(kept.isEmpty() ? tr("not known") : kept, Tone::Muted), text(tr("its log decides"), Tone::Muted), text(QStringLiteral("–"), Tone::Muted)};
+    return row;
+}
+
+CellRow managerRow(const view::View& view, const view::Transaction& t, const commit::Reading& reading, const feed::Session& session) {
+    const auto node = reading.node;
+    if (view::is_foreign(view, node)) return foreignRow(t);
+    CellRow row;
+    Cell says;
+    QString record, means;
+    const bool within = feed::reached(view, node);
+    switch (reading.fact) {
+        case commit::Fact::committed:
+            says = {tr("COMMIT"), Tone::Text, Glyph::Committed};
+            record = recordText(tr("COMMIT"), t.decision_lsn);
+            means = tr("cannot end any other way");
+            break;
+        case commit::Fact::aborted:
+            says = {tr("ABORT"), Tone::Text, Glyph::Aborted};
+            record = t.decision_lsn ? recordText(tr("ABORT"), t.decision_lsn) : tr("none: presumed abort");
+            means = tr("every branch rolls back");
+            break;
+        case commit::Fact::preparing:
+            says = {tr("collects votes"), Tone::Text, Glyph::Preparing};
+            record = tr("no decision");
+            means = tr("may still decide either way");
+            break;
+        case commit::Fact::nothing:
+            says = {tr("has ended it"), Tone::Text, Glyph::Check};
+            record = tr("END");
+            means = tr("every branch knows");
+            break;
+        default:
+            says = within ? Cell{tr("cannot tell"), Tone::Text, Glyph::Undetermined} : Cell{tr("no answer"), Tone::Text, Glyph::Crash};
+            record = within ? tr("no decision") : tr("not readable now");
+            if (reading.lost) says.text = tr("records lost");
+            else if (within && reading.leans != Outcome::none) says.text = feed::said(commit::word(reading));
+            means = reading.lost ? tr("will never know") : within || !t.decided_at.empty() ? tr("does not decide alone") : tr("may have decided");
+    }
+    const bool muted = !within;
+    row.cells = {plate(node), text(feed::nodeTitle(view, node)), says, text(record, muted ? Tone::Muted : Tone::Text), text(means, Tone::Muted), text(readText(view, node, session), Tone::Muted)};
+    return row;
+}
+
+CellRow branchRow(const view::View& view, const view::Transaction& t, const view::Branch& branch, bool against, const feed::Session& session) {
+    CellRow row;
+    Cell says;
+    QString record, means;
+    const bool within = feed::reached(view, branch.node);
+    switch (feed::branchFact(view, t, branch)) {
+        case commit::Fact::forced_commit:
+        case commit::Fact::forced_rollback: {
+            const bool commits = branch.heuristic == Heuristic::commit;
+            says = {branch.damage ? tr("damage") : commits ? tr("forced COMMIT") : tr("forced ROLLBACK"), Tone::Text, branch.damage ? Glyph::Damage : Glyph::Heuristic};
+            record = recordText(tr("HEURISTIC"), branch.decided_lsn);
+            means = branch.damage || against ? feed::said(view::meaning::contradicts) : branch.phase == BranchPhase::forgotten ? feed::said(view::meaning::forgotten) : feed::said(view::meaning::no_evidence);
+            break;
+        }
+        case commit::Fact::prepared:
+            says = {feed::said(branch.state()), Tone::Text, Glyph::InDoubt};
+            record = branch.stand == view::Branch::Stand::none ? recordText(tr("PREPARED"), branch.prepared_lsn) : qs(branch.state()).toUpper();
+            means = feed::said(view::meaning::prepared);
+            break;
+        case commit::Fact::committed:
+            says = {tr("committed"), Tone::Text, Glyph::Committed};
+            record = recordText(tr("COMMIT"), branch.decided_lsn);
+            means = tr("proves the decision");
+            break;
+        case commit::Fact::aborted:
+            says = {tr("rolled back"), Tone::Text, Glyph::Aborted};
+            record = recordText(tr("ABORT"), branch.decided_lsn);
+            means = tr("proves the decision");
+            break;
+        case commit::Fact::refused:
+            says = {tr("refused"), Tone::Text, Glyph::VoteNo};
+            record = branch.reason.empty() ? tr("REFUSED") : tr("REFUSED: %1").arg(feed::said(branch.reason));
+            means = tr("no commit is possible");
+            break;
+        case commit::Fact::refusing:
+            says = {tr("refused"), Tone::Text, Glyph::VoteNo};
+            record = tr("REFUSED, not on disk yet");
+            means = within ? tr("settles it once it is on disk") : tr("may be lost with the node");
+            break;
+        case commit::Fact::read_only:
+            says = {tr("read-only"), Tone::Text, Glyph::VoteReadOnly};
+            record = tr("none needed");
+            means = tr("out of it");
+            break;
+        case commit::Fact::nothing:
+            says = {branch.waiting ? tr("waits for a lock") : tr("has not voted"), Tone::Text, branch.waiting ? Glyph::Lock : Glyph::VotePending};
+            record = tr("none");
+            if (t.open()) means = feed::said(view::meaning::not_voted);
+            break;
+        default:
+            says = {tr("no answer"), Tone::Text, Glyph::Crash};
+            record = tr("not readable now");
+            means = feed::said(view::meaning::out_of_reach);
+    }
+    row.cells = {plate(branch.node), text(feed::nodeTitle(view, branch.node)), says, text(record, within ? Tone::Text : Tone::Muted), text(means, Tone::Muted),
+                 text(readText(view, branch.node, session), Tone::Muted)};
+    return row;
+}
+
+// Neither booked nor to be booked any more: the payment was aborted, or this branch refused it or was forced to roll it back.
+bool passedOver(const view::Transaction& t, const events::Leg& leg) {
+    const auto* branch = t.branch(leg.node);
+    if (branch && view::posted(*branch)) return false;
+    const bool over = branch && (branch->vote == events::Vote::no || branch->phase == BranchPhase::aborted || branch->phase == BranchPhase::forgotten);
+    return over || t.decision == Outcome::abort || t.state == view::PaymentState::aborted;
+}
+
+}  // namespace
+
+QList<CellRow> evidenceRows(const view::View& view, const view::Transaction& t, std::int64_t nowHlc, const feed::Session& session, bool past) {
+    QList<CellRow> rows;  // one for each reading
+    const auto readings = feed::readingsOf(view, t);
+    for (const auto& reading : readings)
+        if (reading.coordinator) rows << managerRow(view, t, reading, session);
+    const auto against = feed::forcedAgainst(view, t).branches;
+    for (const auto& branch : t.branches) {
+        rows << branchRow(view, t, branch, std::find(against.begin(), against.end(), branch.node) != against.end(), session);
+        // Forgotten damage was not put right: somebody answers for it with their name.
+        const bool signed_off = branch.damage && branch.phase == BranchPhase::forgotten && branch.closed_by;
+        if (signed_off) rows.last().cells[4].text = tr("signed off by %1: %2").arg(qs(branch.closed_by->actor), qs(branch.closed_by->reason));
+    }
+    if (past)
+        for (std::size_t i = 0; i < readings.size(); ++i)
+            if (readings[i].reached) rows[static_cast<int>(i)].cells.last().text = feed::timeText(nowHlc, session.zone(), feed::Precision::Seconds);
+    return rows;
+}
+
+QList<CellRow> moneyRows(const view::View& view, const view::Transaction& t, const feed::Session& session) {
+    QList<CellRow> rows;
+    if (!t.payment) return rows;
+    std::int64_t sum = 0;
+    bool moves = false;
+    base::Currency currency = t.payment->amount.currency;
+    for (const auto& leg : t.payment->legs) {
+        const bool passed = passedOver(t, leg);
+        const auto account = view.account(leg.node, leg.name());
+        CellRow row;
+        Cell name = text(account && !account->holder.empty() ? qs(account->holder) : feed::accountText(leg.account, session));
+        name.tail = feed::nodeTitle(view, leg.node);
+        row.cells = {name, text(feed::said(events::word(leg.kind)), Tone::Muted), passed ? text(tr("not booked"), Tone::Muted) : money(leg.signed_minor(), leg.amount.currency),
+                     account ? money(account->posted_minor, account->currency) : text(tr("not known"), Tone::Muted),
+                     account ? money(account->held_minor, account->currency, account->held_minor ? Tone::Text : Tone::Muted) : text({})};
+        sum += passed ? 0 : leg.signed_minor();
+        moves = moves || !passed;
+        rows << row;
+    }
+    CellRow total;
+    total.tint = widgets::RowTint::Sum;
+    total.cells = {text(moves ? tr("Sum of the legs") : tr("Nothing moved"), Tone::Strong), text({}), money(sum, currency), text({}), text({})};
+    rows << total;
+    return rows;
+}
+
+QList<CellRow> referenceRows(const view::Transaction& t, const feed::Session& session) {
+    QList<CellRow> rows;
+    auto add = [&](const QString& what, const QString& value, Tone tone = Tone::Text) {
+        if (!value.isEmpty()) rows << CellRow{{text(what, Tone::Muted), text(value, tone)}};
+    };
+    if (t.payment && session.databases()) {
+        add(tr("its manager's name for it"), qs(t.payment->refs.reference), Tone::Reference);
+        add(tr("made by"), feed::said(advice::made_by(t)));
+        add(tr("its decision is kept"), feed::said(advice::kept_where(t)));
+        add(tr("xid"), qs(t.xid.text()), Tone::Mono);
+        return rows;
+    }
+    add(tr("xid"), qs(t.xid.text()), Tone::Mono);
+    if (!t.payment) return rows;
+    const auto& p = *t.payment;
+    add(tr("pain.002 status"), qs(view::iso_text(t)));
+    for (const events::ReferenceKind& kind : events::reference_kinds)
+        add(feed::said(kind.title), qs(p.refs.*kind.text),
+            kind.text == &events::References::reference ? Tone::Reference : kind.text == &events::References::uetr ? Tone::Mono : Tone::Text);
+    add(tr("debtor"), qs(p.debtor.name) + QStringLiteral("  ") + feed::accountText(p.debtor.account, session) + (p.debtor.bic.empty() ? QString() : QStringLiteral("  ") + qs(p.debtor.bic)));
+    add(tr("creditor"), qs(p.creditor.name) + QStringLiteral("  ") + feed::accountText(p.creditor.account, session) + (p.creditor.bic.empty() ? QString() : QStringLiteral("  ") + qs(p.creditor.bic)));
+    add(tr("reason code"), timeline::reasonCodeText(p.reason_code));
+    add(tr("remark"), qs(p.remark));
+    add(tr("idempotency key"), qs(p.idempotency_key), Tone::Mono);
+    add(tr("made by"), qs(p.by));
+    return rows;
+}
+
+QList<CellRow> eventRows(const std::vector<events::Event>& events, const feed::Session& session) {
+    QList<CellRow> rows;
+    int number = 0;
+    for (const auto& event : events) {
+        CellRow row;
+        row.cells = {text(QString::number(++number), Tone::Muted), plate(event.node), text(feed::timeText(event.hlc, session.zone()), Tone::MonoMuted), text(feed::said(events::title(event))), text(event.lsn ? tr("record %1").arg(event.lsn) : QString(), Tone::Muted)};
+        rows << row;
+    }
+    return rows;
+}
+
+// Each order once. That it was given is told while the cluster runs; of the time before it was last started only its record is known.
+QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed::Session& session, const view::ForceRequest* request) {
+    const auto nameOf = [](const events::Event& event, const events::OperatorNote& order) {
+        return std::tuple(event.node, order.idempotency_key, order.actor, order.action, order.reason, order.ticket);
+    };
+    std::set<decltype(nameOf({}, {}))> given;
+    for (const auto& event : events)
+        if (event.kind == events::EventKind::order && event.note() && event.note()->order) given.insert(nameOf(event, events::as_given(*event.note()->order)));
+    QList<CellRow> rows;
+    bool lapsed = request && request->end == view::ForceRequest::End::none && !request->changed.empty();
+    const auto addLapse = [&] {
+        CellRow row;
+        row.cells = {text(feed::timeText(request->changed_hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(qs(request->asked_by), Tone::Reference), text({}),
+                     text(tr("the request has lapsed")), text(feed::factsText(request->changed), Tone::Muted)};
+        rows << row;
+        lapsed = false;
+    };
+    for (const auto& event : events) {
+        const auto* note = event.note();
+        const auto* record = event.kind == events::EventKind::append ? event.record() : nullptr;
+        const bool told = note && (event.kind == events::EventKind::order || event.kind == events::EventKind::refuse), written = record && record->kind == events::RecordKind::order;
+        const auto order = events::as_given(told ? note->order : written ? record->order : nullptr);
+        if (!order || (written && given.contains(nameOf(event, *order)))) continue;
+        const auto lapse = events::lapse_of(*order);
+        const bool unanswered = request && request->end == view::ForceRequest::End::none;
+        if (unanswered && lapse && lapse->asked_hlc == request->asked_hlc) continue;  // addLapse() says it
+        const bool refused = event.kind == events::EventKind::refuse;
+        if (lapsed && event.hlc > request->changed_hlc) addLapse();
+        CellRow row;
+        row.cells = {text(feed::timeText(event.hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(feed::actorText(order->actor, order->action), Tone::Reference), plate(event.node),
+                     text(refused ? tr("refused: %1").arg(feed::said(note->text)) : feed::orderText(order->action)), text(feed::reasonText(order->actor, order->action, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
+                          (order->look_again_ns > 0 ? u' ' + tr("Look again %1.").arg(feed::momentText(order->look_again_ns, event.hlc, session.zone(), feed::Precision::Minutes)) : QString()), Tone::Muted)};
+        rows << row;
+    }
+    if (lapsed) addLapse();
+    return rows;
+}
+
+QList<CellRow> waitingRows(const view::View& view, const view::Transaction& t, std::int64_t nowHlc) {
+    QList<CellRow> rows;
+    for (const auto& xid : view.waiting_behind(t.xid)) {
+        const auto other = view.find(xid);
+        if (!other) continue;
+        CellRow row;
+        Cell state = text(tr("waiting"));
+        state.tail = wholeAgeText(nowHlc - other->begun_hlc);
+        state.glyph = Glyph::Lock;
+        row.cells = {state, text(feed::referenceText(*other), Tone::Reference), text(feed::partiesText(*other)), other->payment ? money(other->payment->amount.minor, other->payment->amount.currency) : text({})};
+        rows << row;
+    }
+    return rows;
+}
+
+QString wholeAgeText(std::int64_t ns) { return feed::ageText(ns < 1'000'000'000 ? ns : ns / 1'000'000'000 * 1'000'000'000); }
+
+WaitingHead waitingHead(const view::View& view, const view::Transaction& t, const feed::Session& session) {
+    const auto count = view.waiting_count(t.xid);
+    if (count == 0) return {};
+    for (const auto& lock : view.locks()) {
+        if (lock.holder != t.xid || lock.waiters().empty()) continue;
+        const auto account = view.account(lock.node, lock.account);
+        const QString name = (account && !account->holder.empty() ? qs(account->holder) + u' ' : QString()) + qs(events::mask_account(lock.account));
+        return {count == 1 ? tr("1 payment wants the lock on %1").arg(name) : tr("%1 payments want the lock on %2").arg(feed::countText(count), name),
+                tr("lock since %1").arg(feed::timeText(lock.since_hlc, session.zone()))};
+    }
+    return {feed::counted(count, tr("1 payment waits"), tr("%1 payments wait")), {}};
+}
+
+QString accountsLine(const view::View& view, const view::Transaction& t, bool banks) {
+    QStringList parts;
+    if (t.payment) {
+        QStringList between;
+        for (const auto& leg : t.payment->legs) {
+            const QString where = qs(events::mask_account(leg.account)) + (banks ? u' ' + feed::nodeTitle(view, leg.node) : QString());
+            if (leg.kind == events::LegKind::fee) parts << tr("fee %1").arg(where);
+            else if (leg.kind == events::LegKind::check) parts << tr("check %1").arg(where);
+            else if (leg.kind == events::LegKind::debit || leg.kind == events::LegKind::credit) between << where;  // not what banks book for themselves
+        }
+        parts.prepend(between.join(QStringLiteral(" → ")));
+    }
+    if (view::is_foreign(view, t.xid.coordinator)) {
+        QStringList servers;
+        for (const auto& branch : t.branches) servers << qs(branch.node.name());
+        parts = {tr("prepared at %1").arg(feed::listed(servers))};
+    }
+    parts << tr("xid %1").arg(qs(t.xid.short_text()));
+    if (t.payment && !t.payment->refs.end_to_end_id.empty()) parts << tr("e2e %1").arg(qs(t.payment->refs.end_to_end_id));
+    return parts.join(QStringLiteral("  ·  "));
+}
+
+}  // namespace indoubt::console::desk

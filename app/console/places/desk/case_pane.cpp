@@ -1,0 +1,454 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/case_pane.h"
+
+#include <QApplication>
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QResizeEvent>
+#include <QScrollArea>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <utility>
+
+#include "places/desk/case_remark.h"
+#include "places/desk/force_dialog.h"
+#include "places/desk/forced_words.h"
+#include "places/desk/servers_pane.h"
+#include "events/order.h"
+#include "feed/text/reasons.h"
+#include "feed/actions/reports.h"
+#include "places/desk/verdict_delegate.h"
+#include "places/desk/waiting_pane.h"
+#include "feed/text/said.h"
+#include "ui/theme/metrics.h"
+#include "ui/theme/theme.h"
+#include "places/timeline/follow_ups.h"
+#include "places/timeline/state_span.h"
+#include "places/timeline/timeline_panel.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/chip.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/delegates.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/row_text.h"
+#include "ui/widgets/segmented_control.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::desk {
+
+using feed::qs;
+using theme::TextRole;
+using widgets::Ink;
+
+namespace {
+
+int tableHeight(int rows) { return theme::grid::tableHead + rows * theme::grid::row; }
+
+}  // namespace
+
+CasePane::CasePane(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
+    setObjectName(QStringLiteral("casePane"));
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    auto* nothing = new widgets::EmptyState(this);
+    nothing->setText(tr("No payment is selected."), tr("Choose one from a queue at the left, or press Ctrl+K and type the customer's reference, the tail of an IBAN or the amount."));
+    m_nothing = nothing;
+    outer->addWidget(m_nothing, 1);
+    m_case = new QWidget(this);
+    outer->addWidget(m_case, 1);
+
+    auto* column = theme::tight<QVBoxLayout>(m_case);
+    column->addWidget(makeHead());
+    column->addWidget(new widgets::Rule(Qt::Horizontal, false, m_case));
+    auto* split = new QSplitter(Qt::Vertical, m_case);
+    split->setObjectName(QStringLiteral("deskCaseSplit"));
+    split->setChildrenCollapsible(false);
+    m_timeline = new timeline::TimelinePanel(context, timeline::PanelStyle::Embedded, split);
+    connect(m_timeline->payment(), &timeline::PaymentTimeline::changed, this, [this] {
+        if (m_tab && m_timeline->xid() == m_xid) refresh();
+    });
+    split->addWidget(m_timeline);
+    // What does not fit below scrolls: no table of it shrinks to a stripe.
+    auto* scroll = new QScrollArea(split);
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setWidgetResizable(true);
+    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    auto* below = new QWidget(scroll);
+    m_below = theme::tight<QVBoxLayout>(below);
+    m_below->addWidget(timeline::FollowUps::ofSelection(context, below));
+    m_below->addWidget(makeEvidence());
+    m_below->addWidget(makeWhatIf());
+    m_waiting = new WaitingPane(context, m_case);
+    m_below->addWidget(m_waiting);
+    m_below->addStretch(1);
+    scroll->setWidget(below);
+    scroll->viewport()->setAutoFillBackground(false);
+    below->setAutoFillBackground(false);
+    split->addWidget(scroll);
+    split->setStretchFactor(0, 0);
+    split->setStretchFactor(1, 1);
+    split->setSizes({282, 600});
+    column->addWidget(split, 1);
+    connect(context.selection, &feed::Selection::paymentChanged, this, &CasePane::refresh);
+    connect(context.selection, &feed::Selection::eventChanged, this, &CasePane::followEvent);
+    connect(m_tables[Events], &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
+        if (m_eventsShown && static_cast<std::size_t>(index.row()) < m_eventsShown->events.size()) m_context.selection->selectEvent(m_eventsShown->events[static_cast<std::size_t>(index.row())].ref(), m_xid);
+    });
+    addCommands();
+    setTableColumns();
+    if (m_servers) m_tab->setCurrentIndex(Money);
+    refresh();
+}
+
+QWidget* CasePane::makeHead() {
+    auto* head = new QWidget(m_case);
+    head->setFixedHeight(91);  // and the rule below it
+    auto* lines = new QVBoxLayout(head);
+    lines->setContentsMargins(14, 8, 14, 8);
+    lines->setSpacing(4);
+    auto* first = new QHBoxLayout;
+    first->setSpacing(12);
+    m_reference = new widgets::TextLabel({}, TextRole::Title, Ink::Text, head);
+    m_reference->setObjectName(QStringLiteral("caseReference"));
+    m_amount = new widgets::AmountLabel({}, TextRole::Title, head);
+    m_parties = new widgets::ElidedLabel({}, TextRole::Parties, Ink::Text, head);
+    first->addWidget(m_reference);
+    first->addWidget(m_amount);
+    first->addWidget(m_parties, 1);
+    first->addStretch();
+    auto* buttons = new QHBoxLayout;
+    buttons->setSpacing(8);
+    first->addLayout(buttons);
+    m_claim = widgets::secondaryButton(tr("Claim"), head, true);
+    m_claim->setObjectName(QStringLiteral("claim"));
+    buttons->addWidget(m_claim);
+    connect(m_claim, &QPushButton::clicked, this, &CasePane::handOver);
+    m_note = widgets::secondaryButton(tr("Note"), head, true);
+    m_note->setObjectName(QStringLiteral("note"));
+    m_note->setAccessibleName(tr("Write a note on this payment"));
+    buttons->addWidget(m_note);
+    connect(m_note, &QPushButton::clicked, this, &CasePane::writeNote);
+    auto* report = widgets::secondaryButton(tr("Report"), head, true);
+    report->setObjectName(QStringLiteral("report"));
+    report->setAccessibleName(tr("Report of this payment"));
+    report->setToolTip(tr("All that a colleague needs to go on with it: to read, print, save or send"));
+    buttons->addWidget(report);
+    connect(report, &QPushButton::clicked, this, [this] { m_context.navigator->report(m_xid); });
+    auto* ticket = widgets::iconButton(theme::Glyph::Copy, tr("Copy ticket text"), head);
+    ticket->setObjectName(QStringLiteral("copyTicket"));
+    ticket->setToolTip(tr("Copy ticket text") + QStringLiteral(" (Ctrl+Shift+C)"));
+    buttons->addWidget(ticket);
+    connect(ticket, &QPushButton::clicked, this, [this] {
+        const QString text = feed::ticketText(m_context, m_xid);
+        if (text.isEmpty()) return;
+        widgets::copyText(text);
+        m_context.navigator->say(tr("Ticket text copied."));
+    });
+    lines->addLayout(first);
+    auto* second = new QHBoxLayout;
+    second->setSpacing(8);
+    m_state = new widgets::StateChip(theme::PaymentState::Active, head);
+    m_heuristic = new widgets::Chip({}, theme::Glyph::Heuristic, head);
+    m_heuristic->setObjectName(QStringLiteral("caseForced"));
+    m_due = new widgets::Chip({}, theme::Glyph::Clock, head);
+    m_due->setObjectName(QStringLiteral("caseDue"));
+    m_held = new widgets::Chip({}, theme::Glyph::Lock, head);
+    m_waits = new widgets::Chip({}, theme::Glyph::None, head);
+    m_claimed = new widgets::Chip({}, theme::Glyph::None, head);
+    m_claimed->setObjectName(QStringLiteral("claimedBy"));
+    for (QWidget* chip : std::initializer_list<QWidget*>{m_state, m_heuristic, m_due, m_held, m_waits, m_claimed}) second->addWidget(chip);
+    second->addStretch();
+    lines->addLayout(second);
+    m_accounts = new widgets::ElidedLabel({}, TextRole::Small, Ink::Muted, head);
+    auto* third = new QHBoxLayout;
+    third->setSpacing(8);
+    third->addWidget(m_accounts, 1);
+    lines->addLayout(third);
+    m_remark = new CaseRemark(head, lines, second, third);
+    return head;
+}
+
+QWidget* CasePane::makeWhatIf() {
+    auto* body = new QWidget(m_case);
+    auto* lines = theme::tight<QVBoxLayout>(body);
+    m_whatIfModel = new widgets::CellsModel({{"account", tr("booked balance"), -1},
+                                             {"now", tr("now", "a balance"), 96, Qt::AlignRight},
+                                             {"if_commit", {}, 184, Qt::AlignRight},
+                                             {"if_abort", {}, 184, Qt::AlignRight}},
+                                            body);
+    m_whatIf = new widgets::DataTable("whatIfTable", tr("Balances after each decision"), m_whatIfModel, body);
+    for (int column = 2; column < 4; ++column) m_whatIf->setItemDelegateForColumn(column, new VerdictDelegate(m_whatIf));
+    m_whatIf->setFocusPolicy(Qt::TabFocus);
+    m_whatIf->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    lines->addWidget(m_whatIf);
+    m_consequence = new widgets::TextLabel({}, TextRole::Small, Ink::Muted, body);
+    m_consequence->setObjectName(QStringLiteral("whatIfWords"));
+    m_consequence->setWordWrap(true);
+    m_consequence->setContentsMargins(8, 8, 8, 8);
+    lines->addWidget(m_consequence);
+    auto* pane = new widgets::Pane(tr("What if"), body, m_case);
+    m_whatIfHead = pane->head();
+    m_whatIfHead->setRemark(tr("a preview, nothing is sent"));
+    m_whatIfPane = pane;
+    return pane;
+}
+
+void CasePane::refresh() {
+    const bool other = m_xid != m_context.selection->xid();
+    m_xid = m_context.selection->xid();
+    const auto& view = m_context.feed->view();
+    const auto transaction = m_xid.empty() ? nullptr : view.find(m_xid);
+    m_nothing->setVisible(!transaction);
+    m_case->setVisible(transaction != nullptr);
+    if (!transaction) return;
+    if (m_timeline->xid() != m_xid) m_timeline->showPayment(m_xid);
+    const std::int64_t now = m_context.feed->nowHlc();
+    showHead(*transaction, now);
+    const int tab = m_tab->currentIndex();
+    const auto evidence = evidenceRows(view, *transaction, now, *m_context.session, !m_context.feed->actable());
+    m_models[Evidence]->setRows(evidence);
+    followRequest(*transaction, other);
+    if (tab == Money && m_servers) m_servers->showFor(*transaction, m_timeline->payment()->model()->events);
+    else if (tab == Money) m_models[Money]->setRows(moneyRows(view, *transaction, *m_context.session));
+    if (tab == References) m_models[References]->setRows(referenceRows(*transaction, *m_context.session));
+    // The same events as in the diagram, those of its nodes that befell it included: both say one number.
+    if (const auto& shown = m_timeline->payment()->model(); other || shown != m_eventsShown || transaction->request != m_requestShown) {
+        m_eventsShown = shown;
+        m_requestShown = transaction->request;
+        const auto& events = shown->events;
+        m_models[Events]->setRows(eventRows(events, *m_context.session));
+        followEvent();
+        m_models[History]->setRows(historyRows(events, *m_context.session, m_requestShown.get()));
+        m_tab->setLabel(Events, tr("Events %1").arg(m_models[Events]->rowCount()));
+        const int orders = m_models[History]->rowCount();
+        m_tab->setLabel(History, orders ? tr("History %1").arg(orders) : tr("History"));
+    }
+    // Evidence is as high as its rows and what follows stands right below; the other tabs take all the height there is.
+    m_stack->setMinimumHeight(tableHeight(std::max(3, static_cast<int>(evidence.size()))));
+    m_stack->setMaximumHeight(tab == Evidence ? m_stack->minimumHeight() : QWIDGETSIZE_MAX);
+    m_below->setStretch(1, tab == Evidence ? 0 : 1);
+    m_below->setStretch(m_below->count() - 1, tab == Evidence ? 1 : 0);
+    showWhatIf(*transaction);
+    m_waiting->showFor(*transaction, now);
+    layOut();
+}
+
+// Now, not with the next turn of the event loop: until then words would stand over the last row of the preview.
+void CasePane::layOut() {
+    for (const QWidget* part : {m_whatIf->parentWidget(), m_whatIfPane, static_cast<QWidget*>(m_waiting)}) part->layout()->activate();
+    m_below->activate();
+    QEvent request(QEvent::LayoutRequest);
+    QCoreApplication::sendEvent(m_below->parentWidget()->parentWidget()->parentWidget(), &request);  // the area in which they scroll
+}
+
+// The event that is chosen anywhere, by hand or by a step through time, is chosen in the list here.
+void CasePane::followEvent() {
+    const auto& event = m_context.selection->event();
+    if (!m_eventsShown || event.empty()) return;
+    const auto& events = m_eventsShown->events;
+    const auto at = std::find_if(events.begin(), events.end(), [&](const events::Event& one) { return one.ref() == event; });
+    if (at == events.end()) return;
+    const QSignalBlocker quiet(m_tables[Events]);
+    m_tables[Events]->selectRow(static_cast<int>(at - events.begin()));
+    m_tables[Events]->scrollTo(m_tables[Events]->currentIndex());
+}
+
+// Whoever approves a request sees what that one would do, and not the preview that was open before.
+void CasePane::followRequest(const view::Transaction& transaction, bool other) {
+    const auto* asked = transaction.to_approve() && !transaction.request->branch.empty() ? transaction.request.get() : nullptr;
+    const std::int64_t since = asked ? asked->asked_hlc : 0;
+    const std::int64_t before = std::exchange(m_askedHlc, since);
+    if (asked && (other || since != before)) m_preview = asked->commit ? 2 : 1;
+    else if (other) m_preview = 0;
+    if (other || (asked && since != before)) chooseBranch(transaction);
+}
+
+// Who comes to a payment gets the branch that somebody asks to force, or the first that could be; the coordinator decides for all.
+void CasePane::chooseBranch(const view::Transaction& transaction) {
+    const auto nodes = forceable(m_context.feed->view(), transaction);
+    const auto wanted = m_askedHlc ? transaction.request->branch : nodes.empty() ? base::NodeId() : nodes.front();
+    int row = 0;
+    for (std::size_t i = 0; i < transaction.branches.size(); ++i)
+        if (transaction.branches[i].node == wanted) row = static_cast<int>(i) + 1;
+    const QSignalBlocker quiet(m_tables[Evidence]);
+    m_tables[Evidence]->setCurrentIndex(m_models[Evidence]->index(row, 0));
+}
+
+void CasePane::readAgain() {
+    m_context.feed->wantTrace(m_xid);
+    m_context.executor->run(this, tr("read again"), [xid = m_xid](client::OperatorClient& c) { return c.show(xid); }, [this, xid = m_xid](const base::Result<view::TransactionPtr>& answer) {
+        if (!answer.ok()) return m_context.navigator->say(named(xid, feed::errorText(answer.error())), true);
+        const auto shown = m_context.feed->newest().find(xid);
+        const bool same = shown && *answer && shown->state == (*answer)->state && shown->decision == (*answer)->decision;
+        // What waits for it there, and what it costs, changes while its state stays.
+        const QString still = m_context.session->databases() && *answer ? tr("Read again: still %1.").arg(feed::stateWord(**answer)) : tr("Read again: unchanged.");
+        m_context.navigator->say(named(xid, same ? still : tr("Read again: it has changed to %1.").arg(*answer ? feed::stateWord(**answer) : tr("not known"))));
+    });
+}
+
+// An answer says whose it is where another payment is shown by now.
+QString CasePane::named(const base::Xid& xid, const QString& text) const {
+    const auto t = xid == m_context.selection->xid() ? nullptr : m_context.feed->newest().find(xid);
+    return t ? tr("%1: %2").arg(feed::referenceText(*t), text) : text;
+}
+
+// A long reference is written smaller before it takes the room of the buttons.
+void CasePane::fitReference() {
+    const auto* head = m_reference->parentWidget();
+    int room = head->width() - 28 - 2 * 12 - m_amount->sizeHint().width();
+    for (const auto* button : head->findChildren<QPushButton*>()) room -= button->sizeHint().width() + 8;
+    const bool fits = QFontMetrics(theme::font(TextRole::Title)).horizontalAdvance(m_reference->text()) <= room;
+    if (const auto role = fits ? TextRole::Title : TextRole::Reference; m_reference->font() != theme::font(role)) m_reference->setRole(role);
+}
+
+void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
+    m_reference->setText(feed::referenceText(t));
+    const auto currency = t.payment ? t.payment->amount.currency : base::Currency{};
+    if (t.payment) m_amount->setAmount(feed::amountOf(t.payment->amount)), m_amount->setVisible(!m_context.session->databases());
+    m_parties->setText(feed::partiesText(t));
+    m_state->setState(feed::stateOf(t), timeline::stateSpan(t, now));
+    const bool decided = t.state == view::PaymentState::committing || t.state == view::PaymentState::aborting;
+    if (m_context.session->databases() && decided && !t.damage) m_state->setText(tr("decided, not carried out"));
+    const bool forced = t.heuristic != events::Heuristic::none;
+    m_heuristic->setVisible(forced && !t.damage);
+    m_heuristic->setText(tr("forced: %1").arg(forcedWays(t)));
+    const std::int64_t due = t.look_again_ns ? t.look_again_ns : t.next_due_ns();  // the payment's own due time stands in the advice, too
+    m_due->setVisible(due != 0 && (t.open() || t.look_again_ns != 0));
+    m_due->setText((t.look_again_ns ? tr("look again %1") : tr("due %1")).arg(t.look_again_ns ? feed::hourText(due, now, m_context.session->zone()) : feed::dueText(due, now, m_context.session->zone())));
+    m_held->setVisible(t.held_minor() > 0);
+    m_held->setText(tr("%1 on hold").arg(feed::amountText(t.held_minor(), currency)));
+    const auto waiting = m_context.feed->view().waiting_behind(t.xid).size();
+    m_waits->setVisible(waiting > 0);
+    m_waits->setText(m_narrow ? tr("%1 wait").arg(waiting) : feed::counted(waiting, tr("1 payment waits behind it"), tr("%1 payments wait behind it")));
+    // Where the buttons leave no room for the names they lead the line of the accounts.
+    m_parties->setVisible(!m_narrow);
+    // The banks stand in the lanes and the accounts under Money: they go before a reference is cut.
+    const QString lead = m_narrow ? feed::partiesText(t) + QStringLiteral("  ·  ") : QString();
+    QStringList lines{lead + accountsLine(m_context.feed->view(), t, false), lead + tr("xid %1").arg(qs(t.xid.short_text()))};
+    if (!m_narrow) lines.prepend(accountsLine(m_context.feed->view(), t, true));
+    const QFontMetricsF metrics(theme::font(TextRole::Small));
+    while (lines.size() > 1 && theme::tabularWidth(metrics, lines.first()) + 2 > m_accounts->width()) lines.removeFirst();
+    m_accounts->setText(lines.first());
+    const bool mine = t.claimed_by == m_context.session->actor(), free = t.claimed_by.empty();
+    const bool handed = t.order && t.order->action == events::word(free ? events::OrderKind::release_claim : client::Action::claim);
+    m_claimed->setVisible(!free || handed);
+    m_claimed->setText(mine ? tr("claimed by you") : free ? tr("released by %1").arg(handed ? qs(t.order->actor) : QString()) : tr("claimed by %1").arg(qs(t.claimed_by)));
+    m_claimed->setToolTip(handed ? feed::reasonText(t.order->reason) : QString());
+    m_remark->show(t, m_timeline->payment()->model()->events);
+    const bool answers = this->answers();
+    const QString whyNot = whyNotAct();
+    const bool can = whyNot.isEmpty();
+    if (std::exchange(m_claimant, t.claimed_by) != t.claimed_by) leaveClaim();
+    m_claim->setEnabled(can);
+    m_claim->setText(free ? tr("Claim") : mine ? tr("Release") : tr("Take over"));
+    m_claim->setToolTip(!can ? whyNot : mine ? tr("Tells everybody who opens it that you no longer work on it") : tr("Tells everybody who opens it that you work on it"));
+    m_claim->setAccessibleName(free ? tr("Claim this payment") : mine ? tr("Release this payment") : tr("Take this payment over"));
+    m_again->setEnabled(answers);
+    m_again->setToolTip(answers ? tr("Asks every node that answers for what it holds of this payment now") : whyNot);
+    m_note->setEnabled(can);
+    m_note->setToolTip(can ? tr("A remark for whoever opens the case next; it stays in the log") : whyNot);
+    fitReference();
+}
+
+void CasePane::fillWhatIfChoices(const view::Transaction& transaction) {
+    const auto nodes = forceable(m_context.feed->view(), transaction);
+    const int row = m_tables[Evidence]->currentIndex().row();
+    const bool chosen_one = row > 0 && static_cast<std::size_t>(row) <= transaction.branches.size();
+    auto node = chosen_one ? transaction.branches[static_cast<std::size_t>(row) - 1].node : nodes.front();
+    if (std::find(nodes.begin(), nodes.end(), node) == nodes.end()) node = nodes.front();
+    const std::vector<std::optional<Force>> choices{std::nullopt, Force{node, events::Outcome::abort}, Force{node, events::Outcome::commit}};
+    const QString name = m_narrow ? qs(node.name()) : feed::nodeTitle(m_context.feed->view(), node);
+    const QStringList labels{tr("Wait for %1").arg(qs(transaction.xid.coordinator.name())), tr("ROLLBACK at %1").arg(name), tr("COMMIT at %1").arg(name)};
+    const auto asked = m_choice ? m_choices[static_cast<std::size_t>(m_choice->currentIndex())] : std::nullopt;  // of a branch that can still be forced?
+    const int chosen = std::exchange(m_preview, std::nullopt).value_or(asked && std::find(nodes.begin(), nodes.end(), asked->branch) != nodes.end() ? m_choice->currentIndex() : 0);
+    if (m_choice && choices == m_choices && labels[1] == m_choice->label(1)) {
+        const QSignalBlocker quiet(m_choice);
+        return m_choice->setCurrentIndex(chosen);
+    }
+    m_choices = choices;
+    delete m_choice;
+    m_choice = new widgets::SegmentedControl(labels, m_whatIfHead);
+    m_choice->setObjectName(QStringLiteral("whatIfChoice"));
+    m_choice->setAccessibleName(tr("What to preview"));
+    m_choice->setCurrentIndex(chosen);
+    m_whatIfHead->addRight(m_choice);
+    m_choice->show();
+    connect(m_choice, &widgets::SegmentedControl::currentChanged, this, &CasePane::refresh);
+}
+
+void CasePane::showWhatIf(const view::Transaction& t) {
+    const bool useful = t.open() && t.payment && !t.payment->legs.empty() && !forceable(m_context.feed->view(), t).empty();
+    m_whatIfPane->setVisible(useful);
+    if (!useful) return;
+    // With the decision known there is nothing left to weigh: only what delivering it will do.
+    const bool decided = t.decision != events::Outcome::none && t.decision_durable;
+    // Nor with the outcome proved, or a commit impossible: that ending is not offered.
+    const auto verdict = feed::advise(m_context.feed->view(), t).verdict;
+    const auto free = whatIf(m_context.feed->view(), t, std::nullopt);
+    const bool aborts = decided ? t.decision == events::Outcome::abort : verdict == commit::Verdict::safe_to_roll_back || (free.known && !free.committable);
+    const bool commits = decided ? t.decision == events::Outcome::commit : verdict == commit::Verdict::safe_to_commit;
+    const bool known = decided || aborts || commits;
+    if (!known) fillWhatIfChoices(t);
+    if (m_choice) m_choice->setVisible(!known);
+    const auto force = known ? std::nullopt : m_choices[static_cast<std::size_t>(m_choice->currentIndex())];
+    const auto what = whatIf(m_context.feed->view(), t, force);
+    const auto rows = whatIfRows(what);
+    m_whatIfModel->setRows(rows);
+    const QString T = qs(t.xid.coordinator.name());
+    m_whatIf->setColumnHidden(2, aborts);
+    m_whatIf->setColumnHidden(3, commits);
+    setWhatIfColumns();
+    const bool mixed = std::any_of(what.lines.begin(), what.lines.end(), [&](const auto& line) { return line.currency != what.currency; });
+    m_whatIfModel->setHeads({mixed ? tr("booked balance") : tr("booked balance, %1").arg(qs(what.currency.code())), !m_context.feed->actable() ? tr("then") : tr("now", "a balance"), known ? tr("after COMMIT") : tr("if %1 decided COMMIT").arg(T), known ? tr("after ROLLBACK") : tr("if %1 decided ROLLBACK").arg(T)});
+    m_whatIf->setFixedHeight(tableHeight(static_cast<int>(rows.size())) + 1);
+    QString words;
+    if (!what.known) words = tr("Not every account of this payment is known here; the preview is not complete.");
+    else if (!decided && !free.committable) words = tr("No commit is possible: an account is kept in another currency and refuses its leg.");
+    else if (known) words = tr("The outcome is proved: this is where every account will stand once all branches know.");
+    else if (what.agrees(events::Outcome::commit) && what.agrees(events::Outcome::abort)) words = force ? tr("All branches agree either way.") : tr("Waiting forces nothing: whatever %1 decided, all branches will agree.").arg(T);
+    else if (!force) words = tr("Waiting forces nothing more. If %1 decided %2, what was forced already contradicts it.").arg(T, what.agrees(events::Outcome::commit) ? tr("ROLLBACK") : tr("COMMIT"));
+    else {
+        const bool commitsWrong = !what.agrees(events::Outcome::commit);
+        const auto decision = commitsWrong ? events::Outcome::commit : events::Outcome::abort;
+        words = (commitsWrong ? tr("If %1 decided COMMIT, %2.") : tr("If %1 decided ROLLBACK, %2.")).arg(T, consequenceText(m_context.feed->view(), t, *force, decision));
+    }
+    const QString toVote = known ? QString() : toVoteText(m_context.feed->view(), what);
+    m_consequence->setText(toVote.isEmpty() ? words : toVote + u' ' + words);
+}
+
+void CasePane::setTableColumns() {
+    m_tables[Evidence]->setColumnHidden(4, m_narrow);
+    // What it means is read before the time at which it was read, which has a date on another day.
+    m_tables[Evidence]->setStretchMinimum(m_narrow ? 120 : 172);
+    m_tables[Evidence]->setGivingWay(m_narrow ? QList<int>{} : QList<int>{5});
+    m_tables[Evidence]->setWidths(m_narrow ? widgets::Widths{{"record", -1}, {"means", 0}} : widgets::Widths());
+    m_tables[Money]->setWidths(m_narrow ? widgets::Widths{{"leg", 60}, {"amount", 104}, {"booked", 124}, {"held", 108}} : widgets::Widths());
+    setWhatIfColumns();
+}
+
+void CasePane::setWhatIfColumns() { m_whatIf->setWidths(m_narrow ? widgets::Widths{{"now", 80}, {"if_commit", 172}, {"if_abort", 172}} : widgets::Widths()); }
+
+void CasePane::previewForce(const Force& force) {
+    const auto transaction = m_context.feed->view().find(m_xid);
+    if (!transaction) return;
+    for (std::size_t i = 0; i < transaction->branches.size(); ++i)
+        if (transaction->branches[i].node == force.branch) m_tables[Evidence]->setCurrentIndex(m_models[Evidence]->index(static_cast<int>(i) + 1, 0));
+    for (std::size_t i = 0; i < m_choices.size(); ++i)
+        if (m_choice && m_choices[i] == std::optional<Force>(force)) m_choice->setCurrentIndex(static_cast<int>(i));
+}
+
+// Below this a column would hide behind a scroll bar: the least telling one goes, the others move together.
+void CasePane::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    const bool narrow = event->size().width() < 676;
+    if (narrow == m_narrow) return;
+    m_narrow = narrow;
+    setTableColumns();
+    m_evidenceHead->setRemark(narrow || m_tab->currentIndex() != Evidence ? QString() : tr("durable facts only"));
+    refresh();
+}
+
+}  // namespace indoubt::console::desk

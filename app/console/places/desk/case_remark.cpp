@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/case_remark.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+#include "events/hand_over.h"
+#include "events/order.h"
+#include "feed/text/said.h"
+#include "places/desk/case_pane.h"
+#include "view/advice/told.h"
+#include "view/filter/order_filter.h"
+
+namespace indoubt::console::desk {
+
+namespace {
+
+struct Remark {
+    QString words;  // empty: this order leaves none for the next one
+    bool note = false;
+    std::int64_t hlc = 0;
+};
+
+// What the customer was told stands beside what to tell them (told_box.h).
+Remark remarkOf(const std::string& actor, const std::string& action, const std::string& reason, std::int64_t hlc) {
+    using events::OrderKind;
+    const bool note = action == events::word(OrderKind::note);
+    if (!note && action != events::word(OrderKind::claim) && action != events::word(events::OrderKind::release_claim)) return {};
+    const std::string why = events::take_over_of(reason).why;
+    if (why.empty() || !advice::told_in(why).empty()) return {};
+    return {CasePane::tr("%1: %2").arg(feed::qs(actor), feed::qs(why)), note, hlc};
+}
+
+// The last one, and the last note where that is another: who hands over says "my shift ends", and the note before it what matters. The
+// payment itself knows its last order only: a claim without words does not take away what was said before.
+QString latestRemarks(const view::Transaction& payment, const std::vector<events::Event>& events) {
+    Remark last, note;
+    // What the log of another program says of it, or a server: the advice has that.
+    const auto isOfProgram = [&](const std::string& actor) {
+        return payment.payment && payment.payment->legs.empty() &&
+               (actor == payment.xid.coordinator.name() || std::any_of(payment.branches.begin(), payment.branches.end(),
+                                                                       [&](const auto& branch) { return branch.node.name() == actor; }));
+    };
+    const auto take = [&](const Remark& remark) {
+        if (remark.words.isEmpty()) return;
+        if (remark.hlc >= last.hlc) last = remark;
+        if (remark.note && remark.hlc >= note.hlc) note = remark;
+    };
+    for (const auto& event : events)
+        if (const auto order = event.xid == payment.xid ? view::given_order(event) : std::nullopt; order && !isOfProgram(order->actor))
+            take(remarkOf(order->actor, order->action, order->reason, event.hlc));
+    if (const auto& order = payment.order; order && !isOfProgram(order->actor))
+        take(remarkOf(order->actor, order->action, order->reason, std::numeric_limits<std::int64_t>::max()));
+    return note.words.isEmpty() || note.words == last.words ? last.words : last.words + u'\n' + note.words;
+}
+
+}  // namespace
+
+CaseRemark::CaseRemark(QWidget* head, QBoxLayout* lines, QBoxLayout* chips, QBoxLayout* below)
+    : WholeText(theme::TextRole::Small, widgets::Ink::Text, head),
+      m_head(head),
+      m_lines(lines),
+      m_chips(chips),
+      m_below(below),
+      m_plainHeight(head->minimumHeight()) {
+    setObjectName(QStringLiteral("caseRemark"));
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    hide();
+    for (int i = 0; i < chips->count(); ++i)
+        if (auto* chip = chips->itemAt(i)->widget()) m_all << chip;
+    head->installEventFilter(this);
+}
+
+void CaseRemark::show(const view::Transaction& payment, const std::vector<events::Event>& events) {
+    m_remark = latestRemarks(payment, events);
+    if (accessibleName() != m_remark) setText(m_remark);
+    place();
+}
+
+bool CaseRemark::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == m_head && event->type() == QEvent::Resize) place();
+    return false;
+}
+
+void CaseRemark::placeChips(int width) {
+    int end = -m_chips->spacing(), above = 0, below = 0;
+    for (auto* chip : std::as_const(m_all)) {
+        if (!chip->isHidden()) end += m_chips->spacing() + chip->sizeHint().width();
+        const bool fits = end <= width;
+        QBoxLayout *to = fits ? m_chips : m_below, *from = fits ? m_below : m_chips;
+        const int place = fits ? above++ : below++;
+        if (to->indexOf(chip) == place) continue;
+        from->removeWidget(chip);
+        to->insertWidget(place, chip);
+    }
+}
+
+void CaseRemark::place() {
+    setVisible(!m_remark.isEmpty());
+    const QMargins margins = m_lines->contentsMargins();
+    const int width = m_head->width() - margins.left() - margins.right();
+    placeChips(width);
+    int room = width;
+    for (int i = 0; i < m_chips->count(); ++i)
+        if (const QWidget* chip = m_chips->itemAt(i)->widget(); chip && chip != this && !chip->isHidden())
+            room -= chip->sizeHint().width() + m_chips->spacing();
+    const int wanted = static_cast<int>(std::ceil(fontMetrics().size(0, m_remark).width())) + 4;
+    const bool beside = wanted <= room && !m_remark.contains(u'\n');
+    // Below, it may be higher than its size hint, which supposes another width.
+    const auto grows = beside ? QSizePolicy::Fixed : QSizePolicy::Minimum;
+    if (sizePolicy().verticalPolicy() != grows) setSizePolicy(QSizePolicy::Preferred, grows);
+    setWordWrap(!beside);
+    if (beside && m_chips->indexOf(this) < 0) {
+        m_lines->removeWidget(this);
+        m_chips->insertWidget(m_chips->count() - 1, this);
+    } else if (!beside && m_lines->indexOf(this) < 0) {
+        m_chips->removeWidget(this);
+        m_lines->addWidget(this);
+    }
+    const bool below = !beside && !m_remark.isEmpty();
+    m_head->setFixedHeight(m_plainHeight + (below ? heightForWidth(width) + m_lines->spacing() : 0));
+}
+
+}  // namespace indoubt::console::desk

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What is stuck, by cause, above the Desk's queues: the first cause that holds up payments, with the remedy that forces nothing, and a line
+// for another one, or for all others, which opens a list of them. It is as high as it is told to be, whatever it shows: what stands below
+// holds still.
+#pragma once
+#include <QElapsedTimer>
+#include <vector>
+
+#include "feed/stream/place.h"
+#include "ui/widgets/aim_guard.h"
+#include "ui/widgets/fwd.h"
+#include "ui/widgets/pane_head.h"
+
+namespace indoubt::console::desk {
+
+class CausesBox : public widgets::Surface {
+    Q_OBJECT
+  public:
+    CausesBox(const feed::Context& context, QWidget* parent);
+    void refresh();
+    void list();                           // all causes, to choose one
+    void setChosen(const QString& cause);  // by its key: its payments are listed below, and its card stands here; empty: none
+    void setRoom(int height);              // between `least`, where it spares the figures, and `usual`
+    static constexpr int least = 156, usual = 180;
+    const std::vector<view::Cause>& causes() const { return m_causes; }  // as of the last refresh
+
+  signals:
+    void chosen(const QString& cause);  // by its key: its payments are wanted
+
+  protected:
+    void resizeEvent(QResizeEvent*) override;
+
+  private:
+    void showNothing(std::int64_t now);
+    void showWhole(const view::Cause& cause, std::int64_t now);
+    void showOthers(const view::Cause* whole, std::int64_t now);  // null: none of them stands in the card
+    void fit();
+    void notePress() { m_pressed.start(); }
+    feed::Context m_context;
+    std::vector<view::Cause> m_causes;
+    widgets::EmptyState* m_nothing;
+    widgets::CauseCard* m_card = nullptr;
+    QString m_chosen;
+    QString m_whole, m_other;  // keys of the causes that stand in the card and in the line; empty: in neither, or several
+    widgets::CountRow* m_others;
+    widgets::AimGuard* m_aim;
+    QElapsedTimer m_pressed;  // since a button of the card was pressed; not valid: none was
+};
+
+}  // namespace indoubt::console::desk

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/compensate_dialog.h"
+
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "view/fold/damage.h"
+#include "ui/widgets/cells_model.h"
+#include "ui/widgets/data_table.h"
+
+namespace indoubt::console::desk {
+
+using feed::qs;
+
+CompensateDialog::CompensateDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Compensate the damage at %1").arg(feed::nodeTitle(context.feed->view(), branch)), parent),
+      m_context(context),
+      m_xid(xid),
+      m_branch(branch) {
+    setObjectName(QStringLiteral("compensateDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    setMinimumWidth(720);
+    const auto transaction = context.feed->view().find(xid);
+    m_owed = owed();
+    const QString reference = transaction ? feed::referenceText(*transaction) : qs(xid.short_text());
+    const bool commit = transaction && transaction->decision == events::Outcome::commit;
+    addWords(widgets::Markup::of(commit ? tr("<b>%1</b> was decided COMMIT, and rolled back here by force. What was missed is booked now; it belongs to the same payment.")
+                                        : tr("<b>%1</b> was decided ROLLBACK, and committed here by force. That is booked back now; it belongs to the same payment."),
+                                 reference));
+    addBookings(m_owed);
+    addWords(tr("All of it is booked or nothing. Where the money is gone or locked the bank says so, and nothing changes."));
+    beginRow();
+    auto* reason = addField(tr("Reason"));
+    reason->setObjectName(QStringLiteral("compensateReason"));
+    auto* ticket = addField(tr("Ticket"), false);
+    ticket->setObjectName(QStringLiteral("compensateTicket"));
+    ticket->setMaximumWidth(220);
+    endRow();
+    setSafeButton(tr("Not now"));
+    setActButton(tr("Book it"), false);  // it books what was decided: nobody decides here
+    actButton()->setObjectName(QStringLiteral("compensateConfirm"));
+    connect(this, &DialogFrame::acted, this, [this, reason, ticket] {
+        emit confirmed(reason->text().trimmed(), ticket->text().trimmed());
+        accept();
+    });
+    connect(context.feed, &feed::Feed::advanced, this, &CompensateDialog::review);
+}
+
+std::vector<events::Leg> CompensateDialog::owed() const {
+    const auto transaction = m_context.feed->view().find(m_xid);
+    auto legs = transaction ? view::owed(*transaction) : std::vector<events::Leg>{};
+    std::erase_if(legs, [this](const events::Leg& leg) { return leg.node != m_branch; });
+    return legs;
+}
+
+void CompensateDialog::addBookings(const std::vector<events::Leg>& owed) {
+    const auto money = [](std::int64_t minor, base::Currency currency, bool sign = false) { return widgets::Cell{feed::amountText(minor, currency, sign)}; };
+    QList<widgets::CellRow> rows;
+    for (const auto& leg : owed) {
+        const auto account = m_context.feed->view().account(leg.node, leg.name());
+        const auto currency = leg.amount.currency;
+        widgets::Cell name, unknown;
+        name.text = account && !account->holder.empty() ? qs(account->holder) : feed::accountText(leg.account, *m_context.session);
+        name.tail = feed::nodeTitle(m_context.feed->view(), leg.node);
+        unknown.text = tr("not known");
+        rows << widgets::CellRow{{name, account ? money(account->posted_minor, currency) : unknown, money(leg.signed_minor(), currency, true),
+                                  account ? money(account->posted_minor + leg.signed_minor(), currency) : unknown}};
+    }
+    auto* model = new widgets::CellsModel({{"account", tr("account"), -1},
+                                           {"balance", tr("balance"), 128, Qt::AlignRight},
+                                           {"to_book", tr("to book"), 128, Qt::AlignRight},
+                                           {"then", tr("then", "once it is booked"), 128, Qt::AlignRight}},
+                                          this);
+    model->setRows(rows);
+    auto* table = new widgets::DataTable("compensateBookings", tr("What is booked"), model, this);
+    table->setFocusPolicy(Qt::TabFocus);
+    table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    table->setFixedHeight(theme::grid::tableHead + static_cast<int>(rows.size()) * theme::grid::row + 1);
+    body()->addWidget(table);
+}
+
+// Somebody else may have done it meanwhile.
+void CompensateDialog::review() {
+    if (owed() != m_owed) setBlockedWhy(tr("What is wrong has changed meanwhile. Close this and look again."));
+}
+
+}  // namespace indoubt::console::desk

@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/desk_place.h"
+
+#include <QCoreApplication>
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QResizeEvent>
+#include <QScrollArea>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <map>
+
+#include "places/desk/advice_pane.h"
+#include "places/desk/case_pane.h"
+#include "places/desk/many_pane.h"
+#include "places/desk/queues_pane.h"
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "ui/theme/style.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/pane_head.h"
+#include "ui/widgets/tab_order.h"
+
+namespace indoubt::console::desk {
+
+namespace {
+constexpr int queues_width = 360, advice_width = 260, narrow = 1100;  // with the line between
+constexpr int stacked_case = 460, stacked_advice = 320;
+}
+
+DeskPlace::DeskPlace(const feed::Context& context, QWidget* parent) : Place(context, parent) {
+    setObjectName(QStringLiteral("deskPlace"));
+    setProperty("leastHeight", 450);  // causes, the queue and four rows of its list; a smaller window scrolls
+    m_columns = new QSplitter(Qt::Horizontal, this);
+    m_columns->setObjectName(QStringLiteral("deskColumns"));
+    m_columns->setChildrenCollapsible(false);
+    m_queues = new QueuesPane(context, m_columns);
+    m_queues->setMinimumWidth(260);
+    m_right = new QSplitter(Qt::Horizontal, m_columns);
+    m_right->setObjectName(QStringLiteral("deskRight"));
+    m_right->setChildrenCollapsible(false);
+    // Where the advice stands under the case, the case scrolls in a low window: what to do next is always in sight.
+    auto* scroll = m_scroll = new QScrollArea(m_right);
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setWidgetResizable(true);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_case = new CasePane(context, scroll);
+    m_case->setMinimumWidth(520);
+    scroll->setWidget(m_case);
+    scroll->setMinimumWidth(530);  // and its bar
+    m_advice = new AdvicePane(context, m_right);
+    m_advice->setMinimumWidth(240);
+    m_right->addWidget(scroll);
+    m_right->addWidget(m_advice);
+    m_right->setStretchFactor(0, 1);
+    m_right->setStretchFactor(1, 0);
+    m_right->setSizes({748, advice_width - 1});
+    m_columns->addWidget(m_queues);
+    auto* right = new widgets::Surface(m_columns);
+    auto* lines = theme::tight<QVBoxLayout>(right);
+    m_back = new QPushButton(right);
+    m_back->setObjectName(QStringLiteral("deskBack"));
+    theme::setButtonKind(m_back, theme::ButtonKind::Link);
+    m_back->hide();
+    auto* above = new QHBoxLayout;
+    above->setContentsMargins(14, 0, 14, 0);  // below it the head of the payment begins
+    above->addWidget(m_back);
+    above->addStretch();
+    lines->addLayout(above);
+    m_shown = new QStackedWidget(right);
+    m_shown->addWidget(m_right);
+    m_many = new ManyPane(context, m_shown);
+    m_shown->addWidget(m_many);
+    lines->addWidget(m_shown, 1);
+    m_columns->addWidget(right);
+    connect(m_back, &QPushButton::clicked, this, [this] { m_queues->showTogether(m_many->payments()); });
+    connect(context.selection, &feed::Selection::paymentChanged, this, &DeskPlace::showWayBack);
+    m_columns->setStretchFactor(0, 0);
+    m_columns->setStretchFactor(1, 1);
+    m_columns->setSizes({queues_width - 1, 1008});
+    auto* outer = new QVBoxLayout(this);
+    outer->setContentsMargins(0, 0, 0, 0);
+    outer->addWidget(m_columns);
+
+    context.commands->add(this, {QStringLiteral("desk.all"), tr("Show all payments of the Desk's list together"), tr("one button ends what can safely be ended"), {}, theme::Glyph::Check, [this] {
+                                     this->context().navigator->open(id());
+                                     m_queues->chooseAll();
+                                 }, {}});
+    context.commands->add(this, {QStringLiteral("desk.cause"), tr("Show the payments of a cause together..."), tr("each cause that holds up payments"), {}, theme::Glyph::Desk, [this] {
+                                     this->context().navigator->open(id());
+                                     m_queues->listCauses();
+                                 }, [this] { return m_queues->whyNoCause(); }});
+    context.commands->add(this, {QStringLiteral("desk.back"), tr("Back to the payments that were shown together"), tr("after one of them was opened"), {}, theme::Glyph::Desk, [this] {
+                                     this->context().navigator->open(id());
+                                     m_back->click();
+                                 }, [this] { return m_back->isHidden() ? tr("no payment of a selection is open") : QString(); }});
+    const std::pair<Whose, QString> lists[] = {{Whose::All, tr("Desk: list all payments of a queue")}, {Whose::Mine, tr("Desk: list mine, what I have claimed")}, {Whose::Unclaimed, tr("Desk: list unclaimed, what nobody works on")}};
+    for (const auto& [whose, words] : lists)
+        context.commands->add(this, {QStringLiteral("desk.whose.%1").arg(int(whose)), words, tr("next due on top"), {}, theme::Glyph::Clock, [this, whose = whose] {
+                                         this->context().navigator->open(id());
+                                         m_queues->setWhose(whose);
+                                     }, {}});
+    context.commands->add(this, {QStringLiteral("payment.history"), tr("History of this payment"), tr("orders and notes"), {}, theme::Glyph::Clock, [this] {
+                                     this->context().navigator->openPayment(id(), selection().xid());
+                                     m_case->openHistory();
+                                 }, [this] { return feed().view().find(selection().xid()) ? QString() : tr("no payment is selected"); }});
+    connect(m_queues, &QueuesPane::manyChosen, this, [this](const std::vector<base::Xid>& payments) {
+        const int page = payments.empty() ? 0 : 1;
+        // Else the stack would give the focus to a button of the other page, and the next space press it.
+        if (page != m_shown->currentIndex() && m_shown->isAncestorOf(window()->focusWidget())) m_queues->table()->setFocus(Qt::OtherFocusReason);
+        m_shown->setCurrentIndex(page);
+        m_many->offerMore(0);  // until somebody looks for more
+        if (!payments.empty()) m_many->setPayments(payments);
+        showWayBack();
+    });
+    connect(m_many, &ManyPane::ordering, m_queues, &QueuesPane::keepMany);
+    connect(m_many, &ManyPane::moreWanted, m_queues, [this] { m_queues->openCause(QString(m_queues->togetherOf())); });
+    connect(context.navigator, &feed::Navigator::causeRequested, this, [this](const QString& cause) {
+        this->context().navigator->open(id());
+        m_queues->openCause(cause);
+    });
+    connect(context.navigator, &feed::Navigator::paymentRequested, this, [this](const QString& place) {
+        if (place == id()) m_queues->showOne();
+    });
+    connect(context.feed, &feed::Feed::advanced, this, [this](const feed::FeedDelta& delta) {
+        const auto& xid = selection().xid();
+        const bool mine = delta.reset || std::find(delta.changed.begin(), delta.changed.end(), xid) != delta.changed.end();
+        if (isVisible() && mine) {
+            m_case->refresh();
+            m_advice->refresh();
+            m_queues->table()->viewport()->update();  // its row says the same
+        }
+        if (delta.reset && isVisible()) m_queues->refresh();
+        tellWhoWaits();
+    });
+    connect(context.feed, &feed::Feed::secondPassed, this, [this] {
+        if (isVisible()) refresh();
+    });
+    for (const auto signal : {&feed::Feed::timeChanged, &feed::Feed::counted})
+        connect(context.feed, signal, this, [this] {
+            if (isVisible()) refresh();
+        });
+    connect(context.session, &feed::Session::preferencesChanged, this, &DeskPlace::refresh);
+    connect(m_advice, &AdvicePane::tellMe, this, [this](const base::Xid& xid) { this->context().session->watch(xid); });
+    connect(m_advice, &AdvicePane::forceChosen, m_case, &CasePane::previewForce);
+    const auto showWatching = [this] { m_advice->setWatching(this->context().session->watches(selection().xid())); };
+    connect(context.selection, &feed::Selection::paymentChanged, this, showWatching);
+    connect(context.session, &feed::Session::watchedChanged, this, showWatching);
+}
+
+void DeskPlace::refresh() {
+    m_queues->refresh();
+    if (selection().xid().empty()) selectSomething();
+    m_case->refresh();
+    m_advice->refresh();
+    if (!showsMany()) return;
+    m_many->offerMore(m_queues->moreWait());
+    m_many->refresh();
+}
+
+// Whoever opened one of many looks at it and goes on with the others.
+void DeskPlace::showWayBack() {
+    const auto& many = m_many->payments();
+    const bool oneOfThem = !showsMany() && std::find(many.begin(), many.end(), selection().xid()) != many.end();
+    if (oneOfThem) m_back->setText(tr("Back to the %1 payments together").arg(feed::countText(many.size())));
+    if (!oneOfThem && m_back->hasFocus()) m_queues->table()->setFocus(Qt::OtherFocusReason);  // else the next space presses what comes next
+    m_back->setVisible(oneOfThem);
+}
+
+struct DeskPlace::Together {
+    std::vector<base::Xid> payments;
+    QString cause;
+    ManyPane::Came came;
+};
+
+std::shared_ptr<const DeskPlace::Together> DeskPlace::together() const {
+    return showsMany() ? std::make_shared<const Together>(Together{m_many->payments(), m_queues->togetherOf(), m_many->came()}) : nullptr;
+}
+
+void DeskPlace::goOnWith(const Together& together) {
+    m_queues->goOnWith(together.payments, together.cause);
+    m_many->goOnWith(together.came);
+}
+
+bool DeskPlace::showsMany() const { return m_shown->currentIndex() == 1; }
+
+void DeskPlace::activate() {
+    m_queues->forgetChoice();
+    refresh();
+    selectSomething();
+}
+
+// Who comes to the Desk without a selection gets the most urgent payment of the queue. What somebody selected stays, settled or not.
+void DeskPlace::selectSomething() {
+    const auto chosen = feed().view().find(selection().xid());
+    if (chosen && (chosen->open() || chosen->forced_open())) return;
+    m_queues->openUrgent();
+    if (chosen) return;
+    if (const auto xid = m_queues->model()->xidAt(0); !xid.empty()) selection().selectPayment(xid);
+}
+
+bool DeskPlace::focusFilter() {
+    m_queues->focusFilter();
+    return true;
+}
+
+void DeskPlace::setFilter(const QString& filter) { m_queues->setFilter(filter); }
+
+// From the list the next step is one key away.
+QList<QWidget*> DeskPlace::regions() const {
+    if (showsMany()) return QList<QWidget*>{m_queues->table()} + m_many->regions();
+    return {m_queues->table(), m_advice, m_case->tabs(), m_case->page()};
+}
+
+// Buttons come and go: what is asked for now is where they stand now.
+bool DeskPlace::focusNextPrevChild(bool next) {
+    widgets::tabAsRead(this);
+    return Place::focusNextPrevChild(next);
+}
+
+QWidget* DeskPlace::nextStep() const {
+    if (showsMany()) return m_many->nextStep();
+    return m_advice->nextStep() ? m_advice : nullptr;
+}
+
+// Below 1100 px the advice moves under the case.
+void DeskPlace::resizeEvent(QResizeEvent* event) {
+    Place::resizeEvent(event);
+    const auto wanted = event->size().width() < narrow ? Qt::Vertical : Qt::Horizontal;
+    if (m_right->orientation() == wanted) return;
+    m_right->setOrientation(wanted);
+    const bool below = wanted == Qt::Vertical;
+    m_case->setMinimumHeight(below ? stacked_case : 0);
+    // Now, not with the next turn of the event loop: what is laid out late is seen to jump.
+    QEvent request(QEvent::LayoutRequest);
+    QCoreApplication::sendEvent(m_scroll, &request);
+    m_right->setSizes(below ? QList<int>{height() - stacked_advice, stacked_advice} : QList<int>{width() - queues_width - advice_width, advice_width - 1});
+    m_right->setStretchFactor(0, 1);
+}
+
+// Whoever waits for a payment waits first for its coordinator.
+void DeskPlace::tellWhoAnswers(const feed::Watched& watched) {
+    if (feed().reading() || feed().outOfTouch()) return;  // nobody knows who answers
+    std::set<base::Xid> away;
+    std::map<base::NodeId, std::vector<view::TransactionPtr>> back;
+    for (const base::Xid& xid : watched) {
+        const auto transaction = feed().newest().find(xid);
+        if (!transaction || !transaction->open()) continue;
+        if (!feed::reached(feed().newest(), xid.coordinator))
+            away.insert(xid);
+        else if (m_away.contains(xid))
+            back[xid.coordinator].push_back(transaction);
+    }
+    m_away = std::move(away);
+    for (const auto& [node, payments] : back) {
+        const QString what = payments.size() == 1 ? feed::referenceText(*payments.front()) : tr("%1 payments").arg(feed::countText(payments.size()));
+        context().navigator->tell(tr("%1 answers again. You waited for it because of %2.").arg(feed::nodeTitle(feed().newest(), node), what), payments.front()->xid);
+    }
+}
+
+void DeskPlace::tellWhoWaits() {
+    const auto watched = context().session->watched();
+    tellWhoAnswers(*watched);
+    const auto settled = std::find_if(watched->begin(), watched->end(), [this](const base::Xid& xid) {
+        const auto transaction = feed().newest().find(xid);
+        return transaction && !transaction->open();
+    });
+    if (settled == watched->end()) return;
+    const auto transaction = feed().newest().find(*settled);
+    context().navigator->tell(tr("%1 is settled: %2.").arg(feed::referenceText(*transaction), feed::stateWord(*transaction)), *settled);
+    context().session->watch(*settled, false);
+}
+
+}  // namespace indoubt::console::desk

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Desk: queues of what needs a person, the payment, advice and actions. Start page of support.
+#pragma once
+#include <memory>
+#include <set>
+
+#include "feed/stream/place.h"
+
+class QPushButton;
+class QScrollArea;
+class QSplitter;
+class QStackedWidget;
+
+namespace indoubt::console::desk {
+
+class AdvicePane;
+class CasePane;
+class ManyPane;
+class QueuesPane;
+
+class DeskPlace : public feed::Place {
+    Q_OBJECT
+  public:
+    explicit DeskPlace(const feed::Context& context, QWidget* parent = nullptr);
+    QString id() const override { return QStringLiteral("desk"); }
+    QString title() const override { return tr("Desk"); }
+    void activate() override;
+    bool focusFilter() override;
+    void setFilter(const QString& filter) override;
+    QList<QWidget*> regions() const override;
+    QWidget* nextStep() const override;
+    // Payments that are shown together, and what became of them: the Desk that comes after this one goes on with them.
+    struct Together;
+    std::shared_ptr<const Together> together() const;  // null: one is shown, or none
+    void goOnWith(const Together& together);
+
+  protected:
+    void resizeEvent(QResizeEvent* event) override;
+    bool focusNextPrevChild(bool next) override;
+
+  private:
+    void refresh();
+    void tellWhoWaits();
+    void tellWhoAnswers(const feed::Watched& watched);
+    void showWayBack();
+    void selectSomething();
+    bool showsMany() const;
+
+    QueuesPane* m_queues;
+    CasePane* m_case;
+    AdvicePane* m_advice;
+    ManyPane* m_many;
+    QPushButton* m_back;  // to the selection out of which one payment was opened
+    QStackedWidget* m_shown;  // one payment, or many
+    QSplitter *m_columns, *m_right;
+    QScrollArea* m_scroll;
+    std::set<base::Xid> m_away;  // watched payments whose coordinator did not answer when last looked at
+};
+
+}  // namespace indoubt::console::desk

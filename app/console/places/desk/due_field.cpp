@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/due_field.h"
+
+#include <QLineEdit>
+
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "ui/widgets/labels.h"
+#include "view/filter/written_due.h"
+
+namespace indoubt::console::desk {
+
+DueField::DueField(const feed::Context& context, widgets::DialogFrame* dialog)
+    : QObject(dialog), m_context(context), m_dialog(dialog), m_field(dialog->addField(tr("Look at it again"), false)) {
+    m_field->setObjectName(QStringLiteral("lookAgain"));
+    m_field->setPlaceholderText(tr("14:00, 10 min, tomorrow 9:00, or none"));
+    m_words = dialog->addWords(widgets::Markup());
+    m_words->setObjectName(QStringLiteral("lookAgainWords"));
+    m_words->hide();
+    connect(m_field, &QLineEdit::textChanged, this, &DueField::review);
+}
+
+std::optional<std::int64_t> DueField::read() const {
+    const std::string text = m_field->text().trimmed().toStdString();
+    if (text.empty()) return 0;
+    const auto due = view::read_due(text, m_context.feed->nowHlc(), feed::clockOf(m_context.session->zone()));
+    if (due) return *due;
+    m_field->setFocus(Qt::OtherFocusReason);
+    return std::nullopt;
+}
+
+QString DueField::typed() const { return m_field->text().trimmed(); }
+
+void DueField::review() {
+    const std::string text = m_field->text().trimmed().toStdString();
+    const std::int64_t now = m_context.feed->nowHlc();
+    const auto due = view::read_due(text, now, feed::clockOf(m_context.session->zone()));
+    m_words->setVisible(!text.empty() && due);
+    m_dialog->setBlockedWhy(text.empty() || due ? QString() : feed::errorText(due.error()), m_field);
+    if (due)
+        m_words->setText(*due < 0 ? tr("Nobody needs to look at it again.")
+                                  : tr("The Desk lists it under \"to look at again\" from %1 on, until somebody has looked.")
+                                        .arg(feed::momentText(*due, now, m_context.session->zone(), feed::Precision::Minutes)));
+}
+
+}  // namespace indoubt::console::desk

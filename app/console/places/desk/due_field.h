@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// "Look at it again": a time that a note, a release or a take-over may leave for whoever has the payment then. Below it stands what was
+// understood; what is no time keeps the dialog from acting. GUI thread.
+#pragma once
+#include <QObject>
+#include <cstdint>
+#include <optional>
+
+#include "feed/stream/place.h"
+#include "ui/widgets/dialog_frame.h"
+
+class QLineEdit;
+
+namespace indoubt::console::desk {
+
+class DueField : public QObject {
+    Q_OBJECT
+  public:
+    DueField(const feed::Context& context, widgets::DialogFrame* dialog);
+    // UTC ns; 0: it stays as it is, -1: nobody needs to. Nothing: what was typed is no time, and the field has the focus.
+    std::optional<std::int64_t> read() const;
+    QString typed() const;
+
+  private:
+    void review();
+    feed::Context m_context;
+    widgets::DialogFrame* m_dialog;
+    QLineEdit* m_field;
+    widgets::TextLabel* m_words;
+};
+
+}  // namespace indoubt::console::desk

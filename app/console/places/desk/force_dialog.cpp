@@ -1,0 +1,270 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/force_dialog.h"
+
+#include <QCheckBox>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTimer>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "view/advice/told.h"
+#include "base/written_amount.h"
+#include "places/desk/due_field.h"
+#include "places/desk/request_box.h"
+#include "places/desk/verdict_delegate.h"
+#include "events/second_person.h"
+#include "feed/text/reasons.h"
+#include "feed/text/said.h"
+#include "feed/queries/vote_time.h"
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "view/queries/second_above.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
+
+namespace indoubt::console::desk {
+
+using feed::qs;
+using widgets::Markup;
+
+AbortDialog::AbortDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Abort at the coordinator"), parent) {
+    setObjectName(QStringLiteral("abortDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    const auto transaction = context.feed->view().find(xid);
+    addWords(tr("The coordinator still collects votes for %1. It decides ABORT itself; every branch follows, nothing is forced and no money moves.")
+                 .arg(transaction ? feed::referenceText(*transaction) : qs(xid.short_text())) +
+             u' ' + feed::givesUpText(*context.session));
+    auto* reason = addField(tr("Reason"));
+    reason->setObjectName(QStringLiteral("abortReason"));
+    setSafeButton(tr("Keep waiting"));
+    setActButton(tr("Abort"), false);
+    actButton()->setObjectName(QStringLiteral("abortConfirm"));
+    connect(this, &DialogFrame::acted, this, [this, reason] {
+        emit confirmed(reason->text().trimmed());
+        accept();
+    });
+}
+
+NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Note"), parent) {
+    setObjectName(QStringLiteral("noteDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    const auto transaction = context.feed->view().find(xid);
+    addWords(Markup::of(tr("On <b>%1</b>, under the name of %2. It stays in the log and cannot be taken back."),
+                        transaction ? feed::referenceText(*transaction) : qs(xid.short_text()), context.session->person()));
+    auto* words = addField(tr("Note"));
+    words->setObjectName(QStringLiteral("noteWords"));
+    words->setMaxLength(120);  // 500 bytes in any script
+    auto* told = new QCheckBox(tr("The customer was told this"), this);
+    told->setObjectName(QStringLiteral("noteTold"));
+    body()->addWidget(told);
+    told->setHidden(context.session->databases());
+    auto* ticket = addField(tr("Ticket"), false);
+    auto* due = new DueField(context, this);
+    setSafeButton(tr("Cancel"));
+    setActButton(tr("Write it down"), false);
+    actButton()->setObjectName(QStringLiteral("noteConfirm"));
+    connect(this, &DialogFrame::acted, this, [this, words, told, ticket, due] {
+        const auto lookAgain = due->read();
+        if (!lookAgain) return;
+        const QString text = words->text().trimmed();
+        emit written(told->isChecked() ? feed::exact(advice::told_note({text.toStdString()})) : text, ticket->text().trimmed(), due->typed(), *lookAgain);
+        hide();  // it goes when the note is recorded
+    });
+}
+
+ForgetDialog::ForgetDialog(const feed::Context& context, const base::Xid& xid, base::NodeId branch, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(), (context.session->databases() ? tr("The data at %1 is right again") : tr("Forget the forced branch at %1")).arg(feed::nodeTitle(context.feed->view(), branch)), parent) {
+    setObjectName(QStringLiteral("forgetDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    const auto transaction = context.feed->view().find(xid);
+    const auto* forced = transaction ? transaction->branch(branch) : nullptr;
+    const bool databases = context.session->databases(), damage = forced && forced->damage && !databases;
+    if (databases) addWords(Markup::of(tr("<b>%1</b> leaves the list of what has ended both ways. Who said so, and how it was put right, stays in the log."), transaction ? feed::referenceText(*transaction) : qs(xid.short_text())));
+    else addWords(Markup::of(tr("<b>%1</b> leaves the lists of forced outcomes here; the orders stay in the log, with this reason."), transaction ? feed::referenceText(*transaction) : qs(xid.short_text())));
+    if (damage) {
+        addConsequence(theme::Glyph::Damage, tr("It contradicts the decision"), tr("%1 at stake: say how it was made good").arg(feed::amountsText(transaction->damages())));
+        addConsequence(theme::Glyph::Damage, tr("Once it is forgotten"), tr("it cannot be compensated here any more; this books nothing"));
+    }
+    auto* reason = addField(databases ? tr("How it was put right") : tr("Reason"));
+    reason->setObjectName(QStringLiteral("forgetReason"));
+    setSafeButton(tr("Keep it listed"));
+    setActButton(databases ? tr("It is right again") : tr("Forget"), damage);
+    actButton()->setObjectName(QStringLiteral("forgetConfirm"));
+    connect(this, &DialogFrame::acted, this, [this, reason] {
+        emit confirmed(reason->text().trimmed());
+        accept();
+    });
+}
+
+ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, const Force& force, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(),
+                  (force.outcome == events::Outcome::commit ? tr("Force COMMIT at %1") : tr("Force ROLLBACK at %1")).arg(feed::nodeTitle(context.feed->view(), force.branch)), parent),
+      m_context(context), m_xid(xid), m_force(force) {
+    setObjectName(QStringLiteral("forceDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    const auto& view = context.feed->view();
+    const auto transaction = view.find(xid);
+    const QString reference = transaction ? feed::referenceText(*transaction) : qs(xid.short_text());
+    setMinimumWidth(720);  // the books beside each other, and all of it on a screen of 720 lines
+    QString target;
+    if (transaction && transaction->payment)
+        target += QStringLiteral(", %1, %2").arg(feed::amountText(transaction->payment->amount.minor, transaction->payment->amount.currency), feed::partiesText(*transaction));
+    target += QStringLiteral(", xid ") + qs(xid.short_text());
+    addWords(Markup::of(QStringLiteral("<b>%1</b>%2<br>%3"), reference, target, tr("You decide without the coordinator. This cannot be undone, only compensated.")));
+    if (transaction) {
+        addWords(forceEffects(view, *transaction, force, *context.session).join(u'\n'));
+        const auto what = whatIf(view, *transaction, force);
+        auto add = [&](events::Outcome decision, const QString& condition) {
+            addConsequence(what.agrees(decision) ? theme::Glyph::Check : theme::Glyph::Damage, condition, consequenceText(view, *transaction, m_force, decision));
+        };
+        QStringList evidence;
+        for (const auto& row : evidenceRows(view, *transaction, context.feed->nowHlc(), *context.session)) evidence << QStringLiteral("%1 %2 (%3)").arg(row.cells[0].plate, row.cells[2].text, row.cells[3].text);
+        addWords(tr("Evidence, read %1: %2.").arg(feed::timeText(context.feed->nowHlc(), context.session->zone(), feed::Precision::Seconds), evidence.join(QStringLiteral("; "))));
+        const QString T = qs(xid.coordinator.name());
+        addBooks(what, T);
+        add(events::Outcome::abort, tr("If %1 decided rollback").arg(T));
+        add(events::Outcome::commit, tr("If %1 decided commit").arg(T));
+        m_verdict = feed::advise(view, *transaction).verdict;
+    }
+    beginRow();
+    m_reason = addField(tr("Reason"));
+    m_reason->setObjectName(QStringLiteral("forceReason"));
+    m_ticket = addField(tr("Ticket"), false);
+    m_ticket->setObjectName(QStringLiteral("forceTicket"));
+    m_ticket->setMaximumWidth(220);
+    beginRow();
+    m_told = addField(tr("What the customer was told"), false);
+    if (transaction && transaction->payment) {
+        const auto& amount = transaction->payment->amount;
+        auto* typed = addTypeToContinue(tr("Type the amount in %1 to continue").arg(qs(amount.currency.code())), qs(base::decimal_text(amount.minor, amount.currency.minor_digits(), true)), [amount](const QString& text) {
+            const auto read = base::typed_amount(text.toStdString(), amount.currency);
+            return read.ok() && read->minor == amount.minor;
+        });
+        typed->setObjectName(QStringLiteral("forceAmount"));
+    }
+    endRow();
+    setSafeButton(tr("Keep waiting"));
+    m_second = new widgets::TextLabel;
+    m_second->setWordWrap(true);
+    body()->addWidget(m_second);
+    showSecondPerson();
+    actButton()->setObjectName(QStringLiteral("forceConfirm"));
+    connect(this, &DialogFrame::acted, this, &ForceDialog::carryOut);
+    connect(context.feed, &feed::Feed::advanced, this, &ForceDialog::review);
+    if (context.executor->hasClient()) askPeople();
+}
+
+// The limit may be another one than when the window was opened.
+void ForceDialog::askPeople() {
+    setBusy(true, tr("Reading who has to approve this..."));
+    m_context.executor->run(this, {}, [](client::OperatorClient& c) { return c.people(); }, [this](const base::Result<view::People>& people) {
+        if (!people.ok() && people.error().code != base::ErrorCode::unimplemented) {  // an older cluster asks nobody
+            setBusy(true, tr("It cannot be read who has to approve this: %1").arg(feed::said(people.error().message)));
+            return QTimer::singleShot(1000, this, &ForceDialog::askPeople);
+        }
+        if (people.ok()) m_context.session->setPeople(*people);
+        showSecondPerson();
+        setBusy(false);
+    });
+}
+
+// Above a set amount the button only asks, and whoever presses it knows who answers.
+void ForceDialog::showSecondPerson(bool changed) {
+    const view::People& people = m_context.session->people();
+    const auto transaction = m_context.feed->newest().find(m_xid);
+    const auto above = transaction ? view::second_above(people.second_above, *transaction) : std::nullopt;
+    const bool commits = m_force.outcome == events::Outcome::commit;
+    m_asks = above.has_value();
+    if (above) {
+        m_second->setText(tr("Above %1 a second person has to approve this: %2.")
+                              .arg(feed::amountText(above->minor, above->currency), approversText(people, m_context.session->actor(), people.owner)));
+        setActButton(commits ? tr("Ask for COMMIT") : tr("Ask for ROLLBACK"));
+    } else {
+        m_second->setText(changed ? tr("By now nobody else has to approve this: the button forces it at once.") : QString());
+        setActButton(commits ? tr("Force COMMIT") : tr("Force ROLLBACK"));
+    }
+    m_second->setVisible(!m_second->text().isEmpty());
+}
+
+// Every account with what it would hold after either decision.
+void ForceDialog::addBooks(const WhatIf& what, const QString& coordinator) {
+    const bool mixed = std::any_of(what.lines.begin(), what.lines.end(), [&](const auto& line) { return line.currency != what.currency; });
+    auto* model = new widgets::CellsModel({{"account", mixed ? tr("booked balance") : tr("booked balance, %1").arg(qs(what.currency.code())), -1},
+                                           {"now", tr("now", "a balance"), 96, Qt::AlignRight},
+                                           {"if_commit", tr("if %1 decided COMMIT").arg(coordinator), 184, Qt::AlignRight},  // a verdict is never cut
+                                           {"if_abort", tr("if %1 decided ROLLBACK").arg(coordinator), 184, Qt::AlignRight}},
+                                          this);
+    const auto rows = whatIfRows(what);
+    model->setRows(rows);
+    auto* table = new widgets::DataTable("forceBooks", tr("Balances after each decision"), model, this);
+    for (int column = 2; column < 4; ++column) table->setItemDelegateForColumn(column, new VerdictDelegate(table));
+    table->setFocusPolicy(Qt::TabFocus);
+    table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    table->setFixedHeight(theme::grid::tableHead + static_cast<int>(rows.size()) * theme::grid::row + 1);
+    body()->addWidget(table);
+    if (!what.known) addWords(tr("Not every account of this payment is known here; the table is not complete."));
+}
+
+// The evidence is read again with every event: a decision that arrives meanwhile makes forcing pointless.
+void ForceDialog::review() {
+    const auto& view = m_context.feed->view();
+    const auto transaction = view.find(m_xid);
+    if (!transaction) return;
+    const auto* branch = transaction->branch(m_force.branch);
+    if (!branch || branch->phase != view::BranchPhase::prepared || branch->heuristic != events::Heuristic::none)
+        return setBlockedWhy(tr("Not possible any more: this branch is no longer prepared."));
+    const auto verdict = feed::advise(view, *transaction).verdict;
+    if (m_verdict == commit::Verdict::undetermined && verdict == commit::Verdict::safe_to_commit) setBlockedWhy(tr("Evidence has changed: it is now safe to commit. Close this and pass the decision on."));
+    else if (m_verdict == commit::Verdict::undetermined && verdict == commit::Verdict::safe_to_roll_back) setBlockedWhy(tr("Evidence has changed: it is now safe to roll back. Close this and pass the decision on."));
+}
+
+// The usual way, and no failure. The Desk shows the request from then on, with the same words.
+void ForceDialog::sayAsked() {
+    const auto& view = m_context.feed->newest();
+    const auto transaction = view.find(m_xid);
+    const view::People& people = m_context.session->people();
+    const QString facts = transaction ? feed::factsText(view::evidence_of(*transaction, view.nodes())) : QString();
+    m_context.navigator->say(tr("The request for %1 is made; nothing is forced yet. Who may approve it: %2. It holds until one of these facts changes: %3.")
+                                 .arg(transaction ? feed::referenceText(*transaction) : qs(m_xid.short_text()), approversText(people, m_context.session->actor(), people.owner), facts));
+}
+
+void ForceDialog::carryOut() {
+    client::OrderRequest request;
+    request.xid = m_xid;
+    request.action = m_force.outcome == events::Outcome::commit ? client::Action::force_commit : client::Action::force_rollback;
+    request.branch = m_force.branch;
+    m_context.session->sign(request, advice::forced_and_told(m_reason->text().trimmed().toStdString(), m_told->text().trimmed().toStdString()),
+                            m_ticket->text().trimmed().toStdString());
+    disconnect(m_context.feed, &feed::Feed::advanced, this, &ForceDialog::review);
+    setBusy(true, m_asks ? tr("Asking for a second person's approval...") : tr("Carrying out..."));
+    // Reasons take minutes to write. What the button says is held against the limit once more before anything is sent.
+    struct Answer {
+        std::optional<view::People> changed;  // then nothing was sent
+    };
+    const auto carry = [request, asks = m_asks, transaction = m_context.feed->newest().find(m_xid)](client::OperatorClient& c) -> base::Result<Answer> {
+        const auto people = c.people();
+        if (!people.ok() && people.error().code != base::ErrorCode::unimplemented) return people.error();
+        if (people.ok() && transaction && view::second_above(people->second_above, *transaction).has_value() != asks) return Answer{*people};
+        const auto reply = c.order(request);
+        return reply.ok() ? base::Result<Answer>(Answer{}) : reply.error();
+    };
+    m_context.executor->run(this, windowTitle(), carry, [this](const base::Result<Answer>& answer) {
+        if (answer.ok() && answer->changed) {
+            m_context.session->setPeople(*answer->changed);
+            showSecondPerson(true);
+            setBusy(false);
+            connect(m_context.feed, &feed::Feed::advanced, this, &ForceDialog::review);
+            return review();
+        }
+        setBusy(false);
+        if (!answer.ok() && !events::tells_of_request(answer.error().message)) return setBlockedWhy(notCarriedOut(answer.error()));
+        if (answer.ok()) emit carriedOut();
+        else sayAsked();
+        accept();
+    });
+}
+
+}  // namespace indoubt::console::desk

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/foreign_words.h"
+
+#include <algorithm>
+
+#include "feed/text/evidence.h"
+#include "feed/text/said.h"
+#include "places/desk/words.h"
+#include "view/advice/foreign.h"
+
+namespace indoubt::console::desk {
+
+using feed::qs;
+using Ending = advice::ForeignAdvice::Ending;
+
+namespace {
+
+QString saidTogether(const std::vector<std::string>& sentences) {
+    QString all;
+    for (const std::string& one : sentences) {
+        const QString text = feed::said(one);
+        all += (all.isEmpty() || all.endsWith(u'。') ? QString() : QStringLiteral(" ")) + feed::ended(text.left(1).toUpper() + text.mid(1));
+    }
+    return all;
+}
+
+// It is decided: the servers that have it prepared are told, and that is no choice any more.
+AdviceAction carryOut(const view::View& view, const commit::Advice& advised, bool commits) {
+    const int count = static_cast<int>(advised.to_tell.size());
+    const QString way = commits ? QStringLiteral("COMMIT") : QStringLiteral("ROLLBACK");
+    AdviceAction action{Act::Deliver, count == 1 ? tr("%1 at 1 server").arg(way) : tr("%1 at %2 servers").arg(way).arg(count),
+                        advised.node};
+    const auto away =
+        std::find_if(advised.to_tell.begin(), advised.to_tell.end(), [&](const base::NodeId& node) { return !feed::reached(view, node); });
+    if (count == 1 && away != advised.to_tell.end()) action.whyNot = tr("%1 does not answer.").arg(qs(away->name()));
+    return action;
+}
+
+}  // namespace
+
+void fillForeign(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advised) {
+    const auto known = advice::foreign_advice(view, t);
+    const auto manager = t.xid.coordinator;
+    words.title = feed::said(known.title);
+    words.reason = saidTogether(known.reason);
+    words.settles = saidTogether(known.settles);
+    const AdviceAction tellMe{Act::TellMe, tr("Tell me when it is settled"), manager};
+    const AdviceAction commit{Act::SettleCommit, tr("Commit it..."), manager},
+        rollBack{Act::SettleRollback, tr("Roll it back..."), manager};
+    const QString stays =
+        tr("It is prepared: each server keeps it, also over a restart, until somebody says how it ends. How long it has waited is not "
+           "evidence.");
+    switch (known.ending) {
+        case Ending::not_known: {
+            words.glyph = theme::Glyph::Undetermined;
+            const bool readable = manager == base::NodeId::of("narayana") || manager == base::NodeId::of("atomikos");
+            words.actions << (readable && t.reason.empty() ? AdviceAction{Act::ReadDecisions, tr("Read its decisions..."), manager}
+                                                           : tellMe);
+            words.actions << commit << rollBack;
+            words.rule = stays;
+            break;
+        }
+        case Ending::likely_roll_back:
+            words.glyph = theme::Glyph::Aborted;
+            words.actions << rollBack << tellMe << commit;
+            words.rule = tr("A manager writes COMMIT down before it tells any server. One that still runs may be about to.");
+            break;
+        case Ending::leave_alone:
+            words.glyph = theme::Glyph::Undetermined;
+            words.actions << tellMe;
+            words.rule = stays;
+            break;
+        case Ending::commit:
+        case Ending::roll_back:
+            words.glyph = theme::Glyph::Check;
+            words.actions << carryOut(view, advised, known.ending == Ending::commit);
+            words.rule = tr("What is decided is on disk and never taken back. All servers have to end it the same way.");
+            break;
+        case Ending::apart:
+            words.glyph = theme::Glyph::Damage;
+            if (!advised.to_tell.empty()) words.actions << carryOut(view, advised, t.decision == events::Outcome::commit);
+            for (const auto& branch : t.branches)
+                if (branch.heuristic != events::Heuristic::none && branch.phase != view::BranchPhase::forgotten && branch.heard)
+                    words.actions << AdviceAction{Act::Forget, tr("The data at %1 is right again").arg(qs(branch.node.name())),
+                                                  branch.node};
+            words.rule = tr("What a server has ended stays so. This list keeps it until somebody says that its data was put right.");
+            break;
+        case Ending::over:
+            words.glyph = theme::Glyph::Check;
+            words.rule =
+                known.by_word_at.empty()
+                    ? tr("Each server was asked again afterwards, and has it prepared no longer.")
+                    : tr("No server has it prepared any longer. How it ended at %1 is what a person has said, with the reason above.")
+                          .arg(qs(known.by_word_at));
+            break;
+    }
+}
+
+}  // namespace indoubt::console::desk

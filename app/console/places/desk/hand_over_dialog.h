@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A claim that is released or taken over, with a remark for the other one. GUI thread.
+#pragma once
+#include "feed/stream/place.h"
+#include "ui/widgets/dialog_frame.h"
+
+class QLineEdit;
+
+namespace indoubt::console::desk {
+
+class HandOverDialog : public widgets::DialogFrame {
+    Q_OBJECT
+  public:
+    // `from`: whoever has the payment; the one who asks releases it, everybody else takes it over.
+    HandOverDialog(const feed::Context& context, const base::Xid& xid, const std::string& from, QWidget* parent);
+
+  signals:
+    void decided(const QString& remark, qint64 lookAgainNs);  // as DueField reads it
+
+  private:
+    QLineEdit* m_remark;
+};
+
+}  // namespace indoubt::console::desk

@@ -1,0 +1,497 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/many_pane.h"
+
+#include <QHBoxLayout>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QResizeEvent>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <utility>
+
+#include "events/order.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/aimed.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/delegates.h"
+#include "ui/widgets/dialog_frame.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/pane_head.h"
+#include "ui/widgets/rest_focus.h"
+#include "view/fold/awaited.h"
+
+namespace indoubt::console::desk {
+
+using theme::TextRole;
+using widgets::Ink;
+
+namespace {
+
+constexpr int advice_beside = 259, beside_from = 740;  // as wide as the advice on one payment; below it stands under the rest
+constexpr int look_again_ms = 100;
+constexpr std::int64_t told_late_ns = 2'000'000'000;  // what an order has set off is over by then, or waits for something else
+
+int heightFor(qsizetype rows) { return theme::grid::tableHead + static_cast<int>(rows) * theme::grid::row + 1; }
+
+QString someText(std::size_t ordered, std::size_t left) {
+    return ManyPane::tr("%1 can safely be ended, and nothing is forced.").arg(feed::countText(ordered)) + u' ' +
+           feed::counted(left, ManyPane::tr("1 is left out, with the reason beside it."),
+                         ManyPane::tr("%1 are left out, with the reason beside it."));
+}
+
+}  // namespace
+
+ManyPane::ManyPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context), m_orders(context) {
+    setObjectName(QStringLiteral("manyPane"));
+    m_halves = new QBoxLayout(QBoxLayout::LeftToRight, this);
+    m_halves->setContentsMargins(0, 0, 0, 0);
+    m_halves->setSpacing(0);
+    m_halves->addWidget(makeCase(), 1);
+    m_halves->addWidget(new widgets::Rule(Qt::Vertical, false, this));
+    m_halves->addWidget(makeAdvice());
+    connect(&m_orders, &feed::ManyOrders::progressed, this, &ManyPane::showRun);
+    connect(&m_orders, &feed::ManyOrders::finished, this, &ManyPane::awaitNews);
+    m_lookAgain.setSingleShot(true);
+    m_lookAgain.setInterval(look_again_ms);
+    connect(&m_lookAgain, &QTimer::timeout, this, &ManyPane::refresh);
+    addCommands();
+    showRun();
+}
+
+QWidget* ManyPane::makeCase() {
+    auto* surface = new widgets::Surface(this);
+    auto* lines = theme::tight<QVBoxLayout>(surface);
+    auto* head = new QHBoxLayout;
+    head->setContentsMargins(14, 8, 14, 8);
+    head->setSpacing(12);
+    m_title = new widgets::TextLabel({}, TextRole::Title, Ink::Text, surface);
+    m_title->setObjectName(QStringLiteral("manyTitle"));
+    m_money = new widgets::TextLabel({}, TextRole::Title, Ink::Text, surface);
+    m_money->setObjectName(QStringLiteral("manyMoney"));
+    m_money->setWordWrap(true);
+    m_claim = widgets::secondaryButton(tr("Claim"), surface, true);
+    m_claim->setObjectName(QStringLiteral("manyClaim"));
+    m_claim->setAccessibleName(tr("Claim these payments"));
+    m_note = widgets::secondaryButton(tr("Note"), surface, true);
+    m_note->setObjectName(QStringLiteral("manyNote"));
+    m_note->setAccessibleName(tr("Write a note on these payments"));
+    head->addWidget(m_title);
+    head->addWidget(m_money, 1);
+    m_release = widgets::secondaryButton(tr("Release"), surface, true);
+    m_release->setObjectName(QStringLiteral("manyRelease"));
+    m_release->setAccessibleName(tr("Release those of these payments that you have claimed"));
+    m_release->hide();
+    head->addWidget(m_release);  // it comes and goes: here it moves no other button, and comes under no hand
+    head->addWidget(m_claim);
+    head->addWidget(m_note);
+    lines->addLayout(head);
+    connect(m_claim, &QPushButton::clicked, this, [this] { remark(client::Action::claim); });
+    connect(m_release, &QPushButton::clicked, this, [this] { remark(events::OrderKind::release_claim); });
+    connect(m_note, &QPushButton::clicked, this, [this] { remark(client::Action::note); });
+
+    constexpr auto right = Qt::AlignRight;
+    m_verdicts = new widgets::CellsModel({{"verdict", tr("verdict"), 152},
+                                          {"payments", tr("payments"), 80, right},
+                                          {"amount", tr("amount"), 152, right},
+                                          {"why", tr("why"), -1}},
+                                         this);
+    m_verdictTable = new widgets::DataTable("manyVerdicts", tr("Payments by verdict"), m_verdicts, surface);
+    m_verdictTable->setFixedHeight(heightFor(1));  // until it is known: nothing is to jump
+    connect(m_verdictTable, &QTableView::clicked, this, [this](const QModelIndex& index) { goToGroup(index.row(), false); });
+    connect(m_verdictTable, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) { goToGroup(index.row(), true); });
+    auto* evidence = new widgets::Pane(tr("Evidence"), m_verdictTable, surface);
+    evidence->head()->setRemark(tr("by verdict"));
+    lines->addWidget(evidence);
+    m_results = new widgets::CellsModel({{"reference", tr("reference"), 136},
+                                         {"amount", tr("amount"), 128, right},
+                                         {"result", tr("verdict"), 136},
+                                         {"text", tr("why"), -1}},
+                                        this);
+    m_verdictTable->setItemDelegateForColumn(2, new widgets::AmountDelegate(m_verdictTable));
+    m_resultTable = new widgets::DataTable("manyResults", tr("Each payment, and what became of it"), m_results, surface);
+    m_resultTable->setItemDelegateForColumn(1, new widgets::AmountDelegate(m_resultTable));
+    m_resultTable->sortByHead();
+    connect(m_resultTable, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        if (const int place = m_results->given(index.row()); place >= 0 && static_cast<std::size_t>(place) < m_order.size())
+            m_context.navigator->openPayment(QStringLiteral("desk"), m_order[static_cast<std::size_t>(place)]);
+    });
+    m_resultPane = new widgets::Pane(tr("Payments"), m_resultTable, surface);
+    m_resultPane->head()->setRemark(tr("Enter or a double click opens one"));
+    lines->addWidget(m_resultPane, 1000);
+    lines->addStretch(1);  // all the room while they are looked at
+    m_resultPane->hide();
+    return surface;
+}
+
+QWidget* ManyPane::makeAdvice() {
+    auto* surface = new widgets::Surface(this);
+    auto* outer = theme::tight<QVBoxLayout>(surface);
+    outer->addWidget(new widgets::PaneHead(tr("Advice"), surface));
+    auto* lines = new QVBoxLayout;
+    lines->setContentsMargins(14, 16, 14, 16);
+    lines->setSpacing(10);
+    const auto label = [&](const char* name, Ink ink) {
+        auto* made = new widgets::TextLabel({}, ink == Ink::Muted ? TextRole::Small : TextRole::Body, ink, surface);
+        made->setObjectName(QLatin1String(name));
+        made->setWordWrap(true);
+        lines->addWidget(made);
+        return made;
+    };
+    m_words = label("manyAdvice", Ink::Text);
+    m_back = new QWidget(surface);
+    theme::tight<QVBoxLayout>(m_back)->setSpacing(8);
+    m_back->hide();
+    lines->addWidget(m_back);
+    m_actions = new QVBoxLayout;
+    m_actions->setSpacing(8);
+    lines->addLayout(m_actions);
+    m_off = label("manyOff", Ink::Muted);
+    m_progress = new QProgressBar(surface);
+    m_progress->setObjectName(QStringLiteral("manyProgress"));
+    m_progress->setAccessibleName(tr("Payments done"));
+    m_progress->setTextVisible(false);
+    lines->addWidget(m_progress);
+    m_stop = widgets::secondaryButton(tr("Stop"), surface);
+    m_stop->setObjectName(QStringLiteral("manyStop"));
+    m_stop->setToolTip(tr("Orders under way are waited for; no other begins"));
+    connect(m_stop, &QPushButton::clicked, this, [this] {
+        m_orders.cancel();
+        m_stop->setEnabled(false);
+    });
+    m_result = label("manyResult", Ink::Text);
+    lines->addWidget(m_stop);
+    m_more = widgets::secondaryButton({}, surface);
+    m_more->setObjectName(QStringLiteral("manyMore"));
+    connect(m_more, &QPushButton::clicked, this, &ManyPane::moreWanted);
+    lines->addWidget(m_more);  // last: it comes and goes, and moves no other button
+    lines->addStretch();
+    outer->addLayout(lines, 1);
+    surface->setFixedWidth(advice_beside);
+    return surface;
+}
+
+void ManyPane::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    const bool beside = event->size().width() >= beside_from;
+    const auto wanted = beside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom;
+    if (m_halves->direction() == wanted) return;
+    m_halves->setDirection(wanted);
+    m_halves->itemAt(1)->widget()->setVisible(beside);
+    auto* advice = m_halves->itemAt(2)->widget();
+    advice->setMinimumWidth(beside ? advice_beside : 0);
+    advice->setMaximumWidth(beside ? advice_beside : QWIDGETSIZE_MAX);
+}
+
+QString ManyPane::whyOff() const {
+    if (m_context.feed->isPast()) return tr("The past is read only.");
+    return m_context.feed->actable() && m_context.executor->hasClient() ? m_context.session->whyNot(&view::Person::act)
+                                                                        : tr("The cluster does not answer: nothing here can be acted on.");
+}
+
+void ManyPane::setPayments(std::vector<base::Xid> payments) {
+    if (payments == *m_payments) return refresh();
+    m_payments = std::make_shared<const std::vector<base::Xid>>(std::move(payments));
+    m_came.reset();
+    m_order.clear();
+    m_title->setText(feed::counted(m_payments->size(), tr("1 payment"), tr("%1 payments")));
+    // Nothing that was said of the others is to be read, or pressed, for these.
+    m_money->setText({});
+    m_words->setText({});
+    m_verdicts->setRows({});
+    m_release->hide();
+    m_resultPane->hide();
+    m_result->hide();
+    showActions({});
+    showRun();
+    refresh();
+}
+
+void ManyPane::refresh() {
+    if (m_looking || m_payments->empty() || (m_orders.running() && m_orderedFor == m_payments)) return;
+    if (m_context.feed->partly()) {  // half of what happened proves nothing
+        m_words->setText(m_context.feed->notKnown());
+        m_verdicts->setRows({});
+        showActions({});
+        if (m_untold) m_lookAgain.start();
+        return showRun();
+    }
+    m_looking = true;
+    const batch::Wanted wanted{std::nullopt, m_context.session->actor()};
+    m_context.executor->background(
+        this, {},
+        [view = m_context.feed->view(), payments = m_payments, came = m_came, order = m_order, wanted, ordered = m_untold] {
+            Looked looked{feed::summaryOf(view, *payments, wanted)};
+            looked.claimed = std::any_of(payments->begin(), payments->end(), [&](const base::Xid& xid) {
+                const auto payment = view.find(xid);
+                return payment && payment->claimed_by == wanted.actor &&
+                       batch::judge(view, *payment, {events::OrderKind::release_claim, wanted.actor}).order;
+            });
+            looked.awaited = std::any_of(payments->begin(), payments->end(), [&](const base::Xid& xid) {
+                const auto payment = view.find(xid);
+                return payment && payment->claimed_by.empty() && view::waits_for_a_person(*payment);
+            });
+            looked.order = order;
+            looked.rows = paymentRows(looked.summary, *payments, came.get(), looked.order);
+            for (const auto& group : looked.summary.groups())
+                looked.untold = looked.untold ||
+                                (ordered && group.order && std::any_of(group.payments.begin(), group.payments.end(), [&](const auto& one) {
+                                     return ordered->contains(one.xid);
+                                 }));
+            return looked;
+        },
+        [this, payments = m_payments, came = m_came, ordered = m_untold](const Looked& looked) {
+            m_looking = false;
+            if (payments != m_payments || came != m_came || ordered != m_untold) return refresh();
+            if (m_orders.running() && m_orderedFor == m_payments) return;  // it was asked for before
+            if (looked.untold && mayBeTold()) return m_lookAgain.start();
+            if (std::exchange(m_untold, nullptr)) showResults();
+            showSummary(looked);
+        });
+}
+
+void ManyPane::offerMore(std::size_t payments) {
+    m_moreWait = payments;
+    const bool offered = payments > 0 && !busy();
+    if (offered) m_more->setText(feed::counted(payments, tr("1 more waits: take it in"), tr("%1 more wait: take them in")));
+    if (!offered) widgets::restFocus(m_more);
+    m_more->setVisible(offered);
+}
+
+ManyPane::Came ManyPane::came() const {
+    const bool told = m_orderedFor == m_payments && !busy() && m_orders.all() > 0;
+    if (told) return {m_came, std::make_shared<const feed::ManyOrders::Results>(m_orders.results()), m_orders.leftOut()};
+    return m_result->isVisibleTo(this) ? Came{m_came, m_before.ordered, m_before.leftOut} : Came{m_came, nullptr, {}};
+}
+
+void ManyPane::goOnWith(const Came& came) {
+    m_came = came.results;
+    m_order.clear();
+    m_before = came;
+    if (came.ordered) m_result->setText(resultText(*came.ordered, came.leftOut));
+    m_result->setVisible(came.ordered != nullptr);
+    refresh();
+}
+
+// Without contact nobody tells anything.
+bool ManyPane::mayBeTold() const { return !m_context.feed->outOfTouch() && m_context.feed->liveHlc() < m_toldBy; }
+
+void ManyPane::showSummary(const Looked& looked) {
+    const batch::Summary& summary = looked.summary;
+    const std::size_t older = m_payments->size() - summary.payments();
+    static const QRegularExpression beforeCurrency(QStringLiteral("(?<=\\d) (?=[A-Z]{3})"));  // a line may end between two sums, not in one
+    const QString money = feed::amountsText(summary.money()).replace(beforeCurrency, QString(QChar::Nbsp));
+    m_money->setText(older == 0 || money.isEmpty() ? money
+                                                   : tr("%1 without %2 older", "amounts, payments").arg(money, feed::countText(older)));
+    m_release->setVisible(looked.claimed);
+    constexpr int margins = 20;
+    const auto rows = readWhole(verdictRows(summary, older), m_verdictTable->columnWidth(3) - margins);
+    m_verdicts->setRows(rows);
+    m_verdictTable->setFixedHeight(heightFor(rows.size()));
+    m_order = looked.order;
+    m_results->setHead(2, m_came ? tr("result") : tr("verdict"));
+    m_results->setRows(looked.rows);
+    m_resultPane->head()->setTitle(m_came ? tr("Results") : tr("Payments"));
+    m_resultPane->setVisible(!looked.rows.isEmpty());
+    const auto actions = actionsOf(summary);
+    const std::size_t left = m_payments->size() - summary.ordered();
+    const QStringList away = toStartFirst(summary);
+    const bool over = actions.isEmpty() && summary.rest_is_over();
+    const Ordered these(m_payments->begin(), m_payments->end());
+    const auto causes = over ? m_context.feed->causes() : std::vector<view::Cause>();
+    const bool others = std::any_of(causes.begin(), causes.end(), [&](const view::Cause& cause) {
+        return std::any_of(cause.payments.begin(), cause.payments.end(), [&](const auto& xid) { return !these.contains(xid); });
+    });
+    m_words->setText(over && looked.claimed ? tr("Each of them is over. Release those whose customers know.")
+                     : over && looked.awaited
+                         ? tr("Each of them is over, and somebody is to look at them again. Claim them, or write a note once that is done.")
+                     : over && (others || m_moreWait > 0)  ? tr("Each of them is over, and others wait by now.")
+                     : over                                ? tr("Each of them is over. Nothing is left to do.")
+                     : actions.isEmpty() && away.isEmpty() ? nothingLeftText(summary, m_came.get(), older)
+                     : actions.isEmpty() ? tr("No order helps them now. Best next step: bring %1 back.").arg(feed::listed(away))
+                     : left == 0         ? nextStepText(actions) + tr("Each of them can safely be ended. Nothing is forced.") +
+                                       byItselfText(actions, *m_context.session)
+                                 : nextStepText(actions) + someText(summary.ordered(), left) + byItselfText(actions, *m_context.session));
+    showActions(actions, away);
+    giveWordsRoom();
+    showRun();
+    if (!m_asking) return;
+    const bool stays = std::any_of(actions.begin(), actions.end(), [this](const auto& one) { return one.words == m_askingWords; });
+    m_asking->setBlockedWhy(stays                                              ? QString()
+                            : summary.ordered() == 0 && summary.rest_is_over() ? tr("Each of them has ended by now.")
+                                                                               : tr("None of them can be ended in this way any more."));
+}
+
+// Reserve room for the longest text, so that the buttons below do not move.
+void ManyPane::giveWordsRoom() {
+    const QString most = someText(m_payments->size(), m_payments->size()) + byItselfText(m_offered, *m_context.session);
+    const QRect line(0, 0, std::max(1, m_words->width()), QWIDGETSIZE_MAX);
+    m_words->setMinimumHeight(
+        m_offered.isEmpty() && m_back->isHidden() ? 0 : m_words->fontMetrics().boundingRect(line, Qt::TextWordWrap, most).height());
+}
+
+// From a line of the evidence to the payments that it counts: where it is one, `open` shows it at once.
+void ManyPane::goToGroup(int row, bool open) {
+    while (row > 0 && m_verdicts->row(row).key.isEmpty()) --row;  // further currencies stand in lines of their own
+    if (row < 0 || row >= m_verdicts->rowCount()) return;
+    const widgets::CellRow& group = m_verdicts->row(row);
+    const int first = m_results->rowWith(group.key);
+    if (first < 0) return;
+    const QModelIndex index = m_results->index(first, 0);
+    m_resultTable->setCurrentIndex(index);
+    m_resultTable->scrollTo(index, QAbstractItemView::PositionAtTop);
+    if (!open) return;
+    if (group.cells[1].text == feed::countText(1)) return emit m_resultTable->rowActivated(index);
+    m_resultTable->setFocus(Qt::OtherFocusReason);
+}
+
+// A button for which nothing is left goes. While somebody aims at one of them the others keep their places: no other comes under the hand.
+void ManyPane::showActions(const QList<ManyAction>& actions, const QStringList& away) {
+    m_offered = actions;
+    offerBack(actions.isEmpty() || widgets::isAimedAt(m_back) ? away : QStringList());
+    if (actions.isEmpty()) {
+        for (auto* button : std::as_const(m_buttons)) {
+            widgets::restFocus(button);
+            button->hide();
+            button->deleteLater();
+        }
+        m_buttons.clear();
+        return;
+    }
+    goOnInPlace(actions);
+    const auto words = [](const QPushButton* button) { return button->property("words").toString(); };
+    for (const ManyAction& action : actions) {
+        if (std::any_of(m_buttons.begin(), m_buttons.end(), [&](const auto* button) { return words(button) == action.words; })) continue;
+        auto* button = m_buttons.isEmpty() ? widgets::primaryButton({}, this) : widgets::secondaryButton({}, this);
+        button->setObjectName(QStringLiteral("manyAct.%1").arg(m_buttons.size()));
+        button->setProperty("words", action.words);
+        connect(button, &QPushButton::clicked, this, [this, button] { act(button->property("words").toString()); });
+        m_actions->addWidget(button);
+        m_buttons << button;
+    }
+    const bool aimed = widgets::isAimedAt(m_buttons.first()->parentWidget());
+    for (auto* button : std::as_const(m_buttons)) {
+        const auto action = std::find_if(actions.begin(), actions.end(), [&](const auto& one) { return one.words == words(button); });
+        const bool offered = action != actions.end();
+        if (offered) button->setText(action->button());
+        if (!offered) widgets::restFocus(button);
+        QSizePolicy policy = button->sizePolicy();
+        policy.setRetainSizeWhenHidden(aimed);
+        button->setSizePolicy(policy);
+        button->setVisible(offered);
+    }
+}
+
+// What is left to do for payments that the first of two steps was for. Null: nothing, and what is offered is for others.
+const ManyAction* ManyPane::secondStep(const QList<ManyAction>& actions) const {
+    if (!m_firstOfTwo || !m_came) return nullptr;
+    Ordered ordered;
+    for (const auto& [payment, outcome] : *m_came) ordered.insert(payment.xid);
+    const auto isFor = [&](const batch::Group& group) {
+        return std::any_of(group.payments.begin(), group.payments.end(), [&](const auto& one) { return ordered.contains(one.xid); });
+    };
+    const auto step = std::find_if(actions.begin(), actions.end(),
+                                   [&](const ManyAction& one) { return std::any_of(one.groups.begin(), one.groups.end(), isFor); });
+    return step == actions.end() ? nullptr : &*step;
+}
+
+// Whoever pressed the main button for the first of two steps finds the second one there, and not below it.
+void ManyPane::goOnInPlace(const QList<ManyAction>& actions) {
+    const ManyAction* second = secondStep(actions);
+    if (!second || m_secondInPlace || m_buttons.isEmpty()) return;
+    const auto words = [](const QPushButton* button) { return button->property("words").toString(); };
+    auto* main = m_buttons.first();
+    const auto offersIt = [&](const ManyAction& one) { return one.words == words(main); };
+    if (std::any_of(actions.begin(), actions.end(), offersIt)) return;
+    const QString next = second->words;
+    for (auto* other : m_buttons.mid(1)) {
+        if (words(other) != next) continue;
+        widgets::restFocus(other);
+        other->hide();
+        other->deleteLater();
+        m_buttons.removeOne(other);
+    }
+    main->setProperty("words", next);
+    m_secondInPlace = true;
+    for (qsizetype i = 0; i < m_buttons.size(); ++i) m_buttons[i]->setObjectName(QStringLiteral("manyAct.%1").arg(i));
+}
+
+// All were asked, and "118 of 118 done" sounds as if they were over.
+QString ManyPane::nextStepText(const QList<ManyAction>& actions) const {
+    const ManyAction* second = secondStep(actions);
+    if (!second || second->groups.front().order->order == client::Action::refuse) return {};
+    return tr("That was the first of two steps: they still wait for the second.") + u' ';
+}
+
+// No focus proxy: Tab would follow it, past all that stands before the first step.
+QWidget* ManyPane::nextStep() const {
+    const auto step = std::find_if(m_buttons.begin(), m_buttons.end(), [](const auto* button) { return button->isEnabled(); });
+    return step == m_buttons.end() ? firstBack() : *step;
+}
+
+QList<QWidget*> ManyPane::regions() const {
+    QList<QWidget*> regions{m_verdictTable, m_resultTable};
+    if (auto* step = nextStep()) regions.prepend(step);
+    return regions;
+}
+
+void ManyPane::showRun() {
+    const bool busy = this->busy();
+    const QString off = whyOff();
+    m_off->setText(off);
+    m_off->setVisible(!off.isEmpty());
+    for (auto* button : std::as_const(m_buttons)) {
+        const bool offered = std::any_of(m_offered.begin(), m_offered.end(),
+                                         [&](const auto& one) { return one.words == button->property("words").toString(); });
+        if (!offered || busy || !off.isEmpty()) widgets::restFocus(button);
+        button->setEnabled(offered && !busy && off.isEmpty());
+    }
+    for (auto* button : {m_claim, m_release, m_note}) {
+        if (busy || !off.isEmpty()) widgets::restFocus(button);
+        button->setEnabled(!busy && off.isEmpty());
+    }
+    if (!busy) widgets::restFocus(m_stop);
+    m_progress->setVisible(busy);
+    m_stop->setVisible(busy);
+    offerMore(m_moreWait);
+    if (!busy) return;
+    m_progress->setRange(0, static_cast<int>(m_orders.all()));
+    m_progress->setValue(static_cast<int>(m_orders.over()));
+    m_result->setText(named(tr("%1 of %2 ...").arg(feed::countText(m_orders.over()), feed::countText(m_orders.all()))));
+    m_result->show();
+}
+
+// It stands below buttons for something else, or other payments are shown by now: it says what was done.
+QString ManyPane::named(const QString& text) const { return tr("%1: %2").arg(m_ordered, text); }
+
+// All is done, and what the view knows is older: it would offer the same once more, for a moment.
+void ManyPane::awaitNews() {
+    auto ordered = std::make_shared<Ordered>();
+    feed::ManyOrders::Results came = m_orders.results();
+    for (const auto& [payment, outcome] : came)
+        if (!m_remarked && outcome.end != batch::End::not_tried && outcome.end != batch::End::refused) ordered->insert(payment.xid);
+    m_untold = std::move(ordered);
+    m_toldBy = m_context.feed->liveHlc() + m_context.feed->lagNs() + told_late_ns;
+    if (m_orderedFor == m_payments) {
+        if (m_remarked) std::erase_if(came, [](const auto& one) { return one.outcome.end == batch::End::done; });  // each stands as it did
+        m_came = came.empty() ? nullptr : std::make_shared<const feed::ManyOrders::Results>(std::move(came));
+        m_order.clear();
+    }
+    widgets::restFocus(m_stop);
+    m_stop->setEnabled(false);
+    showRun();
+    refresh();
+}
+
+void ManyPane::showResults() {
+    const QString text = named(resultText(m_orders.results(), m_orders.leftOut()));
+    const bool here = m_orderedFor == m_payments;
+    m_result->setText(text);
+    m_result->setVisible(here);
+    // Who ordered it is somewhere else by now, and finds the results when they return.
+    if (!here || !isVisible()) m_context.navigator->say(text);
+}
+
+}  // namespace indoubt::console::desk

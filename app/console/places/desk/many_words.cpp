@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/many_words.h"
+
+#include <QRegularExpression>
+#include <QTextLayout>
+#include <algorithm>
+#include <numeric>
+#include <unordered_map>
+#include <unordered_set>
+
+#include "feed/queries/vote_time.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "places/desk/words.h"
+#include "ui/theme/fonts.h"
+
+namespace indoubt::console::desk {
+
+using commit::Verdict;
+using feed::countText;
+
+namespace {
+
+QString titleOf(const batch::Group& group) {
+    switch (group.left) {
+        case batch::Left::over:
+            return tr("Over");
+        case batch::Left::undetermined:
+            return tr("Undetermined");
+        case batch::Left::out_of_reach:
+            return tr("Out of reach");
+        case batch::Left::claimed:
+            return tr("Claimed");
+        case batch::Left::other:
+            return tr("One by one");
+        case batch::Left::no:
+            break;
+    }
+    if (group.verdict == Verdict::safe_to_commit) return tr("Safe to commit");
+    return group.verdict == Verdict::safe_to_roll_back ? tr("Safe to roll back") : tr("Safe after one step");
+}
+
+QString reasonsOf(const batch::Group& group) {
+    if (group.reasons.size() == 1) return feed::said(group.reasons.front().first);
+    QStringList reasons;
+    for (const auto& [reason, count] : group.reasons) reasons << feed::ended(tr("%1: %2").arg(countText(count), feed::said(reason)));
+    return reasons.join(u' ');
+}
+
+QString andAsks(const QString& words) { return tr("%1...").arg(words); }
+
+QString actionWords(const batch::Group& group) {
+    if (group.verdict == Verdict::safe_to_commit) return tr("Commit %1");
+    if (group.verdict == Verdict::safe_to_roll_back) return tr("Roll back %1");
+    if (group.order->order == client::Action::abort) return tr("Abort %1 at the coordinator");
+    if (group.order->order == client::Action::refuse)
+        return tr("Ask %1 to refuse %2").arg(feed::qs(group.order->branch.name()), QStringLiteral("%1"));
+    return tr("Ask again about %1");
+}
+
+widgets::Cell amountCell(const widgets::Amount& amount) {
+    return {widgets::amountText(amount), widgets::Tone::Text, theme::Glyph::None, {}, {}, amount};
+}
+
+// The same button ends both: their verdict is the same, or else their order.
+bool alike(const batch::Group& one, const batch::Group& other) {
+    const bool certain = one.verdict == Verdict::safe_to_commit || one.verdict == Verdict::safe_to_roll_back;
+    return one.verdict == other.verdict && (certain || one.order == other.order);
+}
+
+bool byItself(const batch::Outcome& outcome) { return outcome.by_itself != events::Outcome::none; }
+bool isFine(const batch::Outcome& outcome) { return outcome.end == batch::End::done || byItself(outcome); }
+
+// The service says "done: delivered to B", and the column beside it says so already.
+QString textOf(const batch::Outcome& outcome) {
+    QString text = feed::said(outcome.text);
+    if (outcome.end != batch::End::done) return text;
+    const auto colon = text.indexOf(QRegularExpression(QStringLiteral("[:：]")));
+    return colon < 0 ? QString() : text.mid(colon + 1).trimmed();
+}
+
+// The whole reason stands above, beside the verdict: a row has room for what tells one from another.
+QString beginOf(const QString& reason) {
+    static const QRegularExpression next(QStringLiteral(", and |[:;] |[，：；]"));
+    return reason.left(reason.indexOf(next));  // -1: all of it
+}
+
+}  // namespace
+
+bool ManyAction::asks() const { return groups.front().order->order == client::Action::abort; }
+
+std::size_t ManyAction::payments() const {
+    return std::accumulate(groups.begin(), groups.end(), std::size_t{0},
+                           [](std::size_t sum, const auto& group) { return sum + group.payments.size(); });
+}
+
+QString ManyAction::label() const { return words.arg(countText(payments())); }
+
+QString ManyAction::button() const { return asks() ? andAsks(label()) : label(); }
+
+QStringList toStartFirst(const batch::Summary& summary) {
+    QStringList nodes;
+    for (const auto& group : summary.groups())
+        for (const auto node : group.start_first)
+            if (const QString name = feed::qs(node.name()); !nodes.contains(name)) nodes << name;
+    return nodes;
+}
+
+QList<ManyAction> actionsOf(const batch::Summary& summary) {
+    QList<ManyAction> actions;
+    for (const auto& group : summary.groups()) {
+        if (!group.order) continue;
+        auto same = std::find_if(actions.begin(), actions.end(), [&](const ManyAction& one) { return alike(one.groups.front(), group); });
+        if (same == actions.end()) same = actions.insert(actions.end(), ManyAction{actionWords(group), {}});
+        same->groups.push_back(group);
+    }
+    return actions;
+}
+
+QString byItselfText(const QList<ManyAction>& actions, const feed::Session& session) {
+    const bool aborts = std::any_of(actions.begin(), actions.end(), [](const ManyAction& one) { return one.asks(); });
+    return aborts ? u' ' + feed::givesUpText(session) : QString();
+}
+
+QList<widgets::CellRow> verdictRows(const batch::Summary& summary, std::size_t older) {
+    QList<widgets::CellRow> rows;
+    for (const bool ordered : {true, false})
+        for (const auto& group : summary.groups()) {
+            if (group.order.has_value() != ordered) continue;
+            const auto sums = feed::amountsOf(group.money);
+            rows.append({{{titleOf(group), ordered ? widgets::Tone::Strong : widgets::Tone::Text},
+                          {countText(group.payments.size())},
+                          sums.isEmpty() ? widgets::Cell{QStringLiteral("–")} : amountCell(sums.first()),
+                          {reasonsOf(group), widgets::Tone::Muted}},
+                         widgets::RowTint::None,
+                         feed::qs(group.payments.front().xid.text())});
+            for (const auto& sum : sums.mid(1)) rows.append({{{}, {}, amountCell(sum), {}}});  // a line for each currency: none is cut
+        }
+    if (older > 0)
+        rows.append({{{tr("Over")},
+                      {countText(older)},
+                      {QStringLiteral("?")},
+                      {tr("Only the cluster's logs still know them."), widgets::Tone::Muted}}});
+    return rows;
+}
+
+QList<widgets::CellRow> readWhole(const QList<widgets::CellRow>& rows, int width) {
+    constexpr int least = 120;
+    QList<widgets::CellRow> all;
+    QStringList rest;  // of the reason above
+    const auto goOn = [&] {
+        for (; !rest.isEmpty(); rest.removeFirst()) all.append({{{}, {}, {}, {rest.first(), widgets::Tone::Muted}}});
+    };
+    for (widgets::CellRow row : rows) {
+        if (!row.cells.first().text.isEmpty()) goOn();
+        QString& why = row.cells.last().text;
+        if (why.isEmpty() && !rest.isEmpty()) {
+            row.cells.last() = {rest.takeFirst(), widgets::Tone::Muted};
+        } else if (width >= least) {
+            QTextLayout lines(why, theme::font(theme::TextRole::Body));
+            lines.beginLayout();
+            for (QTextLine line = lines.createLine(); line.isValid(); line = lines.createLine()) {
+                line.setLineWidth(width);
+                rest << why.mid(line.textStart(), line.textLength()).trimmed();
+            }
+            lines.endLayout();
+            if (!rest.isEmpty()) why = rest.takeFirst();
+        }
+        all.append(row);
+    }
+    goOn();
+    return all;
+}
+
+QString resultText(const feed::ManyOrders::Results& results, const feed::ManyOrders::LeftOut& leftOut) {
+    const std::size_t left = leftOut.payments;
+    if (results.empty() && left == 0) return tr("There was nothing to do.");
+    const auto done = static_cast<std::size_t>(
+        std::count_if(results.begin(), results.end(), [](const auto& one) { return one.outcome.end == batch::End::done; }));
+    const auto count = [&results](const auto& which) {
+        return static_cast<std::size_t>(std::count_if(results.begin(), results.end(), [&](const auto& one) { return which(one.outcome); }));
+    };
+    const auto aborted = count([](const auto& one) { return one.by_itself == events::Outcome::abort; });
+    const auto committed = count([](const auto& one) { return one.by_itself == events::Outcome::commit; });
+    const auto ended = count([](const auto& one) { return one.ended && !byItself(one); });
+    QString text = tr("%1 of %2 done.").arg(countText(done), countText(results.size() + left));
+    if (aborted > 0)
+        text += u' ' + feed::counted(aborted, tr("1 had ended by itself: aborted."), tr("%1 had ended by themselves: aborted."));
+    if (committed > 0)
+        text += u' ' + feed::counted(committed, tr("1 had ended by itself: committed."), tr("%1 had ended by themselves: committed."));
+    if (ended > 0) text += u' ' + feed::counted(ended, tr("1 had ended before."), tr("%1 had ended before."));
+    return left == 0 ? text : text + u' ' + feed::ended(tr("%1 left out: %2").arg(countText(left), leftOut.why()));
+}
+
+QString nothingLeftText(const batch::Summary& summary, const feed::ManyOrders::Results* came, std::size_t older) {
+    std::unordered_set<base::Xid, base::IdHash> done;
+    if (came)
+        for (const auto& one : *came)
+            if (one.outcome.end == batch::End::done) done.insert(one.payment.xid);
+    std::size_t over = older, ordered = 0, left = 0;
+    for (const batch::Group& group : summary.groups())
+        for (const batch::Member& member : group.payments)
+            ++(group.left == batch::Left::over ? over : done.contains(member.xid) ? ordered : left);
+    if (over + ordered == 0) return tr("Nothing can be done about all of them together.");
+    if (left == 0) return tr("Each of them has had its order. The evidence says what is still under way.");
+    QStringList sentences;
+    if (over > 0) sentences << feed::counted(over, tr("1 is over."), tr("%1 are over."));
+    if (ordered > 0) sentences << feed::counted(ordered, tr("1 has had its order."), tr("%1 have had their order."));
+    sentences << feed::counted(left, tr("1 is left out, with the reason beside it."), tr("%1 are left out, with the reason beside it."));
+    return sentences.join(u' ');
+}
+
+QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::vector<base::Xid>& all, const feed::ManyOrders::Results* came,
+                                    std::vector<base::Xid>& order) {
+    struct Place {
+        const batch::Group* group;
+        const batch::Member* member;
+    };
+    std::unordered_map<base::Xid, Place, base::IdHash> judged;
+    std::unordered_map<base::Xid, const feed::ManyOrders::Result*, base::IdHash> results;
+    for (const auto& group : summary.groups())
+        for (const auto& member : group.payments) judged.insert({member.xid, {&group, &member}});
+    if (came)
+        for (const auto& one : *came) results.insert({one.payment.xid, &one});
+    if (order.empty()) {
+        const auto add = [&](const base::Xid& xid, bool isResult) {
+            if (results.contains(xid) == isResult) order.push_back(xid);
+        };
+        const auto addResults = [&](bool done) {
+            for (const auto& xid : all)
+                if (const auto one = results.find(xid); one != results.end() && isFine(one->second->outcome) == done) order.push_back(xid);
+        };
+        addResults(false);
+        for (const bool ordered : {true, false})
+            for (const auto& group : summary.groups())
+                for (const auto& member : group.payments)
+                    if (group.order.has_value() == ordered) add(member.xid, false);
+        for (const auto& xid : all)
+            if (!judged.contains(xid)) add(xid, false);
+        addResults(true);
+    }
+    std::unordered_map<std::string, QString> translated;  // thousands of rows say the same few sentences
+    const auto once = [&](const std::string& text, auto&& make) -> const QString& {
+        const auto [at, fresh] = translated.try_emplace(text);
+        if (fresh) at->second = make();
+        return at->second;
+    };
+    QList<widgets::CellRow> rows;
+    rows.reserve(static_cast<qsizetype>(order.size()));
+    for (const auto& xid : order) {
+        const auto result = results.find(xid);
+        const auto place = judged.find(xid);
+        const batch::Member* known = place != judged.end()     ? place->second.member
+                                     : result != results.end() ? &result->second->payment
+                                                               : nullptr;
+        const QString reference = feed::qs(known && !known->reference.empty() ? known->reference : xid.short_text());
+        const auto amount = known && known->amount ? std::optional(feed::amountOf(*known->amount)) : std::nullopt;
+        widgets::Cell stands{tr("Over")}, why{tr("Only the cluster's logs still know them."), widgets::Tone::Muted};
+        if (result != results.end()) {
+            const batch::Outcome& outcome = result->second->outcome;
+            const bool done = outcome.end == batch::End::done;
+            stands = {byItself(outcome) ? tr("ended by itself") : feed::said(batch::word(outcome.end)),
+                      isFine(outcome) ? widgets::Tone::Text : widgets::Tone::Strong};
+            why.text = once((done ? "done " : "not ") + outcome.text, [&] { return textOf(outcome); });
+        } else if (place != judged.end()) {
+            const batch::Group& group = *place->second.group;
+            stands.text = titleOf(group);
+            const std::string& reason = group.reasons[place->second.member->reason].first;
+            why.text = once(reason, [&] { return beginOf(feed::said(reason)); });
+        }
+        rows.append({{{reference, widgets::Tone::Reference},
+                      {amount ? widgets::amountText(*amount) : QString(), widgets::Tone::Text, theme::Glyph::None, {}, {}, amount},
+                      stands,
+                      why},
+                     widgets::RowTint::None,
+                     feed::qs(xid.text())});
+    }
+    return rows;
+}
+
+}  // namespace indoubt::console::desk

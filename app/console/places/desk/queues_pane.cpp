@@ -1,0 +1,500 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/queues_pane.h"
+
+#include <QButtonGroup>
+#include <QHeaderView>
+#include <QHideEvent>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QSettings>
+#include <QShowEvent>
+#include <QSignalBlocker>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <unordered_set>
+#include <utility>
+
+#include "places/desk/causes_box.h"
+#include "places/desk/to_tell_pane.h"
+#include "feed/text/cause_words.h"
+#include "feed/filter/filter_hint.h"
+#include "feed/filter/filter_language.h"
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/delegates.h"
+#include "ui/widgets/filter_field.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/pane_head.h"
+#include "ui/widgets/segmented_control.h"
+
+namespace indoubt::console::desk {
+
+// Keeps the language's type out of the header.
+class QueuesPane::Language {
+  public:
+    explicit Language(const feed::Context& context) : language(feed::paymentFilterLanguage(context)) {}
+    std::unique_ptr<widgets::FilterLanguage> language;
+};
+
+QueuesPane::~QueuesPane() = default;
+
+static constexpr Queue seldom[] = {Queue::ToApprove, Queue::LookAgain};  // on top while there is something in them: else they only take room
+
+static QString whoseKey() { return QStringLiteral("desk/whose"); }
+
+static QStringList whoseWords() { return {QueuesPane::tr("All", "payments of a queue"), QueuesPane::tr("Mine"), QueuesPane::tr("Unclaimed")}; }
+
+QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context), m_language(std::make_unique<Language>(context)) {
+    setObjectName(QStringLiteral("queuesPane"));
+    m_model = new QueueModel(context, this);
+    m_hint = new feed::FilterHint(context, feed::Counted::Payments, this);
+    connect(m_hint, &feed::FilterHint::changed, this, &QueuesPane::showEmpty);
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    // Above all that comes and goes: whoever types here finds it where it was.
+    auto* line = new QWidget(this);
+    line->setFixedHeight(theme::grid::filterRow);
+    auto* lineLayout = new QHBoxLayout(line);
+    lineLayout->setContentsMargins(8, 0, 8, 0);
+    m_filter = new widgets::FilterField(line);
+    m_filter->setObjectName(QStringLiteral("deskFilter"));
+    m_filter->setAccessibleName(tr("Filter the queue"));
+    m_filter->setLanguage(m_language->language.get());
+    m_filter->setFieldHint(tr("reference, party, amount, is:stuck"));
+    lineLayout->addWidget(m_filter, 1);
+    m_all = widgets::quietButton(tr("All", "payments of the queue, or that match"), line);
+    m_all->setObjectName(QStringLiteral("deskAll"));
+    m_all->setAccessibleName(tr("Show all of the queue, or all that match, together"));
+    m_all->setToolTip(tr("Show all of the queue, or all that match, together: also those further down. Shift and Ctrl with a click choose some of them"));
+    connect(m_all, &QPushButton::clicked, this, &QueuesPane::chooseAll);
+    lineLayout->addWidget(m_all);
+    outer->addWidget(line);
+    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
+    m_filter->setResults([this] { return m_table; });
+    connect(m_filter, &widgets::FilterField::filterChanged, this, &QueuesPane::applyFilter);
+    m_head = new widgets::PaneHead(tr("Stuck"), this);
+    outer->addWidget(m_head);
+    m_lists = new QWidget(this);
+    auto* lists = theme::tight<QVBoxLayout>(m_lists);
+    outer->addWidget(m_lists);
+    m_causes = new CausesBox(context, m_lists);
+    lists->addWidget(m_causes);
+    connect(m_causes, &CausesBox::chosen, this, &QueuesPane::openCause);
+    lists->addWidget(new widgets::Rule(Qt::Horizontal, false, m_lists));
+
+    m_group = new QButtonGroup(this);
+    m_group->setExclusive(true);
+    addQueue(Queue::ToApprove, theme::Glyph::Check, tr("to approve"));
+    addQueue(Queue::LookAgain, theme::Glyph::Clock, tr("to look at again"));
+    for (const Queue queue : seldom) m_rows[int(queue)]->hide();
+    addQueue(Queue::Stuck, theme::Glyph::InDoubt, tr("in doubt > 2 s"));
+    addQueue(Queue::Undelivered, theme::Glyph::Committing, tr("decided, not delivered"));
+    addQueue(Queue::Waiting, theme::Glyph::Lock, tr("waiting behind a lock"));
+    addQueue(Queue::Heuristic, theme::Glyph::Heuristic, tr("heuristic"));
+    addQueue(Queue::Damage, theme::Glyph::Damage, tr("damage"));
+    addQueue(Queue::PastDue, theme::Glyph::Clock, tr("past due"));
+    addQueue(Queue::Watched, theme::Glyph::Bell, tr("watched by me"));
+    addOtherQueues();
+    m_rows[int(Queue::Stuck)]->setChecked(true);
+    connect(m_group, &QButtonGroup::idToggled, this, [this](int id, bool on) {
+        if (on && (m_model->ofCause() || m_model->queue() != Queue(id))) open(Queue(id));
+    });
+    connect(m_group, &QButtonGroup::idClicked, this, [this](int id) {
+        m_byHand = true;
+        if (!m_filter->text().isEmpty()) open(Queue(id));  // the queue is asked for, and not what was looked for in it
+        // Its number counts all: it never leads to an empty list, nor to those of other queues.
+        if (m_model->whose() == Whose::Mine || (m_model->count(Queue(id)) > 0 && m_model->count(m_model->whose()) == 0))
+            m_whose->setCurrentIndex(int(Whose::All));
+        chooseFirst();
+    });
+
+    addWhose();
+
+    connect(context.session, &feed::Session::watchedChanged, this, [this] {
+        if (!m_filter->text().trimmed().isEmpty()) applyFilter(m_filter->text());
+        m_model->refresh();
+    });
+
+    m_table = new widgets::DataTable("queueTable", tr("Payments of the queue"), m_model, this);
+    m_table->setStretchMinimum(85);  // "INV-2041"
+    giveWay();
+    m_table->setItemDelegateForColumn(QueueModel::State, new widgets::StateDelegate(m_table));
+    auto* amounts = new widgets::AmountDelegate(m_table);
+    amounts->setAligned(true);
+    m_table->setItemDelegateForColumn(QueueModel::OnHold, amounts);
+    m_empty = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, m_table->viewport());
+    m_empty->setObjectName(QStringLiteral("deskQueueEmpty"));
+    m_empty->setWordWrap(true);
+    auto* inside = new QVBoxLayout(m_table->viewport());
+    inside->setContentsMargins(8, 8, 8, 8);
+    inside->addWidget(m_empty);
+    inside->addStretch();
+    outer->addWidget(m_table, 1);
+    m_toTell = new ToTellPane(context, this);
+    outer->addWidget(m_toTell);
+    connect(m_toTell, &ToTellPane::allChosen, this, &QueuesPane::showTogether);
+    m_foundWords = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
+    m_foundWords->setObjectName(QStringLiteral("deskFound"));
+    m_foundWords->setWordWrap(true);
+    m_foundWords->setContentsMargins(8, 4, 8, 4);
+    outer->addWidget(m_foundWords);
+    const auto lookOn = [this] {
+        m_model->showTo(m_table->verticalScrollBar()->value() + m_table->viewport()->height() / std::max(1, m_table->verticalHeader()->defaultSectionSize()));
+    };
+    connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, lookOn);
+    connect(m_table->verticalScrollBar(), &QScrollBar::rangeChanged, this, lookOn);
+    m_table->setMinimumHeight(theme::grid::tableHead + theme::grid::row);
+    m_table->setSelectionMode(QAbstractItemView::ExtendedSelection);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &QueuesPane::followRows);
+    connect(m_table, &QTableView::clicked, this, &QueuesPane::followRows);  // the last one of many that is still listed is marked already
+    connect(m_table, &widgets::DataTable::holdChanged, m_model, &QueueModel::setHeld);
+    connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int column) {
+        m_table->letGo();
+        m_model->setSort(feed::afterClick(m_model->sort(), column));
+    });
+    connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
+        const auto xid = m_model->xidAt(index.row());
+        if (xid.empty() || m_following) return;
+        m_context.selection->selectPayment(xid);
+    });
+    connect(m_table, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        if (const auto xid = m_model->xidAt(index.row()); !xid.empty()) m_context.navigator->openPayment(QStringLiteral("timeline"), xid);
+    });
+    connect(m_model, &QAbstractItemModel::modelReset, this, &QueuesPane::followSelection);
+    connect(context.selection, &feed::Selection::paymentChanged, this, [this] {
+        m_opensOnly = false;  // somebody has chosen meanwhile
+        followSelection();
+    });
+    connect(m_model, &QueueModel::refreshed, this, [this] {
+        const bool all = !m_context.feed->partly();
+        for (auto it = m_rows.begin(); it != m_rows.end(); ++it) it.value()->setCount(m_model->count(Queue(it.key())), all);
+        m_rows[int(Queue::Stuck)]->setText(feed::stuckText(m_context.feed->view(), m_context.feed->causes(), m_context.feed->nowHlc()));
+        for (const Queue queue : seldom) m_rows[int(queue)]->setVisible(shows(queue));
+        arrange();
+        showWhose();
+        showFound();
+        m_table->setWaiting(m_model->pending());
+        m_all->setEnabled(m_model->rowCount() > 1);
+        showEmpty();
+        chooseFound();
+        openOnly();
+    });
+    followSelection();  // the queue was read before there was a table
+}
+
+// It goes with the queues: what is looked for is found whoever works on it.
+void QueuesPane::addWhose() {
+    auto* line = new QWidget(m_lists);
+    line->setFixedHeight(theme::grid::filterRow);
+    auto* inside = new QHBoxLayout(line);
+    inside->setContentsMargins(8, 0, 8, 0);
+    m_whose = new widgets::SegmentedControl(whoseWords(), line);
+    m_whose->setObjectName(QStringLiteral("deskWhose"));
+    m_whose->setAccessibleName(tr("Whose payments of the queue are listed"));
+    m_whose->setCurrentIndex(std::clamp(QSettings().value(whoseKey(), 0).toInt(), 0, 2));
+    m_model->setWhose(Whose(m_whose->currentIndex()));
+    markQueue();
+    inside->addWidget(m_whose);
+    inside->addStretch();
+    m_lists->layout()->addWidget(line);
+    connect(m_whose, &widgets::SegmentedControl::currentChanged, this, [this](int index) {
+        QSettings().setValue(whoseKey(), index);
+        m_whoseByHand = true;
+        if (Whose(index) == Whose::Mine && m_model->ofCause()) open(m_model->queue());
+        m_model->setWhose(Whose(index));
+        markQueue();
+        const bool listed = m_model->belonging() == m_model->rowCount() && m_model->rowOf(m_context.selection->xid()) >= 0;
+        if (m_model->belonging() > 0 && !listed) chooseFirst();
+        else showOne();  // those chosen together are listed no more
+    });
+}
+
+// Which queue is listed. None is while the list has all that somebody has claimed, or the payments of a cause.
+void QueuesPane::markQueue() {
+    const bool none = m_model->whose() == Whose::Mine || m_model->ofCause();
+    m_group->setExclusive(false);  // else one always stays marked
+    for (auto it = m_rows.begin(); it != m_rows.end(); ++it) it.value()->setChecked(!none && Queue(it.key()) == m_model->queue());
+    m_group->setExclusive(true);
+}
+
+// A payment of mine is mine until its customer knows how it ended, whatever queue it was in. Of those that nobody has, anybody can call.
+void QueuesPane::showWhose() {
+    const auto toTell = m_toTell->refresh(m_model->whose(), !looksFor());
+    const QStringList words = whoseWords();
+    for (int i = 0; i < words.size(); ++i) {
+        const int count = m_model->count(Whose(i)) + (Whose(i) == Whose::All ? toTell.all : Whose(i) == Whose::Mine ? toTell.mine : toTell.free);
+        m_whose->setLabel(i, count ? QStringLiteral("%1 %2").arg(words[i], feed::countText(static_cast<std::uint64_t>(count))) : words[i]);
+    }
+}
+
+void QueuesPane::setWhose(Whose whose) {
+    if (looksFor()) open(m_model->queue());
+    m_whose->setCurrentIndex(int(whose));
+}
+
+void QueuesPane::addQueue(Queue queue, theme::Glyph glyph, const QString& words) {
+    auto* row = new widgets::CountRow(glyph, words, m_lists);
+    row->setObjectName(QStringLiteral("queue.%1").arg(int(queue)));
+    row->setCheckable(true);
+    row->setDivider(true);
+    m_group->addButton(row, int(queue));
+    m_rows[int(queue)] = row;
+    m_glyphs[int(queue)] = glyph;
+    m_lists->layout()->addWidget(row);
+}
+
+// However many causes there are, and whatever they say, the list below begins at the same height: somebody may be aiming at a row.
+void QueuesPane::arrange() {
+    constexpr int listed_least = 6, listed_low = 4;
+    namespace grid = theme::grid;
+    const int queue = grid::row + 1, queues = usualQueues() * queue;
+    const int around = grid::filterRow + 1 + grid::paneHead + 1 + grid::filterRow;
+    const bool low = height() < around + queues + CausesBox::least + grid::tableHead + listed_low * grid::row;
+    const int others = around + (low ? 2 * queue : queues);
+    showQueues(low);
+    const int room = std::min(CausesBox::usual, height() - others - grid::tableHead - listed_least * grid::row - 1);
+    const auto shown = std::count_if(std::begin(seldom), std::end(seldom), [this](Queue one) { return !m_rows[int(one)]->isHidden(); });
+    m_causes->setRoom(room - static_cast<int>(shown) * queue);
+}
+
+void QueuesPane::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    arrange();
+}
+
+// A window that is minimised is looked at again soon.
+void QueuesPane::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    if (!event->spontaneous()) m_model->setShown(true);
+}
+
+void QueuesPane::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    if (!event->spontaneous()) m_model->setShown(false);
+}
+
+void QueuesPane::open(Queue queue) {
+    m_filter->clear();
+    lookFor({});
+    giveWay();
+    m_table->fitAnew();
+    m_model->setQueue(queue);
+    m_causes->setChosen({});
+    markQueue();
+}
+
+// Its payments take the place of a queue's: as many as its card counts, whatever queues they stand in.
+void QueuesPane::list(const QString& cause) {
+    if (m_model->whose() == Whose::Mine) m_whose->setCurrentIndex(int(Whose::All));
+    m_filter->clear();
+    lookFor({});
+    giveWay();
+    m_table->fitAnew();
+    m_model->setCause(cause);
+    m_causes->setChosen(cause);
+    markQueue();
+}
+
+// Who opens a queue means its payments: what was looked at before is no longer, and an empty queue leaves nothing to advise on.
+void QueuesPane::chooseFirst() {
+    const bool many = forgetMany();
+    if (const auto xid = m_model->xidAt(0); !xid.empty()) m_context.selection->selectPayment(xid);
+    else m_context.selection->clear();
+    if (many && m_model->rowCount() > 0) markOne(0);  // it may have been one of them
+}
+
+void QueuesPane::openUrgent() {
+    // Yesterday's choice of Mine would show an empty list, and no payment, to whoever has claimed none yet.
+    const bool noneMine = !m_whoseByHand && m_model->whose() == Whose::Mine && m_model->rowCount() == 0 && m_toTell->isHidden();
+    const bool noneChosen = !m_context.feed->view().find(m_context.selection->xid());
+    if (noneMine && noneChosen && !looksFor() && m_model->count(Whose::All) > 0) {
+        const QSignalBlocker notByHand(m_whose);  // it is not remembered as a choice, and selects nothing
+        m_whose->setCurrentIndex(int(Whose::All));
+        m_model->setWhose(Whose::All);
+        markQueue();
+    }
+    if (m_byHand || m_model->count(Whose::All) > 0 || !m_filter->text().isEmpty()) return;
+    for (const Queue queue : {Queue::Stuck, Queue::Damage, Queue::Undelivered, Queue::Heuristic, Queue::Waiting, Queue::LookAgain})
+        if (m_model->count(queue) > 0) return open(queue);
+}
+
+void QueuesPane::refresh() {
+    showCauses();
+    m_model->refresh();
+}
+
+void QueuesPane::showCauses() {
+    m_causes->refresh();
+    const bool looksFor = this->looksFor();
+    const QString remark = looksFor ? tr("in any state") : tr("by cause");
+    m_head->setTitle(looksFor ? tr("Found") : tr("Stuck"));
+    m_head->setRemark(m_context.feed->actable() ? remark : tr("as of %1").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds)));
+    const auto& causes = m_causes->causes();
+    const std::size_t stuck = looksFor ? feed::heldUp(causes) : 0;
+    m_head->setRight(causes.empty() ? QString()
+                     : stuck > 0    ? feed::counted(stuck, tr("1 payment is stuck"), tr("%1 payments are stuck"))
+                                    : feed::countedText(causes));
+}
+
+void QueuesPane::chooseFound() {
+    if (m_together.isEmpty() || !(m_model->settled() || (m_model->looked() && m_model->rowCount() > 1))) return;
+    m_together.clear();
+    if (m_model->rowCount() > 1) chooseAll();
+    else chooseFirst();
+}
+
+// Else the payment of another customer would stand open beside it, with what to tell them.
+void QueuesPane::openOnly() {
+    if (!m_opensOnly || !isVisible() || !m_model->settled()) return;
+    m_opensOnly = false;
+    const auto found = m_model->everything();
+    if (found.size() == 1 && m_many.empty()) m_context.selection->selectPayment(found.front());
+}
+
+// Rows that somebody chose with Shift or Ctrl are meant together. Whatever else is shown speaks of one of the rows that are marked: a click
+// with Ctrl has made the row current that it takes out.
+void QueuesPane::followRows() {
+    if (m_following) return;
+    std::vector<base::Xid> chosen;
+    for (const auto& index : m_table->selectionModel()->selectedRows()) chosen.push_back(m_model->xidAt(index.row()));
+    const std::vector<base::Xid> before = std::exchange(m_many, chosen.size() > 1 ? chosen : std::vector<base::Xid>());
+    const base::Xid& xid = m_context.selection->xid();
+    if (const int row = m_model->rowOf(xid); chosen.empty() && row >= 0) markOne(row);
+    if (!chosen.empty() && std::find(chosen.begin(), chosen.end(), xid) == chosen.end()) m_context.selection->selectPayment(chosen.front());
+    if (m_many == before) return;
+    m_findingAll = false;
+    m_togetherOf.clear();
+    emit manyChosen(m_many);
+}
+
+bool QueuesPane::forgetMany() {
+    m_findingAll = false;
+    if (m_many.empty()) return false;
+    m_many.clear();
+    m_togetherOf.clear();
+    emit manyChosen(m_many);
+    return true;
+}
+
+void QueuesPane::showOne() {
+    if (!forgetMany()) return;
+    m_following = true;
+    m_table->selectionModel()->clear();
+    followSelection();
+}
+
+// All that match, listed or not. What the logs still find joins them, unless somebody has chosen otherwise by then.
+void QueuesPane::chooseAll() {
+    m_model->findAll();
+    chooseMany(m_model->everything());
+    m_findingAll = !m_model->settled();
+}
+
+// How many match, and how far that is known.
+void QueuesPane::showFound() {
+    const bool settled = m_model->settled(), looksFor = this->looksFor();
+    const std::size_t known = m_model->matching(), matching = known + m_model->older().gone(), listed = static_cast<std::size_t>(m_model->belonging());
+    m_filter->setCountText(feed::countText(matching) + (settled && !m_model->older().lacksLog() ? QString() : QStringLiteral("+")));
+    if (m_findingAll && m_model->foundAll()) chooseMany(m_model->everything());
+    else if (m_findingAll) m_model->findAll();  // the logs may have been asked anew
+    QStringList words;
+    if (looksFor && matching > known) words << tr("%1 of %2 are listed; \"All\" means %3 of them.").arg(feed::countText(listed), feed::countText(matching), feed::countText(known));
+    else if (looksFor && matching > listed) words << tr("%1 of %2 are listed; \"All\" means all of them.").arg(feed::countText(listed), feed::countText(matching));
+    const QString older = m_model->older().words();
+    if (looksFor && !older.isEmpty()) words << older;
+    else if (looksFor && !settled) words << tr("Older ones follow as you scroll.");
+    m_foundWords->setText(words.join(u' '));
+    m_foundWords->setVisible(!words.isEmpty() && m_model->rowCount() > 0);
+}
+
+// None are an answer, too: whatever was chosen before is over, and what comes later is not meant.
+void QueuesPane::chooseMany(std::vector<base::Xid> payments) {
+    m_findingAll = false;
+    if (payments.empty()) return showOne();
+    m_togetherOf.clear();
+    m_many = std::move(payments);
+    if (std::find(m_many.begin(), m_many.end(), m_context.selection->xid()) == m_many.end()) m_context.selection->selectPayment(base::Xid(m_many.front()));
+    m_following = true;
+    markMany();
+    m_following = false;
+    emit manyChosen(m_many);
+}
+
+// Not the table's own setCurrentIndex: while Shift or Ctrl is down it would mark this one together with others.
+void QueuesPane::markOne(int row) {
+    const bool following = std::exchange(m_following, true);
+    const QModelIndex index = m_model->index(row, 0);
+    m_table->selectionModel()->select(index, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    m_table->selectionModel()->setCurrentIndex(index, QItemSelectionModel::NoUpdate);
+    m_following = following;
+}
+
+void QueuesPane::markMany() {
+    const std::unordered_set<base::Xid, base::IdHash> many(m_many.begin(), m_many.end());
+    QItemSelection rows;
+    for (int row = 0, first = -1; row <= m_model->rowCount(); ++row) {
+        const bool chosen = row < m_model->rowCount() && many.contains(m_model->xidAt(row));
+        if (chosen && first < 0) first = row;
+        if (chosen || first < 0) continue;
+        rows.select(m_model->index(first, 0), m_model->index(row - 1, m_model->columnCount() - 1));
+        first = -1;
+    }
+    m_table->selectionModel()->select(rows, QItemSelectionModel::ClearAndSelect);
+}
+
+void QueuesPane::followSelection() {
+    const base::Xid& xid = m_context.selection->xid();
+    if (std::find(m_many.begin(), m_many.end(), xid) == m_many.end()) forgetMany();  // another one is asked for
+    m_model->keep(xid);
+    const int row = m_model->rowOf(xid);
+    m_following = true;
+    if (!m_many.empty()) {
+        markMany();
+    } else if (row >= 0) {
+        if (m_table->currentIndex().row() != row) markOne(row);  // else it was chosen here: with Ctrl it joins others
+    } else {
+        m_table->selectionModel()->clear();  // its current row, too, or a click there would choose nothing
+    }
+    m_following = false;
+}
+
+void QueuesPane::focusFilter() { m_filter->setFocus(Qt::ShortcutFocusReason); }
+
+void QueuesPane::setFilter(const QString& text) {
+    m_filter->write(text);
+    applyFilter(text);
+}
+
+bool QueuesPane::looksFor() const { return !m_filter->text().trimmed().isEmpty(); }
+
+// In a queue all payments are in nearly the same state; what is looked for may be in any, and most of it is due no more. It stands right
+// below the search, in place of causes and queues.
+void QueuesPane::giveWay() {
+    const bool looksFor = this->looksFor();
+    if (m_lists->isHidden() != looksFor) {
+        m_lists->setHidden(looksFor);
+        showCauses();
+    }
+    m_table->setGivingWay(m_context.session->databases() ? QList<int>() : looksFor ? QList<int>{QueueModel::Due, QueueModel::State} : QList<int>{QueueModel::State, QueueModel::Due});
+}
+
+// Of another search than the last one. What was chosen together in that is listed no more, and must get no orders.
+void QueuesPane::lookFor(const QString& text) {
+    if (std::exchange(m_lookedFor, text) == text) return;
+    showOne();
+    m_opensOnly = !text.isEmpty();
+}
+
+void QueuesPane::applyFilter(const QString& text) {
+    const QString wanted = text.trimmed();
+    if (wanted != m_together) m_together.clear();
+    giveWay();
+    feed::PaymentFilter predicate;
+    if (!wanted.isEmpty()) predicate = feed::compilePaymentFilter(wanted, m_context);
+    if (!wanted.isEmpty() && !predicate.ok) return;  // the field itself points at the character
+    lookFor(wanted);
+    m_model->setFilter(std::move(predicate.matches), wanted);
+}
+
+}  // namespace indoubt::console::desk

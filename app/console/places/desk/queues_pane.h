@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The left of the Desk: the search; causes with the remedy that forces nothing, the queues with their counts, and the chosen queue, or in
+// place of all of them what was found.
+#pragma once
+#include <QHash>
+#include <QSet>
+#include <QWidget>
+
+#include "places/desk/queue_model.h"
+#include "ui/widgets/fwd.h"
+
+class QButtonGroup;
+class QPushButton;
+
+namespace indoubt::console::feed {
+class FilterHint;
+}
+
+namespace indoubt::console::desk {
+
+class CausesBox;
+class ToTellPane;
+
+class QueuesPane : public QWidget {
+    Q_OBJECT
+  public:
+    QueuesPane(const feed::Context& context, QWidget* parent);
+    ~QueuesPane() override;
+    void refresh();
+    void focusFilter();
+    void setFilter(const QString& text);
+    void openUrgent();                   // where the queue that is shown is empty: the first one that is not, unless somebody chose this one
+    void forgetChoice() { m_byHand = false; }
+    void setWhose(Whose whose);          // as the switch does, which is remembered
+    void chooseAll();                    // of the queue, or all that match, as one selection
+    void keepMany() { m_findingAll = false; }  // an order is given for just those that are chosen, and its results belong to them
+    void openCause(const QString& key);  // the payments that wait for it, as one selection
+    void listCauses();                   // to choose one of them
+    const QString& togetherOf() const { return m_togetherOf; }  // the cause whose payments were chosen together; empty: none
+    std::size_t moreWait() const;        // for that cause since then
+    void goOnWith(std::vector<base::Xid> payments, const QString& togetherOf);  // as another pane showed them
+    QString whyNoCause() const;          // empty: there are some
+    void showTogether(std::vector<base::Xid> payments) { chooseMany(std::move(payments)); }  // one of them stays the selected one
+    void showOne();                      // the selected payment alone, also when it is one of many that were chosen
+    widgets::DataTable* table() const { return m_table; }
+    QueueModel* model() const { return m_model; }
+
+  signals:
+    // Several are selected, and are meant together; empty: one is, or none.
+    void manyChosen(const std::vector<indoubt::base::Xid>& payments);
+
+  protected:
+    void resizeEvent(QResizeEvent*) override;
+    void showEvent(QShowEvent*) override;
+    void hideEvent(QHideEvent*) override;
+
+  private:
+    bool looksFor() const;
+    void giveWay();
+    void open(Queue queue);
+    void list(const QString& cause);
+    void chooseFirst();
+    void chooseFound();
+    void openOnly();
+    void addQueue(Queue queue, theme::Glyph glyph, const QString& words);
+    void addOtherQueues();
+    void showQueues(bool low);           // all of them, or in a low window the one that is listed
+    void listQueues();                   // to choose one
+    void showCauses();
+    bool shows(Queue queue) const;
+    int usualQueues() const;
+    void fitForDatabases();
+    void arrange();
+    void markQueue();
+    void addWhose();
+    void showWhose();
+    void showEmpty();
+    void showFound();
+    void applyFilter(const QString& text);
+    void lookFor(const QString& text);
+    void followSelection();
+    void followRows();
+    void chooseMany(std::vector<base::Xid> payments);
+    bool forgetMany();
+    void markOne(int row);
+    void markMany();
+
+    feed::Context m_context;
+    QueueModel* m_model;
+    feed::FilterHint* m_hint;
+    widgets::PaneHead* m_head;
+    QWidget* m_lists;                    // causes and queues
+    CausesBox* m_causes;
+    widgets::TextLabel *m_empty, *m_foundWords;
+    QButtonGroup* m_group;
+    QHash<int, widgets::CountRow*> m_rows;
+    QHash<int, theme::Glyph> m_glyphs;
+    widgets::CountRow* m_otherQueues;
+    class Language;
+    std::unique_ptr<Language> m_language;
+    widgets::FilterField* m_filter;
+    widgets::SegmentedControl* m_whose;
+    widgets::DataTable* m_table;
+    ToTellPane* m_toTell;
+    QPushButton* m_all;
+    std::vector<base::Xid> m_many;
+    QString m_togetherOf;
+    bool m_following = false;
+    bool m_byHand = false;               // this queue, since the Desk was opened: it may be empty
+    bool m_whoseByHand = false;          // since the start: Mine may be empty
+    QString m_together;                  // what this filter finds is meant together, once all of it is found
+    bool m_opensOnly = false;            // this search is new: where it finds a single payment, that is meant
+    bool m_findingAll = false;           // all are chosen, and the logs are still searched for further ones
+    QString m_lookedFor;                 // what the list holds; empty: a queue or a cause
+};
+
+}  // namespace indoubt::console::desk

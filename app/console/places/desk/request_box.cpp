@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/request_box.h"
+
+#include <QLineEdit>
+#include <QPainter>
+#include <QPushButton>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "feed/actions/may_order.h"
+#include "feed/text/reasons.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "places/desk/advice_words.h"
+#include "places/desk/case_facts.h"
+#include "places/desk/together.h"
+#include "ui/theme/metrics.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/labels.h"
+#include "view/audit/past_requests.h"
+#include "view/queries/second_above.h"
+
+namespace indoubt::console::desk {
+
+using RequestEnd = view::ForceRequest::End;
+using feed::qs;
+using theme::TextRole;
+using widgets::Ink;
+using widgets::Markup;
+
+namespace {
+
+// What is wrong if the decision was the other one: as the preview says it.
+QString riskText(const view::Transaction& payment, const view::ForceRequest& request) {
+    if (!payment.payment) return {};
+    advice::Forcing forcing{request.commit ? events::Outcome::commit : events::Outcome::abort, {}};
+    for (const auto& branch : payment.branches)
+        if (request.branch.empty() ? branch.in_doubt() : branch.node == request.branch) forcing.at.push_back(branch.node);
+    const auto other = request.commit ? events::Outcome::abort : events::Outcome::commit;
+    const QString wrong = wrongText(advice::wrong_after(payment, other, forcing), payment.payment->amount.currency);
+    return (request.commit ? RequestBox::tr("If %1 decided ROLLBACK: %2.") : RequestBox::tr("If %1 decided COMMIT: %2."))
+        .arg(qs(payment.xid.coordinator.name()), wrong);
+}
+
+// A step that forces nothing may settle it. Whoever reads a log, or waits to be told, has settled nothing by that; nor has who asks where
+// nobody in reach knows.
+bool canSettleSafely(const view::View& view, const view::Transaction& payment, bool faultsAllowed) {
+    const commit::Advice advice = feed::advise(view, payment);
+    const bool asking = advice.verdict != commit::Verdict::undetermined || feed::reached(view, payment.xid.coordinator);
+    const auto steps = wordsOf(view, payment, advice, faultsAllowed).actions;
+    return std::any_of(steps.begin(), steps.end(), [asking](const AdviceAction& step) {
+        const bool settles = step.act == Act::Restart || step.act == Act::Deliver || step.act == Act::AbortAtCoordinator ||
+                             step.act == Act::AskToRefuse || (step.act == Act::AskCoordinator && asking);
+        return settles && step.whyNot.isEmpty();
+    });
+}
+
+// "Ana, Ben or Cem": one of them is enough.
+QString anyOneOf(QStringList names) {
+    if (names.size() < 2) return names.join(QString());
+    const QString last = names.takeLast();
+    return RequestBox::tr("%1 or %2").arg(feed::listed(names), last);
+}
+
+}  // namespace
+
+QString wantedText(const view::View& view, const view::ForceRequest& request) {
+    if (request.branch.empty()) return request.commit ? RequestBox::tr("force COMMIT") : RequestBox::tr("force ROLLBACK");
+    const QString where = feed::nodeTitle(view, request.branch);
+    return (request.commit ? RequestBox::tr("force COMMIT at %1") : RequestBox::tr("force ROLLBACK at %1")).arg(where);
+}
+
+bool askedMyself(const feed::Session& session, const view::ForceRequest& request) {
+    const view::People& people = session.people();
+    if (people.owner && request.owner && !people.practises) return true;
+    return qs(request.asked_by).compare(session.person(), Qt::CaseInsensitive) == 0;
+}
+
+QString approversText(const view::People& people, const std::string& asker, bool by_owner) {
+    QStringList names;
+    for (const auto& person : people.people)
+        if (person.approve && qs(person.name).compare(qs(asker), Qt::CaseInsensitive) != 0) names << qs(person.name);
+    if (!by_owner) names << RequestBox::tr("the owner of the cluster");
+    if (by_owner && people.practises)  // only the cluster's own token can be somebody else
+        names << (people.owner ? RequestBox::tr("you, as somebody else: behind your name above")
+                               : RequestBox::tr("the owner of the cluster, as somebody else"));
+    return names.isEmpty() ? RequestBox::tr("nobody yet has the right to") : anyOneOf(names);
+}
+
+RequestBox::RequestBox(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
+    setObjectName(QStringLiteral("requestBox"));
+    auto* lines = new QVBoxLayout(this);
+    lines->setContentsMargins(10, 10, 10, 10);
+    lines->setSpacing(8);
+    const auto label = [&](TextRole role, Ink ink, const char* name) {
+        auto* made = new widgets::TextLabel({}, role, ink, this);
+        made->setWordWrap(true);
+        made->setObjectName(QLatin1String(name));
+        lines->addWidget(made);
+        return made;
+    };
+    m_title = label(TextRole::Body, Ink::Text, "requestTitle");
+    m_words = label(TextRole::Small, Ink::Text, "requestWords");
+    m_words->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_approve = widgets::secondaryButton(tr("Approve..."), this);  // it forces an outcome: a dialog asks first, and it is no main button
+    m_approve->setObjectName(QStringLiteral("approve"));
+    m_decline = widgets::secondaryButton(tr("Decline..."), this);
+    m_decline->setObjectName(QStringLiteral("decline"));
+    lines->addWidget(m_approve);
+    lines->addWidget(m_decline);
+    m_note = label(TextRole::Small, Ink::Muted, "requestNote");
+    connect(m_approve, &QPushButton::clicked, this, [this] { ask(events::OrderKind::approve_request); });
+    connect(m_decline, &QPushButton::clicked, this, [this] { ask(events::OrderKind::decline_request); });
+    hide();
+}
+
+void RequestBox::paintEvent(QPaintEvent*) {
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    const auto& tokens = theme::tokensOf(this);
+    painter.setPen(tokens.border);
+    painter.setBrush(tokens.panel);
+    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), theme::grid::radius, theme::grid::radius);
+}
+
+QString RequestBox::words(const view::Transaction& payment) const {
+    const view::ForceRequest& request = *payment.request;
+    const auto above = request.stands() ? view::second_above(m_context.session->people().second_above, payment) : std::nullopt;
+    QStringList lines{tr("Why: %1").arg(qs(request.reason)), request.ticket.empty() ? QString() : tr("Ticket: %1").arg(qs(request.ticket)),
+                      above ? tr("Above %1 it takes two people.").arg(feed::amountText(above->minor, above->currency)) : QString(),
+                      (request.stands() ? tr("It holds until one of these facts changes: %1") : tr("It rested on: %1"))
+                          .arg(feed::factsText(request.evidence))};
+    if (request.stands()) lines << riskText(payment, request);
+    lines.removeAll(QString());
+    return lines.join(u'\n');
+}
+
+void RequestBox::show(const view::Transaction& payment, const QString& off) {
+    m_xid = payment.xid;
+    const auto& request = payment.request;
+    // One that has lapsed says so also when the payment is over: mostly that is why.
+    setVisible(request && (request->end == RequestEnd::none || (payment.open() && request->end != RequestEnd::approved)));
+    if (!isVisibleTo(parentWidget())) return;
+    const QString wanted = wantedText(m_context.feed->view(), *request), who = qs(request->asked_by);
+    const auto time = [this](std::int64_t hlc) { return feed::timeText(hlc, m_context.session->zone(), feed::Precision::Seconds); };
+    const bool open = request->stands();
+    m_saferStep = canSettleSafely(m_context.feed->view(), payment, m_context.session->faultsAllowed());
+    m_askedHlc = request->asked_hlc;
+    m_own = askedMyself(*m_context.session, *request);
+    m_title->setText(open ? (m_own ? tr("You have asked to %1. The request is made.").arg(wanted) : tr("%1 asks to %2.").arg(who, wanted))
+                     : view::is_withdrawn(*request) ? tr("%1 has withdrawn the request to %2.").arg(qs(request->ended_by), wanted)
+                     : request->end == RequestEnd::declined
+                         ? tr("%1 has declined to %2: %3").arg(qs(request->ended_by), wanted, qs(request->ended_reason))
+                         : tr("Not carried out. %1 asked to %2, and that has lapsed. Since %3: %4")
+                               .arg(who, wanted, time(request->changed_hlc), feed::factsText(request->changed)));
+    m_words->setText(words(payment));
+    const QString may = m_context.session->whyNot(&view::Person::approve);
+    m_approve->setVisible(open && !m_own);
+    m_approve->setEnabled(off.isEmpty() && may.isEmpty());
+    m_decline->setVisible(open);
+    m_decline->setText(m_own ? tr("Withdraw...") : tr("Decline..."));
+    m_decline->setEnabled(off.isEmpty() && (m_own || may.isEmpty()));
+    const QString note = !open   ? QString()
+                         : m_own ? tr("You asked for this, so someone else must approve: %1.")
+                                       .arg(approversText(m_context.session->people(), request->asked_by, request->owner))
+                                 : may;
+    m_note->setText(note);
+    m_note->setVisible(!note.isEmpty());
+    m_approve->setToolTip(may);
+    layout()->activate();  // words shown just now count at once: the last line says what is at risk
+    updateGeometry();
+}
+
+QPushButton* RequestBox::nextStep() const { return !isHidden() && !m_approve->isHidden() && m_approve->isEnabled() ? m_approve : nullptr; }
+
+QString RequestBox::whyNotAnswer(bool approves) const {
+    const auto payment = m_context.feed->view().find(m_context.selection->xid());
+    if (!payment) return tr("no payment is selected");
+    if (const QString several = whyNotOne(m_context); !several.isEmpty()) return several;
+    if (!payment->request || !payment->request->stands()) return tr("nobody asks to force its outcome");
+    const bool own = askedMyself(*m_context.session, *payment->request);
+    if (own && approves) return tr("you asked for this, so someone else must approve");
+    return feed::whyNotNow(m_context, own ? &view::Person::act : &view::Person::approve);
+}
+
+void RequestBox::answer(bool approves) { (approves ? m_approve : m_decline)->click(); }
+
+void RequestBox::ask(events::OrderKind action) {
+    const AnswerDialog::Request request{m_xid, m_askedHlc, m_title->text() + u'\n' + m_words->text(), m_own};
+    auto* dialog = new AnswerDialog(m_context, request, action == events::OrderKind::approve_request, this);
+    connect(dialog, &AnswerDialog::decided, this,
+            [this, xid = m_xid, asked = m_askedHlc, action](const QString& reason) { emit answered(xid, asked, action, reason); });
+    dialog->open();
+}
+
+AnswerDialog::AnswerDialog(const feed::Context& context, const Request& request, bool approves, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(),
+                  approves      ? tr("Approve")
+                  : request.own ? tr("Withdraw")
+                                : tr("Decline"),
+                  parent),
+      m_context(context),
+      m_request(request),
+      m_approves(approves) {
+    setObjectName(QStringLiteral("answerDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    const bool own = request.own;
+    const auto payment = context.feed->view().find(request.xid);
+    addWords(Markup::of(QStringLiteral("<b>%1</b>"), payment ? feed::referenceText(*payment) : qs(request.xid.short_text())));
+    if (payment && payment->payment)
+        addWords(feed::amountText(payment->payment->amount.minor, payment->payment->amount.currency) + QStringLiteral("  ·  ") +
+                 feed::partiesText(*payment));
+    addWords(request.about);
+    if (approves) addWords(tr("The evidence is read again before anything is forced. Your name will stand beside theirs."));
+    auto* reason = addField(tr("Reason"), !approves && !own);
+    reason->setObjectName(QStringLiteral("answerReason"));
+    reason->setMaxLength(120);  // 500 bytes in any script
+    setSafeButton(tr("Not now"));
+    setActButton(approves ? tr("Approve") : own ? tr("Withdraw") : tr("Decline"), approves);
+    actButton()->setObjectName(QStringLiteral("answerConfirm"));
+    connect(this, &DialogFrame::acted, this, [this, reason] {
+        emit decided(reason->text().trimmed());
+        accept();
+    });
+    connect(context.feed, &feed::Feed::advanced, this, &AnswerDialog::review);
+    review();
+}
+
+void AnswerDialog::review() {
+    const auto payment = m_context.feed->newest().find(m_request.xid);
+    if (!payment || !payment->request) return;
+    const view::ForceRequest& now = *payment->request;
+    const QString by = qs(now.ended_by);
+    QString why;
+    if (now.asked_hlc != m_request.askedHlc)
+        why = tr("Not possible any more: another request has taken its place. Close this and read that one.");
+    else if (now.end == RequestEnd::approved)
+        why = tr("%1 has approved it already.").arg(by);
+    else if (view::is_withdrawn(now))
+        why = tr("%1 has withdrawn it.").arg(by);
+    else if (now.end == RequestEnd::declined)
+        why = tr("%1 has declined it already.").arg(by);
+    else if (m_approves && !now.changed.empty())
+        why = tr("It has lapsed. Since then: %1.").arg(feed::factsText(now.changed));
+    setBlockedWhy(why);
+}
+
+}  // namespace indoubt::console::desk

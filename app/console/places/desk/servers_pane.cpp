@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/servers_pane.h"
+
+#include <QGridLayout>
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "feed/text/evidence.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::desk {
+
+// An id has no blanks: it may go on in the next line after any letter. The button beside it copies it as it is.
+static QString breakable(const QString& command) {
+    QString text;
+    for (const QChar letter : command) {
+        text += letter;
+        if (!letter.isHighSurrogate()) text += QChar(0x200b);
+    }
+    return text;
+}
+
+constexpr int between_questions_ms = 3'000;
+
+using feed::qs;
+using theme::TextRole;
+using widgets::Ink;
+
+ServersPane::ServersPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
+    setObjectName(QStringLiteral("serversPane"));
+    setAccessibleName(tr("What each server tells of this transaction"));
+    theme::tight<QVBoxLayout>(this);
+    connect(&m_again, &QTimer::timeout, this, [this] {
+        if (isVisible() && !m_held.empty() && m_context.feed->isLive()) m_context.feed->wantTrace(m_held);
+    });
+    m_again.start(between_questions_ms);
+}
+
+// Why a server tells nothing, as it was said when it went silent.
+static QString silence(const view::View& view, base::NodeId server) {
+    const auto* row = view.node(server);
+    const QString why = row && !row->why_down.empty() ? feed::said(row->why_down) : ServersPane::tr("the server does not answer");
+    return ServersPane::tr("%1 What it has prepared stays prepared.").arg(feed::ended(why.left(1).toUpper() + why.mid(1)));
+}
+
+// Ages go on between two answers of a server.
+QList<ServersPane::Line> ServersPane::linesOf(const view::Transaction& t, const std::vector<events::Event>& events) const {
+    const auto& view = m_context.feed->view();
+    const std::int64_t now = m_context.feed->nowHlc();
+    const auto told = advice::told_at_servers(events);
+    QList<Line> lines;
+    for (const auto& branch : t.branches) {
+        const auto there = std::find_if(told.begin(), told.end(), [&](const auto& one) { return one.node == branch.node; });
+        const bool reached = feed::reached(view, branch.node), prepared = branch.in_doubt();
+        const QString asked = there == told.end()
+                                  ? QString()
+                                  : tr("asked at %1").arg(feed::timeText(there->hlc, m_context.session->zone(), feed::Precision::Seconds));
+        lines << Line{Line::Kind::Server, feed::nodeTitle(view, branch.node), prepared ? asked : QString(), qs(branch.node.name())};
+        if (!prepared)
+            lines << Line{Line::Kind::Words, tr("state"), feed::said(branch.state()), {}};
+        else if (!reached)
+            lines << Line{Line::Kind::Words, tr("state"), silence(view, branch.node), {}};
+        else if (there == told.end())
+            lines << Line{Line::Kind::Words, tr("state"), tr("The server is being asked..."), {}};
+        if (!prepared || there == told.end()) continue;
+        for (const events::AtServer& one : there->branches) {
+            for (const auto& fact : advice::facts_of(one, t.decision, now - there->hlc)) {
+                using Kind = advice::ServerFact::Kind;
+                lines << Line{fact.kind == Kind::command ? Line::Kind::Command : Line::Kind::Words,
+                              feed::said(fact.name),
+                              fact.kind == Kind::words ? feed::said(fact.text) : qs(fact.text),
+                              {}};
+            }
+        }
+    }
+    return lines;
+}
+
+void ServersPane::showFor(const view::Transaction& transaction, const std::vector<events::Event>& events) {
+    const bool held = std::any_of(transaction.branches.begin(), transaction.branches.end(), [](const auto& b) { return b.in_doubt(); });
+    m_held = held ? transaction.xid : base::Xid{};
+    const QList<Line> lines = linesOf(transaction, events);
+    if (lines == m_lines) return;
+    const auto alike = [](const Line& a, const Line& b) {
+        return a.kind == b.kind && a.name == b.name && a.plate == b.plate && (a.kind != Line::Kind::Command || a.text == b.text);
+    };
+    const bool same = std::equal(lines.begin(), lines.end(), m_lines.begin(), m_lines.end(), alike);
+    m_lines = lines;
+    if (!same) return build(lines);  // else somebody may be at a button, or have selected a text
+    for (qsizetype i = 0; i < lines.size(); ++i)
+        if (lines[i].kind != Line::Kind::Command && m_texts[i]->text() != lines[i].text) m_texts[i]->setText(lines[i].text);
+}
+
+void ServersPane::build(const QList<Line>& lines) {
+    delete m_page;
+    m_texts.clear();
+    m_page = new QWidget(this);
+    auto* grid = new QGridLayout(m_page);
+    grid->setContentsMargins(theme::grid::cellPad, 4, theme::grid::pad, theme::grid::pad);
+    grid->setHorizontalSpacing(12);
+    grid->setVerticalSpacing(4);
+    grid->setColumnMinimumWidth(0, 92);
+    grid->setColumnStretch(1, 1);
+    QPushButton* first = nullptr;
+    int row = 0;
+    for (const Line& line : lines) {
+        const bool server = line.kind == Line::Kind::Server, command = line.kind == Line::Kind::Command;
+        auto* text = new widgets::TextLabel(line.text,
+                                            command  ? TextRole::Mono
+                                            : server ? TextRole::Small
+                                                     : TextRole::Body,
+                                            server ? Ink::Muted : Ink::Text, m_page);
+        m_texts << text;
+        if (server) {
+            auto* head = new QHBoxLayout;
+            head->setContentsMargins(0, row == 0 ? 4 : 12, 0, 2);
+            head->setSpacing(8);
+            head->addWidget(new widgets::Plate(line.plate, m_page));
+            head->addWidget(new widgets::TextLabel(line.name, TextRole::Strong, Ink::Text, m_page));
+            head->addStretch();
+            head->addWidget(text);
+            grid->addLayout(head, row++, 0, 1, 3);
+            continue;
+        }
+        text->setWordWrap(true);
+        text->setTextInteractionFlags(Qt::TextSelectableByMouse);
+        if (command) {
+            text->setFont(theme::copyable(text->font()));  // "==" stays two signs
+            text->setText(breakable(line.text));
+            text->setTextInteractionFlags(Qt::NoTextInteraction);
+            text->setAccessibleName(line.text);
+        }
+        grid->addWidget(new widgets::TextLabel(line.name, TextRole::Body, Ink::Muted, m_page), row, 0, Qt::AlignLeft | Qt::AlignTop);
+        grid->addWidget(text, row, 1, command ? Qt::AlignVCenter : Qt::AlignTop);
+        if (command) {
+            auto* copy = widgets::secondaryButton(tr("Copy"), m_page, true);
+            copy->setObjectName(QStringLiteral("copyCommand"));
+            copy->setAccessibleName(tr("Copy %1").arg(line.text));
+            connect(copy, &QPushButton::clicked, this, [this, words = line.text] {
+                widgets::copyText(words);
+                m_context.navigator->say(tr("Copied. Do the same at every server; what you did there shows here within seconds."));
+            });
+            grid->addWidget(copy, row, 2, Qt::AlignRight | Qt::AlignTop);
+            if (!first) first = copy;
+        }
+        ++row;
+    }
+    grid->setRowStretch(row, 1);
+    setFocusProxy(first);
+    layout()->addWidget(m_page);
+    m_page->show();
+}
+
+}  // namespace indoubt::console::desk

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/together.h"
+
+#include <QApplication>
+#include <QPushButton>
+#include <algorithm>
+
+#include "feed/actions/may_order.h"
+#include "feed/actions/reports.h"
+#include "feed/text/wording.h"
+#include "places/desk/many_pane.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::desk {
+
+namespace {
+
+constexpr QLatin1String ticketsOfAll("many.ticket");
+constexpr std::size_t tickets_most = 100;  // each is judged anew
+
+bool isInFront(const QWidget* pane) {
+    const QWidget* front = QApplication::activeWindow();
+    if (!pane->isVisible() || !front) return pane->isVisible();
+    while (front && front != pane->window()) front = front->parentWidget();  // the palette, or a dialog
+    return front != nullptr;
+}
+
+}  // namespace
+
+bool areTogether(const feed::Context& context) {
+    const auto tickets = context.commands->find(ticketsOfAll);
+    return tickets && tickets->whyNot().isEmpty();
+}
+
+QString whyNotOne(const feed::Context& context) { return areTogether(context) ? ManyPane::tr("several payments are chosen") : QString(); }
+
+void ManyPane::addCommands() {
+    const auto none = [this] { return isInFront(this) ? QString() : tr("only one payment is chosen"); };
+    const auto press = [&](const char* id, QPushButton* button, const QString& key) {
+        const auto whyNot = [this, button, none] {
+            if (const QString one = none(); !one.isEmpty()) return one;
+            if (const QString off = whyOff(); !off.isEmpty()) return feed::insideSentence(off);
+            if (busy()) return tr("an order for them is under way");
+            return button->isHidden() ? tr("you have claimed none of them") : QString();
+        };
+        m_context.commands->add(
+            this, {QLatin1String(id), button->accessibleName(), {}, key, theme::Glyph::None, [button] { button->click(); }, whyNot});
+    };
+    press("many.claim", m_claim, QStringLiteral("Ctrl+Shift+K"));
+    press("many.release", m_release, {});
+    press("many.note", m_note, {});
+    const auto copy = [this] {
+        const std::size_t count = std::min(m_payments->size(), tickets_most);
+        QStringList tickets;
+        for (std::size_t i = 0; i < count; ++i) tickets << feed::ticketText(m_context, (*m_payments)[i]);
+        widgets::copyText(tickets.join(QStringLiteral("\n\n")));
+        m_context.navigator->say(count < m_payments->size()
+                                     ? tr("The ticket texts of the first %1 of %2 are on the clipboard.")
+                                           .arg(feed::countText(count), feed::countText(m_payments->size()))
+                                     : tr("The ticket texts of all %1 are on the clipboard.").arg(feed::countText(count)));
+    };
+    m_context.commands->add(
+        this,
+        {ticketsOfAll, tr("Copy the ticket texts of these payments"), {}, QStringLiteral("Ctrl+Shift+C"), theme::Glyph::Copy, copy, none});
+}
+
+}  // namespace indoubt::console::desk

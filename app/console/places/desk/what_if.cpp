@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What would happen to the money if an outcome was forced, and what the order does: the part of case_facts.h that looks ahead.
+#include <QCoreApplication>
+#include <algorithm>
+
+#include "events/stake.h"
+#include "feed/text/off_by.h"
+#include "feed/text/said.h"
+#include "places/desk/case_cells.h"
+#include "places/desk/case_facts.h"
+#include "places/desk/words.h"
+#include "view/fold/damage.h"
+
+namespace indoubt::console::desk {
+
+using cells::money;
+using cells::text;
+using events::Heuristic;
+using events::Outcome;
+using feed::qs;
+using theme::Glyph;
+using view::BranchPhase;
+using widgets::Tone;
+
+std::vector<base::NodeId> forceable(const view::View& view, const view::Transaction& t) {
+    std::vector<base::NodeId> nodes;
+    for (const auto& branch : t.branches)
+        if (branch.phase == BranchPhase::prepared && branch.heuristic == Heuristic::none && feed::reached(view, branch.node))
+            nodes.push_back(branch.node);
+    return nodes;
+}
+
+WhatIf whatIf(const view::View& view, const view::Transaction& t, const std::optional<Force>& force) {
+    WhatIf what;
+    if (!t.payment) {
+        what.known = false;
+        return what;
+    }
+    what.currency = t.payment->amount.currency;
+    const auto forcing = force ? advice::Forcing{force->outcome, {force->branch}} : advice::Forcing{};
+    what.ifCommit = advice::wrong_after(t, Outcome::commit, forcing);
+    what.ifRollback = advice::wrong_after(t, Outcome::abort, forcing);
+    for (const auto& leg : t.payment->legs) {
+        if (!leg.moves_money()) continue;
+        const auto account = view.account(leg.node, leg.name());
+        const auto* branch = t.branch(leg.node);
+        if (!account || !branch) {
+            what.known = false;
+            continue;
+        }
+        // What this branch does under each decision: what was forced, or would be, does not follow the decision.
+        const Outcome fixed = advice::fixed_outcome(t, *branch, forcing);
+        // The account's own money is what is shown; a leg in another currency never touches it.
+        const bool same = account->currency == leg.amount.currency;
+        what.committable = what.committable && same;
+        const std::int64_t moves = same ? leg.signed_minor() : 0;
+        if (t.decision == Outcome::none && fixed == Outcome::none && branch->updater && branch->vote == events::Vote::none) {
+            const auto add = [&](std::vector<base::NodeId>& nodes) {
+                if (std::find(nodes.begin(), nodes.end(), leg.node) == nodes.end()) nodes.push_back(leg.node);
+            };
+            add(what.toVote);
+            if (-moves > account->posted_minor) add(what.unable);
+        }
+        const bool posted = view::posted(*branch);
+        const std::int64_t before = account->posted_minor - (posted ? moves : 0);
+        auto after = [&](Outcome decision) {
+            return (fixed == Outcome::none ? decision : fixed) == Outcome::commit ? leg.signed_minor() : 0;
+        };
+        const auto same_account = [&](const WhatIf::Line& line) { return line.leg.node == leg.node && line.leg.name() == leg.name(); };
+        auto known = std::find_if(what.lines.begin(), what.lines.end(), same_account);
+        if (known != what.lines.end()) {
+            known->commit += (after(Outcome::commit) ? moves : 0) - (posted ? moves : 0);
+            known->rollback += (after(Outcome::abort) ? moves : 0) - (posted ? moves : 0);
+        }
+        if (posted) events::add(what.nowSum, leg.amount.currency, leg.signed_minor());
+        if (known != what.lines.end()) continue;
+        WhatIf::Line line;
+        line.leg = leg;
+        line.currency = account->currency;
+        line.holder = account->holder.empty() ? qs(leg.account) : qs(account->holder);
+        line.bank = feed::nodeTitle(view, leg.node);
+        line.now = account->posted_minor;
+        line.commit = before + (after(Outcome::commit) ? moves : 0);
+        line.rollback = before + (after(Outcome::abort) ? moves : 0);
+        what.lines.push_back(line);
+    }
+    return what;
+}
+
+QString differenceText(std::int64_t sum, base::Currency currency) {
+    if (sum == 0) return tr("all agree, %1").arg(widgets::amountNumber(feed::amountOf({0, currency})));
+    // Of the accounts together: legs that sum above zero are credits without their debit.
+    return feed::offByText(sum, currency);
+}
+
+static QString againstBranches(std::size_t count) { return feed::counted(count, tr("1 branch"), tr("%1 branches")); }
+
+QString againstText(const std::vector<base::NodeId>& against) { return tr("damage at %1").arg(againstBranches(against.size())); }
+
+QString wrongText(const advice::Wrong& wrong, base::Currency currency) {
+    // Sums that agree are no comfort where branches have done what was not decided.
+    if (wrong.differs.empty()) return wrong.branches.empty() ? differenceText(0, currency) : againstText(wrong.branches);
+    QStringList parts;
+    for (const auto& [of, sum] : wrong.differs) {
+        const std::int64_t stake = events::in(wrong.stake, of);
+        parts << (stake > std::abs(sum) ? tr("%1 at stake").arg(feed::amountText(stake, of)) : differenceText(sum, of));
+    }
+    return feed::listed(parts);
+}
+
+QString toVoteText(const view::View& view, const WhatIf& what) {
+    const auto banks = [&](const std::vector<base::NodeId>& nodes) {
+        QStringList names;
+        for (const auto& node : nodes) names << feed::nodeTitle(view, node);
+        return feed::listed(names);
+    };
+    if (!what.unable.empty())
+        return tr("No COMMIT as the accounts stand: it needs the YES of %1, where the account has too little money.")
+            .arg(banks(what.unable));
+    return what.toVote.empty() ? QString()
+                               : tr("COMMIT still needs the YES of %1: a refusal there means ROLLBACK.").arg(banks(what.toVote));
+}
+
+QList<CellRow> whatIfRows(const WhatIf& what) {
+    QList<CellRow> rows;
+    const bool mixed = std::any_of(what.lines.begin(), what.lines.end(), [&](const auto& line) { return line.currency != what.currency; });
+    const auto number = [mixed](std::int64_t minor, base::Currency currency, Tone tone) {
+        return text(
+            mixed ? widgets::amountText(feed::amountOf({minor, currency})) : widgets::amountNumber(feed::amountOf({minor, currency})),
+            tone);
+    };
+    for (const auto& line : what.lines) {
+        Cell name = text(line.holder);
+        name.tail = line.bank;
+        const auto currency = line.currency;
+        rows << CellRow{{name, number(line.now, currency, Tone::Muted), number(line.commit, currency, Tone::Text),
+                         number(line.rollback, currency, Tone::Text)}};
+    }
+    auto verdict = [&](const advice::Wrong& wrong) {
+        Cell cell = text(wrongText(wrong, what.currency), Tone::Strong);
+        cell.glyph = wrong.none() ? Glyph::Check : Glyph::Damage;
+        return cell;
+    };
+    CellRow total;
+    total.tint = widgets::RowTint::Sum;
+    Cell now = number(events::in(what.nowSum, what.currency), what.currency, Tone::Muted);
+    for (const auto& [of, sum] : what.nowSum)
+        if (of != what.currency && sum != 0) now.text += QStringLiteral(", ") + feed::amountText(sum, of);
+    total.cells = {text(what.lines.size() == 3 ? tr("Sum of the three legs") : tr("Sum of the legs"), Tone::Strong), now,
+                   verdict(what.ifCommit), verdict(what.ifRollback)};
+    if (what.ifCommit.none() && !what.toVote.empty()) {
+        QStringList names;
+        for (const auto& node : what.unable.empty() ? what.toVote : what.unable) names << qs(node.name());
+        total.cells[2].text = (what.unable.empty() ? tr("needs the YES of %1") : tr("%1 cannot say YES")).arg(feed::listed(names));
+        total.cells[2].glyph = what.unable.empty() ? Glyph::VotePending : Glyph::VoteNo;
+    }
+    rows << total;
+    return rows;
+}
+
+QString consequenceText(const view::View& view, const view::Transaction& t, const Force& force, Outcome decision) {
+    const WhatIf what = whatIf(view, t, force);
+    const auto& against = what.wrong(decision).branches;
+    if (what.agrees(decision)) return tr("all agree, difference %1").arg(feed::amountText(0, what.currency));
+    if (what.wrong(decision).differs.empty()) {
+        QStringList where;
+        for (const auto& node : against) where << feed::nodeTitle(view, node);
+        return (decision == Outcome::commit
+                    ? tr("%1 rolled back against it: the sums agree and the payment is wrong at %2; damage cases open in your name")
+                    : tr("%1 committed against it: the sums agree and the payment is wrong at %2; damage cases open in your name"))
+            .arg(where.join(tr(" and ")), againstBranches(against.size()));
+    }
+    // Who is credited or debited, and who is not: each with the one verb it takes.
+    enum { Credited, NotCredited, Debited, NotDebited };
+    QStringList who[4];
+    for (const auto& line : what.lines) {
+        const auto* branch = t.branch(line.leg.node);
+        Outcome does = decision;
+        if (branch && branch->heuristic != Heuristic::none)
+            does = branch->heuristic == Heuristic::commit ? Outcome::commit : Outcome::abort;
+        else if (line.leg.node == force.branch)
+            does = force.outcome;
+        const bool debit = events::takes(line.leg.kind);
+        who[(debit ? Debited : Credited) + (does == Outcome::commit ? 0 : 1)] << line.holder;
+    }
+    const auto clause = [&](int which, const QString& one, const QString& several) {
+        const QStringList& names = who[which];
+        if (names.isEmpty()) return QString();
+        const QString all =
+            names.size() == 1 ? names.first() : tr("%1 and %2").arg(feed::listed(names.mid(0, names.size() - 1)), names.last());
+        return (names.size() == 1 ? one : several).arg(all);
+    };
+    QStringList moved{clause(Credited, tr("%1 is credited"), tr("%1 are credited")),
+                      clause(Debited, tr("%1 is debited"), tr("%1 are debited"))};
+    QStringList still{clause(NotCredited, tr("%1 is not credited"), tr("%1 are not credited")),
+                      clause(NotDebited, tr("%1 is not debited"), tr("%1 are not debited"))};
+    moved.removeAll(QString());
+    still.removeAll(QString());
+    return tr("%1 and %2: %3; a damage case opens in your name")
+        .arg(moved.join(tr(" and ")), still.join(tr(" and ")), wrongText(what.wrong(decision), what.currency));
+}
+
+QStringList forceEffects(const view::View& view, const view::Transaction& t, const Force& force, const feed::Session& session) {
+    QStringList effects, waiting, forced;
+    const bool commits = force.outcome == Outcome::commit;
+    for (const auto& branch : t.branches) {
+        const QString bank = feed::nodeTitle(view, branch.node);
+        if (branch.node != force.branch) {
+            if (branch.in_doubt())
+                waiting << bank;
+            else if (branch.heuristic != Heuristic::none)
+                forced << tr("%1 (%2)").arg(bank, branch.heuristic == Heuristic::commit ? tr("COMMIT") : tr("ROLLBACK"));
+            continue;
+        }
+        if (!t.payment) continue;
+        for (const auto& leg : t.payment->legs) {
+            if (leg.node != branch.node || !leg.moves_money()) continue;
+            const auto account = view.account(leg.node, leg.name());
+            const QString who =
+                (account && !account->holder.empty() ? qs(account->holder) + u' ' : QString()) + feed::accountText(leg.account, session);
+            const QString amount = feed::amountText(leg.amount.minor, leg.amount.currency);
+            const bool debit = leg.signed_minor() < 0;
+            if (commits)
+                effects
+                    << (debit ? tr("%1: %2 is taken from %3, and its hold ends.") : tr("%1: %2 is credited to %3.")).arg(bank, amount, who);
+            else
+                effects << (debit ? tr("%1: the hold of %2 on %3 is released, nothing is taken.") : tr("%1: %2 is not credited to %3."))
+                               .arg(bank, amount, who);
+        }
+    }
+    const QString T = qs(t.xid.coordinator.name());
+    if (waiting.size() == 1)
+        effects << tr("%1 stays in doubt and will follow %2.").arg(waiting.first(), T);
+    else if (!waiting.isEmpty())
+        effects << tr("%1 stay in doubt and will follow %2.").arg(waiting.join(tr(" and ")), T);
+    if (!forced.isEmpty()) effects << tr("Forced before: %1.").arg(feed::listed(forced));
+    return effects;
+}
+
+QString notCarriedOut(const base::Error& error) {
+    const QString why = feed::errorText(error);
+    return error.message.find("not carried out") == std::string::npos ? tr("Not carried out. %1").arg(why) : why;
+}
+
+}  // namespace indoubt::console::desk

@@ -1,0 +1,432 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/imports/file_page.h"
+
+#include <QCheckBox>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+#include "feed/actions/may_order.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "places/imports/file_cells.h"
+#include "places/imports/file_question.h"
+#include "places/imports/file_rows.h"
+#include "places/imports/file_run.h"
+#include "places/imports/new_payees_bar.h"
+#include "places/imports/standing_tiles.h"
+#include "ui/theme/metrics.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/environment_band.h"
+#include "ui/widgets/export_dialog.h"
+#include "ui/widgets/labels.h"
+
+namespace indoubt::console::imports {
+
+using feed::qs;
+namespace grid = theme::grid;
+
+namespace {
+constexpr int detail_height = 44, foot_height = 48, progress_width = 220;
+}
+
+FilePage::FilePage(const feed::Context& context, FileRun& run, QWidget* parent) : Surface(parent), m_context(context), m_run(run) {
+    setObjectName(QStringLiteral("filePage"));
+    makeHead();
+    m_tiles = new StandingTiles(this);
+    m_warning = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
+    m_warning->setObjectName(QStringLiteral("file.warning"));
+    m_warning->setWordWrap(true);
+    m_warning->setContentsMargins(grid::pad, 6, grid::pad, 6);
+    makeTable();
+    m_message = new widgets::EmptyState(this);
+    m_message->setObjectName(QStringLiteral("file.message"));
+    m_question = new FileQuestion(context, this);
+    m_body = new QStackedWidget(this);
+    for (QWidget* one : std::initializer_list<QWidget*>{m_table, m_message, m_question}) m_body->addWidget(one);
+    m_detail = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
+    m_detail->setObjectName(QStringLiteral("file.detail"));
+    m_detail->setWordWrap(true);
+    m_detail->setFixedHeight(detail_height);
+    m_detail->setContentsMargins(grid::pad, 4, grid::pad, 4);
+    m_detail->setTextInteractionFlags(Qt::TextSelectableByMouse);
+
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    outer->addWidget(m_head);
+    outer->addWidget(m_tiles);
+    outer->addWidget(m_warning);
+    outer->addWidget(new NewPayeesBar(m_context, m_run, this));
+    outer->addWidget(m_body, 1);
+    outer->addWidget(new widgets::Rule(Qt::Horizontal, true, this));
+    outer->addWidget(m_detail);
+    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
+    outer->addWidget(makeFoot());
+
+    connect(&run, &FileRun::changed, this, &FilePage::follow);
+    connect(&run, &FileRun::rowsChanged, this, [this] {
+        showFoot();
+        showRow();
+    });
+    connect(&run, &FileRun::allowedChanged, this, &FilePage::showFoot);
+    connect(&run, &FileRun::reportSaved, this, [this](const QString& path, const QString& problem) {
+        if (problem.isEmpty())
+            m_context.navigator->say(tr("The status report is in %1.").arg(path));
+        else
+            m_context.navigator->say(tr("The status report could not be saved: %1").arg(problem), true);
+    });
+    connect(m_question, &FileQuestion::answered, &run, &FileRun::answer);
+    for (const auto signal : {&feed::Feed::timeChanged, &feed::Feed::secondPassed})
+        connect(context.feed, signal, this, &FilePage::showFoot);
+    connect(context.session, &feed::Session::preferencesChanged, this, &FilePage::showWarning);
+    addCommands();
+    follow();
+}
+
+void FilePage::makeHead() {
+    m_head = new widgets::PaneHead(tr("Payment file"), this);
+    m_other = widgets::secondaryButton(tr("Another file..."), this, true);
+    m_other->setObjectName(QStringLiteral("file.other"));
+    m_next = widgets::secondaryButton(tr("Next file"), this, true);
+    m_next->setObjectName(QStringLiteral("file.next"));
+    m_close = widgets::iconButton(theme::Glyph::Close, tr("Close this file"), this);
+    m_close->setObjectName(QStringLiteral("file.close"));
+    m_head->addRight(m_next);
+    m_head->addRight(m_other);
+    m_head->addRight(m_close);
+    connect(m_other, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("payment.file")); });
+    for (auto* button : {m_next, m_close}) connect(button, &QPushButton::clicked, &m_run, &FileRun::close);
+}
+
+void FilePage::makeTable() {
+    m_rows = new FileRows(m_context, m_run, this);
+    m_table = new widgets::DataTable("fileTable", tr("Payments of the file"), m_rows, this);
+    m_table->setStretchMinimum(120);
+    m_table->setItemDelegateForColumn(FileRows::State, new TickDelegate(m_table));
+    m_table->setItemDelegateForColumn(FileRows::Amount, new widgets::AmountDelegate(m_table));
+    m_table->setItemDelegateForColumn(FileRows::Earlier, new LinkDelegate(m_table));
+    m_table->installEventFilter(this);
+    connect(m_tiles, &StandingTiles::chosen, m_rows, &FileRows::showOnly);
+    connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this,
+            [this](int column) { m_rows->setSort(feed::afterClick(m_rows->sort(), column)); });
+    connect(m_table, &widgets::DataTable::rowChosen, this, &FilePage::showRow);
+    connect(m_rows, &QAbstractItemModel::modelReset, this, &FilePage::showRow);
+    connect(m_table, &QAbstractItemView::clicked, this, [this](const QModelIndex& index) {
+        if (index.column() == FileRows::State) tick(index.row());
+        const auto order = m_rows->orderAt(index.row());
+        if (index.column() == FileRows::Earlier && order) openEarlier(*order);
+    });
+    connect(m_table, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        if (index.column() != FileRows::State || !index.data(Qt::CheckStateRole).isValid()) open(index.row());
+    });
+}
+
+QWidget* FilePage::makeFoot() {
+    auto* foot = m_foot = new QWidget(this);
+    foot->setFixedHeight(foot_height);
+    m_all = new QCheckBox(foot);
+    m_all->setObjectName(QStringLiteral("file.all"));
+    m_note = new widgets::ElidedLabel({}, theme::TextRole::Body, widgets::Ink::Muted, foot);
+    m_note->setObjectName(QStringLiteral("file.note"));
+    m_note->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_progress = new QProgressBar(foot);
+    m_progress->setObjectName(QStringLiteral("file.progress"));
+    m_progress->setAccessibleName(tr("Payments done"));
+    m_progress->setTextVisible(false);
+    m_progress->setFixedWidth(progress_width);
+    m_stop = widgets::secondaryButton(tr("Stop"), foot);
+    m_stop->setObjectName(QStringLiteral("file.stop"));
+    m_stop->setToolTip(tr("What has begun ends; the rest is not begun"));
+    m_report = widgets::secondaryButton(tr("Save the status report..."), foot);
+    m_report->setObjectName(QStringLiteral("file.report"));
+    m_again = widgets::secondaryButton(tr("Look at what is left"), foot);
+    m_again->setObjectName(QStringLiteral("file.again"));
+    m_again->setToolTip(tr("Asks anew what would become of each row; nothing is paid twice"));
+    m_pay = widgets::primaryButton({}, foot);
+    m_pay->setObjectName(QStringLiteral("file.pay"));
+    auto* row = new QHBoxLayout(foot);
+    row->setContentsMargins(grid::pad, 0, grid::pad, 0);
+    row->setSpacing(12);
+    row->addWidget(m_all);
+    row->addWidget(m_note, 1);
+    for (QWidget* one : std::initializer_list<QWidget*>{m_progress, m_stop, m_again, m_report, m_pay}) row->addWidget(one);
+    connect(m_all, &QCheckBox::clicked, this, [this] { m_run.allowAll(m_all->checkState() != Qt::Unchecked); });
+    connect(m_pay, &QPushButton::clicked, &m_run, &FileRun::pay);
+    connect(m_stop, &QPushButton::clicked, &m_run, &FileRun::stop);
+    connect(m_again, &QPushButton::clicked, &m_run, &FileRun::ask);
+    connect(m_report, &QPushButton::clicked, this, &FilePage::saveReport);
+    return foot;
+}
+
+// Each under its own name in Ctrl+K, also from another place.
+void FilePage::addCommands() {
+    const auto add = [this](const char* id, const QString& text, const QString& detail, theme::Glyph glyph, std::function<void()> run,
+                            std::function<QString()> whyNot) {
+        m_context.commands->add(this, {QLatin1String(id), text, detail, {}, glyph, std::move(run), std::move(whyNot)});
+    };
+    add(
+        "file.pay", tr("Pay the open payment file"), tr("as its button says"), theme::Glyph::Send, [this] { m_run.pay(); },
+        [this] { return m_run.stage() == Stage::Ready ? whyNotNow() : tr("no payment file is ready"); });
+    add(
+        "file.stop", tr("Stop paying the file"), tr("what has begun ends"), theme::Glyph::Pause, [this] { m_run.stop(); },
+        [this] { return m_run.busy() ? QString() : tr("no file is being paid"); });
+    add(
+        "file.report", tr("Save the status report of the payment file"), QStringLiteral("pain.002"), theme::Glyph::Log,
+        [this] { saveReport(); }, [this] { return m_run.canReport() ? QString() : tr("there is none yet"); });
+    add(
+        "file.close", tr("Close the payment file"), {}, theme::Glyph::Close, [this] { m_run.close(); },
+        [this] {
+            return m_run.stage() == Stage::None ? tr("no payment file is open") : m_run.busy() ? tr("it is being paid") : QString();
+        });
+}
+
+QString FilePage::whyNotNow() const {
+    const QString why = feed::whyNotNow(m_context);
+    return why.isEmpty() && m_run.toDo() == 0 ? tr("nothing of it is left to pay") : why;
+}
+
+void FilePage::follow() {
+    showHead();
+    showMessage();
+    const bool rows = m_body->currentWidget() == m_table;
+    m_tiles->setVisible(rows);
+    m_detail->setVisible(rows);
+    if (rows) {
+        m_tiles->setTotals(m_run.totals(), m_run.doing().day);
+        m_tiles->setChosen(m_rows->shownOnly());
+        m_tiles->setPressable(!m_run.busy());
+    }
+    showWarning();
+    arrange();
+    showFoot();
+    // Whoever waits for the rows here goes on in them.
+    if (rows && isVisible() && m_run.stage() == Stage::Ready && (!focusWidget() || !focusWidget()->isVisible() || focusWidget() == m_pay))
+        m_table->setFocus();
+}
+
+void FilePage::showHead() {
+    QStringList words{m_run.name()};
+    if (const auto& file = m_run.file()) {
+        words << (file->version.empty() ? QStringLiteral("CSV") : qs(file->version));
+        words << feed::counted(file->orders.size(), tr("1 payment"), tr("%1 payments"));
+    }
+    m_head->setRemark(words.join(QStringLiteral("  ·  ")));
+    const auto& waiting = m_run.waiting();
+    m_head->setRight(waiting.isEmpty()
+                         ? QString()
+                         : feed::counted(static_cast<std::uint64_t>(waiting.size()), tr("1 more file waits"), tr("%1 more files wait")));
+    m_next->setVisible(!waiting.isEmpty());
+    for (auto* button : {m_next, m_close}) button->setEnabled(!m_run.busy());
+}
+
+void FilePage::showMessage() {
+    const QString name = m_run.name();
+    m_message->setAction({})->disconnect(this);
+    switch (m_run.stage()) {
+        case Stage::None:
+            m_message->setText(tr("No payment file is open."));
+            break;
+        case Stage::Reading:
+            m_message->setText(tr("Reading %1").arg(name));
+            break;
+        case Stage::Asking:
+            m_message->setText(tr("Looking up what was paid before"), tr("Nothing is paid by this."));
+            break;
+        case Stage::Refused:
+            if (m_run.refusal().question) {
+                m_question->ask(*m_run.refusal().question, m_run.readings());
+                return m_body->setCurrentWidget(m_question);
+            }
+            m_message->setText(tr("\"%1\" cannot be paid. Nothing has moved.").arg(name), feed::errorText(m_run.error()),
+                               theme::Glyph::Aborted);
+            connect(m_message->setAction(tr("Choose another file...")), &QPushButton::clicked, this,
+                    [this] { m_context.navigator->run(QStringLiteral("payment.file")); });
+            break;
+        case Stage::NoAnswer:
+            m_message->setText(tr("Nothing is paid: what was paid before is not known."), feed::errorText(m_run.error()),
+                               theme::Glyph::Undetermined);
+            connect(m_message->setAction(tr("Ask again")), &QPushButton::clicked, this, [this] { m_run.ask(); });
+            break;
+        default:
+            return m_body->setCurrentWidget(m_table);
+    }
+    m_body->setCurrentWidget(m_message);
+}
+
+// What whoever pays should know first: money that is missing, and what the reader of the file decided or left out.
+void FilePage::showWarning() {
+    constexpr qsizetype lines_most = 4;
+    QStringList lines;
+    const bool ready = m_run.stage() == Stage::Ready;
+    if (ready && m_run.preview()) {
+        const auto& missing = m_run.preview()->short_of_money;
+        if (!missing.empty()) {
+            const auto& first = missing.front();
+            lines << tr("%1 has %2, and this file takes %3 from it: what the money does not reach for will be refused.")
+                         .arg(feed::accountText(first.account, *m_context.session),
+                              feed::amountText(first.available.minor, first.available.currency),
+                              feed::amountText(first.takes.minor, first.takes.currency));
+            if (missing.size() > 1)
+                lines.last() +=
+                    u' ' + feed::counted(missing.size() - 1, tr("So it is with 1 more account."), tr("So it is with %1 more accounts."));
+        }
+    }
+    // These stay while it is paid and after: the rows below do not jump.
+    if (m_run.file() && (ready || m_run.busy() || m_run.stage() == Stage::Done)) {
+        for (const auto& remark : m_run.file()->remarks) {
+            QString line = feed::said(remark);
+            if (!line.isEmpty()) line[0] = line[0].toUpper();
+            lines << line;
+        }
+    }
+    m_warning->setVisible(!lines.isEmpty());
+    m_warning->setToolTip(lines.size() > lines_most ? lines.join(u'\n') : QString());
+    if (lines.size() > lines_most) {
+        const auto more = static_cast<std::uint64_t>(lines.size() - lines_most + 1);
+        lines = lines.mid(0, lines_most - 1) << tr("And %1 more remarks.").arg(feed::countText(more));
+    }
+    m_warning->setText(lines.join(u'\n'));
+}
+
+void FilePage::showFoot() {
+    const bool ready = m_run.stage() == Stage::Ready, busy = m_run.busy();
+    // Whoever pressed a button goes on at the one that takes its place.
+    const bool acting = m_pay->hasFocus() || m_stop->hasFocus();
+    const auto suspected = in(m_run.totals(), Standing::Suspected).payments;
+    m_all->setVisible(ready && suspected > 0);
+    if (ready && suspected > 0) {
+        m_all->setText(feed::counted(suspected, tr("Pay the suspected duplicate, too"), tr("Pay all %1 suspected duplicates, too")));
+        const auto ticked = m_run.allowedCount();
+        m_all->setTristate(ticked > 0 && ticked < suspected);
+        m_all->setCheckState(ticked == 0 ? Qt::Unchecked : ticked < suspected ? Qt::PartiallyChecked : Qt::Checked);
+    }
+    m_foot->setVisible(ready || busy || m_run.canReport());
+    m_stop->setVisible(busy);
+    m_progress->setVisible(busy);
+    m_report->setVisible(m_run.canReport());
+    m_again->setVisible(m_run.stage() == Stage::Done && m_run.left() > 0);
+    m_pay->setVisible(ready);
+    if (acting && !ready) (busy ? m_stop : m_report)->setFocus();
+    m_note->setText(noteText());
+    if (ready) {
+        Doing doing = m_run.doing();
+        const auto& session = *m_context.session;
+        if (session.environment() == theme::Environment::Production)
+            doing.where = widgets::EnvironmentBand::environmentWord(session.environment()) + u' ' + session.cluster();
+        m_pay->setText(payWords(doing));
+        m_pay->setAccessibleName(m_pay->text());
+        m_pay->setEnabled(whyNotNow().isEmpty());
+    } else if (busy) {
+        m_progress->setRange(0, static_cast<int>(m_run.toDo()));
+        m_progress->setValue(static_cast<int>(m_run.done()));
+        m_stop->setEnabled(!m_run.stopping());
+    }
+}
+
+QString FilePage::noteText() const {
+    if (m_run.stage() == Stage::Done) return tr("Done: every row has its result.");
+    if (m_run.stage() == Stage::Ready) {
+        QString why = whyNotNow();
+        if (!why.isEmpty()) why[0] = why[0].toUpper();
+        return why;
+    }
+    if (!m_run.busy()) return {};
+    if (m_run.comparing()) return tr("Compared once more with what was paid meanwhile");
+    const QString done = tr("%1 of %2").arg(feed::countText(m_run.done()), feed::countText(m_run.toDo()));
+    return m_run.stopping() ? tr("%1; what has begun ends").arg(done) : done;
+}
+
+void FilePage::showRow() {
+    const auto order = m_rows->orderAt(m_table->currentIndex().row());
+    m_detail->setInk(order ? widgets::Ink::Text : widgets::Ink::Muted);
+    if (!order) return m_detail->setText(tr("Choose a row to read all of it."));
+    const auto& one = m_run.file()->orders[*order];
+    QStringList words{m_rows->whyText(*order)};
+    if (!words[0].isEmpty()) {
+        words[0][0] = words[0][0].toUpper();
+        words[0] += tr(".", "ends a sentence");
+    }
+    if (const auto& earlier = m_run.earlier(*order)) {
+        const QString file = qs(earlier->file);
+        words << (file.isEmpty() ? tr("Earlier payment: %1.").arg(m_rows->earlierText(*order))
+                                 : tr("Earlier payment: %1, from %2.").arg(m_rows->earlierText(*order), file));
+    }
+    words.removeAll(QString());
+    if (words.isEmpty())
+        words << QStringLiteral("%1  ·  %2  ·  %3")
+                     .arg(qs(one.refs.end_to_end_id),
+                          feed::accountText(one.debtor.account, *m_context.session) + QStringLiteral(" → ") +
+                              feed::accountText(one.creditor.account, *m_context.session),
+                          feed::amountText(one.amount.minor, one.amount.currency));
+    m_detail->setText(words.join(u' '));
+}
+
+void FilePage::tick(int row) {
+    const auto index = m_rows->index(row, FileRows::State);
+    const QVariant now = index.data(Qt::CheckStateRole);
+    if (now.isValid()) m_rows->setData(index, now.toInt() == int(Qt::Checked) ? int(Qt::Unchecked) : int(Qt::Checked), Qt::CheckStateRole);
+}
+
+// What it became, else what it repeats.
+void FilePage::open(int row) {
+    const auto order = m_rows->orderAt(row);
+    if (!order) return;
+    if (const auto* result = m_run.result(*order); result && !result->xid.empty())
+        m_context.navigator->openPayment(QStringLiteral("timeline"), result->xid);
+    else
+        openEarlier(*order);
+}
+
+// One that waits for its day, or was withdrawn before, stands in the list of those.
+void FilePage::openEarlier(std::size_t order) {
+    const auto& earlier = m_run.earlier(order);
+    if (earlier && earlier->xid.empty())
+        m_context.navigator->run(QStringLiteral("money.parked"));
+    else if (earlier)
+        m_context.navigator->openPayment(QStringLiteral("timeline"), earlier->xid);
+}
+
+void FilePage::saveReport() {
+    auto* dialog = new widgets::ExportDialog(tr("Save the status report"), m_run.name().section(u'.', 0, 0) + QStringLiteral("-status"),
+                                             {{tr("Status report, pain.002"), QStringLiteral("xml")}}, this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &widgets::ExportDialog::chosen, &m_run, &FileRun::saveReport);
+    dialog->open();
+}
+
+// Space ticks, whatever cell is the current one.
+bool FilePage::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == m_table && event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Space) {
+        tick(m_table->currentIndex().row());
+        return true;
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+// Who is paid how much, and why not, are read first; the rest gives way.
+void FilePage::arrange() {
+    const bool narrow = width() < 1300, small = width() < 1060, repeats = m_rows->repeats(), dated = m_rows->dated();
+    m_table->setColumnHidden(FileRows::Earlier, !repeats);
+    m_table->setColumnHidden(FileRows::Account, small || repeats);
+    m_table->setColumnHidden(FileRows::Where, small && repeats);
+    m_table->setColumnHidden(FileRows::Day, !dated || (small && repeats));
+    widgets::Widths widths;
+    if (m_rows->rowCount() > 9'000) widths << std::pair{"row", 92};
+    if (m_rows->namesYears()) widths << std::pair{"day", 148};
+    if (small) widths << std::pair{"reference", 116} << std::pair{"earlier", 170};
+    if (narrow || repeats) widths << std::pair{"why", small ? 220 : narrow ? 280 : 400};
+    m_table->setWidths(widths);
+}
+
+void FilePage::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    arrange();
+}
+
+QList<QWidget*> FilePage::regions() const { return {m_table, m_pay, m_stop, m_again, m_report}; }
+
+}  // namespace indoubt::console::imports

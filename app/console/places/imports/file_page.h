@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The open payment file: counts and sums, what is wrong first, one button that pays, and then what became of each row.
+#pragma once
+
+#include "feed/stream/place.h"
+#include "ui/widgets/fwd.h"
+#include "ui/widgets/pane_head.h"
+
+class QCheckBox;
+class QProgressBar;
+class QPushButton;
+class QStackedWidget;
+
+namespace indoubt::console::imports {
+
+class FileQuestion;
+class FileRows;
+class FileRun;
+class StandingTiles;
+
+class FilePage : public widgets::Surface {
+    Q_OBJECT
+  public:
+    FilePage(const feed::Context& context, FileRun& run, QWidget* parent);
+    QList<QWidget*> regions() const;
+
+  protected:
+    void resizeEvent(QResizeEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+  private:
+    void makeHead();
+    void makeTable();
+    QWidget* makeFoot();
+    void addCommands();
+    void follow();
+    void showHead();
+    void showMessage();
+    void showFoot();
+    void showRow();
+    void showWarning();
+    void arrange();
+    void tick(int row);
+    void open(int row);
+    void openEarlier(std::size_t order);
+    void saveReport();
+    QString whyNotNow() const;
+    QString noteText() const;
+    feed::Context m_context;
+    FileRun& m_run;
+    FileRows* m_rows;
+    widgets::PaneHead* m_head;
+    StandingTiles* m_tiles;
+    widgets::DataTable* m_table;
+    QStackedWidget* m_body;
+    widgets::EmptyState* m_message;
+    FileQuestion* m_question;
+    widgets::TextLabel *m_warning, *m_detail;
+    widgets::ElidedLabel* m_note;
+    QWidget* m_foot;
+    QCheckBox* m_all;
+    QProgressBar* m_progress;
+    QPushButton *m_pay, *m_stop, *m_again, *m_report, *m_next, *m_other, *m_close;
+};
+
+}  // namespace indoubt::console::imports

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/imports/file_question.h"
+
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "feed/text/days.h"
+#include "feed/text/wording.h"
+#include "places/imports/account_box.h"
+#include "ui/widgets/labels.h"
+#include "view/fold/account_choice.h"
+
+namespace indoubt::console::imports {
+
+using feed::qs;
+using workload::Question;
+using workload::Readings;
+
+FileQuestion::FileQuestion(const feed::Context& context, QWidget* parent)
+    : QWidget(parent),
+      m_context(context),
+      m_title(new widgets::TextLabel({}, theme::TextRole::Name, widgets::Ink::Text, this)),
+      m_words(new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this)),
+      m_first(widgets::secondaryButton({}, this)),
+      m_second(widgets::secondaryButton({}, this)),
+      m_take(widgets::primaryButton(tr("This account pays"), this)),
+      m_payer(new AccountBox(tr("The account that pays"), this)) {
+    setObjectName(QStringLiteral("fileQuestion"));
+    m_title->setObjectName(QStringLiteral("fileQuestion.title"));
+    m_first->setObjectName(QStringLiteral("fileQuestion.first"));
+    m_second->setObjectName(QStringLiteral("fileQuestion.second"));
+    m_take->setObjectName(QStringLiteral("fileQuestion.take"));
+    m_payer->setObjectName(QStringLiteral("fileQuestion.payer"));
+    m_words->setWordWrap(true);
+    auto* outer = new QVBoxLayout(this);
+    outer->setContentsMargins(36, 24, 24, 24);
+    outer->setSpacing(8);
+    outer->addWidget(m_title);
+    outer->addWidget(m_words);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(8);
+    for (QWidget* one : std::initializer_list<QWidget*>{m_first, m_second, m_payer, m_take}) row->addWidget(one);
+    row->addStretch(1);
+    outer->addSpacing(4);
+    outer->addLayout(row);
+    outer->addStretch(1);
+    setTabOrder(m_payer, m_take);  // Enter in the field goes on to it
+    connect(m_first, &QPushButton::clicked, this, [this] { read(true); });
+    connect(m_second, &QPushButton::clicked, this, [this] { read(false); });
+    connect(m_take, &QPushButton::clicked, this, &FileQuestion::choosePayer);
+    const auto review = [this] { m_take->setEnabled(!m_payer->currentText().trimmed().isEmpty()); };
+    connect(m_payer, &QComboBox::editTextChanged, this, review);
+    connect(m_payer, &QComboBox::currentIndexChanged, this, review);
+}
+
+void FileQuestion::ask(const Question& question, const Readings& said) {
+    m_question = question;
+    m_said = said;
+    const bool payer = question.about == Question::About::payer;
+    for (auto* button : {m_first, m_second}) button->setVisible(!payer);
+    m_payer->setVisible(payer);
+    m_take->setVisible(payer);
+    if (payer) {
+        constexpr std::size_t most = 500;  // more than a person scrolls; any other can be typed
+        m_accounts = m_context.feed->newest().accounts(most);
+        m_payer->clear();
+        m_payer->addAccounts(m_context, m_accounts);
+        m_payer->setCurrentIndex(-1);
+        m_payer->clearEditText();
+        m_title->setText(tr("Who pays?"));
+        m_words->setText(tr("The file does not say it. Choose the account, or type its number."));
+        m_take->setEnabled(false);
+        m_payer->setFocus();
+        return;
+    }
+    const bool dates = question.about == Question::About::dates;
+    const QString column = qs(question.column);
+    m_title->setText(dates ? tr("Which day is %1?").arg(qs(question.written)) : tr("How much is %1?").arg(qs(question.written)));
+    m_words->setText((column.isEmpty() ? QString() : tr("Column \"%1\". ").arg(column)) +
+                     (dates
+                          ? tr("Both are days, and no other row of the file tells which is meant. The answer holds for all of them.")
+                          : tr("Both are amounts, and no other row of the file tells which is meant. The answer holds for all of them.")));
+    const auto reading = [dates](const std::string& text) {
+        if (dates) return feed::dayText(text);
+        // "1234.000 KWD", as amounts are written everywhere here.
+        const std::size_t blank = std::min(text.find(' '), text.size());
+        const auto currency = base::Currency::parse(std::string_view(text).substr(std::min(blank + 1, text.size())));
+        const auto amount = currency ? base::parse_amount(text.substr(0, blank), *currency) : base::Result<base::Amount>(currency.error());
+        return amount ? feed::amountText(amount->minor, amount->currency) : qs(text);
+    };
+    m_first->setText(reading(question.first));
+    m_second->setText(reading(question.second));
+    m_first->setFocus();
+}
+
+void FileQuestion::read(bool first) {
+    Readings readings = m_said;
+    if (m_question.about == Question::About::dates)
+        readings.dates = first ? m_question.first_dates : m_question.second_dates;
+    else
+        readings.decimal = first ? Readings::Decimal::point : Readings::Decimal::comma;
+    emit answered(readings);
+}
+
+void FileQuestion::choosePayer() {
+    Readings readings = m_said;
+    const int i = m_payer->unfinished() ? -1 : m_payer->currentData().toInt();
+    readings.from = i >= 0 && static_cast<std::size_t>(i) < m_accounts.size() ? view::full_name(m_accounts[static_cast<std::size_t>(i)])
+                                                                              : m_payer->currentText().trimmed().toStdString();
+    emit answered(readings);
+}
+
+}  // namespace indoubt::console::imports

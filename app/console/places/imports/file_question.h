@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a payment file leaves open, asked with both readings in full: two buttons for a date or an amount, an account for who pays.
+#pragma once
+#include <QWidget>
+
+#include "feed/stream/place.h"
+#include "payments/files/payment_file.h"
+#include "ui/widgets/fwd.h"
+
+class QLineEdit;
+class QPushButton;
+
+namespace indoubt::console::imports {
+
+class AccountBox;
+
+class FileQuestion : public QWidget {
+    Q_OBJECT
+  public:
+    FileQuestion(const feed::Context& context, QWidget* parent);
+    // `said`: what was answered before; it goes into the next answer.
+    void ask(const workload::Question& question, const workload::Readings& said);
+
+  signals:
+    void answered(const indoubt::workload::Readings& readings);
+
+  private:
+    void read(bool first);
+    void choosePayer();
+    feed::Context m_context;
+    workload::Question m_question;
+    workload::Readings m_said;
+    std::vector<view::AccountRow> m_accounts;
+    widgets::TextLabel *m_title, *m_words;
+    QPushButton *m_first, *m_second, *m_take;
+    AccountBox* m_payer;
+};
+
+}  // namespace indoubt::console::imports

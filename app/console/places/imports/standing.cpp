@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/imports/standing.h"
+
+#include <QCoreApplication>
+
+#include "feed/text/days.h"
+#include "feed/text/wording.h"
+
+namespace indoubt::console::imports {
+
+using theme::Glyph;
+
+namespace {
+struct PaymentFile {
+    Q_DECLARE_TR_FUNCTIONS(PaymentFile)
+};
+}  // namespace
+
+Standing standingOf(const workload::PreviewRow& row) {
+    switch (row.fate) {
+        case workload::Fate::refused:
+            return Standing::Refused;
+        case workload::Fate::unknown:
+            return Standing::Unclear;
+        case workload::Fate::suspected:
+            return Standing::Suspected;
+        case workload::Fate::paid_before:
+            return Standing::PaidBefore;
+        case workload::Fate::ahead:
+            return row.waits ? Standing::Kept : Standing::Ahead;
+        case workload::Fate::now:
+            return Standing::Now;
+    }
+    return Standing::Unclear;
+}
+
+Standing standingOf(const workload::OrderResult& result) {
+    switch (result.outcome) {
+        case workload::OrderOutcome::committed:
+            return result.duplicate ? Standing::PaidBefore : Standing::Paid;
+        case workload::OrderOutcome::rejected:
+            return result.not_begun ? Standing::NotBegun : result.suspected ? Standing::Suspected : Standing::Refused;
+        case workload::OrderOutcome::parked:
+            return Standing::Kept;
+        case workload::OrderOutcome::unknown:
+            break;
+    }
+    return Standing::Unclear;
+}
+
+Glyph glyphOf(Standing standing) {
+    switch (standing) {
+        case Standing::Refused:
+            return Glyph::Aborted;
+        case Standing::Unclear:
+            return Glyph::Undetermined;
+        case Standing::Suspected:
+            return Glyph::Copy;
+        case Standing::NotBegun:
+            return Glyph::Pause;
+        case Standing::PaidBefore:
+            return Glyph::Check;
+        case Standing::Ahead:
+        case Standing::Kept:
+            return Glyph::Clock;
+        case Standing::Now:
+            return Glyph::Send;
+        case Standing::Paid:
+            return Glyph::Committed;
+    }
+    return Glyph::None;
+}
+
+QString wordOf(Standing standing) {
+    switch (standing) {
+        case Standing::Refused:
+            return PaymentFile::tr("refused");
+        case Standing::Unclear:
+            return PaymentFile::tr("not clear");
+        case Standing::Suspected:
+            return PaymentFile::tr("suspected");
+        case Standing::NotBegun:
+            return PaymentFile::tr("not begun");
+        case Standing::PaidBefore:
+            return PaymentFile::tr("paid before");
+        case Standing::Ahead:
+            return PaymentFile::tr("on its day");
+        case Standing::Kept:
+            return PaymentFile::tr("kept");
+        case Standing::Now:
+            return PaymentFile::tr("paid now");
+        case Standing::Paid:
+            return PaymentFile::tr("paid");
+    }
+    return {};
+}
+
+QString totalWordOf(Standing standing) {
+    if (standing == Standing::Suspected) return PaymentFile::tr("suspected duplicates");
+    if (standing == Standing::Kept) return PaymentFile::tr("kept until their day");
+    return standing == Standing::Ahead ? PaymentFile::tr("paid on their day") : wordOf(standing);
+}
+
+QString groupWordOf(Standing standing, bool over) {
+    switch (standing) {
+        case Standing::Refused:
+            return PaymentFile::tr("Refused: nothing moves");
+        case Standing::Unclear:
+            return PaymentFile::tr("Not clear yet");
+        case Standing::Suspected:
+            return over ? PaymentFile::tr("Suspected duplicates: not paid")
+                        : PaymentFile::tr("Suspected duplicates: not paid, unless you tick them");
+        case Standing::NotBegun:
+            return PaymentFile::tr("Not begun: stopped before");
+        case Standing::PaidBefore:
+            return PaymentFile::tr("Paid before: not paid again");
+        case Standing::Ahead:
+            return PaymentFile::tr("Kept, and paid on their day");
+        case Standing::Kept:
+            return PaymentFile::tr("Kept until their day");
+        case Standing::Now:
+            return PaymentFile::tr("Paid now");
+        case Standing::Paid:
+            return PaymentFile::tr("Paid");
+    }
+    return {};
+}
+
+QString payWords(const Doing& doing) {
+    using feed::countText;
+    QString words;
+    const QString now = countText(doing.now), ahead = countText(doing.ahead),
+                  day = doing.day.empty() ? QString() : feed::dayShort(doing.day);
+    if (doing.now && doing.ahead)
+        words = day.isEmpty() ? PaymentFile::tr("Pay %1 now, keep %2 until their day").arg(now, ahead)
+                              : PaymentFile::tr("Pay %1 now, keep %2 until %3").arg(now, ahead, day);
+    else if (doing.ahead)
+        words = day.isEmpty() ? PaymentFile::tr("Keep %1 until their day").arg(ahead) : PaymentFile::tr("Keep %1 until %2").arg(ahead, day);
+    else if (doing.now)
+        words = PaymentFile::tr("Pay %1 now").arg(now);
+    if (doing.suspected) {
+        const QString suspected =
+            feed::counted(doing.suspected, PaymentFile::tr("1 suspected duplicate"), PaymentFile::tr("%1 suspected duplicates"));
+        words = words.isEmpty() ? PaymentFile::tr("Pay %1").arg(suspected)
+                                : PaymentFile::tr("%1, and %2", "Pay 28 now, and 2 suspected duplicates").arg(words, suspected);
+    }
+    if (doing.uncertain)
+        words = words.isEmpty() ? PaymentFile::tr("Try to pay %1").arg(countText(doing.uncertain))
+                                : PaymentFile::tr("%1, try %2 more", "Pay 28 now, try 2 more").arg(words, countText(doing.uncertain));
+    if (words.isEmpty()) return PaymentFile::tr("Nothing to pay");
+    if (doing.accounts)
+        words = PaymentFile::tr("%1, open %2", "Pay 28 now, open 2 accounts")
+                    .arg(words, feed::counted(doing.accounts, PaymentFile::tr("1 account"), PaymentFile::tr("%1 accounts")));
+    return doing.where.isEmpty() ? words : PaymentFile::tr("%1: %2", "Pay 28 now: PRODUCTION Rhein").arg(words, doing.where);
+}
+
+}  // namespace indoubt::console::imports

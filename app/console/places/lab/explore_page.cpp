@@ -1,0 +1,380 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/lab/explore_page.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QFormLayout>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QSpinBox>
+#include <QVBoxLayout>
+
+#include "feed/invariants/invariants_badge.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "places/lab/protocol_page.h"
+#include "places/lab/replay_window.h"
+#include "verify/simulation/scenario.h"
+#include "ui/theme/metrics.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/cells_model.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::lab {
+
+using feed::qs;
+using simulation::explore::Exploration;
+using simulation::explore::ExploreOptions;
+using theme::TextRole;
+using widgets::CellRow;
+using widgets::Ink;
+using widgets::TextLabel;
+
+namespace {
+
+QString perSecond(std::uint64_t generated, double seconds) { return feed::countText(static_cast<std::uint64_t>(static_cast<double>(generated) / std::max(seconds, 1e-3))); }
+QString mebibytes(std::uint64_t bytes) { return ExplorePage::tr("%1 MiB").arg(feed::countText(bytes >> 20)); }
+
+}  // namespace
+
+ExplorePage::ExplorePage(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
+    setObjectName(QStringLiteral("explorePage"));
+    auto* outer = theme::tight<QHBoxLayout>(this);
+    auto* left = makeBudget();
+    left->setFixedWidth(400);
+    outer->addWidget(left);
+    outer->addWidget(new widgets::Rule(Qt::Vertical, false, this));
+    outer->addWidget(makeResults(), 1);
+    m_tick.setInterval(100);
+    connect(&m_tick, &QTimer::timeout, this, &ExplorePage::showProgress);
+    connect(m_choice, &QComboBox::currentIndexChanged, this, &ExplorePage::suggest);
+    connect(m_start, &QPushButton::clicked, this, &ExplorePage::start);
+    connect(m_replay, &QPushButton::clicked, this, &ExplorePage::replay);
+    connect(m_copy, &QPushButton::clicked, this, [this] {
+        if (const QString text = chosen().scenario; !text.isEmpty()) widgets::copyText(text);
+    });
+    connect(m_cancel, &QPushButton::clicked, this, &ExplorePage::cancel);
+    connect(m_findingsTable, &widgets::DataTable::rowChosen, this, &ExplorePage::showSteps);
+    showPossible();
+    showSteps();
+}
+
+ExplorePage::~ExplorePage() {
+    if (m_run) m_run->cancel = true;
+}
+
+QList<QWidget*> ExplorePage::regions() const { return {m_choice, m_findingsTable, m_stepsTable}; }
+
+QWidget* ExplorePage::makeBudget() {
+    auto* box = new QWidget(this);
+    auto* lines = new QVBoxLayout(box);
+    lines->setContentsMargins(0, 0, 0, 12);
+    lines->setSpacing(8);
+    auto* head = new widgets::PaneHead(tr("Explore"), box);
+    head->setRemark(tr("every state that one payment can reach"));
+    lines->addWidget(head);
+    auto* form = new QFormLayout;
+    form->setContentsMargins(12, 4, 12, 0);
+    form->setHorizontalSpacing(16);
+    form->setVerticalSpacing(8);
+    m_choice = protocolBox(box);
+    m_choice->setObjectName(QStringLiteral("explore.choice"));
+    m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_choice->setMinimumContentsLength(26);
+    form->addRow(tr("&Protocol"), m_choice);
+    const auto number = [&](const char* name, const QString& label, const QString& accessible, int least, int most, int value) {
+        auto* made = new QSpinBox(box);
+        made->setObjectName(QLatin1String(name));
+        made->setAccessibleName(accessible);
+        made->setRange(least, most);
+        made->setValue(value);
+        form->addRow(label, made);
+        return made;
+    };
+    m_participants = number("explore.participants", tr("Pa&rticipants"), tr("Participants"), 1, 6, 2);
+    m_faults = number("explore.faults", tr("&Faults tolerated, F"), tr("Faults tolerated: 2F+1 managers"), 0, 2, 0);
+    m_crashes = number("explore.crashes", tr("&Crashes"), tr("Crashes of all nodes together"), 0, 15, 1);
+    m_restarts = number("explore.restarts", tr("R&estarts"), tr("Restarts of all nodes together"), 0, 15, 1);
+    m_ballots = number("explore.ballots", tr("&Ballots, terms up to"), tr("Largest ballot or term"), 1, 9, 3);
+    m_detector = new QComboBox(box);
+    m_detector->setObjectName(QStringLiteral("explore.detector"));
+    m_detector->setAccessibleName(tr("Failure detector"));
+    m_detector->addItems({tr("none: any report, any loss"), tr("perfect: and nothing is lost")});
+    form->addRow(tr("&Detector"), m_detector);
+    m_states = number("explore.states", tr("&States at most"), tr("States at most, in thousands"), 1, 400'000, 5'000);
+    m_states->setGroupSeparatorShown(true);
+    m_states->setSuffix(tr(" thousand"));
+    m_memory = number("explore.memory", tr("&Memory at most"), tr("Memory at most, in GiB"), 1, 64, 2);
+    m_memory->setSuffix(tr(" GiB"));
+    const auto check = [&](const char* name, const QString& label, bool on) {
+        auto* made = new QCheckBox(label, box);
+        made->setObjectName(QLatin1String(name));
+        made->setChecked(on);
+        form->addRow(QString(), made);
+        return made;
+    };
+    m_cooperative = check("explore.cooperative", tr("In-doubt branches &ask each other"), false);
+    m_readOnly = check("explore.readOnly", tr("The last branch &only reads"), false);
+    m_shortest = check("explore.shortest", tr("Search on to a s&hortest way"), false);
+    m_shortest->setToolTip(tr("Likely ways to a violation are not tried first. That can take minutes."));
+    m_classify = check("explore.classify", tr("Say &who is blocked where"), true);
+    m_classify->setToolTip(tr("Walks everything again, several times; this part is bounded by what was found and hears no Cancel."));
+    lines->addLayout(form);
+    auto* buttons = new QHBoxLayout;
+    buttons->setContentsMargins(12, 4, 12, 0);
+    m_start = widgets::primaryButton(tr("Explore"), box);
+    m_start->setObjectName(QStringLiteral("explore.start"));
+    m_cancel = widgets::secondaryButton(tr("Cancel"), box);
+    m_cancel->setObjectName(QStringLiteral("explore.cancel"));
+    buttons->addWidget(m_start);
+    buttons->addWidget(m_cancel);
+    buttons->addStretch();
+    lines->addLayout(buttons);
+    m_progress = new TextLabel({}, TextRole::Small, Ink::Muted, box);
+    m_progress->setObjectName(QStringLiteral("explore.progress"));
+    m_progress->setWordWrap(true);
+    m_progress->setContentsMargins(12, 0, 12, 0);
+    m_progress->setMinimumHeight(48);
+    m_progress->setAlignment(Qt::AlignTop);
+    lines->addWidget(m_progress);
+    lines->addStretch();
+    return box;
+}
+
+QWidget* ExplorePage::makeResults() {
+    auto* box = new QWidget(this);
+    auto* lines = theme::tight<QVBoxLayout>(box);
+    lines->addWidget(new widgets::PaneHead(tr("Found"), box));
+    const auto text = [&](const char* name, TextRole role, Ink ink) {
+        auto* label = new TextLabel({}, role, ink, box);
+        label->setObjectName(QLatin1String(name));
+        label->setWordWrap(true);
+        label->setContentsMargins(12, 8, 12, 0);
+        label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+        lines->addWidget(label);
+        return label;
+    };
+    m_verdict = text("explore.verdict", TextRole::Strong, Ink::Text);
+    m_remarks = text("explore.remarks", TextRole::Small, Ink::Muted);
+    sayNothingYet();
+    lines->addSpacing(8);
+    m_findings = new widgets::CellsModel({{"finding", tr("finding"), 120}, {"what", tr("what"), -1}, {"count", tr("steps, states"), 110, Qt::AlignRight}}, this);
+    m_findingsTable = new widgets::DataTable("explore.findings", tr("Violations and who is blocked"), m_findings, box);
+    m_findingsTable->setFixedHeight(theme::grid::tableHead + 6 * theme::grid::row + 1);
+    lines->addWidget(m_findingsTable);
+    m_stepsHead = new widgets::PaneHead(tr("The way there"), box);
+    m_stepsHead->setRemark(tr("a shortest one, step by step"));
+    m_replay = widgets::secondaryButton(tr("Open in a timeline"), m_stepsHead, true);
+    m_replay->setObjectName(QStringLiteral("explore.replay"));
+    m_copy = widgets::secondaryButton(tr("Copy scenario"), m_stepsHead, true);
+    m_copy->setObjectName(QStringLiteral("explore.copy"));
+    m_copy->setToolTip(tr("For a file *.scenario.textproto that indoubtctl simulate replays"));
+    m_stepsHead->addRight(m_copy);
+    m_stepsHead->addRight(m_replay);
+    lines->addWidget(m_stepsHead);
+    m_steps = new widgets::CellsModel({{"number", tr("#"), 40, Qt::AlignRight}, {"step", tr("step", "on the way to what was found"), -1}}, this);
+    m_stepsTable = new widgets::DataTable("explore.steps", tr("Steps to the violation"), m_steps, box);
+    lines->addWidget(m_stepsTable, 1);
+    return box;
+}
+
+ExploreOptions ExplorePage::options() const {
+    ExploreOptions asked;
+    auto& setup = asked.setup;
+    const auto value = [](const QSpinBox* box) { return static_cast<std::uint32_t>(box->value()); };
+    setup.protocol = {m_choice->currentData().toString().toStdString(), m_cooperative->isChecked()};
+    setup.participants = value(m_participants);
+    setup.faults = value(m_faults);
+    setup.crashes = value(m_crashes);
+    setup.restarts = value(m_restarts);
+    setup.max_ballot = value(m_ballots);
+    setup.read_only_votes = m_readOnly->isChecked();
+    setup.accurate_detector = m_detector->currentIndex() == 1;
+    asked.shortest = m_shortest->isChecked();
+    asked.classify = asked.ways = m_classify->isChecked();
+    // What comes before a reduced search is deaf to Cancel: it is kept short, and left out where a way to a failure is wanted anyway.
+    asked.closure_steps_max = 4'000'000;
+    const auto protocol = commit::find_protocol(setup.protocol.name);
+    asked.exact = protocol.ok() && !(*protocol)->payments;
+    asked.bounds.states_max = std::uint64_t{value(m_states)} * 1000;
+    asked.bounds.memory_bytes_max = std::uint64_t{value(m_memory)} << 30;
+    return asked;
+}
+
+void ExplorePage::sayNothingYet() {
+    m_verdict->setText(tr("Nothing was explored yet."));
+    m_remarks->setText(tr("The machines that carry live payments are run through every order of deliveries, losses, doubles, votes, time-outs, crashes and restarts within the budget. A counter-example comes with a budget in which it fails."));
+}
+
+void ExplorePage::suggest() {
+    if (!m_run) {  // what was found is another protocol's
+        m_found = {};
+        m_findings->setRows({});
+        m_progress->setText({});
+        sayNothingYet();
+        showSteps();
+    }
+    // What several managers are for shows with three of them and one takeover: a search that takes seconds, not minutes.
+    if (const auto chosen = commit::find_protocol(m_choice->currentData().toString().toStdString()); chosen.ok()) {
+        const bool several = (*chosen)->opens || (*chosen)->make_group;
+        m_participants->setValue(2);
+        m_faults->setValue(several ? 1 : 0);
+        m_crashes->setValue(1);
+        m_restarts->setValue(several ? 0 : 1);
+        m_ballots->setValue(several && (*chosen)->payments ? 1 : 3);
+        m_detector->setCurrentIndex((*chosen)->assumptions.empty() ? 0 : 1);  // first as it is meant; then without, to see what that was for
+        if (const auto& fails = (*chosen)->refuted; fails.participants > 0) {
+            m_participants->setValue(static_cast<int>(fails.participants));
+            m_faults->setValue(static_cast<int>(fails.faults));
+            m_crashes->setValue(static_cast<int>(fails.crashes));
+            m_restarts->setValue(static_cast<int>(fails.crashes));
+            m_detector->setCurrentIndex(0);
+        }
+    }
+}
+
+void ExplorePage::start() {
+    if (m_run) return;
+    m_run = std::make_shared<Run>();
+    m_clock.start();
+    m_tick.start();
+    m_explored = m_choice->currentData().toString();
+    m_found = {};
+    m_findings->setRows({});
+    showSteps();
+    m_verdict->setText(tr("Exploring ..."));
+    m_remarks->setText({});
+    showPossible();
+    showProgress();
+    m_context.executor->background(this, tr("explore"), [asked = options(), run = m_run] {
+        return simulation::explore::explore(asked, [run](const simulation::explore::Progress& progress) {
+            run->states = progress.states;
+            run->generated = progress.generated;
+            run->memory = progress.memory_bytes;
+            run->depth = progress.depth;
+            run->stage = progress.stage;
+            return !run->cancel;
+        });
+    }, [this, run = m_run](const base::Result<Exploration>& answer) {
+        const bool cancelled = run->cancel;
+        m_run.reset();
+        m_tick.stop();
+        showResult(answer, cancelled);
+        showPossible();
+        emit finished();
+    });
+}
+
+void ExplorePage::cancel() {
+    if (!m_run) return;
+    m_run->cancel = true;
+    showPossible();
+    showProgress();
+}
+
+void ExplorePage::showPossible() {
+    const bool cancelling = m_run && m_run->cancel;
+    m_start->setEnabled(!m_run);
+    m_cancel->setEnabled(m_run && !cancelling);
+    m_cancel->setText(cancelling ? tr("Cancelling") : tr("Cancel"));
+}
+
+void ExplorePage::showProgress() {
+    if (!m_run) return;
+    const double seconds = static_cast<double>(m_clock.elapsed()) / 1000;
+    const std::uint64_t states = m_run->states, generated = m_run->generated;
+    if (m_run->cancel) return m_progress->setText(tr("Stopping after %1 states ...").arg(feed::countText(states)));
+    using simulation::explore::Stage;
+    switch (m_run->stage) {
+        case Stage::nodes: return m_progress->setText(tr("%1 s: first, what single nodes can do: %2 states, %3 steps").arg(seconds, 0, 'f', 1).arg(feed::countText(states), feed::countText(generated)));
+        case Stage::likeness: return m_progress->setText(tr("%1 s: which of %2 states of single nodes are alike").arg(seconds, 0, 'f', 1).arg(feed::countText(states)));
+        case Stage::blocking: return m_progress->setText(tr("%1 s: who is blocked in %2 states").arg(seconds, 0, 'f', 1).arg(feed::countText(states)));
+        case Stage::states: break;
+    }
+    m_progress->setText(tr("%1 s: %2 states, %3 generated, %4 a second, depth %5, %6")
+                            .arg(seconds, 0, 'f', 1).arg(feed::countText(states), feed::countText(generated), perSecond(generated, seconds)).arg(m_run->depth.load()).arg(mebibytes(m_run->memory)));
+}
+
+void ExplorePage::showResult(const base::Result<Exploration>& answer, bool cancelled) {
+    if (!answer.ok()) {
+        m_found = {};
+        m_verdict->setText(feed::errorText(answer.error()));
+        m_progress->setText({});
+        return;
+    }
+    m_found = *answer;
+    const auto& report = m_found.report;
+    m_progress->setText(tr("%1 s: %2 states, %3 generated, %4 a second, depth %5, %6")
+                            .arg(report.seconds, 0, 'f', 2).arg(feed::countText(report.states), feed::countText(report.generated), perSecond(report.generated, report.seconds)).arg(report.depth).arg(mebibytes(report.memory_bytes)));
+    const QString counts = tr("%1 states, %2 generated.").arg(feed::countText(report.states), feed::countText(report.generated));
+    if (!m_found.violations.empty()) m_verdict->setText(tr("Broken: %1, after %2. %3").arg(feed::invariantName(m_found.violations.front().invariant), feed::counted(m_found.violations.front().steps.size(), tr("1 step"), tr("%1 steps")), counts));
+    else if (report.complete) m_verdict->setText(tr("No violation. Complete within this budget: %1").arg(counts));
+    else if (cancelled) m_verdict->setText(tr("Cancelled: NOT complete. No violation so far. %1").arg(counts));
+    else m_verdict->setText(tr("No violation so far. NOT complete: %1. %2").arg(feed::said(report.stopped), counts));
+    QStringList remarks;
+    if (!m_found.violations.empty())
+        if (const QString rule = feed::invariantRule(m_found.violations.front().invariant); !rule.isEmpty()) remarks << tr("What should hold: %1.").arg(rule);
+    if (m_found.likely_states > 0) remarks << tr("Found among %1 states along likely ways. A shorter way may exist.").arg(feed::countText(m_found.likely_states));
+    for (const auto& line : m_found.assumptions) remarks << tr("Assumed: %1").arg(feed::said(line));
+    if (m_found.violations.empty())  // the way to one is always told state by state
+        for (const auto& line : m_found.reductions) remarks << tr("Reduced: %1").arg(feed::said(line));
+    if (!m_found.classified && m_classify->isChecked() && m_found.violations.empty()) remarks << tr("Who is blocked can be said only once all states are seen.");
+    else if (m_found.classified) remarks << feed::counted(m_found.blocked_states, tr("1 state in which somebody is blocked."), tr("%1 states in which somebody is blocked."));
+    if (m_found.beyond_states > 0) remarks << tr("%1 more in which somebody's decision takes a ballot above the largest that is begun; whether it comes was not searched.").arg(feed::countText(m_found.beyond_states));
+    m_remarks->setText(remarks.join(QStringLiteral("\n")));
+    QList<CellRow> rows;
+    const auto add = [&](theme::Glyph glyph, const QString& kind, const QString& what, std::uint64_t count) {
+        rows << CellRow{{{kind, widgets::Tone::Text, glyph}, {what}, {feed::countText(count)}}};
+    };
+    for (const auto& one : m_found.violations) add(theme::Glyph::Damage, tr("violation"), feed::invariantName(one.invariant), one.steps.size());
+    for (const auto& one : m_found.blocking) add(theme::Glyph::Blocked, tr("blocked"), tr("%1, freed by: %2").arg(qs(one.who), feed::said(one.freed_by)), one.states);
+    m_findings->setRows(rows);
+    if (!rows.isEmpty()) m_findingsTable->setCurrentIndex(m_findings->index(0, 0));
+    showSteps();
+}
+
+ExplorePage::Finding ExplorePage::chosen() const {
+    const int row = m_findingsTable->currentIndex().row();
+    if (row < 0) return {};
+    const auto& broken = m_found.violations;
+    const auto& blocked = m_found.blocking;
+    const auto at = static_cast<std::size_t>(row);
+    if (at < broken.size()) return {true, tr("%1 breaks %2").arg(m_explored, feed::invariantName(broken[at].invariant)), broken[at].steps, QString::fromStdString(broken[at].scenario), broken[at].shortest};
+    if (at - broken.size() >= blocked.size()) return {};
+    const auto& one = blocked[at - broken.size()];
+    return {true, tr("%1: %2 is blocked").arg(m_explored, qs(one.who)), one.steps, QString::fromStdString(one.scenario)};
+}
+
+// The way is a scenario: it is simulated again, with every checker looking on, and what it did is shown.
+void ExplorePage::replay() {
+    const Finding one = chosen();
+    if (one.scenario.isEmpty()) return;
+    m_replay->setEnabled(false);
+    const QString words = one.words;
+    m_context.executor->background(this, tr("simulate"), [text = one.scenario.toStdString()] { return simulation::run_scenario(text, "explored"); },
+                                   [this, words](const base::Result<simulation::ScenarioResult>& answer) {
+                                       showSteps();
+                                       if (!answer.ok()) return m_context.navigator->say(feed::errorText(answer.error()), true);
+                                       const base::Xid xid = answer->transactions.empty() ? base::Xid{} : answer->transactions.front().xid;
+                                       auto* window = new ReplayWindow(m_context, words, answer->trace, xid, this);
+                                       window->show();
+                                   });
+}
+
+void ExplorePage::showSteps() {
+    QList<CellRow> rows;
+    const Finding one = chosen();
+    const bool scenario = !one.scenario.isEmpty();
+    m_replay->setEnabled(scenario);
+    m_copy->setEnabled(scenario);
+    const QString why = !one.any || scenario ? QString() : one.steps.empty() ? tr("No way there was found near the beginning.") : QString();
+    m_replay->setToolTip(why);
+    m_stepsHead->setRemark(!why.isEmpty() ? why : one.shortest ? tr("a shortest one, step by step") : tr("step by step; it may not be the shortest"));
+    for (const auto& step : one.steps) rows << CellRow{{{QString::number(rows.size() + 1)}, {feed::said(step)}}};
+    m_steps->setRows(rows);
+}
+
+}  // namespace indoubt::console::lab

@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/lab/faults_pane.h"
+
+#include <QComboBox>
+#include <QGridLayout>
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "engine/commit/declared.h"
+#include "feed/actions/may_order.h"
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/cells_model.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
+
+namespace indoubt::console::lab {
+
+using feed::qs;
+using theme::TextRole;
+using widgets::CellRow;
+using widgets::Ink;
+using widgets::TextLabel;
+
+FaultsPane::FaultsPane(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
+    setObjectName(QStringLiteral("labFaults"));
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    auto* recipes = new widgets::PaneHead(tr("Bad days"), this);
+    recipes->setRemark(tr("the next payment that comes to it meets it, once"));
+    const auto runner = [this, recipes](const QString& label, const QString& name, const QString& command) {
+        auto* button = widgets::secondaryButton(label, recipes, true);
+        button->setObjectName(name);
+        connect(button, &QPushButton::clicked, this, [this, command] { m_context.navigator->run(command); });
+        recipes->addRight(button);
+        return button;
+    };
+    m_pay = runner(tr("New payment"), QStringLiteral("lab.pay"), QStringLiteral("payment.new"));
+    m_traffic = runner(tr("Start traffic"), QStringLiteral("lab.traffic"), QStringLiteral("traffic.start"));
+    m_noTraffic = runner(tr("Stop traffic"), QStringLiteral("lab.noTraffic"), QStringLiteral("traffic.stop"));
+    outer->addWidget(recipes);
+    outer->addWidget(makeRecipes());
+    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
+    auto* composer = new widgets::PaneHead(tr("A fault of your own"), this);
+    outer->addWidget(composer);
+    outer->addWidget(makeComposer());
+    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
+    auto* set = new widgets::PaneHead(tr("Faults"), this);
+    set->setRemark(tr("set in this cluster"));
+    connect(context.feed, &feed::Feed::timeChanged, this, [this, set] { set->setRemark(m_context.feed->isPast() ? tr("set in this cluster now") : tr("set in this cluster")); });
+    m_clear = widgets::secondaryButton(tr("Take away"), set, true);
+    m_clear->setObjectName(QStringLiteral("clearFault"));
+    auto* heal = m_heal = widgets::secondaryButton(tr("Take away all"), set, true);
+    heal->setObjectName(QStringLiteral("healAll"));
+    set->addRight(m_clear);
+    set->addRight(heal);
+    outer->addWidget(set);
+    m_model = new widgets::CellsModel({{"number", tr("#"), 40, Qt::AlignRight},
+                                       {"state", tr("state"), 96},
+                                       {"rule", tr("rule"), -1},
+                                       {"struck", tr("struck", "how often"), 72, Qt::AlignRight},
+                                       {"held_back", tr("held back"), 80, Qt::AlignRight}},
+                                      this);
+    m_table = new widgets::DataTable("faultsTable", tr("Faults set in this cluster"), m_model, this);
+    m_table->sortByHead();
+    outer->addWidget(m_table, 1);
+    m_none = new widgets::EmptyState(m_table->viewport());
+    m_none->setObjectName(QStringLiteral("noFaults"));
+    m_none->setCentred(false);
+    m_none->setText(tr("Not known yet: the cluster is asked."), {}, theme::Glyph::Undetermined);
+    m_none->followParent(0, 120);
+    connect(heal, &QPushButton::clicked, this, [this] {
+        m_context.navigator->run(QStringLiteral("fault.clear"));
+    });
+    connect(m_clear, &QPushButton::clicked, this, [this] {
+        const int place = m_model->given(m_table->currentIndex().row());
+        if (place >= 0 && static_cast<std::size_t>(place) < m_faults.size()) clearRule(m_faults[static_cast<std::size_t>(place)].id);
+    });
+    connect(m_table, &widgets::DataTable::rowChosen, this, &FaultsPane::showPossible);
+    // Hits and heals are events: ask again when the number of fault events may have changed.
+    connect(context.feed, &feed::Feed::secondPassed, this, [this] {
+        if (isVisible()) reload();
+    });
+    connect(context.feed, &feed::Feed::timeChanged, this, &FaultsPane::showPossible);
+    connect(context.session, &feed::Session::personChanged, this, &FaultsPane::showPossible);
+    showPossible();
+}
+
+QWidget* FaultsPane::makeRecipes() {
+    struct Recipe {
+        QString name, see, rule;
+    };
+    const Recipe list[] = {
+        {tr("T crashes after it decides, before it tells"), tr("Three branches in doubt, money on hold, until T is back: then all commit."), QStringLiteral("crash after force COMMIT at T")},
+        {tr("T crashes before it decides"), tr("Three branches in doubt; T comes back without a decision: presumed abort."), QStringLiteral("crash before force COMMIT at T")},
+        {tr("B's vote is held back"), tr("T still collects: an abort at the coordinator is safe."), QStringLiteral("hold YES from B to T")},
+        {tr("One COMMIT is lost"), tr("B stays in doubt until T, which hears no ACK, sends it again."), QStringLiteral("drop COMMIT from T to B")},
+        {tr("A crashes right after its YES"), tr("A comes back prepared, asks, and learns the outcome."), QStringLiteral("crash after send YES at A")},
+    };
+    auto* box = new QWidget(this);
+    auto* grid = new QGridLayout(box);
+    grid->setContentsMargins(12, 10, 12, 12);
+    grid->setHorizontalSpacing(12);
+    grid->setVerticalSpacing(10);
+    grid->setColumnStretch(0, 1);
+    int row = 0;
+    for (const auto& recipe : list) {
+        auto* words = new TextLabel({}, TextRole::Body, Ink::Text, box);
+        words->setMarkup(widgets::Markup::of(QStringLiteral("<span style='font-weight:600'>%1</span><br>%2"), recipe.name, recipe.see));
+        words->setWordWrap(true);
+        auto* arm = widgets::secondaryButton(tr("Arm"), box);
+        arm->setObjectName(QStringLiteral("recipe.%1").arg(row));
+        arm->setAccessibleName(tr("Arm: %1").arg(recipe.name));
+        arm->setToolTip(recipe.rule);
+        arm->setProperty("told", recipe.rule);
+        arm->setMinimumWidth(72);
+        m_recipes << arm;
+        connect(arm, &QPushButton::clicked, this, [this, arm] { addRule(arm->property("rule").toString()); });
+        grid->addWidget(words, row, 0);
+        grid->addWidget(arm, row++, 1, Qt::AlignVCenter);
+    }
+    m_otherwise = new TextLabel({}, TextRole::Small, Ink::Muted, box);
+    m_otherwise->setObjectName(QStringLiteral("recipe.otherwise"));
+    m_otherwise->setWordWrap(true);
+    m_otherwise->hide();
+    grid->addWidget(m_otherwise, row, 0, 1, 2);
+    return box;
+}
+
+QWidget* FaultsPane::makeComposer() {
+    auto* box = new QWidget(this);
+    auto* lines = new QVBoxLayout(box);
+    lines->setContentsMargins(12, 10, 12, 12);
+    lines->setSpacing(8);
+    auto* choices = new QHBoxLayout;
+    choices->setSpacing(8);
+    auto combo = [&](const QString& name, const QStringList& items) {
+        auto* made = new QComboBox(box);
+        made->addItems(items);
+        made->setAccessibleName(name);
+        choices->addWidget(made);
+        connect(made, &QComboBox::currentTextChanged, this, &FaultsPane::compose);
+        return made;
+    };
+    m_what = combo(tr("Fault"), {QStringLiteral("drop"), QStringLiteral("hold"), QStringLiteral("delay 500ms"), QStringLiteral("duplicate"), QStringLiteral("crash before send"),
+                                 QStringLiteral("crash after send"), QStringLiteral("crash before receive"), QStringLiteral("crash after receive"), QStringLiteral("crash before force"), QStringLiteral("crash after force")});
+    m_message = combo(tr("Message or record"), {});
+    m_from = combo(tr("From, or at"), {});
+    m_to = combo(tr("To"), {});
+    choices->addStretch();
+    lines->addLayout(choices);
+    auto* line = new QHBoxLayout;
+    line->setSpacing(8);
+    m_rule = new QLineEdit(box);
+    m_rule->setObjectName(QStringLiteral("faultRule"));
+    m_rule->setAccessibleName(tr("Fault rule"));
+    m_rule->setFont(theme::font(TextRole::Mono));
+    m_rule->setPlaceholderText(QStringLiteral("crash after send COMMIT 1 of 3 at T"));
+    m_add = widgets::primaryButton(tr("Set"), box);
+    m_add->setObjectName(QStringLiteral("addFault"));
+    line->addWidget(m_rule, 1);
+    line->addWidget(m_add);
+    lines->addLayout(line);
+    m_problem = new TextLabel({}, TextRole::Small, Ink::Muted, box);
+    m_problem->setObjectName(QStringLiteral("faultProblem"));
+    m_problem->setWordWrap(true);
+    m_problem->setText(tr("Any rule may end with: times N, always, for XID."));
+    lines->addWidget(m_problem);
+    connect(m_add, &QPushButton::clicked, this, [this] { addRule(m_rule->text().trimmed()); });
+    connect(m_rule, &QLineEdit::returnPressed, m_add, &QPushButton::click);
+    compose();
+    return box;
+}
+
+// The choices write the rule; the rule is what is sent, and may be edited by hand.
+void FaultsPane::compose() {
+    const QString what = m_what->currentText();
+    const bool crash = what.startsWith(QLatin1String("crash")), force = what.endsWith(QLatin1String("force"));
+    QStringList messages, records;
+    for (int kind = 1; kind <= events::message_kinds; ++kind) messages << qs(events::word(static_cast<events::MessageKind>(kind)));
+    messages << QStringLiteral("any");
+    for (const char* record : {"PREPARED", "COMMIT", "PRE-COMMITTED", "ACCEPTED", "RAFT-ENTRIES", "HEURISTIC COMMIT", "HEURISTIC ROLLBACK", "ORDER"}) records << QLatin1String(record);
+    QStringList nodes;
+    for (const auto& node : m_context.feed->view().nodes()) nodes << qs(node.node.name());
+    auto fill = [](QComboBox* box, const QStringList& items) {
+        QStringList now;
+        for (int i = 0; i < box->count(); ++i) now << box->itemText(i);
+        if (now == items) return;
+        const QSignalBlocker quiet(box);
+        const QString chosen = box->currentText();
+        box->clear();
+        box->addItems(items);
+        if (const int at = box->findText(chosen); at >= 0) box->setCurrentIndex(at);
+    };
+    fill(m_message, force ? records : messages);
+    const QString any = tr("any");
+    fill(m_from, crash ? nodes : QStringList{any} + nodes);
+    fill(m_to, QStringList{any} + nodes);
+    m_to->setVisible(!crash);
+    QString rule = what + u' ' + m_message->currentText();
+    if (crash) rule += QStringLiteral(" at ") + m_from->currentText();
+    else {
+        if (m_from->currentIndex() > 0) rule += QStringLiteral(" from ") + m_from->currentText();
+        if (m_to->currentIndex() > 0) rule += QStringLiteral(" to ") + m_to->currentText();
+    }
+    m_rule->setText(rule);
+}
+
+void FaultsPane::addRule(const QString& rule) {
+    if (rule.isEmpty()) return;
+    m_context.executor->run(this, tr("set a fault"), [rule = rule.toStdString(), actor = m_context.session->actor()](client::OperatorClient& c) { return c.add_fault(rule, actor); },
+                            [this, rule](const base::Result<client::Fault>& answer) {
+                                m_problem->setText(answer.ok() ? tr("Set: %1").arg(rule) : feed::errorText(answer.error()));
+                                if (!answer.ok()) m_context.navigator->say(feed::errorText(answer.error()), true);
+                                reload();
+                            });
+}
+
+void FaultsPane::clearRule(quint64 id) {
+    m_context.executor->run(this, tr("take a fault away"), [id, actor = m_context.session->actor()](client::OperatorClient& c) { return c.clear_faults(id, actor); },
+                            [this](const base::Result<std::size_t>& answer) {
+                                if (!answer.ok()) m_context.navigator->say(feed::errorText(answer.error()), true);
+                                reload();
+                            });
+}
+
+// In the past nothing is armed; what is armed says so; traffic is either started or stopped.
+void FaultsPane::showPossible() {
+    const QString whyNot = feed::whyNoOrder(m_context);
+    // Where others keep the decision T forces no COMMIT of its own: the same moments have other names.
+    const auto* shape = m_context.feed->newest().shape();
+    const auto& declared = commit::declared_of(shape ? shape->protocol.name : std::string());
+    if (m_recipes.size() > 1) {
+        m_recipes[0]->setProperty("told", !declared.decides_elsewhere ? QStringLiteral("crash after force COMMIT at T") : declared.delays == 3 && shape->managers().size() > 1 ? QStringLiteral("crash before send 2B-ALL at T") : QStringLiteral("crash before send COMMIT at T"));
+        m_recipes[1]->setProperty("told", declared.decides_elsewhere ? QStringLiteral("crash after receive YES at T") : QStringLiteral("crash before force COMMIT at T"));
+    }
+    // Any manager of a replicated coordinator may lead, and the day is the leader's.
+    QString lead = QStringLiteral("T");
+    for (const auto& node : m_context.feed->newest().nodes())
+        if (node.leads_term > 0) lead = qs(node.node.name());
+    static const QRegularExpression coordinator(QStringLiteral("\\bT\\b"));
+    for (auto* button : m_recipes) button->setProperty("rule", button->property("told").toString().replace(coordinator, lead));
+    for (auto* button : m_recipes) {
+        const bool armed = std::any_of(m_faults.begin(), m_faults.end(), [&](const client::Fault& f) { return f.active && qs(f.rule) == button->property("rule").toString(); });
+        button->setText(armed ? tr("Armed") : tr("Arm"));
+        if (armed && button->hasFocus()) m_table->setFocus();  // not on to the next: one more key would arm that too
+        feed::allow(button, whyNot, button->property("rule").toString());
+        if (armed) button->setEnabled(false);
+    }
+    feed::allow(m_add, whyNot);
+    feed::allow(m_heal, whyNot, tr("Ctrl+Shift+H: takes every fault away; held messages go on"));
+    feed::allow(m_clear, whyNot);
+    if (m_faults.empty()) m_heal->setEnabled(false);
+    if (m_faults.empty() || !m_table->currentIndex().isValid()) m_clear->setEnabled(false);
+    const auto stop = m_context.commands->find(QStringLiteral("traffic.stop"));
+    const bool runs = stop && (!stop->whyNot || stop->whyNot().isEmpty());
+    // One takes the other's place, and with it the focus.
+    auto* pressed = runs ? m_traffic : m_noTraffic;
+    const bool focused = pressed->hasFocus();
+    (runs ? m_noTraffic : m_traffic)->setVisible(true);
+    if (focused) (runs ? m_noTraffic : m_traffic)->setFocus();
+    pressed->setVisible(false);
+    feed::allow(m_traffic, whyNot);
+    feed::allow(m_pay, whyNot, tr("Ctrl+N: a payment that meets what is armed"));
+    // What the bad days promise is what two-phase commit suffers from.
+    const QString own = feed::otherProtocol(m_context.feed->newest());
+    if (!own.isEmpty())
+        m_otherwise->setText(tr("So it goes under two-phase commit. This cluster's own protocol is %1: to see the day as told, choose presumed abort in New payment; to compare, pay by the cluster's own.").arg(own));
+    if (lead != QLatin1String("T")) m_otherwise->setText(tr("T stands for whoever leads, now %1: pay by the cluster's own protocol, %2.").arg(lead, own));
+    m_otherwise->setVisible(!own.isEmpty());
+}
+
+void FaultsPane::reload() {
+    if (m_from->count() <= 1) compose();  // the nodes were not known yet
+    m_context.executor->run(this, {}, [](client::OperatorClient& c) { return c.faults(); }, [this](const base::Result<std::vector<client::Fault>>& answer) {
+        if (answer.ok()) show(*answer);
+        else if (m_faults.empty()) m_none->setText(feed::errorText(answer.error()), {}, theme::Glyph::Undetermined);
+    });
+}
+
+void FaultsPane::show(const std::vector<client::Fault>& faults) {
+    m_faults = faults;
+    QList<CellRow> rows;
+    for (const auto& fault : faults)
+        rows << CellRow{{{QString::number(fault.id)},
+                         {fault.active ? tr("armed") : tr("struck"), widgets::Tone::Text, fault.active ? theme::Glyph::FaultTag : theme::Glyph::Check},
+                         {qs(fault.rule), widgets::Tone::Mono},
+                         {feed::countText(fault.hits)},
+                         {fault.held ? feed::countText(fault.held) : QString()}},
+                        widgets::RowTint::None,
+                        QString::number(fault.id)};
+    m_model->setRows(rows);
+    m_none->setVisible(rows.isEmpty());
+    m_none->setText(tr("No fault is set: every message arrives."), tr("Arm a bad day above, cut a link, or compose a fault of your own. What strikes is counted here."));
+    showPossible();
+    emit changed(faults);
+}
+
+}  // namespace indoubt::console::lab

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/lab/nodes_pane.h"
+
+#include <QGridLayout>
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QSignalBlocker>
+#include <QVBoxLayout>
+
+#include "feed/actions/may_order.h"
+#include "feed/stream/nodes_shown.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/cells_model.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/delegates.h"
+#include "ui/widgets/labels.h"
+
+namespace indoubt::console::lab {
+
+using feed::qs;
+using widgets::Cell;
+using widgets::CellRow;
+
+NodesPane::NodesPane(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
+    setObjectName(QStringLiteral("labNodes"));
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    auto* head = new widgets::PaneHead(tr("Nodes"), this);
+    m_head = head;
+    outer->addWidget(head);
+    m_model = new widgets::CellsModel({{"node", {}, 36},
+                                       {"title", tr("node"), -1},
+                                       {"state", tr("state"), 104},
+                                       {"life", tr("life", "how often a node has started"), 48, Qt::AlignRight},
+                                       {"records", tr("records"), 72, Qt::AlignRight},
+                                       {"in_doubt", tr("in doubt"), 68, Qt::AlignRight}},
+                                      this);
+    m_table = new widgets::DataTable("labNodesTable", tr("Nodes of the cluster"), m_model, this);
+    m_table->setGivingWay({m_table->columnOf("life"), m_table->columnOf("records")});
+    m_table->sortByHead();
+    m_table->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_table->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_table->setItemDelegateForColumn(0, new widgets::PlateDelegate(m_table));
+    outer->addWidget(m_table);
+
+    auto* bar = new QWidget(this);
+    auto* buttons = new QHBoxLayout(bar);
+    buttons->setContentsMargins(12, 10, 12, 10);
+    buttons->setSpacing(8);
+    const struct {
+        const char* word;
+        QString label;
+    } actions[] = {{"crash", tr("Crash")}, {"restart", tr("Restart")}, {"pause", tr("Suspend")}, {"resume", tr("Resume")}};
+    for (const auto& action : actions) {
+        auto* button = widgets::secondaryButton(action.label, bar);
+        button->setObjectName(QStringLiteral("lab.") + QLatin1String(action.word));
+        button->setProperty("word", QLatin1String(action.word));
+        connect(button, &QPushButton::clicked, this, [this, word = QString::fromLatin1(action.word)] { run(word); });
+        buttons->addWidget(button);
+        m_actions << button;
+    }
+    buttons->addStretch();
+    outer->addWidget(bar);
+    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
+
+    m_linksHead = new widgets::PaneHead(tr("Links"), this);
+    outer->addWidget(m_linksHead);
+    m_links = new QWidget(this);
+    m_grid = new QGridLayout(m_links);
+    m_grid->setContentsMargins(12, 12, 12, 16);
+    m_grid->setSpacing(6);
+    // Sixteen participants make 272 links: they scroll.
+    auto* scroll = new QScrollArea(this);
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    scroll->setWidget(m_links);
+    scroll->setWidgetResizable(true);
+    scroll->viewport()->setAutoFillBackground(false);
+    m_links->setAutoFillBackground(false);
+    outer->addWidget(scroll, 1);
+
+    connect(m_table, &widgets::DataTable::rowChosen, this, &NodesPane::showActions);
+    connect(context.feed, &feed::Feed::secondPassed, this, [this] {
+        if (isVisible()) refresh();
+    });
+    connect(context.feed, &feed::Feed::timeChanged, this, &NodesPane::refresh);
+    connect(context.session, &feed::Session::personChanged, this, &NodesPane::refresh);
+    refresh();
+}
+
+QString NodesPane::selectedNode() const {
+    const int row = m_table->currentIndex().row();
+    return row < 0 || row >= m_model->rowCount() ? QString() : m_model->row(row).cells[0].plate;
+}
+
+void NodesPane::refresh() {
+    const auto& view = m_context.feed->view();
+    QList<CellRow> rows;
+    std::vector<base::NodeId> nodes;
+    for (const auto& node : feed::nodesShown(*m_context.feed)) {
+        nodes.push_back(node.node);
+        CellRow row;
+        const auto number = [](quint64 n) { return Cell{feed::countText(n)}; };
+        Cell plate, name, state;
+        plate.plate = qs(node.node.name());
+        name.text = node.title.empty() ? plate.plate : feed::said(node.title);
+        if (const QString role = tr("coordinator"); node.leads_term > 0) name.tail = tr("leads, term %1").arg(node.leads_term);
+        else if (view.shape() && view.shape()->coordinator == node.node && name.text.compare(role, Qt::CaseInsensitive) != 0) name.tail = role;
+        switch (node.state) {
+            case view::NodeState::up: state.text = tr("up", "a node"), state.glyph = theme::Glyph::Check; break;
+            case view::NodeState::down: state.text = tr("down"), state.glyph = theme::Glyph::Crash; break;
+            case view::NodeState::suspended: state.text = tr("suspended"), state.glyph = theme::Glyph::Suspended; break;
+            default: state.text = tr("unknown"), state.glyph = theme::Glyph::Undetermined;
+        }
+        row.key = plate.plate;
+        row.cells = {plate, name, state, number(node.incarnation), number(node.last_lsn), number(node.in_doubt)};
+        rows << row;
+    }
+    m_model->setRows(rows);
+    m_table->setFixedHeight(theme::grid::tableHead + std::max<int>(1, static_cast<int>(rows.size())) * theme::grid::row + 1);
+    if (!m_table->currentIndex().isValid() && !rows.isEmpty()) m_table->setCurrentIndex(m_model->index(0, 0));
+    if (nodes != m_nodes) buildLinks(nodes);
+    showLinks();
+    feed::allow(m_links, feed::whyNoOrder(m_context));
+    const QString then = tr("as of %1, read only").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds));
+    m_head->setRemark(m_context.feed->actable() ? tr("acts on the live cluster") : then);
+    m_linksHead->setRemark(m_context.feed->actable() ? tr("press one to cut it in that direction, again to mend it") : then);
+    showActions();
+}
+
+void NodesPane::showActions() {
+    const QString id = selectedNode();
+    for (auto* button : m_actions) {
+        const QString wanted = QStringLiteral("node.%1.%2").arg(button->property("word").toString(), id);
+        const auto command = m_context.commands->find(wanted);
+        feed::allow(button, command ? feed::whyNotRun(m_context, wanted) : tr("choose a node"));
+        button->setAccessibleName(command ? command->text : button->text());
+    }
+}
+
+void NodesPane::run(const QString& word) {
+    if (const QString id = selectedNode(); !id.isEmpty()) m_context.navigator->run(QStringLiteral("node.%1.%2").arg(word, id));
+}
+
+void NodesPane::buildLinks(const std::vector<base::NodeId>& nodes) {
+    m_nodes = nodes;
+    m_switches.clear();
+    while (auto* item = m_grid->takeAt(0)) {
+        delete item->widget();
+        delete item;
+    }
+    m_grid->addWidget(new widgets::TextLabel(tr("from \\ to"), theme::TextRole::Head, widgets::Ink::Muted, m_links), 0, 0);
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        m_grid->addWidget(new widgets::Plate(qs(nodes[i].name()), m_links), 0, static_cast<int>(i) + 1, Qt::AlignCenter);
+        m_grid->addWidget(new widgets::Plate(qs(nodes[i].name()), m_links), static_cast<int>(i) + 1, 0, Qt::AlignLeft | Qt::AlignVCenter);
+        for (std::size_t j = 0; j < nodes.size(); ++j) {
+            if (i == j) continue;
+            const QString key = QStringLiteral("%1 to %2").arg(qs(nodes[i].name()), qs(nodes[j].name()));
+            auto* link = new QPushButton(tr("flows"), m_links);
+            link->setCheckable(true);
+            link->setObjectName(QStringLiteral("link.") + key);
+            link->setAccessibleName(tr("Link %1").arg(key));
+            link->setMinimumWidth(64);
+            m_switches[key] = link;
+            connect(link, &QPushButton::clicked, this, [this, key](bool cut) {
+                if (cut) emit ruleWanted(QStringLiteral("cut ") + key);
+                else if (m_cuts.contains(key)) emit clearWanted(m_cuts[key]);
+            });
+            m_grid->addWidget(link, static_cast<int>(i) + 1, static_cast<int>(j) + 1);
+        }
+    }
+    m_grid->setColumnStretch(static_cast<int>(nodes.size()) + 1, 1);
+    m_grid->setRowStretch(static_cast<int>(nodes.size()) + 1, 1);
+}
+
+void NodesPane::setFaults(const std::vector<client::Fault>& faults) {
+    m_cuts.clear();
+    for (const auto& fault : faults) {
+        const QStringList words = qs(fault.rule).split(u' ', Qt::SkipEmptyParts);
+        if (!fault.active || words.size() < 4 || words[0] != QLatin1String("cut")) continue;
+        m_cuts[QStringLiteral("%1 to %2").arg(words[1], words[3])] = fault.id;
+        if (words[2] == QLatin1String("and")) m_cuts[QStringLiteral("%1 to %2").arg(words[3], words[1])] = fault.id;
+    }
+    showLinks();
+}
+
+// Those of the moment that is shown.
+void NodesPane::showLinks() {
+    QSet<QString> cuts(m_cuts.keyBegin(), m_cuts.keyEnd());
+    if (m_context.feed->isPast()) {
+        cuts.clear();
+        for (const auto& cut : m_context.feed->view().cuts()) {
+            const QString from = qs(cut.from.name()), to = qs(cut.to.name());
+            cuts << QStringLiteral("%1 to %2").arg(from, to);
+            if (cut.both_ways) cuts << QStringLiteral("%1 to %2").arg(to, from);
+        }
+    }
+    for (auto it = m_switches.begin(); it != m_switches.end(); ++it) {
+        const QSignalBlocker quiet(it.value());
+        it.value()->setChecked(cuts.contains(it.key()));
+        it.value()->setText(cuts.contains(it.key()) ? tr("cut") : tr("flows"));
+    }
+}
+
+}  // namespace indoubt::console::lab

@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/log/audit_page.h"
+
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QVBoxLayout>
+#include <set>
+
+#include "feed/filter/filter_language.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "places/log/audit_model.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/delegates.h"
+#include "ui/widgets/filter_field.h"
+#include "ui/widgets/filter_row.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/pane_head.h"
+#include "ui/widgets/row_text.h"
+
+namespace indoubt::console::log {
+
+namespace {
+
+constexpr std::size_t exportedAtOnce = 2'000;
+
+// "the log of A cannot be read; ...": each sentence is known by itself.
+QString saidEach(const QString& text) {
+    QStringList sentences = text.split(QStringLiteral("; "), Qt::SkipEmptyParts);
+    for (QString& sentence : sentences) sentence = feed::said(sentence);
+    QString all = sentences.join(QStringLiteral("; "));
+    if (!all.isEmpty()) all[0] = all[0].toUpper();
+    return all;
+}
+
+}  // namespace
+
+AuditPage::AuditPage(const feed::Context& context, QWidget* parent)
+    : QWidget(parent), m_context(context), m_rows(new AuditModel(context, this)) {
+    setObjectName(QStringLiteral("auditPage"));
+    makeTable();
+    m_missing = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
+    m_missing->setObjectName(QStringLiteral("audit.missing"));
+    m_missing->setWordWrap(true);
+    m_missing->setContentsMargins(theme::grid::pad, 4, theme::grid::pad, 4);
+    m_missing->hide();
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    outer->addWidget(makeFilterRow());
+    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
+    outer->addWidget(m_missing);
+    outer->addWidget(m_table, 1);
+    auto* whole = new widgets::RowText(m_table,
+                                       {int(AuditColumn::Action), int(AuditColumn::Payment), int(AuditColumn::Reason),
+                                        int(AuditColumn::Ticket), int(AuditColumn::Outcome)},
+                                       this);
+    whole->setObjectName(QStringLiteral("audit.whole"));
+    outer->addWidget(whole);
+    connect(m_rows, &AuditModel::listed, this, &AuditPage::showList);
+}
+
+AuditPage::~AuditPage() = default;
+
+QWidget* AuditPage::makeFilterRow() {
+    m_language = feed::paymentFilterLanguage(m_context);
+    m_field = new widgets::FilterField(this);
+    m_field->setObjectName(QStringLiteral("auditFilter"));
+    m_field->setAccessibleName(tr("Filter of the audit"));
+    m_field->setResults([this] { return m_table; });
+    m_field->setFieldHint(QStringLiteral("by: at: since: ref: node: is:refused"));
+    m_field->setKeyHintText(QStringLiteral("Ctrl F"));
+    m_field->setLanguage(m_language.get());
+    m_field->setMaximumWidth(622);
+    connect(m_field, &widgets::FilterField::filterChanged, m_rows, &AuditModel::setFilter);
+    m_counts = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
+    m_counts->setObjectName(QStringLiteral("audit.counts"));
+    m_export = widgets::secondaryButton(tr("Export..."), this, true);
+    m_export->setObjectName(QStringLiteral("audit.export"));
+    m_export->setToolTip(tr("All orders that match, over the whole history, as a table for spreadsheets"));
+    connect(m_export, &QPushButton::clicked, this, &AuditPage::exportDialog);
+    m_open = widgets::secondaryButton(tr("Open the payment"), this, true);
+    m_open->setObjectName(QStringLiteral("audit.open"));
+    m_open->setEnabled(false);
+    connect(m_open, &QPushButton::clicked, this, [this] { open(m_table->currentIndex().row()); });
+    auto* row = new QWidget(this);
+    auto* line = widgets::layOutFilterRow(row);
+    line->setSpacing(8);
+    line->addWidget(m_field, 3);
+    line->addStretch(1);
+    line->addWidget(m_counts);
+    line->addWidget(m_open);
+    line->addWidget(m_export);
+    return row;
+}
+
+void AuditPage::makeTable() {
+    m_table = new widgets::DataTable("auditTable", tr("Orders"), m_rows, this);
+    m_table->setStretchMinimum(140);
+    m_table->setGivingWay(
+        {static_cast<int>(AuditColumn::Ticket), static_cast<int>(AuditColumn::Node), static_cast<int>(AuditColumn::Outcome)});
+    m_table->setSingleKeys(m_context.session->singleKeys());
+    m_table->setItemDelegateForColumn(static_cast<int>(AuditColumn::Node), new widgets::PlateDelegate(m_table));
+    m_empty = new widgets::EmptyState(m_table->viewport());
+    m_empty->setObjectName(QStringLiteral("audit.empty"));
+    m_empty->followParent(8, 130);
+    m_empty->hide();  // until the first answer is there
+    connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int section) {
+        const auto column = static_cast<AuditColumn>(section);
+        const bool same = m_rows->sort().column == column;
+        m_rows->setSort({column, same ? !m_rows->sort().down : column == AuditColumn::Time});
+    });
+    connect(m_table, &widgets::DataTable::holdChanged, m_rows, &AuditModel::setHeld);
+    connect(m_rows, &AuditModel::waiting, m_table, &widgets::DataTable::setWaiting);
+    connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
+        const auto* order = m_rows->orderAt(index.row());
+        if (!order) return;
+        m_chosen = {order->node, order->lsn};
+        showButton();
+        if (!order->xid.empty()) m_context.selection->selectPayment(order->xid);
+    });
+    connect(m_table, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) { open(index.row()); });
+}
+
+void AuditPage::showButton() {
+    const int row = m_table->currentIndex().row();
+    const auto* order = m_rows->orderAt(row);
+    const bool head = m_rows->isHead(row);
+    m_open->setEnabled(head || (order && !order->xid.empty()));
+    m_open->setText(!head ? tr("Open the payment") : m_rows->isOpen(row) ? tr("Hide its payments") : tr("Show its payments"));
+    m_open->setToolTip(head ? tr("One press ordered this for all of them; so do Enter and a double click")
+                            : tr("Its timeline; so do Enter and a double click"));
+}
+
+void AuditPage::open(int row) {
+    if (m_rows->isHead(row)) return m_rows->toggle(row);
+    const auto* order = m_rows->orderAt(row);
+    if (order && !order->xid.empty()) m_context.navigator->openPayment(QStringLiteral("timeline"), order->xid);
+}
+
+void AuditPage::showList() {
+    const auto& list = m_rows->list();
+    for (int row = 0; row < m_rows->rowCount(); ++row)
+        if (const auto* order = m_rows->orderAt(row); m_chosen == std::pair(order->node, order->lsn)) {
+            const int place = m_table->verticalScrollBar()->value();
+            m_table->selectionModel()->setCurrentIndex(m_rows->index(row, 0),
+                                                       QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+            m_table->verticalScrollBar()->setValue(place);
+            break;
+        }
+    showButton();
+    const QString count = feed::counted(list.orders.size(), tr("1 order"), tr("%1 orders"));
+    m_counts->setText(list.orders.empty() ? QString() : list.more ? tr("the newest %1").arg(feed::countText(list.orders.size())) : count);
+    m_missing->setText(saidEach(list.missing));
+    m_missing->setVisible(!list.missing.isEmpty());
+    m_export->setEnabled(!list.orders.empty());
+    m_empty->setVisible(list.orders.empty());
+    if (!m_rows->problem().isEmpty())
+        m_empty->setText(tr("The orders cannot be listed now."), m_rows->problem(), theme::Glyph::Undetermined);
+    else if (!list.missing.isEmpty())
+        m_empty->setText(tr("No order is found in what can be read now."), {}, theme::Glyph::Undetermined);
+    else if (!m_rows->filter().isEmpty())
+        m_empty->setText(tr("0 match."));
+    else
+        m_empty->setText(tr("Nobody has ordered anything yet."), tr("Whoever pays by hand or with a file, notes something on a "
+                                                                    "payment, claims or settles it, restarts a node or sets a "
+                                                                    "fault is listed here, with the time and the reason, for good."));
+}
+
+void AuditPage::exportDialog() {
+    feed::askToSaveCsv(m_context, this, tr("Export the audit, newest first"), QStringLiteral("audit"), [this] { return asTable(); });
+}
+
+void AuditPage::exportTo(const QString& path) { feed::saveCsv(m_context, this, path, asTable()); }
+
+// Page by page, the newest first: it can be stopped between two, and says how far it is.
+feed::CsvTable AuditPage::asTable() const {
+    client::OrderQuestion question;
+    const std::string written = view::filter_naming(m_rows->filter().toStdString(), m_context.session->actor());
+    question.filter = view::filter_in_utc(written, feed::clockOf(m_context.session->zone()), m_context.feed->nowHlc());
+    question.limit = exportedAtOnce;
+    if (m_context.feed->isPast()) question.until_hlc = m_context.feed->nowHlc() + 1;
+    const auto rows = [question, look = m_rows->look()](client::OperatorClient* client, const std::stop_token& stop,
+                                                        const feed::CsvTable::Add& add) mutable -> base::Result<QString> {
+        if (!client) return base::unavailable("no cluster is connected");
+        const AuditColumns columns = auditColumns();
+        std::set<std::pair<base::NodeId, std::uint64_t>> known;  // several may be of the moment at which a page ends
+        QString missing;
+        for (bool more = true; more && !stop.stop_requested();) {
+            const auto page = client->orders(question);
+            if (!page) return page.error();
+            const std::size_t before = known.size();
+            for (const auto& order : page->orders)
+                if (known.emplace(order.node, order.lsn).second) add(auditCells(columns, order, look));
+            more = page->more && known.size() > before;
+            if (!page->orders.empty()) question.until_hlc = page->orders.back().hlc + 1;
+            if (!page->missing.empty()) missing = saidEach(feed::qs(page->missing));
+        }
+        return missing;
+    };
+    return {auditHeads(), rows};
+}
+
+void AuditPage::setFilter(const QString& filter) {
+    m_field->setText(filter);
+    m_rows->setFilter(filter);
+}
+
+void AuditPage::focusTable() { m_table->setFocus(); }
+
+void AuditPage::focusFilter() {
+    m_field->setFocus(Qt::ShortcutFocusReason);
+    m_field->selectAll();
+}
+
+QList<QWidget*> AuditPage::regions() const { return {m_field, m_table, m_open, m_export}; }
+
+void AuditPage::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    m_rows->setActive(true);
+}
+
+void AuditPage::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    m_rows->setActive(false);
+}
+
+void AuditPage::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    const bool small = width() < 1060;
+    m_table->setColumnHidden(static_cast<int>(AuditColumn::Node), small);
+    m_table->setWidths(small ? widgets::Widths{{"time", 120}, {"person", 110}, {"action", 150}, {"payment", 130}} : widgets::Widths());
+}
+
+}  // namespace indoubt::console::log

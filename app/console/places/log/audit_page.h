@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Who did what, when and why: the page Audit of the Log. Every order, note, claim, fault and node action of the whole history, by person,
+// payment and time; a click on the payment opens it.
+#pragma once
+#include <memory>
+
+#include "feed/actions/csv_file.h"
+#include "feed/stream/place.h"
+#include "places/log/audit_list.h"
+#include "ui/widgets/fwd.h"
+
+class QPushButton;
+
+namespace indoubt::console::log {
+
+class AuditModel;
+
+class AuditPage : public QWidget {
+    Q_OBJECT
+  public:
+    explicit AuditPage(const feed::Context& context, QWidget* parent = nullptr);
+    ~AuditPage() override;
+    void focusTable();
+    void focusFilter();
+    void setFilter(const QString& filter);
+    void exportTo(const QString& path);  // all that match, over the whole history
+    QList<QWidget*> regions() const;
+
+  protected:
+    void showEvent(QShowEvent* event) override;
+    void hideEvent(QHideEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+  private:
+    QWidget* makeFilterRow();
+    void makeTable();
+    void showList();
+    void open(int row);  // its payment, or what one press ordered for many
+    void showButton();
+    void exportDialog();
+    feed::CsvTable asTable() const;
+    feed::Context m_context;
+    std::unique_ptr<widgets::FilterLanguage> m_language;
+    AuditModel* m_rows;
+    widgets::DataTable* m_table = nullptr;
+    widgets::FilterField* m_field = nullptr;
+    widgets::TextLabel *m_counts = nullptr, *m_missing = nullptr;
+    widgets::EmptyState* m_empty = nullptr;
+    QPushButton *m_open = nullptr, *m_export = nullptr;
+    std::pair<base::NodeId, std::uint64_t> m_chosen;  // whose record it is
+};
+
+}  // namespace indoubt::console::log

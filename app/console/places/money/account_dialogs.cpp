@@ -1,0 +1,251 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/money/account_dialogs.h"
+
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "base/written_amount.h"
+#include "client/api/close_account.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "places/imports/account_box.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/segmented_control.h"
+#include "view/fold/account_choice.h"
+
+namespace indoubt::console::money {
+
+using events::AccountState;
+using feed::qs;
+using widgets::Markup;
+
+namespace {
+
+constexpr int reason_letters = 120;  // 500 bytes in any script
+
+QString who(const view::AccountRow& row, const feed::Context& context) {
+    return row.holder.empty() ? feed::accountText(view::full_name(row), *context.session) : qs(row.holder);
+}
+
+QString listedReferences(const std::vector<std::string>& references) {
+    constexpr std::size_t most = 4;
+    QStringList named;
+    for (std::size_t i = 0; i < std::min(most, references.size()); ++i) named << qs(references[i]);
+    if (references.size() > most) named << ChangeAccountDialog::tr("%1 more").arg(references.size() - most);
+    return feed::listed(named);
+}
+
+}  // namespace
+
+// ---- changing ----
+
+ChangeAccountDialog::ChangeAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Change the account of %1").arg(who(row, context)),
+                  parent),
+      m_context(context),
+      m_row(row) {
+    setObjectName(QStringLiteral("changeAccountDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    setMinimumWidth(640);
+    addWords(tr("%1 is there, %2 of it on hold.")
+                 .arg(feed::amountText(row.posted_minor, row.currency), feed::amountText(row.held_minor, row.currency)));
+    m_state = new widgets::SegmentedControl({tr("Open"), tr("No payments out"), tr("Frozen")}, this);
+    m_state->setObjectName(QStringLiteral("account.state"));
+    m_state->setAccessibleName(tr("What may happen to the account"));
+    m_state->setCurrentIndex(row.state == AccountState::no_payments_out ? 1 : row.state == AccountState::frozen ? 2 : 0);
+    body()->addWidget(m_state, 0, Qt::AlignLeft);
+    m_consequence = addWords({});
+    m_consequence->setObjectName(QStringLiteral("account.consequence"));
+    beginRow();
+    m_credit = addBound(tr("Credit line"), "account.credit", -std::min<std::int64_t>(row.floor_minor, 0));
+    m_ceiling = addBound(tr("Holds at most"), "account.ceiling", row.ceiling_minor);
+    m_dayLimit = addBound(tr("Pays at most a day"), "account.dayLimit", row.day_limit_minor);
+    endRow();
+    m_aliases = addField(tr("Other names, such as a phone number"), false);
+    m_aliases->setObjectName(QStringLiteral("account.aliases"));
+    m_aliases->setText(qs(row.aliases));
+    beginRow();
+    m_reason = addField(tr("Reason"));
+    m_reason->setObjectName(QStringLiteral("account.reason"));
+    m_reason->setMaxLength(reason_letters);
+    m_ticket = addField(tr("Ticket"), false);
+    m_ticket->setMaximumWidth(220);
+    endRow();
+    setSafeButton(tr("Leave it as it is"));
+    setActButton(tr("Change it"), false);
+    actButton()->setObjectName(QStringLiteral("account.confirm"));
+    connect(m_state, &widgets::SegmentedControl::currentChanged, this, &ChangeAccountDialog::review);
+    for (auto* field : {m_credit, m_ceiling, m_dayLimit, m_aliases})
+        connect(field, &QLineEdit::textChanged, this, &ChangeAccountDialog::review);
+    connect(this, &DialogFrame::acted, this, &ChangeAccountDialog::carryOut);
+    review();
+}
+
+QLineEdit* ChangeAccountDialog::addBound(const QString& label, const char* name, std::int64_t minor) {
+    auto* field = addField(label + QStringLiteral(" (") + qs(m_row.currency.code()) + u')', false);
+    field->setObjectName(QString::fromLatin1(name));
+    field->setPlaceholderText(tr("none"));
+    if (minor != 0) field->setText(qs(base::decimal_text(minor, m_row.currency.minor_digits(), true)));
+    return field;
+}
+
+base::Result<events::AccountSettings> ChangeAccountDialog::wanted() const {
+    events::AccountSettings settings;
+    const auto state = std::array{AccountState::open, AccountState::no_payments_out,
+                                  AccountState::frozen}[static_cast<std::size_t>(m_state->currentIndex())];
+    if (state != m_row.state) settings.state = state;
+    const auto typed = [this](const QLineEdit* field) -> base::Result<std::int64_t> {
+        const std::string text = field->text().trimmed().toStdString();
+        if (text.empty()) return std::int64_t{0};
+        const auto amount = base::typed_amount(text, m_row.currency);
+        return amount ? base::Result<std::int64_t>(amount->minor) : amount.error();
+    };
+    const auto credit = typed(m_credit), ceiling = typed(m_ceiling), dayLimit = typed(m_dayLimit);
+    for (const auto* one : {&credit, &ceiling, &dayLimit})
+        if (!*one) return one->error();
+    if (*credit != -std::min<std::int64_t>(m_row.floor_minor, 0)) settings.floor_minor = -*credit;
+    if (*ceiling != m_row.ceiling_minor) settings.ceiling_minor = *ceiling;
+    if (*dayLimit != m_row.day_limit_minor) settings.day_limit_minor = *dayLimit;
+    if (const std::string aliases = m_aliases->text().simplified().toStdString(); aliases != m_row.aliases) settings.aliases = aliases;
+    return settings;
+}
+
+void ChangeAccountDialog::review() {
+    const auto settings = wanted();
+    if (!settings) {
+        m_consequence->setText({});
+        return setBlockedWhy(feed::said(settings.error().message));
+    }
+    const auto amount = [this](std::int64_t minor) { return feed::amountText(minor, m_row.currency); };
+    const view::AccountRow after = [&] {
+        view::AccountRow row = m_row;
+        row.state = settings->state.value_or(row.state);
+        row.floor_minor = settings->floor_minor.value_or(row.floor_minor);
+        row.ceiling_minor = settings->ceiling_minor.value_or(row.ceiling_minor);
+        return row;
+    }();
+    QStringList words;
+    if (after.state == AccountState::frozen) words << tr("Nothing goes in or out.");
+    if (after.state == AccountState::no_payments_out) words << tr("It can be paid, and pays nobody.");
+    if (after.state != AccountState::open && m_row.held_minor != 0) words << tr("What is on hold ends as its payments are decided.");
+    if (after.state == AccountState::open && events::has_floor(after.kind)) {
+        const std::int64_t can = after.available_minor();
+        words << (can >= 0 ? tr("%1 is available.").arg(amount(can))
+                           : tr("More is used than that: nothing goes out until %1 is paid back.").arg(amount(-can)));
+    }
+    if (after.ceiling_minor != 0 && after.state != AccountState::frozen)
+        words << (after.ceiling_minor >= after.posted_minor
+                      ? tr("%1 can still come in.").arg(amount(after.ceiling_minor - after.posted_minor))
+                      : tr("More lies there already: nothing comes in until it is less."));
+    m_consequence->setText(words.join(u' '));
+    setBlockedWhy(*settings == events::AccountSettings{} ? tr("That is how it is now.") : QString());
+}
+
+void ChangeAccountDialog::carryOut() {
+    const auto settings = wanted();
+    if (!settings) return;
+    client::AccountOrder order;
+    order.node = m_row.node;
+    order.account = m_row.account;
+    order.settings = *settings;
+    m_context.session->sign(order, m_reason->text().trimmed().toStdString(), m_ticket->text().trimmed().toStdString());
+    setBusy(true, tr("Changing it..."));
+    m_context.executor->run(
+        this, windowTitle(), [order](client::OperatorClient& c) { return c.set_account(order); },
+        [this](const base::Result<view::AccountRow>& answer) {
+            setBusy(false);
+            if (!answer.ok()) return setBlockedWhy(feed::errorText(answer.error()));
+            m_context.navigator->say(tr("The account of %1 is changed.").arg(who(*answer, m_context)));
+            accept();
+        });
+}
+
+// ---- closing ----
+
+CloseAccountDialog::CloseAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Close the account of %1").arg(who(row, context)), parent),
+      m_context(context),
+      m_row(row) {
+    setObjectName(QStringLiteral("closeAccountDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    setMinimumWidth(640);
+    const QString left = feed::amountText(row.posted_minor, row.currency);
+    addWords(row.posted_minor == 0
+                 ? tr("Nothing is left there. Closed, it takes and pays nothing for ever, and its number is never used again.")
+                 : tr("Its %1 go to the account that you name. Then this one takes and pays nothing for ever, and its number is never used "
+                      "again.")
+                       .arg(left));
+    m_underWay = addWords({});
+    m_underWay->setObjectName(QStringLiteral("account.underWay"));
+    if (row.posted_minor != 0 || row.held_minor != 0) {
+        for (const auto& other : context.feed->view().accounts()) {
+            const bool takes = other.state == AccountState::open || other.state == AccountState::no_payments_out;
+            if (other.currency == row.currency && takes && other.kind <= events::AccountKind::loan &&
+                (other.node != row.node || other.account != row.account))
+                m_others.push_back(other);
+        }
+        m_to = new imports::AccountBox(tr("What is left goes to"), this);
+        m_to->setObjectName(QStringLiteral("account.to"));
+        m_to->addItem(QString(), -1);
+        m_to->addAccounts(context, m_others);
+        body()->addWidget(new widgets::TextLabel(tr("What is left goes to"), theme::TextRole::Body, widgets::Ink::Muted, this));
+        body()->addWidget(m_to);
+        connect(m_to, &QComboBox::currentTextChanged, this, &CloseAccountDialog::review);
+        connect(m_to, &QComboBox::currentIndexChanged, this, &CloseAccountDialog::review);  // its text has changed before
+        connect(m_to->lineEdit(), &QLineEdit::editingFinished, this, &CloseAccountDialog::review);
+    }
+    beginRow();
+    m_reason = addField(tr("Reason"));
+    m_reason->setObjectName(QStringLiteral("account.reason"));
+    m_reason->setMaxLength(reason_letters);
+    m_ticket = addField(tr("Ticket"), false);
+    m_ticket->setMaximumWidth(220);
+    endRow();
+    setSafeButton(tr("Keep it"));
+    setActButton(tr("Close it for ever"));
+    actButton()->setObjectName(QStringLiteral("account.confirm"));
+    connect(this, &DialogFrame::acted, this, &CloseAccountDialog::carryOut);
+    review();
+    foresee();
+}
+
+void CloseAccountDialog::foresee() {
+    const auto look = [row = m_row](client::OperatorClient& c) { return client::plan_to_close(c, row.account, row.node, {}); };
+    m_context.executor->run(this, windowTitle(), look, [this](const base::Result<client::ClosePlan>& plan) {
+        if (!plan.ok()) return setBlockedWhy(feed::errorText(plan.error()));
+        QStringList words;
+        if (!plan->under_way.empty()) words << tr("Under way, and awaited: %1.").arg(listedReferences(plan->under_way));
+        if (!plan->parked.empty()) words << tr("Waits for its day, and will be refused then: %1.").arg(listedReferences(plan->parked));
+        m_underWay->setText(words.join(u' '));
+    });
+}
+
+void CloseAccountDialog::review() {
+    const bool named = !m_to || (!m_to->unfinished() && m_to->currentData().toInt() >= 0);
+    setBlockedWhy(named ? QString() : tr("Choose the account that gets what is left"), named ? nullptr : m_to);
+}
+
+void CloseAccountDialog::carryOut() {
+    const int chosen = m_to ? m_to->currentData().toInt() : -1;
+    const std::string to = chosen < 0 ? std::string() : m_others[static_cast<std::size_t>(chosen)].account;
+    client::AccountOrder order;
+    m_context.session->sign(order, m_reason->text().trimmed().toStdString(), m_ticket->text().trimmed().toStdString());
+    setBusy(true, tr("Closing it..."));
+    const auto close = [order, row = m_row, to](client::OperatorClient& c) -> base::Result<client::ClosedAccount> {
+        const auto plan = client::plan_to_close(c, row.account, row.node, to);
+        return plan ? client::close_account(c, *plan, order) : base::Result<client::ClosedAccount>(plan.error());
+    };
+    m_context.executor->run(this, windowTitle(), close, [this](const base::Result<client::ClosedAccount>& closed) {
+        setBusy(false);
+        if (!closed.ok()) return setBlockedWhy(feed::errorText(closed.error()));
+        m_context.navigator->say(closed->moved_minor == 0
+                                     ? tr("The account of %1 is closed.").arg(who(m_row, m_context))
+                                     : tr("The account of %1 is closed; %2 went over.")
+                                           .arg(who(m_row, m_context), feed::amountText(closed->moved_minor, m_row.currency)));
+        accept();
+    });
+}
+
+}  // namespace indoubt::console::money

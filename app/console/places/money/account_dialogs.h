@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What may happen to an account: each dialog says first what its act brings about.
+#pragma once
+#include "feed/stream/place.h"
+#include "ui/widgets/dialog_frame.h"
+#include "ui/widgets/fwd.h"
+
+namespace indoubt::console::imports {
+class AccountBox;
+}
+
+namespace indoubt::console::money {
+
+class ChangeAccountDialog : public widgets::DialogFrame {
+    Q_OBJECT
+  public:
+    ChangeAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent);
+
+  private:
+    QLineEdit* addBound(const QString& label, const char* name, std::int64_t minor);
+    void review();
+    void carryOut();
+    base::Result<events::AccountSettings> wanted() const;  // what differs from how it is
+
+    feed::Context m_context;
+    const view::AccountRow m_row;
+    widgets::SegmentedControl* m_state;
+    widgets::TextLabel* m_consequence;
+    QLineEdit *m_credit, *m_ceiling, *m_dayLimit, *m_aliases, *m_reason, *m_ticket;
+};
+
+class CloseAccountDialog : public widgets::DialogFrame {
+    Q_OBJECT
+  public:
+    CloseAccountDialog(const feed::Context& context, const view::AccountRow& row, QWidget* parent);
+
+  private:
+    void foresee();  // what is under way, and what waits for its day
+    void review();
+    void carryOut();
+
+    feed::Context m_context;
+    const view::AccountRow m_row;
+    std::vector<view::AccountRow> m_others;
+    widgets::TextLabel* m_underWay;
+    imports::AccountBox* m_to = nullptr;  // null: nothing is left
+    QLineEdit *m_reason, *m_ticket;
+};
+
+}  // namespace indoubt::console::money

@@ -1,0 +1,433 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/money/money_place.h"
+
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QResizeEvent>
+#include <QSettings>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+#include "base/wide_sum.h"
+#include "feed/actions/may_order.h"
+#include "feed/text/off_by.h"
+#include "feed/filter/row_language.h"
+#include "feed/text/wording.h"
+#include "places/money/account_bar.h"
+#include "places/money/accounts_model.h"
+#include "places/money/list_model.h"
+#include "places/money/parked_page.h"
+#include "places/money/open_account_dialog.h"
+#include "places/money/positions_page.h"
+#include "places/money/waits_pane.h"
+#include "places/money/whose_accounts.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/delegates.h"
+#include "ui/widgets/filter_field.h"
+#include "ui/widgets/filter_row.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/pane_head.h"
+#include "ui/widgets/segmented_control.h"
+
+namespace indoubt::console::money {
+
+using feed::qs;
+using widgets::Tone;
+using widgets::Widths;
+
+namespace {
+
+constexpr std::size_t held_shown_most = 2000;
+
+QWidget* column(std::initializer_list<QWidget*> parts, QWidget* parent) {
+    auto* box = new QWidget(parent);
+    auto* layout = theme::tight<QVBoxLayout>(box);
+    for (auto* part : parts) layout->addWidget(part, qobject_cast<widgets::DataTable*>(part) || qobject_cast<QStackedWidget*>(part) ? 1 : 0);
+    return box;
+}
+
+}  // namespace
+
+MoneyPlace::MoneyPlace(const feed::Context& context, QWidget* parent) : Place(context, parent) {
+    setObjectName(QStringLiteral("moneyPlace"));
+    auto* left = new QSplitter(Qt::Vertical, this);
+    left->setObjectName(QStringLiteral("moneyLeft"));
+    left->addWidget(makeAccounts());
+    left->addWidget(makeSums());
+    left->setStretchFactor(0, 1);
+    left->setCollapsible(0, false);
+    left->setSizes({560, 156});
+    auto* right = new QSplitter(Qt::Vertical, this);
+    right->setObjectName(QStringLiteral("moneyRight"));
+    right->addWidget(makeHolds());
+    right->addWidget(makeHistory());
+    right->setSizes({340, 376});
+    auto* both = new QSplitter(Qt::Horizontal, this);
+    both->setObjectName(QStringLiteral("moneySplitter"));
+    both->addWidget(left);
+    both->addWidget(right);
+    both->setStretchFactor(0, 3);
+    both->setStretchFactor(1, 2);
+    both->setSizes({812, 556});
+    makePages(both);
+
+    connect(context.feed, &feed::Feed::advanced, this, [this](const feed::FeedDelta& delta) {
+        m_dirty = true;
+        if (delta.reset && isVisible()) refresh();
+    });
+    connect(context.feed, &feed::Feed::secondPassed, this, [this] {
+        if (isVisible()) refresh();
+    });
+    connect(context.selection, &feed::Selection::accountChanged, this, &MoneyPlace::showHistory);
+    connect(context.session, &feed::Session::preferencesChanged, this, [this] {
+        m_unmask->setChecked(this->context().session->unmasked());
+        if (isVisible()) refresh();
+    });
+}
+
+void MoneyPlace::makePages(QWidget* accounts) {
+    auto* head = new widgets::PaneHead(tr("Money"), this);
+    m_pages = new widgets::SegmentedControl({tr("Accounts"), tr("Parked"), tr("Positions")}, head);
+    m_pages->setObjectName(QStringLiteral("moneyPages"));
+    m_pages->setAccessibleName(tr("Page of Money"));
+    head->addLeft(m_pages);
+    m_parked = new ParkedPage(context(), this);
+    m_stack = new QStackedWidget(this);
+    m_stack->addWidget(accounts);
+    m_stack->addWidget(m_parked);
+    m_positions = new PositionsPage(context(), this);
+    m_stack->addWidget(m_positions);
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    outer->addWidget(head);
+    outer->addWidget(m_stack, 1);
+    connect(m_pages, &widgets::SegmentedControl::currentChanged, this, [this](int page) {
+        m_stack->setCurrentIndex(page);
+        activate();
+    });
+    connect(m_parked, &ParkedPage::counted, this, [this](std::size_t waiting) { m_pages->setLabel(Parked, waiting == 0 ? tr("Parked") : tr("Parked %1").arg(feed::countText(waiting))); });
+    context().commands->add(this, {QStringLiteral("money.parked"), tr("Payments that wait for their day"), tr("Money, Parked"), {}, theme::Glyph::Clock, [this] {
+                                       openPage(Parked);
+                                       context().navigator->open(id());
+                                   }, {}});
+    context().commands->add(this, {QStringLiteral("money.positions"), tr("What banks owe each other, and settling it"), tr("Money, Positions"), {}, theme::Glyph::Clock, [this] {
+                                       openPage(Positions);
+                                       context().navigator->open(id());
+                                   }, {}});
+    context().commands->add(this, {QStringLiteral("money.waits"), tr("Who waits behind whose lock"), tr("Money, Accounts"), {}, theme::Glyph::Lock, [this] {
+                                       openPage(Accounts);
+                                       m_locks->setCurrentIndex(Waits);
+                                       context().navigator->open(id());
+                                   }, {}});
+}
+
+void MoneyPlace::openPage(Page page) { m_pages->setCurrentIndex(page); }
+
+QWidget* MoneyPlace::makeAccounts() {
+    m_accounts = new AccountsModel(context(), this);
+    m_accountsHead = new widgets::PaneHead(tr("Accounts"), this);
+    m_accountsHead->setRemark(tr("of every participant"));
+    m_unmask = new QCheckBox(tr("Show names and accounts in full"), this);
+    m_unmask->setObjectName(QStringLiteral("unmask"));
+    m_unmask->setChecked(context().session->unmasked());
+    m_accountsHead->addRight(m_unmask);
+    connect(m_unmask, &QCheckBox::clicked, this, &MoneyPlace::setUnmasked);
+    m_field = new widgets::FilterField(this);
+    m_field->setObjectName(QStringLiteral("accountsFilter"));
+    m_field->setAccessibleName(tr("Filter accounts"));
+    m_field->setLanguage(feed::accountsLanguage());
+    m_field->setFieldHint(tr("node, account, holder, currency; held; amount>100"));
+    m_field->setKeyHintText(QStringLiteral("Ctrl F"));
+    connect(m_field, &widgets::FilterField::filterChanged, m_accounts, &AccountsModel::setFilter);
+    auto* row = new QWidget(this);
+    auto* line = widgets::layOutFilterRow(row);
+    line->addWidget(m_field);
+    auto* save = widgets::secondaryButton(tr("Export..."), row, true);
+    save->setObjectName(QStringLiteral("accounts.export"));
+    save->setToolTip(tr("All accounts that match, as a table for spreadsheets"));
+    line->addWidget(save);
+    auto* open = widgets::secondaryButton(tr("New account..."), row, true);
+    open->setObjectName(QStringLiteral("accounts.open"));
+    line->addWidget(open);
+    const auto openAccount = [this] { (new OpenAccountDialog(context(), window()))->open(); };
+    connect(open, &QPushButton::clicked, this, openAccount);
+    context().commands->add(this, {QStringLiteral("money.open"), tr("Open an account"), tr("for a customer, or a wallet"), {}, theme::Glyph::None, openAccount, [this] { return feed::whyNoOrder(context()); }});
+    connect(save, &QPushButton::clicked, this, [this] {
+        feed::askToSaveCsv(context(), this, tr("Export accounts"), tr("accounts", "a file's name"), [this] { return m_accounts->asTable(); });
+    });
+
+    m_accountsTable = new widgets::DataTable("accountsTable", tr("Accounts"), m_accounts, this);
+    auto* whose = new WhoseAccounts(m_accounts, m_accountsTable, row);
+    line->insertWidget(1, whose);
+    setTabOrder(m_field, whose);
+    m_accountsTable->setStretchMinimum(108);
+    m_accountsTable->setGivingWay({AccountsModel::Settings});  // the chosen account's stand above its history
+    m_accountsTable->setColumnHidden(AccountsModel::Currency, true);  // every amount says it
+    m_accountsTable->setItemDelegateForColumn(AccountsModel::Node, new widgets::PlateDelegate(m_accountsTable));
+    m_accountsTable->setItemDelegateForColumn(AccountsModel::Posted, new widgets::AmountDelegate(m_accountsTable));
+    m_accountsTable->setItemDelegateForColumn(AccountsModel::Held, new widgets::AmountDelegate(m_accountsTable, false, true));
+    m_accountsTable->setItemDelegateForColumn(AccountsModel::Available, new widgets::AmountDelegate(m_accountsTable));
+    connect(m_accountsTable, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
+        if (const auto* key = m_accounts->keyAt(index.row())) selection().selectAccount(key->node, feed::exact(key->account));
+    });
+    connect(m_accountsTable->horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int column) {
+        m_accountsTable->letGo();
+        m_accounts->setSort(feed::afterClick(m_accounts->sort(), column));
+        m_accountsTable->scrollToTop();
+    });
+    // In another order the chosen account is still the chosen one.
+    connect(m_accounts, &QAbstractItemModel::modelReset, m_accountsTable, [this] {
+        const int chosen = m_accounts->rowOf(selection().node(), selection().account().toStdString());
+        m_accountsTable->setAutoScroll(false);
+        if (chosen >= 0) m_accountsTable->selectionModel()->setCurrentIndex(m_accounts->index(chosen, 0), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+        m_accountsTable->setAutoScroll(true);
+    });
+    connect(m_accounts, &AccountsModel::scanned, this, &MoneyPlace::showSums);
+    connect(m_accountsTable, &widgets::DataTable::holdChanged, m_accounts, &AccountsModel::setHeld);
+    connect(m_accounts, &AccountsModel::waiting, m_accountsTable, &widgets::DataTable::setWaiting);
+    return column({m_accountsHead, row, new widgets::Rule(Qt::Horizontal, false, this), m_accountsTable}, this);
+}
+
+QWidget* MoneyPlace::makeSums() {
+    m_sumsModel = new ListModel({{"currency", tr("currency"), 72},
+                                  {"posted", tr("posted"), 143, Qt::AlignRight},
+                                  {"held", tr("on hold"), 116, Qt::AlignRight},
+                                  {"under_way", tr("under way"), 116, Qt::AlignRight},
+                                  {"difference", tr("difference"), 116, Qt::AlignRight},
+                                  {"remark", {}, -1}},
+                                 this);
+    m_sumsHead = new widgets::PaneHead(tr("Sums"), this);
+    m_sumsHead->setRemark(tr("per currency, all participants"));
+    m_sumsTable = new widgets::DataTable("sumsTable", tr("Sums per currency"), m_sumsModel, this);
+    m_sumsTable->setStretchMinimum(100);
+    m_sumsTable->sortByHead();
+    for (const int c : {1, 2, 3, 4}) m_sumsTable->setItemDelegateForColumn(c, new widgets::AmountDelegate(m_sumsTable, c == 1, c > 1));
+    return column({m_sumsHead, m_sumsTable}, this);
+}
+
+QWidget* MoneyPlace::makeHolds() {
+    m_holdsModel = new ListModel({{"node", {}, 32},
+                                   {"account", tr("account"), 104},
+                                   {"held_by", tr("held by"), 128},
+                                   {"amount", tr("amount"), 124, Qt::AlignRight},
+                                   {"age", tr("for"), 78, Qt::AlignRight},
+                                   {"waiting", tr("waiting"), -1}},
+                                  this);
+    m_holdsHead = new widgets::PaneHead(tr("Holds and locks"), this);
+    m_locks = new widgets::SegmentedControl({tr("Holds"), tr("Waits")}, m_holdsHead);
+    m_locks->setObjectName(QStringLiteral("moneyLocks"));
+    m_locks->setAccessibleName(tr("Holds, or who waits for a lock"));
+    m_holdsHead->addLeft(m_locks);
+    m_holdsTable = new widgets::DataTable("holdsTable", tr("Holds and locks"), m_holdsModel, this);
+    m_holdsTable->setStretchMinimum(48);
+    m_holdsTable->sortByHead();
+    m_holdsTable->setGivingWay({m_holdsTable->columnOf("account"), m_holdsTable->columnOf("age")});
+    m_holdsTable->setItemDelegateForColumn(0, new widgets::PlateDelegate(m_holdsTable));
+    m_holdsTable->setItemDelegateForColumn(3, new widgets::AmountDelegate(m_holdsTable));
+    m_noHolds = new widgets::EmptyState(m_holdsTable->viewport());
+    m_noHolds->followParent(8, 100);
+    const auto choose = [this](const QModelIndex& index) {
+        if (const auto* line = m_holdsModel->line(index.row())) {
+            selection().selectPayment(line->xid);
+            selection().selectAccount(line->node, feed::exact(line->account));
+        }
+    };
+    connect(m_holdsTable, &widgets::DataTable::holdChanged, this, [this](bool held) {
+        if (!held && isVisible()) showHolds();
+    });
+    connect(m_holdsTable, &widgets::DataTable::rowChosen, this, choose);
+    connect(m_holdsTable, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        if (const auto* line = m_holdsModel->line(index.row())) context().navigator->openPayment(QStringLiteral("timeline"), line->xid);
+    });
+    auto* lists = new QStackedWidget(this);
+    m_waits = new WaitsPane(context(), this);
+    lists->addWidget(m_holdsTable);
+    lists->addWidget(m_waits);
+    connect(m_locks, &widgets::SegmentedControl::currentChanged, lists, &QStackedWidget::setCurrentIndex);
+    connect(m_waits, &WaitsPane::counted, this, [this](std::size_t waiting) {
+        m_waiting = waiting;
+        m_locks->setLabel(Waits, waiting == 0 ? tr("Waits") : tr("Waits %1").arg(feed::countText(waiting)));
+        showHeld();
+    });
+    return column({m_holdsHead, lists}, this);
+}
+
+QWidget* MoneyPlace::makeHistory() {
+    m_historyModel = new ListModel({{"booked", tr("booked"), 102},
+                                     {"reference", tr("reference"), -1},
+                                     {"with", tr("with"), 92},
+                                     {"amount", tr("amount"), 108, Qt::AlignRight},
+                                     {"balance", tr("balance"), 143, Qt::AlignRight}},
+                                    this);
+    m_historyHead = new widgets::PaneHead(tr("History"), this);
+    m_historyHead->setRemark(tr("of the chosen account"));
+    m_historyTable = new widgets::DataTable("accountHistoryTable", tr("Account history"), m_historyModel, this);
+    m_historyTable->setStretchMinimum(66);
+    m_historyTable->sortByHead();
+    m_historyTable->setGivingWay({m_historyTable->columnOf("with")});
+    m_historyTable->setItemDelegateForColumn(3, new widgets::AmountDelegate(m_historyTable, false, false, true));
+    m_historyTable->setItemDelegateForColumn(4, new widgets::AmountDelegate(m_historyTable));
+    m_noHistory = new widgets::EmptyState(m_historyTable->viewport());
+    m_noHistory->followParent(8, 100);
+    goOnBelow();
+    connect(m_historyTable, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
+        if (const auto* line = m_historyModel->line(index.row()); line && !line->xid.empty()) selection().selectPayment(line->xid);
+    });
+    connect(m_historyTable, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        if (const auto* line = m_historyModel->line(index.row()); line && !line->xid.empty()) context().navigator->openPayment(QStringLiteral("timeline"), line->xid);
+    });
+    m_settings = new AccountBar(context(), this);
+    return column({m_historyHead, m_settings, m_historyTable}, this);
+}
+
+// Below the design's width the lists leave out or shorten what can be read elsewhere, and do not scroll sideways. An amount keeps the room
+// of its column's largest, or its decimal point leaves the line; a currency that the next column says is left out.
+void MoneyPlace::resizeEvent(QResizeEvent* event) {
+    Place::resizeEvent(event);
+    const int width = event->size().width();
+    const bool narrow = width < 1300, wide = width >= 1600;
+    m_accountsTable->setColumnHidden(AccountsModel::Changed, !wide);  // a name is read before a time is
+    const bool small = width < 1060;
+    m_accountsTable->setColumnHidden(AccountsModel::Available, width < 1190);  // posted less what is on hold
+    m_accounts->setNarrow(width < 1190);
+    showSettingsColumn();
+    m_accountsTable->setWidths({{"held", narrow ? 96 : 104}});
+    m_sumsTable->setWidths(small ? Widths{{"held", 112}, {"under_way", 112}, {"difference", -1}, {"remark", 0}} : Widths());
+    m_sumsTable->setColumnHidden(m_sumsTable->columnOf("remark"), small);  // the head says it
+    m_holdsTable->setColumnHidden(m_holdsTable->columnOf("account"), small);
+    m_holdsTable->setWidths({{"held_by", narrow ? 88 : 128}});
+    m_historyTable->setWidths(narrow ? Widths{{"booked", 74}, {"with", 78}, {"amount", 100}, {"balance", 134}} : wide ? Widths{{"with", 160}} : Widths());
+    nameZone();
+}
+
+void MoneyPlace::showSettingsColumn() { m_accountsTable->setColumnHidden(AccountsModel::Settings, width() < 1300 || !m_accounts->anySettings()); }
+
+// Of the times of bookings; where there is no room for more, the zone alone.
+void MoneyPlace::nameZone() {
+    constexpr int roomy = 100;
+    const QString zone = feed::offsetText(feed().nowHlc(), context().session->zone());
+    m_historyModel->setHead(0, m_historyTable->columnWidth(0) < roomy ? zone : tr("booked") + u' ' + zone);
+}
+
+void MoneyPlace::activate() {
+    m_dirty = true;
+    refresh();
+}
+
+void MoneyPlace::refresh() {
+    m_parked->refresh();
+    if (m_pages->currentIndex() == Parked) return;
+    if (m_pages->currentIndex() == Positions) return m_positions->refresh();
+    m_accounts->refresh();
+    if (!m_dirty && feed().isPast()) return;
+    m_dirty = false;
+    m_accounts->repaintAll();
+    m_waits->refresh();
+    showHolds();
+    showHistory();
+}
+
+void MoneyPlace::showHeld() {
+    const QString wait = feed().isFar() ? QStringLiteral("?") : QString::number(m_waiting);  // no log tells of waits
+    m_holdsHead->setRight(m_held == 0 && feed().partly() ? QString() : m_held > held_shown_most ? tr("%1 held, the oldest %2 shown; %3 wait").arg(m_held).arg(held_shown_most).arg(wait) : tr("%1 held, %2 wait").arg(m_held).arg(wait));
+}
+
+void MoneyPlace::showHolds() {
+    const auto& view = feed().view();
+    const std::int64_t now = feed().nowHlc();
+    std::vector<Line> lines;
+    constexpr std::size_t most = held_shown_most;
+    constexpr std::size_t named = 20;
+    auto locks = view.locks();
+    std::sort(locks.begin(), locks.end(), [](const view::LockRow& a, const view::LockRow& b) { return a.since_hlc < b.since_hlc; });
+    for (const auto& lock : locks) {
+        if (lines.size() >= most) break;
+        const auto holder = view.find(lock.holder);
+        QStringList waiters;  // the cell has no room for more
+        for (std::size_t i = 0; i < std::min(named, lock.waiters().size()); ++i)
+            if (const auto t = view.find(lock.waiters()[i])) waiters << feed::referenceText(*t);
+        if (lock.waiters().size() > named) waiters << tr("%1 more").arg(lock.waiters().size() - named);
+        Line line;
+        line.xid = lock.holder;
+        line.node = lock.node;
+        line.account = lock.account;
+        line.cells = {{feed::nodeTitle(view, lock.node), Tone::Muted, theme::Glyph::None, qs(lock.node.name())},
+                      {qs(events::mask_account(lock.account)), Tone::Mono},  // short: the list at the left has it in full
+                      {holder ? feed::referenceText(*holder) : qs(lock.holder.short_text()), Tone::Reference},
+                      amountCell(lock.amount.minor, lock.amount.currency),
+                      {feed::ageText(now - lock.since_hlc), Tone::Muted, theme::Glyph::None, {}, {}, {}, now - lock.since_hlc},
+                      {waiters.isEmpty() && feed().isFar() ? QStringLiteral("?") : waiters.join(QStringLiteral(" → ")), Tone::Text, waiters.isEmpty() ? theme::Glyph::None : theme::Glyph::Lock}};
+        lines.push_back(std::move(line));
+    }
+    m_held = locks.size();
+    showHeld();
+    m_noHolds->setVisible(lines.empty());
+    if (feed().partly()) m_noHolds->setText(feed().notKnown(), {}, theme::Glyph::Undetermined);
+    else m_noHolds->setText(tr("Nothing is on hold."), tr("A payment holds its money from the vote to the decision: milliseconds, when all is well."));
+    m_holdsModel->setLines(std::move(lines), m_holdsTable);
+}
+
+void MoneyPlace::showSums() {
+    showSettingsColumn();
+    const Sums& sums = m_accounts->sums();
+    QStringList absent;  // nobody has seen their accounts: what is left agrees with nothing
+    for (const auto& node : feed().view().nodes())
+        if (!node.coordinator && node.state == view::NodeState::down && node.incarnation == 0) absent << qs(node.node.name());
+    const QString without = tr("without %1, which did not start").arg(absent.join(QStringLiteral(", ")));
+    std::vector<Line> lines;
+    bool agree = true;
+    for (const auto& [currency, posted] : sums.posted) {
+        const auto value = [&currency](const CurrencySums& map) {
+            const auto it = map.find(currency);
+            return it == map.end() ? base::WideSum{0} : it->second;
+        };
+        const auto sumCell = [&currency](base::WideSum sum) {
+            const auto minor = base::narrowed(sum);
+            return minor ? amountCell(*minor, currency) : Cell{tr("too large to show"), Tone::Muted};
+        };
+        const base::WideSum off = value(sums.off), way = value(sums.underWay);
+        agree = agree && off == 0 && !sums.unopened.contains(currency);
+        const QString offText = base::narrowed(off < 0 ? -off : off) ? feed::offByText(base::saturated(off), currency) : tr("sums do not agree");
+        Line line;
+        line.cells = {{qs(currency.code()), Tone::Reference}, sumCell(posted), sumCell(value(sums.held)), sumCell(way), sumCell(off),
+                      {off != 0 ? offText : way ? tr("under way, not yet everywhere") : tr("sums agree"), off ? Tone::Strong : Tone::Text,
+                       off ? theme::Glyph::Damage : way ? theme::Glyph::Committing : theme::Glyph::Check}};
+        if (sums.unopened.contains(currency)) line.cells.back() = {tr("not known: openings are lost"), Tone::Strong};
+        lines.push_back(std::move(line));
+    }
+    if (!absent.isEmpty())
+        for (Line& line : lines) line.cells.back() = {tr("not judged"), Tone::Muted};
+    m_sumsHead->setRemark(absent.isEmpty() ? tr("per currency, all participants") : without);
+    m_sumsHead->setRight(lines.empty() ? QString() : !absent.isEmpty() ? tr("not judged") : agree ? tr("sums agree") : tr("sums do not agree"));
+    const QString whose = !feed().actable() ? tr("of every participant, as of %1").arg(feed::timeText(feed().nowHlc(), context().session->zone(), feed::Precision::Seconds)) : absent.isEmpty() ? tr("of every participant") : without;
+    m_accountsHead->setRemark(m_accounts->standsStill() ? tr("%1, standing still under your hand").arg(whose) : whose);
+    m_accountsHead->setRight(tr("%1 of %2").arg(feed::countText(static_cast<std::uint64_t>(m_accounts->rowCount())), feed::countText(sums.accounts)));
+    m_sumsModel->setLines(std::move(lines));
+}
+
+bool MoneyPlace::focusFilter() {
+    if (m_pages->currentIndex() == Positions) return m_positions->focusFilter();
+    if (m_pages->currentIndex() == Parked) {
+        m_parked->focusFilter();
+        return true;
+    }
+    m_field->setFocus(Qt::ShortcutFocusReason);
+    m_field->selectAll();
+    return true;
+}
+
+void MoneyPlace::setFilter(const QString& filter) {
+    openPage(Accounts);
+    m_field->setText(filter);
+    m_accounts->setFilter(filter);
+}
+
+QList<QWidget*> MoneyPlace::regions() const {
+    if (m_pages->currentIndex() == Parked) return QList<QWidget*>{m_pages} + m_parked->regions();
+    if (m_pages->currentIndex() == Positions) return QList<QWidget*>{m_pages} + m_positions->regions();
+    return {m_pages, m_accountsTable, m_sumsTable, m_locks, m_locks->currentIndex() == Waits ? m_waits->table() : m_holdsTable, m_historyTable};
+}
+
+}  // namespace indoubt::console::money

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/money/open_account_dialog.h"
+
+#include <QComboBox>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "base/account_number.h"
+#include "base/written_amount.h"
+#include "client/api/open_account.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/segmented_control.h"
+
+namespace indoubt::console::money {
+
+using events::AccountKind;
+using feed::qs;
+
+OpenAccountDialog::OpenAccountDialog(const feed::Context& context, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(), tr("Open an account"), parent), m_context(context) {
+    setObjectName(QStringLiteral("openAccountDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    setMinimumWidth(640);
+    addWords(tr("It begins with nothing: money comes by payments, a deposit or a top-up."));
+    m_bank = new QComboBox(this);
+    m_bank->setObjectName(QStringLiteral("open.bank"));
+    m_bank->setAccessibleName(tr("The bank that keeps it"));
+    for (const auto& node : context.feed->newest().nodes())
+        if (!node.coordinator) m_bank->addItem(qs(node.node.name()) + u' ' + qs(node.title), feed::exact(node.node.name()));
+    body()->addWidget(m_bank);
+    m_kind = new widgets::SegmentedControl({tr("Current account"), tr("Wallet")}, this);
+    m_kind->setObjectName(QStringLiteral("open.kind"));
+    m_kind->setAccessibleName(tr("Kind of account"));
+    body()->addWidget(m_kind, 0, Qt::AlignLeft);
+    beginRow();
+    m_number = add(tr("Number"), "open.number");
+    m_holder = add(tr("Holder"), "open.holder");
+    m_currency = add(tr("Currency"), "open.currency");
+    m_currency->setText(QStringLiteral("EUR"));
+    m_currency->setMaximumWidth(90);
+    endRow();
+    beginRow();
+    m_credit = add(tr("Credit line"), "open.credit", false);
+    m_ceiling = add(tr("Holds at most"), "open.ceiling", false);
+    m_dayLimit = add(tr("Pays at most a day"), "open.dayLimit", false);
+    endRow();
+    for (auto* bound : {m_credit, m_ceiling, m_dayLimit}) bound->setPlaceholderText(tr("none"));
+    setSafeButton(tr("Cancel"));
+    setActButton(tr("Open it"), false);
+    actButton()->setObjectName(QStringLiteral("open.confirm"));
+    connect(this, &DialogFrame::acted, this, &OpenAccountDialog::carryOut);
+    review();
+}
+
+QLineEdit* OpenAccountDialog::add(const QString& label, const char* name, bool required) {
+    auto* field = addField(label, required);
+    field->setObjectName(QLatin1String(name));
+    connect(field, &QLineEdit::textChanged, this, &OpenAccountDialog::review);
+    return field;
+}
+
+base::Result<events::AccountLine> OpenAccountDialog::wanted() const {
+    const auto currency = base::Currency::parse_any(m_currency->text().trimmed().toUpper().toStdString());
+    if (!currency) return currency.error();
+    const base::AccountName name = base::parts_of(base::account_number(m_number->text().trimmed().toStdString()));
+    events::AccountLine line{name.number, m_holder->text().simplified().toStdString(), *currency, 0, -1};
+    line.bank = name.bank;
+    line.kind = m_kind->currentIndex() == 1 ? AccountKind::wallet : AccountKind::current;
+    for (const auto& [field, minor] :
+         {std::pair{m_credit, &line.floor_minor}, {m_ceiling, &line.ceiling_minor}, {m_dayLimit, &line.day_limit_minor}}) {
+        const std::string text = field->text().trimmed().toStdString();
+        if (text.empty()) continue;
+        const auto amount = base::typed_amount(text, *currency);
+        if (!amount) return amount.error();
+        *minor = amount->minor;
+    }
+    line.floor_minor = -line.floor_minor;
+    return line;
+}
+
+void OpenAccountDialog::review() {
+    if (!m_dayLimit) return;  // the fields are still being made
+    const auto line = wanted();
+    setBlockedWhy(line ? QString() : feed::said(line.error().message));
+}
+
+void OpenAccountDialog::carryOut() {
+    const auto line = wanted();
+    if (!line) return;
+    const auto node = base::NodeId::of(m_bank->currentData().toString().toStdString());
+    setBusy(true, tr("Opening it..."));
+    m_context.executor->run(
+        this, windowTitle(),
+        [node, line = *line, actor = m_context.session->actor()](client::OperatorClient& c) {
+            return client::open_account(c, node, line, actor);
+        },
+        [this, node, line = *line](const base::Result<>& opened) {
+            setBusy(false);
+            if (!opened.ok()) return setBlockedWhy(feed::errorText(opened.error()));
+            m_context.selection->selectAccount(node, feed::exact(line.name()));
+            m_context.navigator->say(tr("The account of %1 is open.").arg(qs(line.holder)));
+            accept();
+        });
+}
+
+}  // namespace indoubt::console::money

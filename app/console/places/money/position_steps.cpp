@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/money/position_steps.h"
+
+#include <QPainter>
+#include <QPainterPath>
+#include <algorithm>
+#include <utility>
+
+#include "events/clearing_leg.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/metrics.h"
+#include "ui/theme/theme.h"
+
+namespace indoubt::console::money {
+
+namespace {
+
+constexpr std::int64_t steps_day_ns = 24 * 3'600'000'000'000, steps_points = 500;
+
+std::vector<DaySteps::Step> thinnedSteps(const std::vector<view::Posting>& postings, std::int64_t posted_minor, const DaySteps& day) {
+    auto next = std::find_if(postings.begin(), postings.end(), [&](const view::Posting& one) { return one.hlc >= day.from_hlc; });
+    std::vector<DaySteps::Step> steps{{day.from_hlc, next == postings.end() ? posted_minor : next->balance_minor - next->amount_minor}};
+    const std::int64_t point = (day.to_hlc - day.from_hlc) / steps_points + 1;
+    while (next != postings.end()) {
+        const auto end = std::find_if(next, postings.end(), [&](const view::Posting& one) { return one.hlc >= next->hlc + point; });
+        const auto [low, high] =
+            std::minmax_element(next, end, [](const auto& a, const auto& b) { return a.balance_minor < b.balance_minor; });
+        for (auto one = next; one != end; ++one)
+            if (one == low || one == high || one + 1 == end) steps.push_back({one->hlc, one->balance_minor});
+        next = end;
+    }
+    return steps;
+}
+
+// Six banks differ by ink and pattern. Dashes alone are the cap's, and dots those of a closed window.
+QPen stepsPen(std::ptrdiff_t place, const theme::Tokens& tokens) {
+    const Qt::PenStyle style = place % 3 == 1 ? Qt::SolidLine : place % 3 == 2 ? Qt::DashDotLine : Qt::DashDotDotLine;
+    return {place % 2 == 0 ? tokens.text : tokens.muted, 1, style};
+}
+
+}  // namespace
+
+DaySteps stepsOf(const view::View& view, base::Currency currency, const std::vector<clearing::Window>& windows, std::int64_t now_hlc) {
+    DaySteps day{currency, 0, std::max(now_hlc, view.last_hlc()), {}, {}};
+    std::map<base::NodeId, std::pair<std::vector<view::Posting>, std::int64_t>> booked;
+    std::int64_t first = day.to_hlc, known = day.to_hlc - steps_day_ns;
+    for (const base::NodeId bank : clearing::banks_of(view)) {
+        const auto row = view.account(bank, events::clearing_account(bank, currency));
+        if (!row) continue;
+        auto postings = view.postings(bank, row->account);
+        if (postings.empty() && row->posted_minor == 0) continue;
+        if (!postings.empty()) first = std::min(first, postings.front().hlc);
+        if (!row->opened) known = std::max(known, row->known_hlc != 0 || postings.empty() ? row->known_hlc : postings.front().hlc);
+        booked[bank] = {std::move(postings), row->posted_minor};
+    }
+    day.from_hlc = std::max(known, first - (day.to_hlc - first) / 20);  // the first step is seen as one
+    if (day.from_hlc >= day.to_hlc) return day;
+    for (const auto& [bank, one] : booked) day.banks[bank] = thinnedSteps(one.first, one.second, day);
+    for (const clearing::Window& window : windows)
+        if (window.closed_hlc >= day.from_hlc) day.closings.push_back(window.closed_hlc);
+    return day;
+}
+
+PositionSteps::PositionSteps(const feed::Session* session, QWidget* parent) : QWidget(parent), m_session(session) {
+    setObjectName(QStringLiteral("positionSteps"));
+    setAccessibleName(tr("What each bank owed over the day"));
+}
+
+QString PositionSteps::time(std::int64_t hlc) const { return feed::momentText(hlc, m_steps.to_hlc, m_session->zone()); }
+
+void PositionSteps::setSteps(DaySteps steps) {
+    m_steps = std::move(steps);
+    QStringList parts;
+    for (const auto& [bank, all] : m_steps.banks) {
+        const auto most =
+            std::max_element(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.owes_minor < b.owes_minor; });
+        if (most->owes_minor > 0)
+            parts << tr("%1 owed at most %2").arg(feed::qs(bank.name()), feed::amountText(most->owes_minor, m_steps.currency));
+    }
+    setAccessibleDescription(feed::listed(parts));
+    update();
+}
+
+void PositionSteps::setChosen(base::NodeId bank, std::int64_t cap_minor) {
+    m_chosen = bank;
+    m_cap = cap_minor;
+    update();
+}
+
+void PositionSteps::paintEvent(QPaintEvent*) {
+    QPainter painter(this);
+    const theme::Tokens& tokens = theme::tokensOf(this);
+    painter.fillRect(rect(), tokens.surface);
+    const QRectF all = QRectF(rect()).adjusted(theme::grid::pad, 8, -theme::grid::pad, -6);
+    constexpr qreal line = 16, names = 28;
+    const auto text = [&](const QRectF& box, int flags, const QString& words, const QColor& ink,
+                          theme::TextRole role = theme::TextRole::Axis) {
+        painter.setFont(theme::font(role));
+        painter.setPen(ink);
+        theme::drawTabular(painter, box, flags | Qt::AlignVCenter, words);
+    };
+    if (m_steps.banks.empty())
+        return text({all.topLeft(), QSizeF(all.width(), line)}, Qt::AlignLeft, tr("No payment between banks yet."), tokens.muted,
+                    theme::TextRole::Body);
+
+    std::int64_t reach = 1;
+    for (const auto& [bank, steps] : m_steps.banks)
+        for (const auto& step : steps) reach = std::max(reach, std::abs(step.owes_minor));
+    const bool capped = m_cap > 0 && m_cap / 3 <= reach;  // one that is far away would flatten all steps
+    if (capped) reach = std::max(reach, m_cap);
+    const QRectF plot = all.adjusted(0, line + 2, -names, -2 * line - 2);
+    const auto x = [&](std::int64_t hlc) {
+        return plot.left() +
+               plot.width() * static_cast<qreal>(hlc - m_steps.from_hlc) / static_cast<qreal>(m_steps.to_hlc - m_steps.from_hlc);
+    };
+    const auto y = [&](std::int64_t minor) {
+        return plot.center().y() - plot.height() / 2 * static_cast<qreal>(minor) / static_cast<qreal>(reach);
+    };
+    const QString scale = feed::amountText(reach, m_steps.currency);
+    const QRectF above(plot.left(), all.top(), plot.width(), line), below(plot.left(), plot.bottom() + 2, plot.width(), line);
+    text(above, Qt::AlignLeft, tr("owes %1").arg(scale), tokens.muted);
+    text(below, Qt::AlignLeft, tr("is owed %1").arg(scale), tokens.muted);
+    text(below.translated(0, line), Qt::AlignLeft, tr("since %1").arg(time(m_steps.from_hlc)), tokens.muted);
+    text(below.translated(0, line), Qt::AlignRight, time(m_steps.to_hlc), tokens.muted);
+    if (!m_steps.closings.empty()) text(below, Qt::AlignRight, tr("dotted: a window closed"), tokens.muted);
+    if (capped) text(above, Qt::AlignRight, tr("dashed: cap of %1").arg(feed::qs(m_chosen.name())), tokens.muted);
+
+    const auto level = [&](qreal at, const QPen& pen) {
+        painter.setPen(pen);
+        painter.drawLine(QPointF(plot.left(), at), QPointF(plot.right(), at));
+    };
+    for (const qreal edge : {plot.top(), plot.bottom()}) level(edge, QPen(tokens.divider, 1));
+    level(y(0), QPen(tokens.border, 1));
+    if (capped) level(y(m_cap), QPen(tokens.text, 1, Qt::DashLine));
+    painter.setPen(QPen(tokens.muted, 1, Qt::DotLine));
+    for (const std::int64_t closed : m_steps.closings) painter.drawLine(QPointF(x(closed), plot.top()), QPointF(x(closed), plot.bottom()));
+
+    std::vector<std::pair<qreal, base::NodeId>> ends;
+    for (const bool chosen : {false, true})
+        for (const auto& [bank, steps] : m_steps.banks) {
+            if ((bank == m_chosen) != chosen) continue;
+            QPainterPath path(QPointF(plot.left(), y(steps.front().owes_minor)));
+            for (const auto& step : steps) {
+                path.lineTo(x(step.hlc), path.currentPosition().y());
+                path.lineTo(x(step.hlc), y(step.owes_minor));
+            }
+            path.lineTo(plot.right(), path.currentPosition().y());
+            const auto place = std::distance(m_steps.banks.begin(), m_steps.banks.find(bank));
+            painter.strokePath(path, chosen ? QPen(tokens.active, 2) : stepsPen(place, tokens));
+            ends.emplace_back(path.currentPosition().y(), bank);
+        }
+    // Names of banks that end at one height stand below each other.
+    constexpr qreal apart = 12;
+    std::sort(ends.begin(), ends.end());
+    qreal next = all.top();
+    for (std::size_t i = 0; i < ends.size(); ++i) {
+        const qreal lowest = all.bottom() - apart * static_cast<qreal>(ends.size() - i);
+        const qreal top = std::max(next, std::min(ends[i].first - apart / 2, lowest));
+        text({plot.right() + 6, top, names, apart}, Qt::AlignLeft, feed::qs(ends[i].second.name()),
+             ends[i].second == m_chosen ? tokens.text : tokens.muted, theme::TextRole::AxisStrong);
+        next = top + apart;
+    }
+}
+
+}  // namespace indoubt::console::money

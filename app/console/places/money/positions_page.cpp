@@ -1,0 +1,379 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/money/positions_page.h"
+
+#include <QComboBox>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QPushButton>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "events/clearing_leg.h"
+#include "feed/actions/may_order.h"
+#include "feed/filter/row_language.h"
+#include "feed/text/wording.h"
+#include "payments/clearing/bank_filter.h"
+#include "places/money/list_model.h"
+#include "places/money/netting_picture.h"
+#include "places/money/position_bar.h"
+#include "places/money/settlement_acts.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/delegates.h"
+#include "ui/widgets/filter_field.h"
+#include "ui/widgets/filter_row.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/pane_head.h"
+
+namespace indoubt::console::money {
+
+using feed::qs;
+using widgets::Tone;
+
+namespace {
+
+constexpr int bar_column = 2;
+
+PositionsShown count(const view::View& view, base::Currency wanted, std::int64_t now_hlc) {
+    PositionsShown shown;
+    const auto cleared = clearing::cleared(view);
+    shown.currencies.assign(cleared.begin(), cleared.end());
+    if (cleared.empty()) return shown;
+    const auto euro = base::Currency::of("EUR");
+    const base::Currency currency = cleared.contains(wanted) ? wanted : cleared.contains(euro) ? euro : *cleared.begin();
+    shown.standing = clearing::standing_of(view, currency);
+    if (!shown.standing) return shown;
+    shown.windows = clearing::windows_of(view, currency);
+    shown.flows = clearing::open_flows(view, *shown.standing, shown.windows);
+    shown.steps = stepsOf(view, currency, shown.windows, now_hlc);
+    for (const auto& bank : shown.standing->banks)
+        if (const auto row = view.account(bank.bank, events::clearing_account(bank.bank, currency)))
+            shown.caps[bank.bank] = row->ceiling_minor;
+    return shown;
+}
+
+NettingScene exampleScene() {
+    constexpr auto a = base::NodeId::of("A"), b = base::NodeId::of("B"), c = base::NodeId::of("C");
+    NettingScene scene{base::Currency::of("EUR"),
+                       base::NodeId::of("D"),
+                       {{a, b, 90'000}, {a, c, 30'000}, {b, a, 40'000}, {b, c, 70'000}, {c, a, 50'000}, {c, b, 10'000}},
+                       {},
+                       true};
+    scene.owes = clearing::net(scene.flows);
+    return scene;
+}
+
+}  // namespace
+
+PositionsPage::PositionsPage(const feed::Context& context, QWidget* parent)
+    : QWidget(parent), m_context(context), m_acts(new SettlementActs(context, this)) {
+    setObjectName(QStringLiteral("positionsPage"));
+    m_head = new widgets::PaneHead(tr("Positions"), this);
+    m_head->setRemark(tr("what banks owe each other"));
+    m_currency = new QComboBox(this);
+    m_currency->setObjectName(QStringLiteral("positions.currency"));
+    m_currency->setAccessibleName(tr("Currency"));
+    m_currency->hide();  // until there are several
+    m_head->addLeft(m_currency);
+    connect(m_currency, &QComboBox::activated, this, [this] {
+        m_wanted = base::Currency::of(m_currency->currentText().toStdString());
+        refresh();
+    });
+    makeButtons();
+    makeTables();
+    m_state = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
+    m_state->setObjectName(QStringLiteral("positions.state"));
+    m_state->setWordWrap(true);
+    m_state->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
+    auto* right = new QWidget(this);
+    auto* pictures = theme::tight<QVBoxLayout>(right);
+    m_netting = new NettingPicture(right);
+    m_steps = new PositionSteps(context.session, right);
+    pictures->addWidget(m_netting, 1);
+    pictures->addWidget(new widgets::PaneHead(tr("Over the day"), right));
+    pictures->addWidget(m_steps, 1);
+
+    auto* left = new widgets::Surface(this);
+    auto* column = theme::tight<QVBoxLayout>(left);
+    column->addWidget(m_state);
+    column->addWidget(makeFilterRow());
+    column->addWidget(m_banksTable, 2);
+    column->addWidget(makeBankBar());
+    column->addWidget(new widgets::PaneHead(tr("Windows"), left));
+    column->addWidget(m_windowsTable, 2);
+    auto* both = new QSplitter(Qt::Horizontal, this);
+    both->setObjectName(QStringLiteral("positionsSplitter"));
+    both->addWidget(left);
+    both->addWidget(right);
+    both->setStretchFactor(0, 3);
+    both->setStretchFactor(1, 2);
+    both->setSizes({850, 490});
+
+    auto* start = new widgets::Surface(this);
+    auto* words = theme::tight<QVBoxLayout>(start, theme::grid::pad);
+    words->setContentsMargins(theme::grid::pad, theme::grid::pad, theme::grid::pad, theme::grid::pad);
+    m_none = new widgets::EmptyState(start);
+    m_none->setText(
+        tr("Nobody counts yet what the banks owe each other."),
+        tr("When a customer of one bank pays a customer of another, the first bank owes the second that money. Clearing adds all of "
+           "it up and sets it off, so that little is left to be paid. For that, one bank keeps an account for each of the others."));
+    m_begin = m_none->setAction(tr("Set up settlement..."));
+    m_begin->setObjectName(QStringLiteral("positions.begin"));
+    connect(m_begin, &QPushButton::clicked, m_acts, &SettlementActs::setUp);
+    m_example = new NettingPicture(start);
+    m_example->setScene(exampleScene());
+    words->addWidget(m_none);
+    words->addWidget(m_example, 1);
+    m_stack = new QStackedWidget(this);
+    m_stack->addWidget(start);
+    m_stack->addWidget(both);
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    outer->addWidget(m_head);
+    outer->addWidget(m_stack, 1);
+    connect(m_acts, &SettlementActs::done, this, &PositionsPage::refresh);
+    showActions();
+}
+
+QWidget* PositionsPage::makeFilterRow() {
+    m_field = new widgets::FilterField(this);
+    m_field->setObjectName(QStringLiteral("positionsFilter"));
+    m_field->setAccessibleName(tr("Filter banks"));
+    m_field->setLanguage(feed::positionsLanguage());
+    m_field->setResults([this] { return m_banksTable; });
+    m_field->setFieldHint(QStringLiteral("node: party: amount> is:open is:stuck"));
+    m_field->setKeyHintText(QStringLiteral("Ctrl F"));
+    connect(m_field, &widgets::FilterField::filterChanged, this, [this](const QString& text) {
+        if (auto filter = view::RowFilter::parse(text.toStdString(), view::RowsOf::positions)) m_filter = std::move(*filter);
+        if (m_shown.standing) showBanks();
+        showActions();
+    });
+    auto* row = new QWidget(this);
+    auto* line = widgets::layOutFilterRow(row);
+    line->addWidget(m_field);
+    return row;
+}
+
+bool PositionsPage::focusFilter() {
+    if (!m_shown.standing) return false;
+    m_field->setFocus(Qt::ShortcutFocusReason);
+    m_field->selectAll();
+    return true;
+}
+
+void PositionsPage::makeButtons() {
+    const auto add = [this](const QString& label, const char* name, auto act) {
+        auto* button = widgets::secondaryButton(label, this, true);
+        button->setObjectName(QLatin1String(name));
+        m_head->addRight(button);
+        connect(button, &QPushButton::clicked, this, act);
+        return button;
+    };
+    m_guarantee = add(tr("Guarantee fund..."), "positions.guarantee", [this] { m_acts->guarantee(*m_shown.standing); });
+    m_close = add(tr("Close the window..."), "positions.close", [this] { m_acts->closeWindow(*m_shown.standing); });
+    m_settle = add(tr("Settle..."), "positions.settle", [this] { m_acts->settle(*m_shown.standing); });
+}
+
+// What a treasurer can do for one bank, in the order in which it is tried.
+QWidget* PositionsPage::makeBankBar() {
+    auto* bar = new QWidget(this);
+    auto* lines = theme::tight<QVBoxLayout>(bar);
+    m_bankHead = new widgets::PaneHead(tr("Bank"), bar);
+    m_bankWords = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, bar);
+    m_bankWords->setObjectName(QStringLiteral("positions.bank"));
+    m_bankWords->setWordWrap(true);
+    m_bankWords->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
+    auto* row = new QHBoxLayout;
+    row->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, theme::grid::pad);
+    row->setSpacing(8);
+    const auto add = [&](const QString& label, const char* name, auto act) {
+        auto* button = widgets::secondaryButton(label, bar, true);
+        button->setObjectName(QLatin1String(name));
+        row->addWidget(button);
+        connect(button, &QPushButton::clicked, this, [this, act] {
+            if (const auto bank = chosenBank()) act(*m_shown.standing, *bank);
+        });
+        return button;
+    };
+    using Standing = const clearing::Standing&;
+    m_fund = add(tr("Bring in money..."), "positions.fund", [this](Standing now, base::NodeId bank) { m_acts->fund(now, bank); });
+    m_credit = add(tr("Credit line..."), "positions.credit", [this](Standing now, base::NodeId bank) { m_acts->credit(now, bank); });
+    m_cap = add(tr("Cap..."), "positions.cap", [this](Standing now, base::NodeId bank) { m_acts->cap(now, bank, m_shown.caps[bank]); });
+    m_repay = add(tr("Repay the fund..."), "positions.repay", [this](Standing now, base::NodeId bank) { m_acts->repay(now, bank); });
+    row->addStretch();
+    lines->addWidget(m_bankHead);
+    lines->addWidget(m_bankWords);
+    lines->addLayout(row);
+    return bar;
+}
+
+void PositionsPage::makeTables() {
+    m_banks = new ListModel({{"node", {}, 32},
+                             {"bank", tr("bank"), 130},
+                             {"bar", tr("owes  |  is owed"), -1, Qt::AlignHCenter},
+                             {"position", tr("owes"), 108, Qt::AlignRight},
+                             {"is_owed", tr("is owed"), 108, Qt::AlignRight},
+                             {"due", tr("due now"), 132, Qt::AlignRight},
+                             {"money", tr("can pay"), 108, Qt::AlignRight},
+                             {"lacks", tr("lacks"), 108, Qt::AlignRight}},
+                            this);
+    m_banksTable = new widgets::DataTable("positionsTable", tr("What banks owe each other"), m_banks, this);
+    m_banksTable->setStretchMinimum(120);
+    m_banksTable->setItemDelegateForColumn(0, new widgets::PlateDelegate(m_banksTable));
+    m_bars = new PositionBarDelegate(m_banksTable, [this](int row) {
+        const Line* line = m_banks->line(row);
+        const auto* bank = line && m_shown.standing ? m_shown.standing->bank(line->node) : nullptr;
+        if (!bank) return PositionBar();
+        return PositionBar{bank->owes_minor, bank->may_owe_minor, bank->may_get_minor, m_shown.caps[bank->bank]};
+    });
+    m_banksTable->setItemDelegateForColumn(bar_column, m_bars);
+    for (const int column : {3, 4, 6, 7}) m_banksTable->setItemDelegateForColumn(column, new widgets::AmountDelegate(m_banksTable));
+    connect(m_banksTable, &widgets::DataTable::rowChosen, this, &PositionsPage::showActions);
+
+    m_windows = new ListModel({{"number", tr("window"), 110},
+                               {"due", tr("fell due"), 124, Qt::AlignRight},
+                               {"closed", tr("closed"), 130},
+                               {"settled", tr("settled"), -1}},
+                              this);
+    m_windowsTable = new widgets::DataTable("windowsTable", tr("Closed windows"), m_windows, this);
+    m_windowsTable->setStretchMinimum(120);
+    m_windowsTable->setItemDelegateForColumn(1, new widgets::AmountDelegate(m_windowsTable));
+    connect(m_windowsTable, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
+        if (const auto* line = m_windows->line(index.row())) m_context.selection->selectPayment(line->xid);
+    });
+    connect(m_windowsTable, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        if (const auto* line = m_windows->line(index.row())) m_context.navigator->openPayment(QStringLiteral("timeline"), line->xid);
+    });
+}
+
+// All payments of a window are looked at, so not on the thread that draws.
+void PositionsPage::refresh() {
+    if (m_counting) return;
+    m_counting = true;
+    m_context.executor->background(
+        this, {}, [view = m_context.feed->view(), wanted = m_wanted, now = m_context.feed->nowHlc()] { return count(view, wanted, now); },
+        [this](const PositionsShown& shown) {
+            m_counting = false;
+            show(shown);
+        });
+}
+
+void PositionsPage::show(PositionsShown shown) {
+    m_shown = std::move(shown);
+    m_stack->setCurrentIndex(m_shown.standing ? 1 : 0);
+    if (m_shown.standing) {
+        showCurrencies();
+        showBanks();
+        showWindows();
+        NettingScene scene{m_shown.standing->currency, m_shown.standing->agent, m_shown.flows, {}, false};
+        for (const auto& bank : m_shown.standing->banks) clearing::add(scene.owes, {{bank.bank, bank.owes_minor}});
+        m_netting->setScene(std::move(scene));
+        m_steps->setSteps(m_shown.steps);
+    }
+    showActions();
+}
+
+void PositionsPage::showCurrencies() {
+    QStringList codes;
+    for (const base::Currency currency : m_shown.currencies) codes << qs(currency.code());
+    if (m_currency->count() != codes.size()) {
+        m_currency->clear();
+        m_currency->addItems(codes);
+    }
+    m_currency->setCurrentText(qs(m_shown.standing->currency.code()));
+    m_currency->setVisible(codes.size() > 1);
+}
+
+void PositionsPage::showBanks() {
+    const clearing::Standing& standing = *m_shown.standing;
+    std::int64_t longest = 1;
+    for (const auto& bank : standing.banks)
+        longest = std::max({longest, std::abs(bank.owes_minor) + bank.may_owe_minor, bank.may_get_minor - bank.owes_minor});
+    for (const auto& [bank, cap] : m_shown.caps)
+        if (cap <= 3 * longest) longest = std::max(longest, cap);  // one that is far away would make every bar a dot
+    m_bars->setLongest(longest);
+    m_banksTable->viewport()->update();  // a bar changes with the scale, also where its row does not
+    std::vector<Line> lines;
+    for (const auto& bank : standing.banks) {
+        if (!clearing::bank_fits(m_filter, bank, standing.currency, m_context.feed->view())) continue;
+        Line line;
+        line.node = bank.bank;
+        line.key = qs(bank.bank.name());
+        const auto amount = [&](std::int64_t minor) { return minor == 0 ? Cell() : amountCell(minor, standing.currency); };
+        const QString due = feed::amountText(std::abs(bank.due_minor), standing.currency);
+        line.cells = {{qs(bank.bank.name()), Tone::Muted, theme::Glyph::None, qs(bank.bank.name())},
+                      {feed::nodeTitle(m_context.feed->view(), bank.bank)},
+                      {},
+                      amount(std::max<std::int64_t>(bank.owes_minor, 0)),
+                      amount(std::max<std::int64_t>(-bank.owes_minor, 0)),
+                      bank.due_minor == 0 ? Cell() : Cell{(bank.due_minor > 0 ? tr("pays %1") : tr("gets %1")).arg(due)},
+                      bank.money_minor ? amountCell(bank.can_pay_minor(), standing.currency) : Cell{tr("not known"), Tone::Muted},
+                      amount(bank.lacks_minor())};
+        lines.push_back(std::move(line));
+    }
+    m_field->setCountText(lines.size() == standing.banks.size() ? QString() : tr("%1 of %2").arg(lines.size()).arg(standing.banks.size()));
+    m_banks->setLines(std::move(lines));
+    const auto lacking = standing.short_of_money();
+    m_banksTable->setColumnHidden(m_banksTable->columnOf("lacks"), lacking.empty());
+    m_banksTable->setColumnHidden(m_banksTable->columnOf("due"), standing.due().empty());
+    // The words above tell the first, and the bar shows the others. Said anew, for the room has changed with those two columns.
+    m_banksTable->setGivingWay({m_banksTable->columnOf("lacks"), m_banksTable->columnOf("is_owed"), m_banksTable->columnOf("position")});
+    if (!chosenBank())  // whoever needs something
+        m_banksTable->selectRow(lacking.empty() ? 0 : std::max(0, m_banks->rowWith(qs(lacking.front().name()))));
+    m_state->setText(m_acts->stateText(standing));
+    m_head->setRight(tr("settlement accounts at %1").arg(feed::nodeTitle(m_context.feed->view(), standing.agent)));
+}
+
+void PositionsPage::showWindows() {
+    const auto time = [this](std::int64_t hlc) { return feed::momentText(hlc, m_context.feed->nowHlc(), m_context.session->zone()); };
+    std::vector<Line> lines;
+    for (auto window = m_shown.windows.rbegin(); window != m_shown.windows.rend(); ++window) {
+        Line line;
+        line.xid = window->settled_by.empty() ? window->closed_by : window->settled_by;
+        line.key = qs(window->number);
+        line.cells = {{qs(window->number), Tone::Reference},
+                      amountCell(window->due_minor, m_shown.standing->currency),
+                      {time(window->closed_hlc)},
+                      window->settled_hlc == 0 ? Cell{tr("due"), Tone::Strong} : Cell{time(window->settled_hlc)}};
+        lines.push_back(std::move(line));
+    }
+    m_windows->setLines(std::move(lines));
+}
+
+std::optional<base::NodeId> PositionsPage::chosenBank() const {
+    const Line* line = m_banks->line(m_banksTable->currentIndex().row());
+    return line && m_shown.standing ? std::optional(line->node) : std::nullopt;
+}
+
+void PositionsPage::showActions() {
+    const QString why = feed::whyNoOrder(m_context);
+    const bool there = m_shown.standing.has_value();
+    for (QPushButton* button : {m_guarantee, m_close, m_settle}) button->setVisible(there);
+    feed::allow(m_begin, why);
+    const QString noBank = chosenBank()               ? QString()
+                           : m_banks->rowCount() == 0 ? tr("No bank fits this filter")
+                                                      : tr("Choose a bank in the list");
+    feed::allow(m_fund, why.isEmpty() ? noBank : why, tr("Money from outside for the settlement account of the chosen bank"));
+    feed::allow(m_cap, why.isEmpty() ? noBank : why, tr("The most that the chosen bank may owe the others"));
+    feed::allow(m_credit, why.isEmpty() ? noBank : why, tr("Lets the chosen bank's settlement account go below zero, against collateral"));
+    feed::allow(m_guarantee, why, tr("It pays for a bank that cannot"));
+    if (!there) return;
+    const auto* bank = chosenBank() ? m_shown.standing->bank(*chosenBank()) : nullptr;
+    m_bankHead->setRemark(bank ? feed::nodeTitle(m_context.feed->view(), bank->bank) : QString());
+    m_bankWords->setText(bank ? m_acts->bankText(*m_shown.standing, *bank, m_shown.caps[bank->bank]) : noBank);
+    m_steps->setChosen(bank ? bank->bank : base::NodeId(), bank ? m_shown.caps[bank->bank] : 0);
+    feed::allow(m_repay, !why.isEmpty()                      ? why
+                         : bank && bank->owes_fund_minor > 0 ? QString()
+                                                             : tr("This bank owes the guarantee fund nothing"));
+    feed::allow(m_close, why.isEmpty() && m_shown.standing->not_yet_due().empty() ? tr("Nothing is owed that is not due already") : why);
+    feed::allow(m_settle, why.isEmpty() && m_shown.standing->due().empty() ? tr("Nothing is due: close the window first") : why);
+}
+
+QList<QWidget*> PositionsPage::regions() const {
+    if (!m_shown.standing) return {m_begin};
+    return {m_banksTable, m_fund, m_windowsTable, m_guarantee};
+}
+
+}  // namespace indoubt::console::money

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Money, page *Positions*: what each bank owes the others or is owed, why netting helps, which windows are closed, and the orders that
+// settle it. Where nobody has set settlement up it says what that is for, and begins it.
+#pragma once
+#include <QWidget>
+
+#include "client/api/settlement_calls.h"
+#include "feed/stream/place.h"
+#include "payments/clearing/windows.h"
+#include "places/money/position_steps.h"
+#include "ui/widgets/fwd.h"
+#include "view/filter/row_filter.h"
+
+class QComboBox;
+class QPushButton;
+class QStackedWidget;
+
+namespace indoubt::console::money {
+
+class ListModel;
+class NettingPicture;
+class PositionBarDelegate;
+class SettlementActs;
+
+// Everything that the page shows, of one moment.
+struct PositionsShown {
+    std::optional<clearing::Standing> standing;  // nothing: nobody has set it up
+    std::vector<clearing::Window> windows;       // oldest first
+    std::vector<clearing::Flow> flows;
+    std::map<base::NodeId, std::int64_t> caps;
+    std::vector<base::Currency> currencies;  // that are cleared
+    DaySteps steps;
+};
+
+class PositionsPage : public QWidget {
+    Q_OBJECT
+  public:
+    PositionsPage(const feed::Context& context, QWidget* parent);
+    void refresh();
+    bool focusFilter();  // false: there is no list yet
+    QList<QWidget*> regions() const;
+    const PositionsShown& shown() const { return m_shown; }
+
+  private:
+    QWidget* makeFilterRow();
+    void makeTables();
+    void makeButtons();
+    QWidget* makeBankBar();
+    void show(PositionsShown shown);
+    void showCurrencies();
+    void showBanks();
+    void showWindows();
+    void showActions();
+    std::optional<base::NodeId> chosenBank() const;
+    feed::Context m_context;
+    SettlementActs* m_acts;
+    widgets::PaneHead* m_head;
+    QComboBox* m_currency;
+    widgets::FilterField* m_field;
+    view::RowFilter m_filter;  // of the list of banks; the pictures show all
+    QStackedWidget* m_stack;
+    widgets::TextLabel* m_state;
+    ListModel *m_banks, *m_windows;
+    widgets::DataTable *m_banksTable, *m_windowsTable;
+    PositionBarDelegate* m_bars;
+    NettingPicture *m_netting, *m_example;
+    widgets::EmptyState* m_none;
+    PositionSteps* m_steps;
+    widgets::PaneHead* m_bankHead;
+    widgets::TextLabel* m_bankWords;
+    QPushButton *m_fund, *m_credit, *m_cap, *m_repay;  // for the chosen bank
+    QPushButton *m_guarantee, *m_close, *m_settle, *m_begin;
+    PositionsShown m_shown;
+    base::Currency m_wanted;
+    bool m_counting = false;
+};
+
+}  // namespace indoubt::console::money

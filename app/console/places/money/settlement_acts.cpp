@@ -1,0 +1,308 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/money/settlement_acts.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLineEdit>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "base/written_amount.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "ui/widgets/dialog_frame.h"
+#include "ui/widgets/labels.h"
+
+namespace indoubt::console::money {
+
+using client::SettleAction;
+using feed::qs;
+
+SettlementActs::SettlementActs(const feed::Context& context, QWidget* parent) : QObject(parent), m_context(context), m_parent(parent) {}
+
+QString SettlementActs::title(base::NodeId bank) const { return feed::nodeTitle(m_context.feed->view(), bank); }
+
+QString SettlementActs::stateText(const clearing::Standing& standing) const {
+    const auto amount = [&](std::int64_t minor) { return feed::amountText(minor, standing.currency); };
+    QStringList lacking, words;
+    for (const auto& [bank, minor] : standing.lacking()) lacking << tr("%1 lacks %2").arg(title(bank), amount(minor));
+    const QString due = amount(clearing::to_pay(standing.due()));
+    if (!lacking.empty())
+        words << tr("%1 are due, and %2. Until that is there nobody is paid. Bring in money, give a credit line, or settle with the "
+                    "guarantee fund.")
+                     .arg(due, feed::listed(lacking));
+    else if (!standing.due().empty())
+        words << tr("%1 are due, and everybody can pay.").arg(due);
+    else if (!standing.not_yet_due().empty())
+        words << tr("The window is open. It closes by itself at 10:00, 14:00 and 18:00; then what is owed is paid.");
+    else
+        words << tr("All is settled.");
+    for (const auto& bank : standing.banks)
+        if (bank.money_minor && bank.owes_minor > std::max(bank.due_minor, bank.can_pay_minor()))
+            words << tr("If the window closed now, %1 would be short of %2.")
+                         .arg(title(bank.bank), amount(bank.owes_minor - bank.can_pay_minor()));
+    for (const auto& bank : standing.banks)
+        if (bank.owes_fund_minor > 0) words << tr("%1 owes the guarantee fund %2.").arg(title(bank.bank), amount(bank.owes_fund_minor));
+    if (standing.guarantee_minor != 0 || !lacking.empty())
+        words << tr("The guarantee fund holds %1.").arg(amount(standing.guarantee_minor));
+    return words.join(u' ');
+}
+
+QString SettlementActs::capText(base::NodeId bank, std::int64_t cap_minor, base::Currency currency) const {
+    const QString most = feed::amountText(cap_minor, currency);
+    if (cap_minor == 0) return tr("%1 may owe the others any amount.").arg(title(bank));
+    if (cap_minor == client::least_cap_minor)
+        return tr("%1 is stopped by the least cap, %2: it can be paid, and sends only what it is owed.").arg(title(bank), most);
+    return tr("%1 may owe the others %2 at most.").arg(title(bank), most);
+}
+
+QString SettlementActs::bankText(const clearing::Standing& standing, const clearing::BankStanding& bank, std::int64_t cap_minor) const {
+    const auto amount = [&](std::int64_t minor) { return feed::amountText(minor, standing.currency); };
+    QStringList words;
+    if (bank.money_minor) words << tr("Its settlement account stands at %1.").arg(amount(*bank.money_minor));
+    if (bank.credit_minor > 0) words << tr("It has a credit line of %1.").arg(amount(bank.credit_minor));
+    if (bank.owes_fund_minor > 0) words << tr("It owes the guarantee fund %1.").arg(amount(bank.owes_fund_minor));
+    words << capText(bank.bank, cap_minor, standing.currency);
+    if (cap_minor > std::max(bank.can_pay_minor(), client::least_cap_minor)) words << tr("That is more than it can pay.");
+    return words.join(u' ');
+}
+
+widgets::DialogFrame* SettlementActs::dialog(const QString& heading, const char* name) {
+    auto* made = new widgets::DialogFrame(m_context.session->environment(), m_context.session->cluster(), heading, m_parent->window());
+    made->setObjectName(QLatin1String(name));
+    made->setAttribute(Qt::WA_DeleteOnClose);
+    made->setSafeButton(tr("Leave it"));
+    return made;
+}
+
+void SettlementActs::setUp() {
+    auto* box = dialog(tr("Set up settlement"), "settlementSetUp");
+    box->addWords(
+        tr("One bank keeps an account for each of the others, from which they pay what they owe. It stays that bank. From now on each "
+           "payment between banks also counts what they owe each other; no customer's money moves by this."));
+    auto* agent = new QComboBox(box);
+    agent->setObjectName(QStringLiteral("settlementAgent"));
+    agent->setAccessibleName(tr("The bank that keeps the accounts"));
+    for (const auto& node : m_context.feed->view().nodes())
+        if (!node.coordinator) agent->addItem(qs(node.node.name()) + u' ' + qs(node.title), feed::exact(node.node.name()));
+    agent->setCurrentIndex(agent->count() - 1);
+    box->body()->addWidget(agent);
+    box->setActButton(tr("Set it up"), false);
+    connect(box, &widgets::DialogFrame::acted, this, [this, box, agent] {
+        client::SettleOrder wanted;
+        wanted.action = SettleAction::agent;
+        wanted.bank = base::NodeId::of(agent->currentData().toString().toStdString());
+        order(wanted);
+        box->accept();
+    });
+    box->open();
+}
+
+// A cap and a credit line are bounds: an empty field takes them away. Everything else moves money, and needs some.
+void SettlementActs::askAmount(widgets::DialogFrame* box, const Question& question) {
+    const bool cap = question.action == SettleAction::cap, credit = question.action == SettleAction::credit, bound = cap || credit;
+    box->beginRow();
+    auto* field = box->addField(tr("Amount in %1").arg(qs(question.currency.code())), !bound);
+    field->setObjectName(QStringLiteral("settlementAmount"));
+    if (bound) field->setPlaceholderText(tr("none"));
+    QLineEdit* reason = bound ? box->addField(credit ? tr("Collateral") : tr("Reason"), credit) : nullptr;
+    if (reason) reason->setObjectName(QStringLiteral("settlementReason"));
+    box->endRow();
+    auto* consequence = question.consequence ? box->addWords({}) : nullptr;
+    if (consequence) {  // a second line takes no room from the fields
+        consequence->setMinimumHeight(2 * consequence->fontMetrics().lineSpacing() + 4);
+        consequence->setAlignment(Qt::AlignTop);
+    }
+    const auto typed = [field, question, cap]() -> base::Result<std::int64_t> {
+        const std::string text = field->text().trimmed().toStdString();
+        if (text.empty()) return std::int64_t{0};
+        const auto amount = base::typed_amount(text, question.currency);
+        if (!amount) return amount.error();
+        return cap && amount->minor == 0 ? client::least_cap_minor : amount->minor;  // who types 0 wants to stop the bank
+    };
+    const auto review = [box, field, consequence, typed, question, bound] {
+        const auto minor = typed();
+        QString why;
+        if (!minor)
+            why = feed::said(minor.error().message);
+        else if (*minor < 0 || (*minor == 0 && !bound && !field->text().isEmpty()))
+            why = tr("Write an amount, such as 50000.00");
+        else if (question.most_minor != 0 && *minor > question.most_minor)
+            why = tr("At most %1").arg(feed::amountText(question.most_minor, question.currency));
+        if (consequence) consequence->setText(why.isEmpty() ? question.consequence(*minor) : QStringLiteral(" "));
+        box->setBlockedWhy(why, field);
+    };
+    if (question.proposed_minor != 0) field->setText(qs(base::decimal_text(question.proposed_minor, question.currency.minor_digits())));
+    field->selectAll();
+    connect(field, &QLineEdit::textChanged, box, review);
+    review();
+    connect(box, &widgets::DialogFrame::acted, this, [this, box, reason, typed, question] {
+        const auto minor = typed();
+        if (!minor) return;
+        client::SettleOrder wanted;
+        wanted.action = question.action;
+        wanted.bank = question.bank;
+        wanted.amount = {*minor, question.currency};
+        if (reason) wanted.reason = reason->text().trimmed().toStdString();
+        order(wanted);
+        box->accept();
+    });
+    box->open();
+}
+
+void SettlementActs::fund(const clearing::Standing& standing, base::NodeId bank) {
+    auto* box = dialog(tr("Bring in money for %1").arg(title(bank)), "settlementFund");
+    box->addWords(tr("It comes from outside to the account that %1 has at %2, and %1 can pay with it what it owes.")
+                      .arg(title(bank), title(standing.agent)));
+    box->setActButton(tr("Bring it in"), false);
+    const clearing::BankStanding& one = *standing.bank(bank);
+    const std::int64_t lacks = one.due_minor - one.money_minor.value_or(0) - one.credit_minor;
+    askAmount(box, {SettleAction::fund, bank, standing.currency, std::max<std::int64_t>(lacks, 0)});
+}
+
+void SettlementActs::credit(const clearing::Standing& standing, base::NodeId bank) {
+    auto* box = dialog(tr("Credit line of %1").arg(title(bank)), "settlementCredit");
+    box->addWords(tr("%2 lets the settlement account of %1 go so far below zero. Name what %1 has pledged for it; the audit keeps that.")
+                      .arg(title(bank), title(standing.agent)));
+    box->setActButton(tr("Set the credit line"), false);
+    const clearing::BankStanding one = *standing.bank(bank);
+    const std::int64_t proposed = one.lacks_minor() > 0 ? one.due_minor - one.money_minor.value_or(0) : one.credit_minor;
+    const auto consequence = [one, currency = standing.currency](std::int64_t minor) {
+        clearing::BankStanding then = one;
+        then.credit_minor = minor;
+        return then.lacks_minor() > 0 ? tr("It then still lacks %1.").arg(feed::amountText(then.lacks_minor(), currency))
+                                      : tr("It can then pay %1.").arg(feed::amountText(then.can_pay_minor(), currency));
+    };
+    askAmount(box, {SettleAction::credit, bank, standing.currency, std::max<std::int64_t>(proposed, 0), 0, consequence});
+}
+
+void SettlementActs::guarantee(const clearing::Standing& standing) {
+    auto* box = dialog(tr("Bring money into the guarantee fund"), "settlementGuarantee");
+    box->addWords(tr("The fund pays for a bank that cannot, if you say so when you settle. That bank then owes it the money. It holds %1 "
+                     "at %2; what you bring comes from outside.")
+                      .arg(feed::amountText(standing.guarantee_minor, standing.currency), title(standing.agent)));
+    box->setActButton(tr("Bring it in"), false);
+    const std::int64_t lacks = clearing::to_pay(standing.lacking()) - standing.guarantee_minor;
+    askAmount(box, {SettleAction::guarantee, {}, standing.currency, std::max<std::int64_t>(lacks, 0)});
+}
+
+void SettlementActs::repay(const clearing::Standing& standing, base::NodeId bank) {
+    const clearing::BankStanding& one = *standing.bank(bank);
+    auto* box = dialog(tr("Repay the guarantee fund"), "settlementRepay");
+    box->addWords(tr("%1 owes the fund %2. It pays from its settlement account, which can give %3.")
+                      .arg(title(bank), feed::amountText(one.owes_fund_minor, standing.currency),
+                           feed::amountText(one.can_pay_minor(), standing.currency)));
+    box->setActButton(tr("Repay"), false);
+    askAmount(box, {SettleAction::repay, bank, standing.currency, std::min(one.owes_fund_minor, one.can_pay_minor()), one.owes_fund_minor});
+}
+
+void SettlementActs::cap(const clearing::Standing& standing, base::NodeId bank, std::int64_t cap_minor) {
+    auto* box = dialog(tr("Cap of %1").arg(title(bank)), "settlementCap");
+    box->addWords(tr("A payment by which %1 would owe the others more than this is refused. What it already owes stays. 0 stops the bank; "
+                     "an empty field takes the cap away.")
+                      .arg(title(bank)));
+    box->setActButton(tr("Set the cap"), false);
+    const auto consequence = [this, bank, currency = standing.currency](std::int64_t minor) { return capText(bank, minor, currency); };
+    askAmount(box, {SettleAction::cap, bank, standing.currency, cap_minor, 0, consequence});
+}
+
+void SettlementActs::closeWindow(const clearing::Standing& standing) {
+    auto* box = dialog(tr("Close the window"), "settlementClose");
+    box->addWords(
+        tr("What the banks owe each other now falls due: %1. What customers pay later belongs to the next window. No money moves by this.")
+            .arg(feed::amountText(clearing::to_pay(standing.not_yet_due()), standing.currency)));
+    box->setActButton(tr("Close the window"), false);
+    connect(box, &widgets::DialogFrame::acted, this, [this, box] {
+        client::SettleOrder wanted;
+        wanted.action = SettleAction::close_window;
+        order(wanted);
+        box->accept();
+    });
+    box->open();
+}
+
+void SettlementActs::settle(const clearing::Standing& standing) {
+    auto* box = dialog(tr("Settle"), "settlementRun");
+    box->addWords(
+        tr("One payment over all banks, from and to their accounts at %1: all of it happens, or nothing.").arg(title(standing.agent)));
+    for (const auto& [bank, minor] : standing.due()) {
+        const std::int64_t lacks = standing.bank(bank)->lacks_minor();
+        const QString amount = feed::amountText(std::abs(minor), standing.currency);
+        const QString what = minor < 0   ? tr("gets %1").arg(amount)
+                             : lacks > 0 ? tr("pays %1, and lacks %2").arg(amount, feed::amountText(lacks, standing.currency))
+                                         : tr("pays %1").arg(amount);
+        box->addConsequence(minor > 0 && lacks > 0 ? theme::Glyph::Damage : theme::Glyph::Check, title(bank), what);
+    }
+    const base::Amount lacks{clearing::to_pay(standing.lacking()), standing.currency};
+    const QString holds = feed::amountText(standing.guarantee_minor, standing.currency);
+    QCheckBox* cover = nullptr;
+    if (lacks.minor > 0) {
+        const QString refused = tr("As it stands the payment will be refused, and nothing moves.");
+        if (standing.guarantee_minor >= lacks.minor) {
+            cover =
+                new QCheckBox(tr("The guarantee fund pays %1; it holds %2").arg(feed::amountText(lacks.minor, lacks.currency), holds), box);
+            cover->setObjectName(QStringLiteral("settlementCover"));
+            box->body()->addWidget(cover);
+            connect(cover, &QCheckBox::toggled, box, [words = box->addWords(refused), refused](bool on) {
+                words->setText(on ? tr("Everybody is paid. Whoever lacked money owes it to the fund.") : refused);
+            });
+        } else {
+            box->addWords(refused + u' ' + tr("The guarantee fund holds only %1.").arg(holds));
+        }
+    }
+    box->setActButton(tr("Settle"), false);
+    connect(box, &widgets::DialogFrame::acted, this, [this, box, cover, lacks] {
+        client::SettleOrder wanted;
+        wanted.action = SettleAction::settle;
+        wanted.cover = cover && cover->isChecked();
+        if (wanted.cover) wanted.amount = lacks;  // no more than was shown
+        order(wanted);
+        box->accept();
+    });
+    box->open();
+}
+
+void SettlementActs::order(client::SettleOrder wanted) {
+    wanted.actor = m_context.session->actor();
+    m_context.executor->run(
+        this, tr("settle"), [wanted](client::OperatorClient& client) { return client::settlement(client).settle(wanted); },
+        [this, wanted](const base::Result<client::SettleResult>& answer) {
+            if (answer.ok())
+                tell(wanted, *answer);
+            else
+                m_context.navigator->say(feed::errorText(answer.error()), true);
+            emit done();
+        });
+}
+
+void SettlementActs::tell(const client::SettleOrder& wanted, const client::SettleResult& result) {
+    for (const auto& payment : result.payments) {
+        const QString amount = feed::amountText(payment.amount.minor, payment.amount.currency);
+        if (payment.outcome == events::Outcome::none) {
+            m_context.navigator->say(tr("%1 are not decided yet. The Timeline shows where the payment stands.").arg(amount), true);
+        } else if (payment.outcome == events::Outcome::abort) {
+            QStringList who;
+            for (const auto& bank : payment.lacking) who << title(bank.bank);
+            m_context.navigator->say(who.isEmpty() || payment.covers
+                                         ? tr("Nothing moved: %1").arg(feed::ended(feed::said(payment.text)))
+                                         : tr("Nothing moved, for %1 cannot pay.").arg(who.join(QStringLiteral(", "))),
+                                     true);
+        } else if (payment.covers) {
+            continue;  // the settlement follows, and the page says who owes the fund
+        } else if (wanted.action == SettleAction::repay) {
+            m_context.navigator->say(tr("The guarantee fund has got %1 back.").arg(amount));
+        } else if (wanted.action == SettleAction::close_window) {
+            m_context.navigator->say(tr("Window %1 is closed: %2 are due.").arg(qs(payment.window), amount));
+        } else if (wanted.action == SettleAction::settle) {
+            m_context.navigator->say(tr("Settled: %1 are paid.").arg(amount));
+        } else {
+            m_context.navigator->say(tr("%1 have come in.").arg(amount));
+        }
+        m_context.selection->selectPayment(payment.xid);
+    }
+    if (wanted.action == SettleAction::agent) m_context.navigator->say(tr("From now on it is counted what the banks owe each other."));
+    if (wanted.action == SettleAction::cap) m_context.navigator->say(tr("The cap is set."));
+    if (wanted.action == SettleAction::credit) m_context.navigator->say(tr("The credit line is set."));
+}
+
+}  // namespace indoubt::console::money

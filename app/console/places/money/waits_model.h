@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Who waits behind whose lock, a row each: of every queue first who has the lock, then those who wait, in their order; or as a person has
+// sorted them. Under the hand rows keep their places, and what is over stays as it was last seen.
+#pragma once
+#include <optional>
+
+#include "feed/queries/column_sort.h"
+#include "feed/queries/lock_waits.h"
+#include "ui/theme/glyphs.h"
+#include "ui/widgets/column.h"
+
+namespace indoubt::console::money {
+
+struct WaitRow {
+    base::NodeId node;
+    std::string account;
+    base::Xid xid;
+    std::size_t place = 0;      // in line; 0: it has the lock
+    std::int64_t sinceHlc = 0;  // 0: its vote is not on disk yet
+    std::int64_t seenHlc = 0;   // last
+    base::Xid behind;           // who has the lock; empty: this one, or it was let go this moment
+    // Of who has the lock:
+    view::LockHolder::Why why = view::LockHolder::Why::slow;
+    std::size_t waiters = 0, others = 0;  // that wait for it, and that have it as well
+    bool sameAs(const WaitRow& other) const { return xid == other.xid && node == other.node && account == other.account; }
+};
+
+class WaitsModel : public widgets::ColumnsModel<widgets::TextColumn<WaitRow>> {
+    Q_OBJECT
+  public:
+    enum Column { Node, Account, Place, Reference, Since, Remark };
+    WaitsModel(const feed::Context& context, QObject* parent);
+    void refresh();
+    void setHeld(bool held);
+    void setSort(const feed::ChosenSort& sort);  // nothing: queue by queue
+    const feed::ChosenSort& sort() const { return m_sort; }
+    const WaitRow* rowAt(int row) const;
+    int rowOf(const WaitRow& row) const;  // -1: not in the list
+    QString referenceOf(const base::Xid& xid) const;
+    std::size_t waiters() const { return m_waiters; }
+    const std::shared_ptr<const feed::LockWaits::Known>& known() const { return m_waits.known(); }
+    bool canBeKnown() const { return m_waits.canBeKnown(); }
+
+    int rowCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+
+  signals:
+    void listed();
+    void waiting(int payments);
+
+  private:
+    Columns describe() const;
+    void take();
+    void show(std::vector<WaitRow> rows);
+    void keepPlaces(const std::vector<WaitRow>& now);
+    feed::SortKey keyOf(const WaitRow& row, int column) const;
+    void inOrder(std::vector<WaitRow>& rows) const;
+    feed::Context m_context;
+    feed::LockWaits m_waits;
+    std::vector<WaitRow> m_rows;
+    std::optional<std::vector<WaitRow>> m_next;  // while the hand is on the list
+    std::size_t m_waiters = 0;
+    std::int64_t m_moment = 0;
+    feed::ChosenSort m_sort;
+    bool m_held = false;
+};
+
+theme::Glyph signOf(view::LockHolder::Why why);
+QString whyKept(view::LockHolder::Why why);  // "stuck", "waits for another lock"
+
+}  // namespace indoubt::console::money

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Money, page *Accounts*: who waits behind whose lock, as a list that can be sorted, and as a picture: where most wait
+// first.
+#pragma once
+#include <QWidget>
+#include <optional>
+
+#include "places/money/waits_model.h"
+#include "ui/widgets/fwd.h"
+
+namespace indoubt::console::money {
+
+class LockPicture;
+struct LockChain;
+struct ChainLink;
+
+class WaitsPane : public QWidget {
+    Q_OBJECT
+  public:
+    WaitsPane(const feed::Context& context, QWidget* parent);
+    void refresh() { m_model->refresh(); }
+    widgets::DataTable* table() const { return m_table; }
+
+  signals:
+    void counted(std::size_t waiting);
+
+  private:
+    void choose(const WaitRow& row);
+    void showList();
+    void showPicture();
+    void showEmpty();
+    WaitRow rowIn(int chain, int link) const;
+    LockChain chainAt(int chain) const;
+    ChainLink linkIn(const view::LockQueue& queue, int link) const;
+    feed::Context m_context;
+    WaitsModel* m_model;
+    widgets::DataTable* m_table;
+    widgets::EmptyState* m_empty;
+    LockPicture* m_picture;
+    // In the picture: it stands still under the hand, while the list goes on.
+    std::shared_ptr<const feed::LockWaits::Known> m_pictured;
+    std::vector<const view::LockQueue*> m_chains;
+    std::int64_t m_moment = 0;
+    std::optional<WaitRow> m_chosen;  // its row moves, and may leave
+    bool m_following = false;
+};
+
+}  // namespace indoubt::console::money

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/timeline/follow_dialog.h"
+
+#include <QCompleter>
+#include <QLineEdit>
+#include <QVBoxLayout>
+#include <utility>
+
+#include "base/written_amount.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "payments/types/asked_for.h"
+#include "payments/types/words.h"
+#include "places/timeline/legs_preview.h"
+#include "ui/widgets/labels.h"
+#include "view/fold/account_choice.h"
+
+namespace indoubt::console::timeline {
+
+using feed::qs;
+
+QString doneText(const events::Payment& payment) {
+    const QString done =
+        QStringLiteral("%1 %2").arg(feed::said(types::done_word(payment)), feed::amountText(payment.amount.minor, payment.amount.currency));
+    return payment.reason_code.empty() ? done : QStringLiteral("%1 (%2)").arg(done, qs(payment.reason_code));
+}
+
+QString reasonCodeText(const std::string& code) {
+    const std::string words = types::reason_words(code);
+    return words.empty() ? qs(code) : feed::listed({qs(code), feed::said(words)});
+}
+
+// The one code that has these words, else what was typed. Four letters that could be a code are one.
+static QString codeMeant(const QString& typed) {
+    if (types::is_reason_code(typed.toUpper().toStdString())) return typed.toUpper();
+    QStringList found;
+    for (const std::string_view code : types::usual_reason_codes())
+        if (reasonCodeText(std::string(code)).contains(typed, Qt::CaseInsensitive)) found << qs(std::string(code));
+    const bool words = typed.size() > 4 || typed.toUtf8().size() > typed.size();  // and no half of a code; Chinese words are short
+    return found.size() == 1 && words ? found.first() : typed;
+}
+
+static std::int64_t leftFor(const types::Type& type, const client::ChainedPayment& before) {
+    return types::left_for(type, {before.payment, before.left_minor});
+}
+
+FollowDialog::FollowDialog(const feed::Context& context, client::ChainedPayment before, types::Type type, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(),
+                  QStringLiteral("%1: %2").arg(feed::said(types::title(type.name)), feed::referenceText(before.payment->refs)), parent),
+      m_context(context),
+      m_before(std::move(before)),
+      m_type(std::move(type)) {
+    setObjectName(QStringLiteral("followDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    setMinimumWidth(640);
+    const events::Payment& first = *m_before.payment;
+    addWords(tr("%1, %2. Of this %3 is left.")
+                 .arg(feed::partiesText(first.debtor, first.creditor), doneText(first),
+                      feed::amountText(leftFor(m_type, m_before), first.amount.currency)));
+    beginRow();
+    if (m_type.asks_amount()) {
+        m_amount = addField(tr("Amount"));
+        m_amount->setObjectName(QStringLiteral("follow.amount"));
+        m_amount->setText(qs(base::decimal_text(leftFor(m_type, m_before), first.amount.currency.minor_digits())));
+        m_amount->selectAll();
+    }
+    if (m_type.goes_back()) addCode();
+    endRow();
+    m_legs = new LegsPreview(context, this);
+    m_legs->keepRoomFor(m_type.legs.size());
+    body()->addWidget(m_legs);
+    m_words = addWords({});
+    m_words->setObjectName(QStringLiteral("follow.fees"));
+    setSafeButton(tr("Cancel"));
+    setActButton(feed::said(types::title(m_type.name)), false);
+    for (QLineEdit* field : {m_amount, m_code})
+        if (field) connect(field, &QLineEdit::textChanged, this, &FollowDialog::review);
+    connect(this, &DialogFrame::acted, this, &FollowDialog::carryOut);
+    review();
+}
+
+// Nobody knows the codes by heart: they are found by their words, too.
+void FollowDialog::addCode() {
+    m_code = addField(tr("Reason code"), false);
+    m_code->setObjectName(QStringLiteral("follow.code"));
+    m_code->setPlaceholderText(tr("such as AC04, or a word: closed"));
+    QStringList usual;
+    for (const std::string_view code : types::usual_reason_codes()) usual << reasonCodeText(std::string(code));
+    auto* completer = new QCompleter(usual, m_code);
+    completer->setFilterMode(Qt::MatchContains);
+    completer->setCaseSensitivity(Qt::CaseInsensitive);
+    m_code->setCompleter(completer);
+}
+
+base::Result<events::Payment> FollowDialog::wanted() const {
+    events::Payment payment;
+    payment.type = m_type.name;
+    payment.follows = m_before.payment->idempotency_key;
+    payment.idempotency_key = m_before.next_key;  // two presses, or two clerks at once, are one payment
+    payment.amount = {leftFor(m_type, m_before), m_before.payment->amount.currency};
+    payment.by = m_context.session->actor();
+    if (m_amount) {
+        const auto typed = base::typed_amount(m_amount->text().trimmed().toStdString(), payment.amount.currency);
+        if (!typed) return typed.error();
+        payment.amount = *typed;
+    }
+    if (m_code) payment.reason_code = codeMeant(m_code->text().trimmed()).toStdString();
+    return payment;
+}
+
+std::optional<types::Account> FollowDialog::accountOf(const events::Party& party) const {
+    if (auto known = types::account_in(*m_before.payment, party)) return known;
+    const auto chosen = view::choose_account(view::accounts_of(m_context.feed->newest(), {}, party.account), "");
+    if (!chosen.row) return std::nullopt;
+    return types::Account{chosen.row->node, party};
+}
+
+void FollowDialog::review() {
+    m_legs->showLegs({});
+    m_words->setText(QStringLiteral(" "));  // its line stays
+    const auto payment = wanted();
+    if (!payment) return setBlockedWhy(feed::said(payment.error().message), m_amount);
+    const base::Currency currency = payment->amount.currency;
+    if (payment->amount.minor <= 0) return setBlockedWhy(tr("The amount must be more than nothing."), m_amount);
+    if (payment->amount.minor > leftFor(m_type, m_before))
+        return setBlockedWhy(
+            tr("%1 is too much: only %2 is left of this payment.")
+                .arg(feed::amountText(payment->amount.minor, currency), feed::amountText(leftFor(m_type, m_before), currency)),
+            m_amount);
+    const types::Asked asked{*payment, accountOf(m_before.payment->debtor), accountOf(m_before.payment->creditor),
+                             types::Remainder{m_before.payment, m_before.left_minor}};
+    if (asked.payer && asked.payee) {
+        const auto filled = types::fill(m_type, asked);
+        if (!filled) return setBlockedWhy(feed::errorText(filled.error()), m_amount);
+        m_legs->showLegs(*filled);
+        m_words->setText(feesOf(*filled) == 0 ? tr("No fees.") : tr("Fees in all: %1.").arg(feed::amountText(feesOf(*filled), currency)));
+    } else {
+        m_words->setText(tr("The legs cannot be shown: one of the accounts is not known here."));
+    }
+    setBlockedWhy(types::is_reason_code(payment->reason_code) ? QString() : tr("A reason code has four letters or digits, such as AC04."),
+                  m_code);
+}
+
+void FollowDialog::carryOut() {
+    const auto payment = wanted();
+    if (!payment) return;
+    setBusy(true, tr("Paying"));
+    m_context.executor->run(
+        this, tr("pay"), [one = *payment](client::OperatorClient& c) { return c.submit(one, std::nullopt, client::Wait::decided); },
+        [this](const base::Result<client::SubmitReply>& answer) {
+            setBusy(false);
+            emit answered();
+            if (!answer.ok()) return setBlockedWhy(feed::errorText(answer.error()));
+            if (answer->outcome == events::Outcome::abort) return setBlockedWhy(feed::said(answer->text));
+            if (answer->duplicate) m_context.navigator->say(tr("The same payment had just been made. Nothing was paid a second time."));
+            m_context.selection->selectPayment(answer->xid);
+            accept();
+        });
+}
+
+}  // namespace indoubt::console::timeline

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Continues a payment: asks how much, and why where money goes back, and shows the legs and fees that this comes to. GUI thread.
+#pragma once
+#include "client/api/type_calls.h"
+#include "feed/stream/place.h"
+#include "payments/types/fill.h"
+#include "ui/widgets/dialog_frame.h"
+
+namespace indoubt::console::timeline {
+
+class LegsPreview;
+
+QString doneText(const events::Payment& payment);  // "captured 80.00 EUR", "returned 120.00 EUR (AC04)"
+QString reasonCodeText(const std::string& code);   // "AC04, the account is closed"
+
+class FollowDialog : public widgets::DialogFrame {
+    Q_OBJECT
+  public:
+    FollowDialog(const feed::Context& context, client::ChainedPayment before, types::Type type, QWidget* parent);
+
+  signals:
+    void answered();  // whatever the answer was: something else may be left now
+
+  private:
+    void addCode();
+    base::Result<events::Payment> wanted() const;  // without legs, as it is submitted
+    std::optional<types::Account> accountOf(const events::Party& party) const;
+    void review();
+    void carryOut();
+
+    feed::Context m_context;
+    client::ChainedPayment m_before;
+    types::Type m_type;
+    QLineEdit *m_amount = nullptr, *m_code = nullptr;  // null: this type does not ask for it
+    LegsPreview* m_legs;
+    widgets::TextLabel* m_words;
+};
+
+}  // namespace indoubt::console::timeline

@@ -1,0 +1,307 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/timeline/follow_ups.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <algorithm>
+#include <utility>
+
+#include "feed/actions/may_order.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "payments/types/type.h"
+#include "payments/types/words.h"
+#include "places/timeline/follow_dialog.h"
+#include "places/timeline/legs_preview.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/labels.h"
+
+namespace indoubt::console::timeline {
+
+namespace {
+
+using feed::qs;
+
+constexpr std::size_t shownMost = 6;
+constexpr std::uint64_t lookedAtMost = 1000;
+
+void clearLine(QHBoxLayout* line) {
+    while (auto* item = line->takeAt(0)) {
+        if (item->widget()) item->widget()->hide(), item->widget()->deleteLater();
+        delete item;
+    }
+}
+
+using Chain = std::vector<client::ChainedPayment>;
+
+bool staysPaid(const Chain& chain, const client::ChainedPayment& one) { return types::stays_paid(*chain.front().payment, *one.payment); }
+
+bool canFollow(const client::ChainedPayment& one, const std::string& type) {
+    return type.empty() ? !one.types.empty() : std::find(one.types.begin(), one.types.end(), type) != one.types.end();
+}
+
+// Of those that have paid or reserved something that is left: `xid` itself, else the one that it continues, else the newest. An empty
+// type is any.
+const client::ChainedPayment* toContinue(const Chain& chain, const base::Xid& xid, const std::string& type = {}) {
+    const auto own = std::find_if(chain.begin(), chain.end(), [&](const auto& one) { return one.xid == xid; });
+    if (own == chain.end()) return nullptr;
+    const auto fits = [&](const client::ChainedPayment& one) { return staysPaid(chain, one) && canFollow(one, type); };
+    if (fits(*own)) return &*own;
+    const client::ChainedPayment* found = nullptr;
+    for (const auto& one : chain) {
+        if (!fits(one)) continue;
+        if (one.payment->idempotency_key == own->payment->follows) return &one;
+        found = &one;
+    }
+    return found;
+}
+
+}  // namespace
+
+FollowUps::FollowUps(const feed::Context& context, QWidget* parent)
+    : QWidget(parent), m_context(context), m_words(new QWidget(this)), m_buttons(new QWidget(parent)) {
+    setObjectName(QStringLiteral("followUps"));
+    m_buttons->setObjectName(QStringLiteral("followUpButtons"));
+    setFixedHeight(theme::grid::paneHead);
+    auto* whole = new QHBoxLayout(this);
+    whole->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 0);
+    whole->addWidget(m_words, 1);
+    m_words->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);  // a long chain gives way, and widens no pane
+    m_line = new QHBoxLayout(m_words);
+    m_line->setContentsMargins(0, 0, 0, 0);
+    m_row = new QHBoxLayout(m_buttons);
+    m_row->setContentsMargins(0, 0, 0, 0);
+    m_again.setSingleShot(true);
+    m_again.setInterval(300);
+    connect(&m_again, &QTimer::timeout, this, &FollowUps::ask);
+    connect(context.feed, &feed::Feed::advanced, this, &FollowUps::look);
+    connect(context.feed, &feed::Feed::connectionChanged, this, &FollowUps::showButtons);
+    hide();
+}
+
+FollowUps* FollowUps::ofSelection(const feed::Context& context, QWidget* parent) {
+    auto* line = new FollowUps(context, parent);
+    line->m_alone = true;
+    line->layout()->addWidget(line->m_buttons);
+    parent->installEventFilter(line);
+    connect(context.selection, &feed::Selection::paymentChanged, line, &FollowUps::followSelection);
+    connect(context.feed, &feed::Feed::advanced, line, &FollowUps::followSelection);
+    return line;
+}
+
+bool FollowUps::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == parent() && event->type() == QEvent::Show) followSelection();
+    return QWidget::eventFilter(watched, event);
+}
+
+// While a payment is open the Desk is about ending it.
+void FollowUps::followSelection() {
+    if (!parentWidget()->isVisible()) return;
+    const base::Xid xid = m_context.selection->xid();
+    const auto payment = xid.empty() ? nullptr : m_context.feed->view().find(xid);
+    setPayment(payment && !payment->open() ? payment : nullptr);
+}
+
+void FollowUps::resizeEvent(QResizeEvent*) { fitChain(); }
+
+const client::ChainedPayment* FollowUps::own() const {
+    const auto found = std::find_if(m_chain.begin(), m_chain.end(), [this](const auto& one) { return one.xid == m_xid; });
+    return found == m_chain.end() ? nullptr : &*found;
+}
+
+void FollowUps::setPayment(const view::TransactionPtr& payment) {
+    if (m_context.session->databases()) return;  // other programs' transactions are no payments
+    const base::Xid xid = payment ? payment->xid : base::Xid();
+    const bool paid = payment && payment->decision == events::Outcome::commit;
+    if (xid == m_xid && paid == m_paid) return;
+    m_xid = xid;
+    m_paid = paid;
+    if (!own()) m_chain.clear();
+    showChain();
+    showButtons();
+    if (paid || (payment && payment->payment && !payment->payment->follows.empty())) ask();
+}
+
+void FollowUps::ask() {
+    if (m_xid.empty() || !m_context.executor->hasClient()) return;
+    m_begun = m_context.feed->newest().begun();
+    m_context.executor->run(
+        this, {}, [xid = m_xid](client::OperatorClient& c) { return c.rules().types().chain(xid); },
+        [this, xid = m_xid](const base::Result<std::vector<client::ChainedPayment>>& chain) {
+            if (xid == m_xid && chain) take(*chain);  // an older cluster knows no types, and a log may be away: then nothing is offered
+        });
+}
+
+void FollowUps::look() {
+    if (m_chain.empty() || m_again.isActive()) return;
+    const view::View& view = m_context.feed->newest();
+    const bool undecided =
+        std::any_of(m_chain.begin(), m_chain.end(), [](const auto& one) { return one.outcome == events::Outcome::none; });
+    const auto more =
+        static_cast<std::size_t>(std::min({view.begun() - std::min(m_begun, view.begun()), lookedAtMost, std::uint64_t{view.size()}}));
+    bool continued = undecided;
+    for (std::size_t i = view.size() - more; i < view.size() && !continued; ++i) {
+        const auto& payment = view.at(i).payment;
+        continued = payment && !payment->follows.empty() && std::any_of(m_chain.begin(), m_chain.end(), [&](const auto& one) {
+                        return one.payment->idempotency_key == payment->follows;
+                    });
+    }
+    m_begun = view.begun();
+    if (continued) m_again.start();
+}
+
+void FollowUps::take(const std::vector<client::ChainedPayment>& chain) {
+    m_chain = chain;
+    showChain();
+    showButtons();
+}
+
+void FollowUps::showChain() {
+    clearLine(m_line);
+    m_links.clear();
+    m_more = nullptr;
+    std::vector<const client::ChainedPayment*> stands;  // what was aborted has moved nothing
+    for (const auto& one : m_chain)
+        if (one.outcome != events::Outcome::abort) stands.push_back(&one);
+    // With its buttons it is there before the cluster has answered: else all below it would jump with each payment that is chosen.
+    const bool wanted = stands.size() > 1 || (m_alone && m_paid && m_context.executor->hasClient());
+    setVisible(wanted);
+    setAccessibleName({});
+    if (!wanted || stands.empty()) return;
+    const auto add = [this](const QString& text, theme::TextRole role, widgets::Ink ink) {
+        auto* label = new widgets::TextLabel(text, role, ink, m_words);
+        m_line->addWidget(label);
+        return label;
+    };
+    const std::size_t first = stands.size() > shownMost ? stands.size() - shownMost : 0;
+    m_cut = first > 0;
+    m_more = add(QStringLiteral("…"), theme::TextRole::Small, widgets::Ink::Muted);
+    QStringList all;
+    for (std::size_t i = first; i < stands.size(); ++i) {
+        const client::ChainedPayment& one = *stands[i];
+        const QString text = doneText(*one.payment);
+        all << text;
+        QList<QWidget*> parts;
+        if (one.xid == m_xid) {
+            parts << add(text, theme::TextRole::Strong, widgets::Ink::Text);
+        } else {
+            auto* link = widgets::linkButton(text, m_words);
+            connect(link, &QPushButton::clicked, this, [this, xid = one.xid] { m_context.selection->selectPayment(xid); });
+            m_line->addWidget(link);
+            parts << link;
+        }
+        if (!one.payment->reason_code.empty()) parts.first()->setToolTip(reasonCodeText(one.payment->reason_code));
+        if (i + 1 < stands.size()) parts << add(QStringLiteral("→"), theme::TextRole::Small, widgets::Ink::Muted);
+        m_links.push_back(parts);
+    }
+    const QString left = leftText();
+    if (stands.size() > 1) {
+        m_line->addSpacing(theme::grid::pad);
+        auto* rest = new widgets::ElidedLabel(left, theme::TextRole::Strong, widgets::Ink::Text, m_words);
+        m_line->addWidget(rest);
+        rest->show();
+        all << left;
+    }
+    m_line->addStretch();
+    setAccessibleName(feed::listed(all));
+    m_more->setToolTip(accessibleName());
+    fitChain();
+}
+
+QString FollowUps::leftText() const {
+    // What a card has reserved can still be captured: it is no part of what was paid.
+    std::int64_t reserved = 0;
+    for (const auto& one : m_chain)
+        if (one.outcome != events::Outcome::abort && one.payment->type == "card-authorise") reserved += one.left_minor;
+    const auto amount = [this](std::int64_t minor) { return feed::amountText(minor, m_chain.front().payment->amount.currency); };
+    const std::int64_t paid = client::left_of(m_chain) - reserved;
+    QStringList parts;
+    if (paid != 0)
+        parts << (toContinue(m_chain, m_xid, "refund")   ? tr("%1 can still be refunded")
+                  : toContinue(m_chain, m_xid, "return") ? tr("%1 can still be returned")
+                                                         : tr("%1 stays paid"))
+                     .arg(amount(paid));
+    if (reserved != 0) parts << tr("reserved %1").arg(amount(reserved));
+    return parts.isEmpty() ? tr("nothing stays paid") : parts.join(QStringLiteral(" · "));
+}
+
+// The oldest links go first. The dots in their place have the whole chain in their tool tip.
+void FollowUps::fitChain() {
+    if (!m_more) return;
+    const int room = width() - 2 * theme::grid::pad - (m_alone ? m_row->sizeHint().width() + layout()->spacing() : 0);
+    m_more->setVisible(m_cut);
+    for (const auto& parts : m_links)
+        for (QWidget* part : parts) part->show();
+    for (const auto& parts : m_links) {
+        m_line->invalidate();
+        if (m_line->sizeHint().width() <= room) return;
+        for (QWidget* part : parts) part->hide();
+        m_more->show();
+    }
+}
+
+void FollowUps::showButtons() {
+    const auto* payment = m_context.feed->isPast() ? nullptr : own();
+    const auto* paid = payment && payment->outcome != events::Outcome::abort ? toContinue(m_chain, m_xid) : nullptr;
+    decltype(m_offered) offered;
+    if (paid && paid != payment)
+        for (const std::string& type : paid->types)
+            if (!canFollow(*payment, type)) offered.emplace_back(paid->xid, type);
+    if (payment)
+        for (const std::string& type : payment->types) offered.emplace_back(m_xid, type);
+    const QString whyNot = feed::whyNoOrder(m_context);
+    if (offered != m_offered) {
+        clearLine(m_row);
+        for (const auto& offer : offered) {
+            // Here the customer pays: that must not read like what gives them money.
+            const bool undoes = offer.first == m_xid && offer.second == "return" && payment->payment->type == "refund";
+            const QString words = undoes ? tr("Take this refund back") : feed::said(types::title(offer.second));
+            auto* button = widgets::secondaryButton(words, m_buttons, true);
+            button->setObjectName(QStringLiteral("follow.") + qs(offer.second));
+            connect(button, &QPushButton::clicked, this, [this, offer] {
+                for (const auto& one : m_chain)
+                    if (one.xid == offer.first) return begin(one, offer.second);
+            });
+            m_row->addWidget(button);
+            button->show();
+        }
+        m_offered = offered;
+        m_buttons->adjustSize();
+        fitChain();
+        emit buttonsChanged();
+    }
+    for (auto* button : m_buttons->findChildren<QPushButton*>()) feed::allow(button, whyNot);
+}
+
+// The cluster is asked: whoever comes from another place has no chain here yet.
+void FollowUps::goOn(const base::Xid& xid, const std::string& type) {
+    if (const QString why = feed::whyNoOrder(m_context); !why.isEmpty()) return m_context.navigator->say(why, true);
+    m_context.executor->run(
+        this, {}, [xid](client::OperatorClient& c) { return c.rules().types().chain(xid); },
+        [this, xid, type](const base::Result<Chain>& chain) {
+            if (!chain) return m_context.navigator->say(feed::errorText(chain.error()), true);
+            if (const auto* before = toContinue(*chain, xid, type)) return begin(*before, type);
+            m_context.navigator->say(tr("%1: that cannot follow this payment now.").arg(feed::said(types::title(type))));
+        });
+}
+
+// The type is asked for anew: somebody may have loaded other fees since.
+void FollowUps::begin(const client::ChainedPayment& before, const std::string& type) {
+    if (std::exchange(m_opening, true)) return;
+    m_context.executor->run(
+        this, {}, [](client::OperatorClient& c) { return c.rules().types().list(); },
+        [this, type, before](const base::Result<std::vector<client::PaymentType>>& known) {
+            m_opening = false;
+            if (!known) return m_context.navigator->say(feed::errorText(known.error()), true);
+            const auto found = std::find_if(known->begin(), known->end(), [&](const auto& one) { return one.name == type; });
+            if (found == known->end()) return ask();  // it is gone, and so its button goes
+            const auto read = readType(*found);
+            if (!read) return m_context.navigator->say(feed::errorText(read.error()), true);
+            auto* dialog = new FollowDialog(m_context, before, *read, window());
+            connect(dialog, &FollowDialog::answered, this, &FollowUps::ask);
+            dialog->open();
+        });
+}
+
+}  // namespace indoubt::console::timeline

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How long a payment has been in the state that a head calls it by: the length that its lanes carry, too. GUI thread (translations).
+#pragma once
+#include <QString>
+
+#include "view/fold/transaction.h"
+
+namespace indoubt::console::timeline {
+
+QString stateSpan(const view::Transaction& transaction, std::int64_t nowHlc);
+
+}  // namespace indoubt::console::timeline

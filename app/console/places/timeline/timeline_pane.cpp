@@ -1,0 +1,359 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/timeline/timeline_pane.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QSplitter>
+#include <QVBoxLayout>
+
+#include "feed/text/customer_words.h"
+#include "feed/invariants/invariants_badge.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "places/log/event_inspector.h"
+#include "ui/theme/metrics.h"
+#include "places/timeline/events_model.h"
+#include "places/timeline/follow_dialog.h"
+#include "places/timeline/follow_ups.h"
+#include "places/timeline/payment_head.h"
+#include "places/timeline/scene_builder.h"
+#include "places/timeline/state_span.h"
+#include "payments/types/type.h"
+#include "payments/types/words.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/pane_head.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::timeline {
+namespace {
+
+using feed::qs;
+
+// "120.00 = 119.40 credit + 0.60 fee": only where every leg is in the payment's own currency, and where that is all of it: in an
+// explored payment each branch moves money of its own.
+QString legsText(const events::Payment& payment) {
+    QStringList gives;
+    std::int64_t given = 0;
+    for (const events::Leg& leg : payment.legs) {
+        if (leg.amount.currency != payment.amount.currency) return {};
+        if (leg.kind != events::LegKind::credit && leg.kind != events::LegKind::fee) continue;
+        gives << QStringLiteral("%1 %2").arg(qs(base::decimal_text(leg.amount.minor, leg.amount.currency.minor_digits(), true)), feed::said(events::word(leg.kind)));
+        given += leg.amount.minor;
+    }
+    if (gives.size() < 2 || given != payment.amount.minor) return {};
+    return QStringLiteral("%1 = %2").arg(qs(base::decimal_text(payment.amount.minor, payment.amount.currency.minor_digits(), true)),
+                                         gives.join(QStringLiteral(" + ")));
+}
+
+}  // namespace
+
+PaymentHeadText headTextOf(const view::Transaction& tx, const view::TimelineModel& model, std::int64_t nowHlc) {
+    PaymentHeadText text;
+    const events::PaymentPtr& payment = tx.payment ? tx.payment : model.payment;
+    text.reference = feed::referenceText(tx);
+    const bool pays = payment && !payment->legs.empty();  // else another program has left it at databases
+    if (pays) {
+        text.amount = qs(base::decimal_text(payment->amount.minor, payment->amount.currency.minor_digits(), true));
+        text.currency = qs(payment->amount.currency.code());
+        text.legs = legsText(*payment);
+        // What it is for, in the payer's words, where they are few.
+        if (const QString remark = qs(payment->remark); !remark.isEmpty() && remark.size() <= 40) text.legs = text.legs.isEmpty() ? remark : QStringLiteral("%1: %2").arg(remark, text.legs);
+        if (const QString why = reasonCodeText(payment->reason_code); !why.isEmpty()) text.legs = text.legs.isEmpty() ? why : QStringLiteral("%1: %2").arg(why, text.legs);
+    }
+    text.parties = feed::partiesText(tx);
+    text.state = feed::stateOf(tx);
+    text.age = stateSpan(tx, nowHlc);
+    if (!pays && (text.state == theme::PaymentState::Committing || text.state == theme::PaymentState::Aborting)) text.word = feed::stateWord(tx);
+    text.faults = static_cast<int>(faultMarks(model).size());
+    text.xid = qs(tx.xid.short_text());
+    if (pays || !payment) text.protocol = protocolWords(tx.protocol, true);
+    // "Committed" alone would pass an authorisation off as paid.
+    if (payment && types::type_of(*payment) != types::transfer) text.protocol.prepend(feed::said(types::title(payment->type)) + QStringLiteral("  ·  "));
+    return text;
+}
+
+Cost costOf(const view::TimelineModel& model) {
+    Cost cost;
+    const view::TimelineCost& c = model.cost;
+    cost.known = c.traced && c.messages_due > 0;
+    cost.messages = {static_cast<int>(c.messages), static_cast<int>(c.messages_due), static_cast<int>(c.extra_messages)};
+    cost.forced = {static_cast<int>(c.forced_writes), static_cast<int>(c.forced_writes_due), static_cast<int>(c.extra_forced)};
+    cost.delays = {static_cast<int>(c.delays), static_cast<int>(c.delays_due), 0};
+    for (const auto& [name, count] : c.extra) cost.beyond << (count == 1 ? feed::said(name) : QStringLiteral("%1 %2").arg(count).arg(feed::said(name)));
+    return cost;
+}
+
+TimelinePane::TimelinePane(const feed::Context& context, QWidget* parent) : Place(context, parent) {
+    setObjectName(QStringLiteral("timelinePane"));
+    setProperty("leastWidth", 636);  // half of a screen
+    m_head = new PaymentHead(this);
+    m_invariants = new feed::PaymentInvariants(context, this);
+    m_badge = new feed::InvariantsBadge(context, m_invariants, this);
+    m_head->setInvariants(m_badge);
+    auto* report = widgets::secondaryButton(tr("Report"), m_head, true);
+    report->setObjectName(QStringLiteral("report"));
+    report->setAccessibleName(tr("Report of this payment"));
+    report->setToolTip(tr("All that a colleague needs to go on with it: to read, print, save or send"));
+    m_followUps = new FollowUps(context, this);
+    auto* right = new QWidget(m_head);
+    auto* buttons = theme::tight<QHBoxLayout>(right);
+    buttons->setSpacing(theme::grid::unit * 2);
+    buttons->addWidget(m_followUps->buttons());
+    buttons->addWidget(report);
+    m_head->addRight(right);
+    connect(m_followUps, &FollowUps::buttonsChanged, this, [this, right] { m_head->addRight(right); });  // its width is another one
+    connect(report, &QPushButton::clicked, this, [this] { this->context().navigator->report(m_panel->xid()); });
+    m_panel = new TimelinePanel(context, PanelStyle::Large, this);
+    m_pin = widgets::iconButton(theme::Glyph::Pin, tr("Pin: keep this payment"), this);
+    m_pin->setCheckable(true);
+    connect(m_pin, &QPushButton::toggled, this, &TimelinePane::setPinned);
+    auto* tear = widgets::iconButton(theme::Glyph::TearOff, tr("Open in its own window"), this);
+    connect(tear, &QPushButton::clicked, this, [this] { this->context().navigator->run(QStringLiteral("window.tearoff")); });
+    m_customer = widgets::quietButton(tr("Tell the customer"), this);
+    m_customer->setObjectName(QStringLiteral("timelineCustomer"));
+    connect(m_customer, &QPushButton::clicked, this, &TimelinePane::tellCustomer);
+    m_panel->head()->addRight(m_customer);
+    m_customer->setHidden(context.session->databases());  // there is none
+    m_panel->head()->addRight(m_pin);
+    m_panel->head()->addRight(tear);
+
+    m_rows = new QSplitter(Qt::Vertical, this);
+    m_rows->setObjectName(QStringLiteral("timelineRows"));
+    m_rows->setChildrenCollapsible(false);
+    m_rows->addWidget(m_panel);
+    m_rows->addWidget(buildBelow());
+    m_rows->setStretchFactor(0, 1);
+    m_rows->setStretchFactor(1, 1);
+    m_rows->setSizes({395, 368});
+
+    auto* layout = theme::tight<QVBoxLayout>(this);
+    layout->addWidget(m_head);
+    layout->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
+    layout->addWidget(m_followUps);
+    layout->addWidget(m_rows, 1);
+
+    connect(m_panel->payment(), &PaymentTimeline::changed, this, &TimelinePane::refreshHead);
+    connect(m_panel, &TimelinePanel::eventShown, this, &TimelinePane::showEvent);
+    connect(m_panel, &TimelinePanel::tableRequested, this, [this] {
+        // It stands below already: go there, and be seen to.
+        m_table->setProperty("indoubtRing", true);
+        if (!m_table->currentIndex().isValid() && m_table->model()->rowCount() > 0) m_table->selectRow(0);
+        m_table->setFocus(Qt::TabFocusReason);
+    });
+    connect(context.selection, &feed::Selection::paymentChanged, this, [this] {
+        if (!m_pinned) showPayment(selection().xid());
+    });
+    connect(context.feed, &feed::Feed::timeChanged, this, &TimelinePane::showCustomer);
+    connect(context.feed, &feed::Feed::connectionChanged, this, &TimelinePane::showCustomer);
+    registerCommands();
+    showPayment(selection().xid());
+    refreshHead();
+}
+
+void TimelinePane::registerCommands() {
+    feed::CommandRegistry& commands = *context().commands;
+    const auto add = [&](const char* id, const QString& text, const QString& key, std::function<void()> run, std::function<QString()> whyNot = {}) {
+        feed::Command command;
+        command.id = QStringLiteral("timeline.") + QLatin1String(id);
+        command.text = text;
+        command.detail = tr("Timeline");
+        command.key = key;
+        command.glyph = theme::Glyph::Timeline;
+        command.run = [this, run = std::move(run)] {
+            context().navigator->open(this->id());
+            run();
+        };
+        const auto none = [this] { return m_panel->xid().empty() && selection().xid().empty() ? tr("No payment is chosen.") : QString(); };
+        command.whyNot = whyNot ? std::move(whyNot) : none;
+        commands.add(this, std::move(command));
+    };
+    TimelineCanvas* canvas = m_panel->canvas();
+    add("folded", tr("Folded axis: empty stretches left out"), QStringLiteral("x"), [canvas] { canvas->setAxisKind(AxisKind::Folded); });
+    add("order", tr("Order axis: one column for each causal step"), QStringLiteral("x"),
+        [canvas] { canvas->setAxisKind(AxisKind::Order); });
+    add("clock", tr("Clock axis: each node's own clock"), QStringLiteral("x"), [canvas] { canvas->setAxisKind(AxisKind::Clock); });
+    add("fit", tr("Fit the whole payment"), QStringLiteral("f"), [canvas] { canvas->fit(); });
+    add("export", tr("Export the timeline"), {}, [this] { m_panel->exportDialog(); });
+    add("copy", tr("Copy the timeline as a picture"), {}, [this] { m_panel->copyPicture(); });
+    add("invariants", tr("Invariants: what was judged of this payment"), {}, [this] { m_badge->openSheet(); });
+    add("customer", tr("Tell the customer: copy the words"), {}, [this] { tellCustomer(); }, [this] { return whyNoWords(); });
+    // One for each type: who asks for a refund must never be led to a return.
+    for (const auto& [name, words] : {std::pair("card-capture", tr("Capture: continue this payment")),
+                                      std::pair("card-capture-part", tr("Capture a part: continue this payment")),
+                                      std::pair("card-release", tr("Release the money: continue this payment")),
+                                      std::pair("refund", tr("Refund: continue this payment")), std::pair("return", tr("Return: continue this payment"))})
+        add((std::string("continue.") + name).c_str(), words, {},
+            [this, type = name] { m_followUps->goOn(m_pinned ? m_panel->xid() : selection().xid(), type); });
+    add("pin", tr("Pin the timeline to this payment, or unpin it"), {}, [this] { setPinned(!m_pinned); });
+}
+
+QWidget* TimelinePane::buildBelow() {
+    m_columns = new QSplitter(Qt::Horizontal, this);
+    m_columns->setObjectName(QStringLiteral("timelineColumns"));
+    m_columns->setChildrenCollapsible(false);
+
+    m_table = makeEventsTable("timelineEvents", m_panel->events(), false, this);
+    m_table->setSingleKeys(context().session->singleKeys());
+    connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
+        if (!index.isValid() || index.row() == m_panel->canvas()->selectedEvent()) return;
+        emit m_panel->canvas()->eventChosen(index.row());
+    });
+    auto* events = new widgets::Pane(tr("Events"), m_table, this);
+    m_tableHead = events->head();
+    events->setMinimumWidth(360);  // in a narrow window the detail gives way
+    m_tableHead->setRemark(tr("in causal order"));
+
+    m_inspector = new log::EventInspector(false, this);
+    connect(m_inspector, &log::EventInspector::eventRequested, this, &TimelinePane::jump);
+    connect(m_inspector, &log::EventInspector::filterRequested, this,
+            [this](const QString& term) { context().navigator->openFiltered(QStringLiteral("log"), term); });
+    m_inspector->facts()->choosePath(QStringLiteral("causes[0]"));  // what one asks first, and its bytes
+    auto* detail = new widgets::Pane(tr("Detail"), m_inspector->facts(), this);
+    m_detailHead = detail->head();
+    auto* right = new QSplitter(Qt::Vertical, this);
+    right->setObjectName(QStringLiteral("timelineRight"));
+    right->setChildrenCollapsible(false);
+    right->addWidget(detail);
+    right->addWidget(m_inspector->bytes());
+    right->setSizes({238, 130});
+
+    m_table->installEventFilter(this);
+    m_columns->addWidget(events);
+    m_columns->addWidget(right);
+    m_columns->setStretchFactor(0, 1);
+    m_columns->setStretchFactor(1, 0);
+    m_columns->setSizes({812, 556});
+    return m_columns;
+}
+
+bool TimelinePane::eventFilter(QObject* watched, QEvent* event) {
+    if (watched == m_table && event->type() == QEvent::Resize) {
+        // In a narrow table the event's own words keep their room.
+        const bool narrow = m_table->width() < 740;
+        const bool small = m_table->width() < 500;
+        if (narrow != m_table->isColumnHidden(EventsModel::Bytes) || small != m_table->isColumnHidden(EventsModel::OnDisk)) {
+            m_table->setColumnHidden(EventsModel::Bytes, narrow);
+            m_table->setColumnHidden(EventsModel::OnDisk, small);
+            m_panel->events()->setShort(narrow);
+            if (small)
+                setEventsColumns(m_table, {{"number", 40}, {"since", 72}, {"event", -1}, {"on_disk", 0}, {"bytes", 0}, {"caused_by", 64}});
+            else if (narrow)
+                setEventsColumns(m_table, {{"number", 40}, {"since", 84}, {"event", -1}, {"on_disk", 132}, {"bytes", 0}, {"caused_by", 76}});
+            else
+                setEventsColumns(m_table, {});
+        }
+    }
+    return Place::eventFilter(watched, event);
+}
+
+void TimelinePane::activate() {
+    m_panel->setActive(true);
+    m_invariants->setActive(true);
+    if (!m_pinned) showPayment(selection().xid());
+    m_panel->canvas()->setFocus();
+}
+
+void TimelinePane::deactivate() {
+    m_panel->setActive(false);
+    m_invariants->setActive(false);
+}
+
+QList<QWidget*> TimelinePane::regions() const { return {m_panel->canvas(), m_table, m_inspector->facts(), m_inspector->bytes()}; }
+
+void TimelinePane::showPayment(const base::Xid& xid) {
+    const bool other = xid != m_panel->xid();
+    m_panel->showPayment(xid);
+    m_invariants->setPayment(xid);
+    if (other && m_panel->canvas()->selectedEvent() < 0) showEvent(-1);
+}
+
+void TimelinePane::setPinned(bool pinned) {
+    m_pinned = pinned;
+    m_pin->setChecked(pinned);
+    m_pin->setAccessibleName(pinned ? tr("Pinned: keeps this payment") : tr("Pin: keep this payment"));
+    m_panel->setFollowsSelection(!pinned);
+    if (!pinned) showPayment(selection().xid());
+}
+
+// The Desk's words: whoever finds a payment that is over by Ctrl+K comes here, with the same person on the phone.
+QString TimelinePane::customerWords() const {
+    const view::TransactionPtr tx = m_panel->payment()->transaction();
+    return !tx || feed().partly() || !feed().actable() ? QString() : feed::customerWords(feed().view(), *tx);  // what could be said then does not hold now
+}
+
+QString TimelinePane::whyNoWords() const {
+    if ((m_pinned ? m_panel->xid() : selection().xid()).empty()) return tr("No payment is chosen.");
+    return feed().isPast() ? tr("This is the past, read only") : feed().notKnown();
+}
+
+void TimelinePane::tellCustomer() {
+    const QString words = customerWords();
+    // Or the clipboard's old words would be taken for these.
+    if (words.isEmpty()) return context().navigator->say(tr("Nothing is copied: this payment is not known here yet."), true);
+    widgets::copyText(words);
+    context().navigator->say(tr("Copied: \"%1\"").arg(words));
+}
+
+void TimelinePane::showCustomer() {
+    const QString words = customerWords();
+    m_customer->setEnabled(!words.isEmpty());
+    m_customer->setToolTip(m_customer->isHidden() ? QString() : !words.isEmpty() ? words : whyNoWords());
+}
+
+void TimelinePane::refreshHead() {
+    const view::TransactionPtr tx = m_panel->payment()->transaction();
+    m_followUps->setPayment(tx);
+    showCustomer();
+    const view::TimelineModel& model = *m_panel->payment()->model();
+    if (!tx) {
+        m_head->clear(m_panel->payment()->notYet() ? tr("Not begun yet at this moment") : QString());
+        m_tableHead->setRight({});
+        return;
+    }
+    m_head->setText(headTextOf(*tx, model, feed().nowHlc()));
+    m_head->setCost(costOf(model));
+    showEvent(m_panel->canvas()->selectedEvent());
+}
+
+void TimelinePane::showEvent(int index) {
+    const view::TimelineModel& model = *m_panel->payment()->model();
+    const int count = static_cast<int>(model.events.size());
+    m_tableHead->setRight(index >= 0 ? tr("%1 of %2").arg(index + 1).arg(count) : count ? QString::number(count) : QString());
+    if (index < 0 || index >= count) {
+        m_inspector->clear();
+        m_detailHead->setRight({});
+        m_table->clearSelection();
+        m_table->setCurrentIndex({});
+        return;
+    }
+    if (m_table->currentIndex().row() != index) {
+        m_table->selectRow(index);
+        m_table->scrollTo(m_table->model()->index(index, 0));
+    }
+    const events::Event& event = model.events[static_cast<std::size_t>(index)];
+    log::FactContext facts;
+    facts.view = &feed().view();
+    facts.session = context().session;
+    facts.short_identity = true;
+    facts.number = [&](const events::EventRef& ref) {
+        const int at = model.index_of(ref);
+        return at < 0 ? QString() : QStringLiteral("#%1").arg(at + 1);
+    };
+    facts.title = [&](const events::EventRef& ref) {
+        const int at = model.index_of(ref);
+        return at < 0 ? QString() : log::titleText(model.events[static_cast<std::size_t>(at)]);
+    };
+    for (const int effect : highlightOf(*m_panel->payment()->scene(), index).effects)
+        facts.effects.push_back(model.events[static_cast<std::size_t>(effect)].ref());
+    m_inspector->setEvent(event, facts);
+    m_detailHead->setRight(tr("event %1, %2").arg(QString::number(index + 1), feed::counted(static_cast<std::uint64_t>(m_inspector->bytes()->shown().bytes.size()), tr("1 byte"), tr("%1 bytes"))));
+}
+
+void TimelinePane::jump(const events::EventRef& event) {
+    const int at = m_panel->payment()->indexOf(event);
+    if (at >= 0) emit m_panel->canvas()->eventChosen(at);
+}
+
+}  // namespace indoubt::console::timeline

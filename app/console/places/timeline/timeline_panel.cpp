@@ -1,0 +1,343 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/timeline/timeline_panel.h"
+
+#include <QClipboard>
+#include <QDateTime>
+#include <QDir>
+#include <QGuiApplication>
+#include <QMenu>
+#include <QPainter>
+#include <QPushButton>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+#include <cmath>
+
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "places/log/facts.h"
+#include "ui/theme/fonts.h"
+#include "ui/theme/metrics.h"
+#include "ui/theme/style.h"
+#include "ui/theme/theme.h"
+#include "places/timeline/events_model.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/delegates.h"
+#include "ui/widgets/export_dialog.h"
+#include "ui/widgets/image_export.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/pane_head.h"
+#include "ui/widgets/segmented_control.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::timeline {
+
+void setEventsColumns(widgets::DataTable* table, const widgets::Widths& others) {
+    table->setProperty("eventsColumns", QVariant::fromValue(others));
+    const auto* model = static_cast<const EventsModel*>(table->model());
+    const QList<int> widths = table->widthsWith(others);
+    QList<int> wide = widths;
+    for (const auto& [column, role] : {std::pair{EventsModel::Number, theme::TextRole::Body}, std::pair{EventsModel::Since, theme::TextRole::Mono}, std::pair{EventsModel::CausedBy, theme::TextRole::Body}})
+        if (const int least = widths[column]; least > 0) {
+            constexpr int most = 60;  // what rests on a dozen events may be cut: its detail names them
+            wide[column] = std::clamp(static_cast<int>(std::ceil(theme::tabularWidth(theme::font(role), model->widest(column)))) + 2 * theme::grid::cellPad + 1, least, least + most);
+        }
+    table->setColumns(wide);
+}
+
+widgets::DataTable* makeEventsTable(const char* name, EventsModel* model, bool narrow, QWidget* parent) {
+    auto* table = new widgets::DataTable(name, QCoreApplication::translate("timeline", "Events of this payment in causal order"), model, parent);
+    setEventsColumns(table, narrow ? widgets::Widths{{"number", 40}, {"node", 32}, {"since", 84}, {"event", -1}, {"on_disk", 116}, {"bytes", 0}, {"caused_by", 76}} : widgets::Widths());
+    const auto again = [table] { setEventsColumns(table, table->property("eventsColumns").value<widgets::Widths>()); };
+    QObject::connect(model, &QAbstractItemModel::rowsInserted, table, again);
+    QObject::connect(model, &QAbstractItemModel::modelReset, table, again);
+    QObject::connect(model, &QAbstractItemModel::headerDataChanged, table, again);
+    table->setGivingWay({EventsModel::CausedBy, EventsModel::Number});
+    model->setShort(narrow);
+    if (narrow) table->setColumnHidden(EventsModel::Bytes, true);
+    table->horizontalHeader()->setToolTip(log::causalOrderText());
+    table->setItemDelegateForColumn(EventsModel::Node, new widgets::PlateDelegate(table));
+    return table;
+}
+
+TimelinePanel::TimelinePanel(const feed::Context& context, PanelStyle style, QWidget* parent)
+    : QWidget(parent), m_context(context), m_style(style), m_payment(new PaymentTimeline(context, this)) {
+    setObjectName(QStringLiteral("timelinePanel"));
+    m_canvas = new TimelineCanvas(this);
+    m_canvas->setCompact(style == PanelStyle::Embedded);
+    m_canvas->setSingleKeys(context.session->singleKeys());
+    m_events = new EventsModel(context.session, this);
+    m_head = new widgets::PaneHead(tr("Timeline"), this);
+
+    m_axis = new widgets::SegmentedControl({tr("Folded"), tr("Order"), tr("Clock")}, this);
+    m_axis->setObjectName(QStringLiteral("timelineAxis"));
+    m_axis->setAccessibleName(tr("Axis of the timeline"));
+    m_axis->setToolTip(
+        tr("Folded: to scale, empty stretches left out. Order: one column for each causal step. Clock: each node's own clock.") +
+        u'\n' + tr("Key: x"));
+    auto* gap = new QWidget(this);
+    gap->setFixedWidth(5);
+    m_head->addLeft(gap);
+    m_head->addLeft(m_axis);
+    if (style == PanelStyle::Embedded) {
+        auto* more = new QWidget(this);
+        more->setFixedWidth(4);
+        m_head->addLeft(more);
+    }
+    m_counts = new widgets::ElidedLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);  // gives way before the title and the buttons
+    m_counts->setObjectName(QStringLiteral("timelineCounts"));
+    m_head->addLeft(m_counts);
+    connect(m_axis, &widgets::SegmentedControl::currentChanged, this,
+            [this](int kind) { m_canvas->setAxisKind(static_cast<AxisKind>(kind)); });
+    connect(m_canvas, &TimelineCanvas::axisKindChanged, this, [this](AxisKind kind) {
+        m_axis->setCurrentIndex(static_cast<int>(kind));
+        m_counts->setText(countsText());
+    });
+
+    if (style == PanelStyle::Large) {
+        const auto hint = [this](const QStringList& keys, const QString& word) {
+            for (const QString& one : keys) {
+                auto* cap = new widgets::KeyHint(one, this);
+                m_head->addRight(cap);
+                m_hints << cap;
+            }
+            auto* label = new widgets::TextLabel(word, theme::TextRole::Small, widgets::Ink::Muted, this);
+            m_head->addRight(label);
+            m_hints << label;
+        };
+        hint({QStringLiteral("x")}, tr("axis", "what the key changes"));
+        hint({QStringLiteral("w"), QStringLiteral("s")}, tr("zoom"));
+        hint({QStringLiteral("a"), QStringLiteral("d")}, tr("pan"));
+        hint({QStringLiteral("f")}, tr("fit"));
+        hint({QStringLiteral(","), QStringLiteral(".")}, tr("event"));
+        auto* replay = widgets::quietButton(tr("Replay"), this);
+        replay->setObjectName(QStringLiteral("timelineReplay"));
+        replay->setAccessibleName(tr("Replay this payment slowly"));
+        replay->setToolTip(tr("Event by event, slowly. F8 holds it and lets it go on, End goes back to now."));
+        m_head->addRight(replay);
+        const auto held = [this] { return !m_payment->xid().empty() && m_context.feed->held() == m_payment->xid(); };
+        connect(replay, &QPushButton::clicked, this, [this, held] {
+            if (m_context.feed->plays()) m_context.feed->setLive();
+            else if (held()) m_context.feed->togglePause();
+            else m_context.feed->play(m_payment->xid());
+        });
+        const auto show = [this, replay, held] {
+            replay->setText(m_context.feed->plays() ? tr("Stop") : held() ? tr("Resume") : tr("Replay"));
+            replay->setEnabled(!m_payment->xid().empty());
+        };
+        connect(context.feed, &feed::Feed::timeChanged, replay, show);
+        connect(m_payment, &PaymentTimeline::changed, replay, show);
+        show();
+    } else {
+        auto* zoom = widgets::quietButton(tr("Zoom"), this);
+        zoom->setAccessibleName(tr("Zoom in about the selected event"));
+        m_head->addRight(zoom);
+        connect(zoom, &QPushButton::clicked, m_canvas, [this] { m_canvas->zoomBy(1.5); });
+        auto* fit = widgets::quietButton(tr("Fit"), this);
+        fit->setAccessibleName(tr("Fit the whole payment"));
+        m_head->addRight(fit);
+        connect(fit, &QPushButton::clicked, m_canvas, &TimelineCanvas::fit);
+    }
+    auto* save = widgets::quietButton(tr("Export"), this);
+    save->setAccessibleName(tr("Export the timeline"));
+    m_head->addRight(save);
+    connect(save, &QPushButton::clicked, this, [this, save] {
+        QMenu menu(this);
+        menu.addAction(tr("Save as SVG, PNG, PDF or CSV..."), this, &TimelinePanel::exportDialog);
+        menu.addSeparator();
+        menu.addAction(tr("Copy picture"), this, &TimelinePanel::copyPicture);
+        menu.addAction(tr("Copy events as a table"), this, [this] {
+            widgets::copyText(m_events->asCsv());
+        });
+        menu.exec(save->mapToGlobal(QPoint(0, save->height())));
+    });
+    m_table = widgets::quietButton(tr("Table"), this);
+    m_table->setAccessibleName(tr("The same as a table"));
+    m_head->addRight(m_table);
+    if (style == PanelStyle::Embedded) {
+        m_head->layout()->setContentsMargins(0, 0, 12, 1);  // quiet buttons show no edge: their words end at the pad
+        m_head->layout()->setSpacing(6);
+    }
+
+    auto* layout = theme::tight<QVBoxLayout>(this);
+    layout->addWidget(m_head);
+    if (style == PanelStyle::Embedded) {
+        m_twin = makeEventsTable("timelineTwin", m_events, true, this);
+        m_stack = new QStackedWidget(this);
+        m_stack->addWidget(m_canvas);
+        m_stack->addWidget(m_twin);
+        layout->addWidget(m_stack, 1);
+        m_table->setCheckable(true);
+        connect(m_table, &QPushButton::toggled, this, [this](bool table) {
+            m_stack->setCurrentIndex(table ? 1 : 0);
+            m_stack->currentWidget()->setFocus();
+        });
+        connect(m_twin, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) { choose(index.row()); });
+    } else {
+        layout->addWidget(m_canvas, 1);
+        connect(m_table, &QPushButton::clicked, this, &TimelinePanel::tableRequested);
+    }
+    connect(m_canvas, &TimelineCanvas::eventChosen, this, &TimelinePanel::choose);
+    connect(m_canvas, &TimelineCanvas::copyRequested, this, &TimelinePanel::copyPicture);
+    connect(m_payment, &PaymentTimeline::changed, this, &TimelinePanel::refresh);
+    refresh();
+    connect(context.selection, &feed::Selection::eventChanged, this, &TimelinePanel::followSelection);
+    connect(context.session, &feed::Session::preferencesChanged, this,
+            [this] { m_canvas->setSingleKeys(m_context.session->singleKeys()); });
+}
+
+void TimelinePanel::showPayment(const base::Xid& xid) {
+    m_payment->setPayment(xid);
+    if (m_follows) followSelection();
+}
+
+void TimelinePanel::setFollowsSelection(bool follows) {
+    m_follows = follows;
+    if (follows) followSelection();
+}
+
+void TimelinePanel::refresh() {
+    const view::TimelineModel& model = *m_payment->model();
+    m_canvas->setEmptyText(m_payment->notYet() ? tr("This payment had not begun yet. One event on, or End for now.") : tr("Choose a payment: its messages, votes, forced writes and locks stand here."));
+    m_canvas->setScene(m_payment->scene(), QString::fromStdString(m_payment->xid().empty() ? std::string() : m_payment->xid().text()));
+    m_canvas->setNow(model.end_hlc);
+    m_events->setModel(m_payment->model());
+    const QString reference = model.payment ? feed::qs(events::best_reference(*model.payment)) : QString();
+    m_canvas->setAccessibleName(reference.isEmpty() ? tr("Timeline") : tr("Timeline of %1").arg(reference));
+    m_counts->setText(countsText());
+    if (m_follows) followSelection();
+}
+
+QString TimelinePanel::countsText() const {
+    const view::TimelineModel& model = *m_payment->model();
+    if (model.events.empty()) return {};
+    QString text = model.events.size() == 1 ? tr("1 event") : tr("%1 events").arg(feed::countText(model.events.size()));
+    if (m_style == PanelStyle::Embedded) return tr("%1, %2").arg(text, feed::ageText(model.age_ns));
+    // What happened to this payment before the cluster's last start is read from the nodes' logs, and these hold only records.
+    const auto& lives = m_context.feed->rows().node_rows();
+    const bool before = !lives.empty() && m_context.feed->rows().row(lives.front()).hlc > model.begin_hlc;
+    if (before && model.untraced) return tr("%1, from the nodes' logs: without messages, crashes and faults").arg(text);
+    if (before) return tr("%1; from before the last start only the nodes' records").arg(text);
+    text += model.untraced == 0 ? tr(", all traced") : feed::counted(static_cast<std::uint64_t>(model.untraced), tr(", 1 message not traced"), tr(", %1 messages not traced"));
+    if (const auto& stretches = m_payment->scene()->stretches; m_canvas->axisKind() == AxisKind::Folded && !stretches.empty()) {
+        QStringList lengths;
+        for (const Stretch& gap : stretches) lengths << gap.text;
+        if (lengths.size() == 1)
+            text += tr("      one stretch folded: %1").arg(lengths[0]);
+        else if (lengths.size() <= 3)
+            text += tr("      %1 stretches folded: %2")
+                        .arg(lengths.size() == 2 ? tr("two") : tr("three"),
+                             lengths.mid(0, lengths.size() - 1).join(QStringLiteral(", ")) + tr(" and ") + lengths.last());
+        else
+            text += tr("      %1 stretches folded").arg(lengths.size());
+    }
+    if (m_canvas->axisKind() == AxisKind::Clock && !model.skew_note.empty()) text += QStringLiteral("      ") + feed::said(model.skew_note);
+    return text;
+}
+
+void TimelinePanel::choose(int event) {
+    const auto& all = m_payment->model()->events;
+    if (event < 0 || static_cast<std::size_t>(event) >= all.size()) return;
+    m_canvas->setSelectedEvent(event);
+    if (m_follows) m_context.selection->selectEvent(all[static_cast<std::size_t>(event)].ref(), m_payment->xid());
+    if (m_twin && m_twin->currentIndex().row() != event) m_twin->selectRow(event);
+    emit eventShown(event);
+}
+
+void TimelinePanel::followSelection() {
+    if (!m_follows) return;
+    const events::EventRef& ref = m_context.selection->event();
+    const int at = ref.empty() ? -1 : m_payment->indexOf(ref);
+    if (at == m_canvas->selectedEvent()) return;
+    m_canvas->setSelectedEvent(at);
+    if (m_twin && at >= 0 && m_twin->currentIndex().row() != at) m_twin->selectRow(at);
+    emit eventShown(at);
+}
+
+bool TimelinePanel::tableShown() const { return m_stack && m_stack->currentIndex() == 1; }
+
+QString TimelinePanel::exportName() const {
+    const auto& model = *m_payment->model();
+    return model.payment ? feed::qs(events::best_reference(*model.payment)) : QStringLiteral("timeline");
+}
+
+namespace {
+constexpr int caption_height = 48;
+}
+
+QSize TimelinePanel::pictureSize() const { return m_canvas->exportSize() + QSize(0, caption_height); }
+
+// A picture goes where the window does not: it says itself of what payment it is, how that stood, and when.
+void TimelinePanel::paintPicture(QPainter& painter, const theme::Tokens& tokens) const {
+    const QSize size = m_canvas->exportSize();
+    const auto& model = *m_payment->model();
+    const auto* session = m_context.session;
+    const auto t = m_context.feed->view().find(m_payment->xid());
+    QString first = exportName(), second = session->cluster();
+    if (model.payment) first += QStringLiteral("   ") + feed::amountText(model.payment->amount.minor, model.payment->amount.currency);
+    if (t) first += QStringLiteral("   ") + feed::partiesText(*t) + QStringLiteral("   ") + feed::stateWord(*t) + (t->open() ? QString() : u' ' + feed::endText(*t, m_context.feed->nowHlc()));
+    second += tr("   xid %1").arg(feed::qs(m_payment->xid().text()));
+    if (model.begin_hlc) {
+        const auto offset = feed::offsetMinutes(model.begin_hlc, session->zone());
+        const QString began = QDateTime::fromMSecsSinceEpoch(model.begin_hlc / 1'000'000, Qt::OffsetFromUTC, offset * 60).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss.zzz"));
+        second += tr("   begun %1 %2").arg(began, feed::zoneText(model.begin_hlc, session->zone()));
+    }
+    if (!m_remark.isEmpty()) second = m_remark + QStringLiteral("   ") + second;
+    painter.fillRect(QRect(0, 0, size.width(), caption_height), tokens.surface);
+    painter.setFont(theme::font(theme::TextRole::Strong));
+    painter.setPen(tokens.text);
+    theme::drawTabular(painter, QRectF(14, 6, size.width() - 28, 20), Qt::AlignLeft | Qt::AlignVCenter, first);
+    painter.setFont(theme::font(theme::TextRole::Small));
+    painter.setPen(tokens.muted);
+    theme::drawTabular(painter, QRectF(14, 25, size.width() - 28, 18), Qt::AlignLeft | Qt::AlignVCenter, second);
+    painter.save();
+    painter.translate(0, caption_height);
+    m_canvas->paintWhole(painter, size, tokens);
+    painter.restore();
+}
+
+void TimelinePanel::exportTo(const QString& path) {
+    widgets::ExportResult result;
+    if (path.endsWith(QLatin1String(".csv"), Qt::CaseInsensitive)) {
+        result = widgets::exportText(path, m_events->asCsv());
+    } else {
+        result = widgets::exportByName(path, pictureSize(), exportName(), [this](QPainter& painter, const theme::Tokens& tokens) { paintPicture(painter, tokens); });
+    }
+    m_context.navigator->say(result.ok ? tr("Saved %1").arg(QDir::toNativeSeparators(path)) : result.message, !result.ok);
+}
+
+// Bound to the payment it was opened for: the selection may move on while the dialog is open.
+void TimelinePanel::exportDialog() {
+    auto* dialog = new widgets::ExportDialog(tr("Export the timeline"), exportName(),
+                                             {{tr("Picture, SVG"), QStringLiteral("svg")}, {tr("Picture, PNG"), QStringLiteral("png")}, {tr("Document, PDF"), QStringLiteral("pdf")}, {tr("Table of events, CSV"), QStringLiteral("csv")}}, this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &widgets::ExportDialog::chosen, this, [this, xid = m_payment->xid()](const QString& path) {
+        if (m_payment->xid() == xid) return exportTo(path);
+        m_context.navigator->say(tr("Not saved: another payment is shown now. Export again."), true);
+    });
+    dialog->open();
+}
+
+void TimelinePanel::copyPicture() {
+    QGuiApplication::clipboard()->setImage(widgets::renderImage(
+        pictureSize(), 2, [this](QPainter& painter, const theme::Tokens& t) { paintPicture(painter, t); }, theme::tokensOf(this)));
+    m_context.navigator->say(tr("Picture copied"));
+}
+
+void TimelinePanel::showEvent(QShowEvent* event) {
+    QWidget::showEvent(event);
+    m_payment->setActive(true);
+}
+
+void TimelinePanel::hideEvent(QHideEvent* event) {
+    QWidget::hideEvent(event);
+    m_payment->setActive(false);
+}
+
+void TimelinePanel::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    const bool room = width() >= 1080;
+    for (QWidget* hint : std::as_const(m_hints)) hint->setVisible(room);
+    m_counts->setVisible(width() >= (m_hints.isEmpty() ? 640 : 740));  // the Desk in a small window: the title goes before the count
+}
+
+}  // namespace indoubt::console::timeline

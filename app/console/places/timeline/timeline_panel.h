@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A payment's diagram with its toolbar: axis, counts, zoom, export, table. In the Timeline it is large and its table stands
+// below; embedded (Desk, first run) it is compact and Table swaps the diagram for the list of events.
+//
+//     auto* panel = new timeline::TimelinePanel(context, timeline::PanelStyle::Embedded, this);
+//     panel->showPayment(xid);        // follows the feed, the shared selection of events and the time bar by itself
+#pragma once
+#include <QWidget>
+
+#include "places/timeline/payment_timeline.h"
+#include "places/timeline/timeline_canvas.h"
+#include "ui/widgets/column.h"
+#include "ui/widgets/fwd.h"
+
+class QStackedWidget;
+class QPushButton;
+
+namespace indoubt::console::timeline {
+
+class EventsModel;
+
+enum class PanelStyle { Large, Embedded };
+
+class TimelinePanel : public QWidget {
+    Q_OBJECT
+  public:
+    TimelinePanel(const feed::Context& context, PanelStyle style, QWidget* parent = nullptr);
+    void showPayment(const base::Xid& xid);
+    const base::Xid& xid() const { return m_payment->xid(); }
+    PaymentTimeline* payment() const { return m_payment; }
+    TimelineCanvas* canvas() const { return m_canvas; }
+    widgets::PaneHead* head() const { return m_head; }
+    EventsModel* events() const { return m_events; }
+    void setFollowsSelection(bool follows);  // pinned panes keep their own event
+    void setActive(bool active) { m_payment->setActive(active); }
+    void exportDialog();
+    void exportTo(const QString& path);  // by suffix: svg, png, pdf, csv; says where it was written, or why not
+    QString exportName() const;          // proposed, without an ending
+    void setRemark(const QString& words) { m_remark = words; }  // stands in every picture: what it shows is not live
+    void copyPicture();
+    bool tableShown() const;
+
+  signals:
+    void tableRequested();       // Large: the table is the owner's
+    void eventShown(int index);  // chosen here or elsewhere; -1: none
+
+  protected:
+    void showEvent(QShowEvent*) override;
+    void hideEvent(QHideEvent*) override;
+    void resizeEvent(QResizeEvent*) override;
+
+  private:
+    void refresh();
+    void choose(int event);
+    void followSelection();
+    QString countsText() const;
+    QSize pictureSize() const;
+    void paintPicture(QPainter& painter, const theme::Tokens& tokens) const;
+    feed::Context m_context;
+    QString m_remark;
+    PanelStyle m_style;
+    PaymentTimeline* m_payment;
+    TimelineCanvas* m_canvas;
+    EventsModel* m_events;
+    widgets::PaneHead* m_head;
+    widgets::SegmentedControl* m_axis;
+    widgets::ElidedLabel* m_counts;
+    QPushButton* m_table;
+    QList<QWidget*> m_hints;
+    widgets::DataTable* m_twin = nullptr;
+    QStackedWidget* m_stack = nullptr;
+    bool m_follows = true;
+};
+
+// Columns of the events table, shared by the twin and the Timeline's own.
+widgets::DataTable* makeEventsTable(const char* name, EventsModel* model, bool narrow, QWidget* parent);
+// As DataTable::setWidths, and wider where the numbers, times and causes of a long payment need it.
+void setEventsColumns(widgets::DataTable* table, const widgets::Widths& others);
+
+}  // namespace indoubt::console::timeline

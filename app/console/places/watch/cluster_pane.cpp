@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/watch/cluster_pane.h"
+
+#include <QMenu>
+#include <QVBoxLayout>
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+
+#include "engine/commit/declared.h"
+#include "feed/invariants/invariants_badge.h"
+#include "feed/stream/nodes_shown.h"
+#include "feed/text/said.h"
+#include "feed/session/steady.h"
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "places/watch/cluster_map.h"
+#include "ui/widgets/pane_head.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::watch {
+
+using feed::qs;
+using feed::steadyNs;
+
+namespace {
+
+QString syncText(const view::NodeRow& row) {
+    // A log tells what was written, and not how long that took.
+    if (row.recent_sync_ns.empty()) return row.synced_lsn > 0 ? ClusterPane::tr("fsync ?") : ClusterPane::tr("no fsync yet");
+    auto sorted = row.recent_sync_ns;
+    const auto at = static_cast<std::ptrdiff_t>(std::min(sorted.size() - 1, static_cast<std::size_t>(std::ceil(static_cast<double>(sorted.size()) * 0.99)) - 1));
+    std::nth_element(sorted.begin(), sorted.begin() + at, sorted.end());
+    return ClusterPane::tr("fsync %1").arg(feed::ageText(sorted[static_cast<std::size_t>(at)]));
+}
+
+double begunPerSecond(const view::View& view, std::int64_t nowHlc) {
+    const std::int64_t now = nowHlc / 1'000'000'000;
+    double begun = 0;
+    for (const auto& second : view.flow(now - 5))
+        if (second.second < now) begun += second.begun / 5.0;
+    return begun;
+}
+
+// Where the links to the participants begin: the elected leader, the first acceptor that is there, else the coordinator, there or not.
+base::NodeId leaderOf(const view::View& view, const commit::Declared& declared) {
+    base::NodeId up;
+    for (const auto& row : view.nodes()) {
+        if (!row.coordinator) continue;
+        if (row.leads_term > 0) return row.node;
+        if (up.empty() && declared.acceptors && row.state != view::NodeState::down) up = row.node;
+    }
+    return up.empty() && view.shape() ? view.shape()->coordinator : up;
+}
+
+// On the line that joins it with where the links begin, or in words where no line is drawn.
+void showCuts(MapNode& node, const std::vector<view::CutLink>& cuts, base::NodeId leader) {
+    QStringList apart;
+    for (const auto& cut : cuts) {
+        const bool sends = cut.from == node.node;
+        if (!sends && cut.to != node.node) continue;
+        const base::NodeId other = sends ? cut.to : cut.from;
+        if (other == leader && !node.coordinator) node.cut = cut.both_ways ? MapNode::Cut::Both : sends ? MapNode::Cut::NotHeard : MapNode::Cut::Deaf;
+        else if (node.node != leader) apart << cutName(qs(cut.from.name()), qs(cut.to.name()), cut.both_ways);
+    }
+    node.apart = apart.join(QStringLiteral(", "));
+}
+
+// A server of the user's own: what is prepared there, and nothing of how this program keeps its notes on it.
+void showPrepared(MapNode& node, const view::NodeRow& row) {
+    node.link.clear();
+    if (row.state != view::NodeState::up) return;
+    node.first = row.coordinator ? ClusterPane::tr("looks at them") : feed::counted(row.in_doubt, ClusterPane::tr("1 prepared"), ClusterPane::tr("%1 prepared"));
+    node.second = row.coordinator ? ClusterPane::tr("every second") : ClusterPane::tr("is in reach");
+}
+
+}  // namespace
+
+void fillNodeMenu(QMenu* menu, const feed::Context& context, base::NodeId node) {
+    const QString id = qs(node.name());
+    menu->setToolTipsVisible(true);
+    for (const auto& command : context.commands->list()) {
+        if (!command.id.startsWith(QLatin1String("node.")) || !command.id.endsWith(u'.' + id)) continue;
+        auto* action = menu->addAction(theme::glyphIcon(command.glyph), widgets::buttonText(command.text));
+        const QString why = command.whyNot ? command.whyNot() : QString();
+        action->setEnabled(why.isEmpty());
+        action->setToolTip(why);
+        QObject::connect(action, &QAction::triggered, context.commands, [commands = context.commands, name = command.id] { commands->run(name); });
+    }
+}
+
+ClusterPane::ClusterPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
+    setObjectName(QStringLiteral("clusterPane"));
+    m_head = new widgets::PaneHead(tr("Cluster"), this);
+    m_head->setRight(tr("messages/s, forced write p99"));
+    m_map = new ClusterMap(this);
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    outer->addWidget(m_head);
+    outer->addWidget(m_map, 1);
+    m_invariants = new feed::ClusterInvariants(context, this);
+    m_badge = new feed::InvariantsBadge(context, m_invariants, this);
+    auto* foot = new QHBoxLayout;
+    foot->setContentsMargins(12, 0, 12, 6);
+    foot->addStretch();
+    foot->addWidget(m_badge);
+    foot->addStretch();
+    outer->addLayout(foot);
+    connect(m_badge, &feed::InvariantsBadge::refreshed, this, [this] {
+        fitBadge();
+        m_badge->setVisible(m_badge->known() && !m_context.session->databases());
+        tellBroken();
+    });
+    connect(m_map, &ClusterMap::chosen, context.selection, &feed::Selection::selectNode);
+    connect(m_map, &ClusterMap::menuRequested, this, [this](base::NodeId node, QPoint pos) {
+        QMenu menu(this);
+        fillNodeMenu(&menu, m_context, node);
+        menu.exec(pos);
+    });
+    connect(context.selection, &feed::Selection::nodeChanged, this, [this] { m_map->setSelected(m_context.selection->node()); });
+    connect(context.feed, &feed::Feed::secondPassed, this, [this] {
+        ask();
+        refresh();
+    });
+    connect(context.feed, &feed::Feed::timeChanged, this, &ClusterPane::refresh);
+}
+
+// Whatever place is open.
+void ClusterPane::tellBroken() {
+    const auto& first = m_invariants->verdict().summary.first;
+    if (first.name == m_toldBroken) return;
+    m_toldBroken = first.name;
+    if (!first.name.empty()) m_context.navigator->say(tr("Invariant broken: %1. %2").arg(feed::invariantName(first.name), feed::said(first.why)), true);
+}
+
+void ClusterPane::ask() {
+    if (m_asking || !isVisible() || !m_context.executor->hasClient()) return;
+    m_asking = true;
+    m_context.executor->run(this, {}, [](client::OperatorClient& c) { return c.info(); }, [this](const base::Result<client::ClusterInfo>& info) {
+        m_asking = false;
+        if (!info.ok()) return;
+        const std::int64_t at = steadyNs();
+        const double seconds = static_cast<double>(at - m_askedAtNs) / 1e9;
+        const bool recent = m_askedAtNs != 0 && seconds < 3;  // since this was last in front much may have happened: that is no rate of now
+        // Each node counts what it sends; what the coordinator sends is shared out by who answers how much.
+        double participants = 0, coordinator = 0;
+        for (const auto& node : info->nodes) {
+            auto& counted = m_counted[node.node];
+            // A restart begins again at zero: no rate until the next answer.
+            counted.rate = recent && node.messages >= counted.messages ? static_cast<double>(node.messages - counted.messages) / seconds : -1;
+            counted.messages = node.messages;
+            (node.coordinator ? coordinator : participants) += std::max(counted.rate, 0.0);
+        }
+        if (participants > 0)
+            for (const auto& node : info->nodes)
+                if (auto& counted = m_counted[node.node]; !node.coordinator && counted.rate > 0) counted.rate += coordinator * counted.rate / participants;
+        m_askedAtNs = at;
+        refresh();
+    });
+}
+
+void ClusterPane::fitBadge() {
+    m_badge->setShort(false);
+    m_badge->setShort(m_badge->sizeHint().width() > width() - 24);
+}
+
+void ClusterPane::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    fitBadge();
+}
+
+void ClusterPane::refresh() {
+    if (!isVisible()) return;
+    const auto& view = m_context.feed->view();
+    const std::int64_t now = m_context.feed->nowHlc();
+    const auto zone = m_context.session->zone();
+    const bool past = m_context.feed->isPast(), lost = !past && m_context.feed->outOfTouch(), partly = m_context.feed->partly();
+    if (m_context.session->databases()) {
+        m_badge->hide();  // the rules of a protocol that other programs keep
+        m_head->setRight(past || lost ? tr("as of %1").arg(feed::timeText(now, zone, feed::Precision::Seconds)) : QString());
+    } else m_head->setRight(past || lost ? tr("as of %1, forced write p99").arg(feed::timeText(now, zone, feed::Precision::Seconds)) : tr("messages/s, forced write p99"));
+    m_badge->setOfNow(past);  // it judges what has come to rest since this console connected
+    const auto rows = feed::nodesShown(*m_context.feed);
+    const auto managers = std::count_if(rows.begin(), rows.end(), [](const view::NodeRow& row) { return row.coordinator; });
+    const commit::Declared declared = view.shape() ? commit::declared_of(view.shape()->protocol.name) : commit::Declared{};
+    const bool replicates = managers > 1 && declared.replicates;
+    const base::NodeId leader = leaderOf(view, declared);
+    const bool coordinatorDown = view.node(leader) && view.node(leader)->state == view::NodeState::down;
+    QList<MapNode> nodes;
+    for (const auto& row : rows) {
+        MapNode node;
+        node.node = row.node;
+        node.id = qs(row.node.name());
+        node.name = row.coordinator && row.title.empty() ? tr("Coordinator") : row.title.empty() ? node.id : feed::said(row.title);
+        node.coordinator = row.coordinator;
+        node.leads = managers > 1 && row.node == leader;
+        node.state = lost || partly ? view::NodeState::unknown : row.state;
+        if (lost) {
+            // As of then it was up or down; now nobody here knows.
+            node.first = tr("not known");
+            node.second = row.state == view::NodeState::down ? tr("was down") : row.state == view::NodeState::suspended ? tr("was suspended") : tr("was up");
+        } else if (partly) {
+            node.first = tr("not known yet");
+        } else if (past && row.state == view::NodeState::unknown) {
+            node.first = tr("not known");  // its log tells what it wrote, and not whether it answered
+            node.second = row.coordinator ? QString() : feed::counted(row.locks, tr("1 lock held"), tr("%1 locks held"));
+        } else if (row.state == view::NodeState::down) {
+            node.word = tr("no answer");
+            node.age = feed::ageText((now - row.since_hlc) / 1'000'000'000 * 1'000'000'000);
+            node.first = tr("no answer %1").arg(node.age);
+            node.second = tr("last %1").arg(feed::timeText(row.last_hlc, zone).chopped(2));
+        } else if (row.state == view::NodeState::suspended) {
+            node.word = tr("suspended");
+            node.age = feed::ageText((now - row.since_hlc) / 1'000'000'000 * 1'000'000'000);
+            node.first = tr("suspended %1").arg(node.age);
+            node.second = feed::counted(row.locks, tr("1 lock held"), tr("%1 locks held"));
+        } else {
+            if (!row.coordinator) node.first = feed::counted(row.locks, tr("1 lock held"), tr("%1 locks held"));
+            else if (replicates) node.first = row.leads_term > 0 ? tr("leads, term %1").arg(row.leads_term) : tr("follows");
+            else if (row.node == rows.front().node) node.first = tr("%1 begin/s").arg(std::lround(begunPerSecond(view, now)));
+            else node.first = declared.acceptors ? tr("acceptor") : tr("stands by");
+            node.second = syncText(row);
+        }
+        if (!row.coordinator) {
+            const auto counted = m_counted.find(row.node);
+            if (counted != m_counted.end() && counted->second.rate >= 0 && m_context.feed->actable()) {
+                const double rate = counted->second.rate;
+                const QString text = rate > 0 && rate < 9.95 ? QString::number(rate, 'f', 1) : feed::countText(static_cast<std::uint64_t>(std::lround(rate)));
+                node.link = !coordinatorDown ? text : rate > 0 ? tr("asks %1/s").arg(text) : QString();
+            }
+        }
+        if (m_context.session->databases()) showPrepared(node, row);
+        showCuts(node, view.cuts(), leader);
+        nodes << node;
+    }
+    m_map->setNodes(nodes);
+}
+
+}  // namespace indoubt::console::watch

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/watch/payments_columns.h"
+
+#include "feed/text/cause_words.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "payments/types/type.h"
+#include "payments/types/words.h"
+
+namespace indoubt::console::watch {
+
+using feed::qs;
+using widgets::Tone;
+
+namespace {
+
+using Cell = PaymentCell;
+
+QString votesText(const Cell& cell) {
+    QStringList votes;
+    for (const auto& b : cell.payment.branches)
+        votes << QStringLiteral("%1 %2").arg(qs(b.node.name()),
+                                             b.vote == events::Vote::none ? PaymentsModel::tr("none") : qs(events::word(b.vote)));
+    return votes.join(QStringLiteral(", "));
+}
+
+QString dueText(const Cell& cell) {
+    const std::int64_t due = cell.payment.next_due_ns();
+    const auto zone = cell.context.session->zone();
+    if (due == 0) return {};
+    // How long is left matters where one works through the list, and only for what is still open.
+    if (cell.byCause) return feed::dueText(due, cell.now, zone);
+    const std::int64_t now = cell.payment.open() ? cell.now : due;
+    return due < now ? feed::dueText(due, now, zone).section(QStringLiteral(", "), 0, 0) : feed::dueShort(due, now, zone);
+}
+
+// Of what was ordered; empty for a payment of which only events are known.
+auto ordered(QString (*text)(const events::Payment&, const Cell&)) {
+    return [text](const Cell& cell) { return cell.payment.payment ? text(*cell.payment.payment, cell) : QString(); };
+}
+
+// All but the one that has a column of its own.
+PaymentsModel::Columns referenceColumns() {
+    using R = events::References;
+    PaymentsModel::Columns columns;
+    for (const events::ReferenceKind& kind : events::reference_kinds) {
+        if (kind.text == &R::reference) continue;
+        const bool isUetr = kind.text == &R::uetr;
+        const int width = isUetr ? 276 : kind.text == &R::end_to_end_id ? 208 : kind.text == &R::payment_information_id ? 172 : 148;
+        const auto text = [member = kind.text](const Cell& cell) {
+            return cell.payment.payment ? qs(cell.payment.payment->refs.*member) : QString();
+        };
+        columns << widgets::TextColumn<Cell>{
+            {kind.id.data(), feed::said(kind.title), width, Qt::AlignLeft, isUetr ? Tone::MonoMuted : Tone::Text, true}, text};
+    }
+    return columns;
+}
+
+}  // namespace
+
+PaymentsModel::Columns PaymentsModel::describe() {
+    using P = events::Payment;
+    constexpr auto left = Qt::AlignLeft, right = Qt::AlignRight;
+    const auto time = [](const Cell& cell) {
+        return cell.payment.begun_hlc ? feed::timeText(cell.payment.begun_hlc, cell.context.session->zone()) : QString();
+    };
+    const auto state = [](const Cell& cell) { return feed::stateWord(cell.payment); };
+    const auto age = [](const Cell& cell) { return cell.payment.begun_hlc ? feed::ageText(cell.payment.age_ns(cell.now)) : QString(); };
+    const auto reference = [](const Cell& cell) { return feed::referenceText(cell.payment); };
+    const auto parties = [](const Cell& cell) {  // the payments of a chain share their reference
+        const auto& payment = cell.payment.payment;
+        if (!payment || types::type_of(*payment) == types::transfer) return feed::partiesText(cell.payment);
+        return tr("%1: %2").arg(feed::said(types::title(payment->type)), feed::partiesText(cell.payment));
+    };
+    const auto last = [](const Cell& cell) {
+        return cell.byCause ? feed::adviceWord(cell.context.feed->view(), cell.payment, cell.context.session->actor())
+                            : feed::said(cell.payment.last_event);
+    };
+    const auto amount = ordered([](const P& p, const Cell&) { return feed::amountText(p.amount.minor, p.amount.currency); });
+    const auto held = ordered([](const P& p, const Cell& cell) { return feed::amountText(cell.payment.held_minor(), p.amount.currency); });
+    const auto waiting = [](const Cell& cell) {
+        const auto waits = cell.context.feed->view().waiting_behind(cell.payment.xid).size();
+        // What is shown of a moment long ago comes from the logs, and they do not record who waits for a lock. A payment that was open
+        // then may have kept others waiting.
+        return waits == 0 && cell.payment.open() && cell.context.feed->isFar() ? QStringLiteral("?") : QString::number(waits);
+    };
+    const auto behind = [](const Cell& cell) {
+        return cell.payment.open() && !cell.waits.canBeKnown() ? QStringLiteral("?") : cell.waits.behind(cell.payment);
+    };
+    const auto debtor = ordered([](const P& p, const Cell& cell) { return feed::accountText(p.debtor.account, *cell.context.session); });
+    const auto creditor =
+        ordered([](const P& p, const Cell& cell) { return feed::accountText(p.creditor.account, *cell.context.session); });
+    const auto remark = ordered([](const P& p, const Cell&) { return qs(p.remark); });
+    const auto xid = [](const Cell& cell) { return qs(cell.payment.xid.short_text()); };
+    const auto protocol = [](const Cell& cell) { return qs(cell.payment.protocol.name); };
+    const auto claimed = [](const Cell& cell) { return qs(cell.payment.claimed_by); };
+    return Columns{{{"started", tr("started"), 104, left, Tone::MonoMuted}, time},
+                   {{"state", tr("state"), 108}, state},
+                   {{"age", tr("took, age"), 100, right}, age},
+                   {{"reference", tr("reference"), 132, left, Tone::Reference}, reference},
+                   {{"xid", tr("xid"), 92, left, Tone::MonoMuted}, xid},
+                   {{"parties", tr("debtor → creditor"), -1}, parties},
+                   {{"amount", tr("amount"), 124, right}, amount},
+                   {{"votes", tr("votes"), 0}, votesText},  // as wide as there are participants
+                   {{"held", tr("on hold"), 112, right}, held},
+                   {{"due", tr("due"), 64, right, Tone::Muted}, dueText},
+                   {{"waiting", tr("waiting"), 60, right, Tone::Muted}, waiting},
+                   {{"waits_behind", tr("waits behind"), 108, left, Tone::Reference}, behind},
+                   {{"last_event", tr("last event"), 164, left, Tone::Muted}, last}} +
+           referenceColumns() +
+           Columns{{{"debtor_account", tr("debtor's account"), 188, left, Tone::MonoMuted, true}, debtor},
+                   {{"creditor_account", tr("creditor's account"), 188, left, Tone::MonoMuted, true}, creditor},
+                   {{"remark", tr("remark"), 180, left, Tone::Text, true}, remark},
+                   {{"protocol", tr("protocol"), 84, left, Tone::Text, true}, protocol},
+                   {{"claimed_by", tr("claimed by"), 104, left, Tone::Text, true}, claimed}};
+}
+
+QStringList countedPaymentColumns() {
+    return QStringLiteral(
+               "started state age reference xid parties amount votes held due waiting last_event end_to_end_id instruction_id uetr "
+               "message_id payment_information_id file debtor_account creditor_account remark protocol claimed_by")
+        .split(u' ');
+}
+
+}  // namespace indoubt::console::watch

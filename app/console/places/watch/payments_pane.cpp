@@ -1,0 +1,461 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/watch/payments_pane.h"
+
+#include <QAction>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QInputDialog>
+#include <QMenu>
+#include <QPushButton>
+#include <QResizeEvent>
+#include <QScrollBar>
+#include <QSettings>
+#include <QVBoxLayout>
+#include <utility>
+
+#include "feed/filter/cause_filter.h"
+#include "feed/filter/filter_hint.h"
+#include "feed/filter/filter_language.h"
+#include "feed/actions/may_order.h"
+#include "feed/queries/payments_begun.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "view/fold/obstacles.h"
+#include "places/watch/cluster_pane.h"
+#include "places/watch/payments_columns.h"
+#include "places/watch/payments_file.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/chip.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/delegates.h"
+#include "ui/widgets/filter_field.h"
+#include "ui/widgets/filter_row.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/pane_head.h"
+#include "ui/widgets/rest_focus.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::watch {
+
+using M = PaymentsModel;
+
+PaymentsPane::PaymentsPane(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
+    setObjectName(QStringLiteral("paymentsPane"));
+    m_model = new PaymentsModel(context, this);
+    m_begun = new feed::PaymentsBegun(context, this);
+    connect(m_begun, &feed::PaymentsBegun::changed, this, &PaymentsPane::showCounts);
+    connect(context.feed, &feed::Feed::spanChanged, this, &PaymentsPane::showCounts);
+    makeHead();
+    auto* row = makeFilterRow();
+    makeTable();
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    outer->addWidget(m_head);
+    outer->addWidget(row);
+    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
+    outer->addWidget(m_table, 1);
+    m_looked = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this);
+    m_looked->setObjectName(QStringLiteral("paymentsLookedBack"));
+    m_looked->setContentsMargins(theme::grid::pad, 4, theme::grid::pad, 4);
+    m_looked->hide();
+    outer->addWidget(m_looked);
+    m_lookedLater.setSingleShot(true);
+    m_lookedLater.setInterval(600);
+    connect(&m_lookedLater, &QTimer::timeout, m_looked, &QWidget::show);
+    m_hint = new feed::FilterHint(context, feed::Counted::Payments, this);
+    connect(m_hint, &feed::FilterHint::changed, this, &PaymentsPane::showEmpty);
+    connectTable();
+    context.commands->add(this, {QStringLiteral("payments.export"), tr("Export payments"), tr("all that match, as a table for spreadsheets"),
+                                 {}, theme::Glyph::Copy, [this] { exportAll(); }, {}});
+    loadPinned();
+    arrange();
+    applyFilter({});
+}
+
+void PaymentsPane::makeHead() {
+    m_head = new widgets::PaneHead(tr("Payments"), this);
+    m_pay = widgets::secondaryButton(tr("New payment"), this, true);
+    m_pay->setObjectName(QStringLiteral("watch.pay"));
+    m_head->addRight(m_pay);
+    connect(m_pay, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("payment.new")); });
+    auto* save = widgets::quietButton(tr("Export"), this);
+    save->setObjectName(QStringLiteral("payments.export"));
+    save->setAccessibleName(tr("Export payments"));
+    save->setToolTip(tr("All that match, as a table for spreadsheets"));
+    m_head->addRight(save);
+    connect(save, &QPushButton::clicked, this, &PaymentsPane::exportAll);
+    m_columns = widgets::quietButton({}, this);
+    m_columns->setObjectName(QStringLiteral("columnsShown"));
+    m_columns->setToolTip(tr("Choose the columns; a head can be dragged to another place"));
+    m_head->addRight(m_columns);
+    connect(m_columns, &QPushButton::clicked, this, [this] {
+        QMenu* menu = m_table->columnsMenu(this);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        menu->popup(m_columns->mapToGlobal(QPoint(0, m_columns->height())));
+    });
+    auto* tear = widgets::iconButton(theme::Glyph::TearOff, tr("Open in its own window"), this);
+    auto* more = widgets::iconButton(theme::Glyph::More, tr("More"), this);
+    m_head->addRight(tear);
+    m_head->addRight(more);
+    connect(tear, &QPushButton::clicked, this, &PaymentsPane::tearOffRequested);
+    connect(more, &QPushButton::clicked, this, [this, more] { showMenu({}, more->mapToGlobal(QPoint(0, more->height()))); });
+}
+
+QWidget* PaymentsPane::makeFilterRow() {
+    m_language = feed::paymentFilterLanguage(m_context);
+    m_field = new widgets::FilterField(this);
+    m_field->setObjectName(QStringLiteral("paymentsFilter"));
+    m_field->setAccessibleName(tr("Filter payments"));
+    m_field->setLanguage(m_language.get());
+    m_field->setResults([this] { return m_table; });
+    m_field->setFieldHint(m_context.session->databases() ? QStringLiteral("state: age: node: ref: party:") : QStringLiteral("state: age: node: ref: party: amount:"));
+    m_field->setKeyHintText(QStringLiteral("Ctrl F"));
+    m_field->setFixedWidth(560);
+    m_count = new widgets::TextLabel({}, theme::TextRole::Strong, widgets::Ink::Text, this);
+    m_count->setObjectName(QStringLiteral("paymentsCount"));
+    m_countWords = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this);
+
+    auto* row = new QWidget(this);
+    auto* line = widgets::layOutFilterRow(row);
+    line->setSpacing(8);
+    line->addWidget(m_field);
+    m_clear = widgets::quietButton(tr("Clear"), row);
+    m_clear->setObjectName(QStringLiteral("clearPaymentsFilter"));
+    m_clear->setAccessibleName(tr("Clear the filter"));
+    line->addWidget(m_clear);
+    m_pinned = new QHBoxLayout;
+    m_pinned->setSpacing(8);
+    line->addLayout(m_pinned);
+    line->addStretch();
+    line->addWidget(m_count);
+    line->addWidget(m_countWords);
+    return row;
+}
+
+void PaymentsPane::makeTable() {
+    m_table = new widgets::DataTable(this);
+    m_table->setObjectName(QStringLiteral("paymentsTable"));
+    m_table->setAccessibleName(tr("Payments"));
+    m_table->setModel(m_model);
+    m_table->setStretchMinimum(160);
+    m_table->setItemDelegateForColumn(M::State, new widgets::StateDelegate(m_table));
+    m_table->setItemDelegateForColumn(M::Amount, new widgets::AmountDelegate(m_table));
+    m_table->setItemDelegateForColumn(M::OnHold, new widgets::AmountDelegate(m_table, true, true));
+    m_table->setItemDelegateForColumn(M::Votes, new widgets::VotesDelegate(m_table));
+    if (m_context.session->databases()) {
+        auto* names = new widgets::RowDelegate(m_table);
+        names->setElideMode(Qt::ElideMiddle);  // they often differ only at their end
+        m_table->setItemDelegateForColumn(M::Reference, names);
+    }
+    m_table->describe(m_model->columns(), countedPaymentColumns());
+    connect(m_table, &widgets::DataTable::columnsChanged, this, &PaymentsPane::showColumns);
+    m_empty = new widgets::EmptyState(m_table->viewport());
+    m_empty->setObjectName(QStringLiteral("noPayments"));
+    m_empty->setCentred(false);
+    m_listedNow = m_empty->setAction(tr("Show them"));
+    m_listedNow->setObjectName(QStringLiteral("listedNow"));
+    connect(m_listedNow, &QPushButton::clicked, this, [this] { setFilter(m_listedNow->property("filter").toString()); });
+    m_empty->hide();
+}
+
+void PaymentsPane::connectTable() {
+    connect(m_field, &widgets::FilterField::filterChanged, this, &PaymentsPane::applyFilter);
+    connect(m_context.session, &feed::Session::watchedChanged, this, [this] {
+        if (m_filter.contains(QLatin1String("watched"))) applyFilter(m_filter);
+    });
+    connect(m_clear, &QPushButton::clicked, this, [this] { setFilter({}); });
+    connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, &PaymentsPane::sortBy);
+    connect(m_table, &widgets::DataTable::waitingWanted, m_table, &QAbstractItemView::scrollToTop);
+    connect(m_table, &widgets::DataTable::holdChanged, m_model, &M::setHeld);
+    connect(m_table, &widgets::DataTable::holdChanged, this, &PaymentsPane::showRemark);
+    connect(m_model, &QAbstractItemModel::rowsInserted, this, [this](const QModelIndex&, int first, int last) {
+        if (first == 0) stayWhereRead(last + 1);
+    });
+    connect(m_table->verticalScrollBar(), &QScrollBar::rangeChanged, this, &PaymentsPane::lookOn);
+    connect(m_table->verticalScrollBar(), &QScrollBar::valueChanged, this, [this](int value) {
+        lookOn();
+        if (value > 0) return;
+        m_above = 0;
+        showWaiting();
+    });
+    connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
+        const auto xid = m_model->xidAt(index.row());
+        if (xid.empty() || m_selecting) return;
+        m_selecting = true;
+        m_context.selection->selectPayment(xid);
+        m_selecting = false;
+    });
+    connect(m_table, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        if (m_model->isGroup(index.row())) m_model->toggleGroup(index.row());
+        else if (const auto xid = m_model->xidAt(index.row()); !xid.empty()) m_context.navigator->openPayment(QStringLiteral("timeline"), xid);
+    });
+    connect(m_table, &QAbstractItemView::clicked, this, [this](const QModelIndex& index) {
+        if (m_model->isGroup(index.row())) m_model->toggleGroup(index.row());
+    });
+    connect(m_table, &widgets::DataTable::cellMenuRequested, this, &PaymentsPane::showMenu);
+    connect(m_model, &M::countsChanged, this, [this] { m_countsNow.ask(); });
+    connect(m_model, &M::pendingChanged, this, &PaymentsPane::showWaiting);
+    connect(m_model, &M::rebuilt, this, [this] {
+        letters();
+        followSelection(false);
+        showEmpty();
+        lookOn();
+    });
+    connect(m_model, &QAbstractItemModel::modelReset, this, [this] {
+        m_above = 0;
+        followSelection(false);
+    });
+    connect(m_context.selection, &feed::Selection::paymentChanged, this, [this] { followSelection(true); });
+    for (const auto signal : {&feed::Feed::timeChanged, &feed::Feed::secondPassed})
+        connect(m_context.feed, signal, this, [this] {
+            showRemark();
+            showCounts();
+        });
+}
+
+PaymentsPane::~PaymentsPane() = default;
+
+QString PaymentsPane::filter() const { return m_filter; }
+
+void PaymentsPane::setFilter(const QString& filter) {
+    m_field->write(filter);
+    applyFilter(filter);
+}
+
+void PaymentsPane::focusFilter() {
+    m_field->setFocus(Qt::ShortcutFocusReason);
+    m_field->selectAll();
+}
+
+void PaymentsPane::applyFilter(const QString& text) {
+    if (std::exchange(m_filter, text.trimmed()) != text.trimmed()) m_listed.clear();
+    if (m_filter.isEmpty()) widgets::restFocus(m_clear);
+    m_clear->setVisible(!m_filter.isEmpty());
+    auto predicate = feed::compilePaymentFilter(m_filter, m_context);
+    if (!predicate.ok) return;  // the field itself points at the character
+    const bool stuck = m_filter.contains(QLatin1String("is:stuck")) || feed::asksForCause(m_filter), otherwise = stuck != (m_model->order() == M::Order::ByCause);
+    m_model->setFilter(std::move(predicate.matches), stuck ? M::Order::ByCause : M::Order::NewestFirst, m_filter);
+    for (auto* chip : m_chips) chip->setChecked(chip->property("filter").toString() == m_filter);
+    showRemark();
+    if (otherwise) arrange();
+    showCounts();
+}
+
+void PaymentsPane::showRemark() {
+    m_pay->setVisible(!m_context.session->databases());
+    feed::allow(m_pay, feed::whyNoOrder(m_context), tr("One, or many from a file"));
+    const bool stuck = m_model->order() == M::Order::ByCause;
+    const auto& sort = m_model->sort();
+    const QString order = sort ? (sort->column == M::Age ? tr("by duration") : tr("by %1").arg(m_model->columns()[sort->column].title)) : stuck ? tr("most urgent first, by cause") : tr("newest first");
+    m_head->setRight(stuck && !sort ? tr("due, then (1 + waiting) × age × amount") : QString());
+    const bool still = m_model->held() && m_model->pending() > 0;
+    if (!m_context.feed->actable()) m_head->setRemark(tr("as of %1, %2").arg(feed::timeText(m_context.feed->nowHlc(), m_context.session->zone(), feed::Precision::Seconds), order));
+    else if (still) m_head->setRemark(tr("%1, standing still under your hand").arg(order));
+    else m_head->setRemark(stuck ? order : tr("live, %1").arg(order));
+}
+
+void PaymentsPane::sortBy(int column) {
+    m_table->letGo();
+    m_model->setSort(feed::afterClick(m_model->sort(), column));
+    m_table->scrollToTop();
+    showRemark();
+    showCounts();
+}
+
+// What is stuck is read by its due time; what flows, by when it began.
+void PaymentsPane::arrange() {
+    const bool stuck = m_model->order() == M::Order::ByCause;
+    m_table->placeColumn(M::Due, stuck ? 0 : M::Due);
+    m_table->setColumnHidden(M::Started, stuck);
+    if (m_context.session->databases()) {  // nobody pays there: what is left are names, and those may be long
+        for (const int column : {M::Amount, M::OnHold, M::Due, M::Waiting, M::Behind}) m_table->setColumnHidden(column, true);
+        m_table->setColumnWidth(M::Reference, 250);
+    }
+    // Names before what is nearly always 0 or empty.
+    m_table->setGivingWay(stuck ? QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Votes, M::Age, M::LastEvent}
+                                : QList<int>{M::Behind, M::Waiting, M::XidColumn, M::OnHold, M::Due, M::LastEvent, M::Votes, M::Started});
+    m_table->fitAnew();
+    letters();
+    showColumns();
+}
+
+void PaymentsPane::showColumns() {
+    const QString text = tr("%1 columns, %2 shown").arg(static_cast<int>(M::ColumnCount)).arg(m_table->shownColumns());
+    if (m_columns->text() == text) return;
+    m_columns->setText(text);
+    m_columns->setAccessibleName(tr("%1: choose the columns").arg(text));
+}
+
+void PaymentsPane::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    m_field->setFixedWidth(std::clamp(event->size().width() - 680, 320, 560));
+    for (auto* chip : std::as_const(m_chips)) chip->setVisible(event->size().width() >= 880);  // in half of a screen they would cover the field
+    m_field->parentWidget()->layout()->activate();
+    if (m_empty->isVisible()) showEmpty();
+    lookOn();
+}
+
+int PaymentsPane::votesWidth() const { return std::max(3, static_cast<int>(m_model->participants().size())) * widgets::VotesDelegate::pitch + 22; }
+
+void PaymentsPane::letters() {
+    const auto names = m_model->participants();
+    m_table->setLettersColumn(M::Votes, names);
+    if (const int votes = votesWidth(); m_table->columnWidth(M::Votes) != votes) m_table->setColumnWidth(M::Votes, votes);
+}
+
+// Rows that come in above push nothing away under the eye of somebody who reads further down.
+void PaymentsPane::stayWhereRead(int rows) {
+    auto* bar = m_table->verticalScrollBar();
+    if (bar->value() == 0) return;
+    m_above += rows;
+    bar->setValue(bar->value() + rows);
+    showWaiting();
+}
+
+// The list goes on into the past as far as it is looked at.
+void PaymentsPane::lookOn() {
+    const int rows = m_table->viewport()->height() / std::max(1, m_table->verticalHeader()->defaultSectionSize());
+    m_model->showTo(m_table->verticalScrollBar()->value() + rows);
+}
+
+void PaymentsPane::showWaiting() {
+    m_table->setWaiting(m_model->pending() + m_above);
+    showRemark();
+}
+
+void PaymentsPane::showCounts() {
+    const bool partly = m_context.feed->partly();
+    const auto& view = m_context.feed->view();
+    const quint64 here = m_model->matching();
+    const auto begun = m_begun->count();
+    const bool told = !m_context.feed->connected() || m_context.feed->span().first_hlc != 0;  // how far the history goes back
+    const bool older = begun ? *begun > view.size() : !told || view.dropped() > 0 || m_context.feed->hasOlder();
+    const bool part = older && !m_model->older().whole() && m_model->order() == M::Order::NewestFirst;  // whatever is stuck is here
+    // A number that depends on how much was read says so.
+    if (here == 0 && (partly || (m_filter.isEmpty() && !begun))) m_count->setText(QStringLiteral("?"));
+    else if (m_filter.isEmpty() && begun) m_count->setText(feed::countText(std::max(*begun, here)));
+    else if (part && (m_filter.isEmpty() || !m_model->older().asked())) m_count->setText(tr("newest %1", "so many payments").arg(feed::countText(here)));
+    else m_count->setText(feed::countText(here) + (part || m_model->older().lacksLog() ? QStringLiteral("+") : QString()));
+    const bool ofAll = !partly && !part && !m_model->older().asked() && (begun || !older);
+    const quint64 all = std::max(begun.value_or(0), m_model->total()), listed = m_filter.isEmpty() && begun ? std::max(*begun, here) : here;
+    m_countWords->setText(m_filter.isEmpty() ? (listed == 1 ? tr("payment") : tr("payments")) : ofAll ? feed::counted(all, tr("of 1 payment"), tr("of %1 payments match")) : tr("match"));
+    // How far the list has looked, while somebody waits for it.
+    const QString looked = m_model->rowCount() > 0 ? m_model->older().words() : QString();
+    m_looked->setText(looked);
+    // A page that comes at once moves nothing.
+    if (looked.isEmpty()) m_lookedLater.stop(), m_looked->hide();
+    else if (m_looked->isHidden() && !m_lookedLater.isActive()) m_lookedLater.start();
+    showEmpty();
+}
+
+void PaymentsPane::followSelection(bool chosenNow) {
+    if (m_selecting) return;
+    const int row = m_model->rowOf(m_context.selection->xid());
+    m_selecting = true;
+    // A list at its top shows the newest: only who chooses a payment beside it is taken away from there.
+    m_table->setAutoScroll(m_table->verticalScrollBar()->value() > 0 || (chosenNow && m_table->isVisible()));
+    if (row < 0) m_table->selectionModel()->clear();
+    else if (m_table->currentIndex().row() != row) m_table->selectionModel()->setCurrentIndex(m_model->index(row, 0), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    m_table->setAutoScroll(true);
+    m_selecting = false;
+}
+
+QString PaymentsPane::cellFilter(const QModelIndex& index) const {
+    const auto t = m_context.feed->view().find(m_model->xidAt(index.row()));
+    if (!t) return {};
+    switch (index.column()) {
+        case M::State: return QStringLiteral("state:") + feed::qs(view::word(t->state));
+        case M::Reference: return t->payment && !events::best_reference(*t->payment).empty() ? feed::filterTerm("ref", events::best_reference(*t->payment)) : QStringLiteral("xid:") + feed::qs(t->xid.text());
+        case M::XidColumn: return QStringLiteral("xid:") + feed::qs(t->xid.text());
+        case M::Parties: return t->payment && !t->payment->debtor.name.empty() ? feed::filterTerm("party", t->payment->debtor.name) : QString();
+        case M::Amount: return t->payment ? QStringLiteral("amount:%1%2").arg(feed::qs(base::decimal_text(t->payment->amount.minor, t->payment->amount.currency.minor_digits())), feed::qs(t->payment->amount.currency.code())) : QString();
+        case M::LastEvent: return t->refusal != events::Refusal::none ? feed::filterTerm("reason", events::word(t->refusal)) : QString();
+        case M::Waiting: return QStringLiteral("waiting>0");
+        case M::Behind: return QStringLiteral("is:waiting");
+        default: return {};
+    }
+}
+
+void PaymentsPane::showMenu(const QModelIndex& index, QPoint pos) {
+    QMenu menu(this);
+    const auto xid = index.isValid() ? m_model->xidAt(index.row()) : base::Xid{};
+    if (!xid.empty()) {
+        for (const auto& [place, label] : {std::pair{"timeline", tr("Open the timeline")}, {"desk", tr("Open at the Desk")}, {"log", tr("Open in the Log")}})
+            menu.addAction(label, this, [this, xid, place = QString::fromLatin1(place)] { m_context.navigator->openPayment(place, xid); });
+        menu.addSeparator();
+        const QString term = cellFilter(index);
+        if (!term.isEmpty()) {
+            menu.addAction(widgets::buttonText(tr("Apply as filter: %1").arg(term)), this, [this, term] { setFilter(term); });
+            if (!m_filter.isEmpty()) menu.addAction(widgets::buttonText(tr("Add to the filter: %1").arg(term)), this, [this, term] { setFilter(m_filter + u' ' + term); });
+            menu.addSeparator();
+        }
+        menu.addAction(tr("Copy row"), this, [this, row = index.row()] { widgets::copyText(m_table->rowText(row)); });
+        menu.addAction(tr("Copy xid"), this, [xid] { widgets::copyText(feed::qs(xid.text())); });
+        menu.addAction(tr("Copy ticket text"), this, [this] { m_context.navigator->run(QStringLiteral("copy.ticket")); });
+    }
+    menu.addAction(tr("Go to a time..."), this, [this] { m_context.navigator->run(QStringLiteral("time.go")); });
+    menu.addMenu(m_table->columnsMenu(&menu));
+    menu.addAction(tr("Copy table as CSV"), this, &PaymentsPane::copyListed);
+    menu.addAction(tr("Export all that match..."), this, &PaymentsPane::exportAll);
+    if (!m_filter.isEmpty()) {
+        menu.addAction(tr("Pin this filter..."), this, [this] {
+            bool ok = false;
+            const QString name = QInputDialog::getText(this, tr("Pin a filter"), tr("Name"), QLineEdit::Normal, m_filter, &ok).trimmed();
+            if (!ok || name.isEmpty()) return;
+            QSettings settings;
+            auto pinned = settings.value(QStringLiteral("watch/pinned")).toStringList();
+            pinned << name + u'\t' + m_filter;
+            settings.setValue(QStringLiteral("watch/pinned"), pinned);
+            addPinned(name, m_filter);
+        });
+    }
+    menu.exec(pos);
+}
+
+feed::CsvTable PaymentsPane::asTable() const {
+    // Whatever is stuck is in the list.
+    return paymentsTable(m_context, feed::compilePaymentFilter(m_filter, m_context).matches, m_filter, !m_filter.contains(QLatin1String("is:stuck")) && !feed::asksForCause(m_filter));
+}
+
+void PaymentsPane::exportAll() {
+    feed::askToSaveCsv(m_context, this, tr("Export payments, newest first"), tr("payments", "a file's name"), [this] { return asTable(); });
+}
+
+void PaymentsPane::copyListed() {
+    constexpr int most = 10'000;
+    const view::CsvLook look = feed::csvLook(m_context);
+    std::string text = view::csv_row(view::payment_heads()) + '\n';
+    int copied = 0;
+    for (int row = 0; row < m_model->rowCount() && copied < most; ++row)
+        if (const auto payment = m_model->transactionAt(row)) {
+            text += view::csv_row(view::payment_cells(*payment, look)) + '\n';
+            ++copied;
+        }
+    widgets::copyText(QString::fromStdString(text));
+    const auto count = static_cast<std::uint64_t>(copied);
+    m_context.navigator->say(copied == most ? tr("Copied the first %1 payments; an export has all").arg(feed::countText(count))
+                                            : feed::counted(count, tr("Copied 1 payment"), tr("Copied %1 payments")));
+}
+
+void PaymentsPane::addPinned(const QString& name, const QString& filter) {
+    auto* chip = new widgets::Chip(name, theme::Glyph::Pin, this);
+    chip->setPressable(true);
+    chip->setCheckable(true);
+    chip->setProperty("filter", filter);
+    chip->setObjectName(QStringLiteral("pinned.") + name);
+    chip->setToolTip(filter);
+    m_pinned->addWidget(chip);
+    m_chips << chip;
+    connect(chip, &QAbstractButton::clicked, this, [this, filter](bool on) { setFilter(on ? filter : QString()); });
+}
+
+void PaymentsPane::loadPinned() {
+    addPinned(tr("stuck"), QStringLiteral("is:stuck"));
+    if (!m_context.session->databases()) addPinned(tr("due<1h"), QStringLiteral("due<1h"));
+    addPinned(tr("aborted"), QStringLiteral("state:aborted"));
+    for (const QString& line : QSettings().value(QStringLiteral("watch/pinned")).toStringList())
+        if (const auto tab = line.indexOf(u'\t'); tab > 0) addPinned(line.left(tab), line.mid(tab + 1));
+}
+
+}  // namespace indoubt::console::watch

@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/watch/rule_editor.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QFormLayout>
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+#include "feed/actions/may_order.h"
+#include "feed/filter/filter_language.h"
+#include "feed/text/wording.h"
+#include "places/watch/rule_trial.h"
+#include "places/watch/rule_words.h"
+#include "ui/theme/metrics.h"
+#include "ui/theme/style.h"
+#include "ui/widgets/filter_field.h"
+#include "ui/widgets/labels.h"
+
+namespace indoubt::console::watch {
+
+namespace {
+
+constexpr rules::Way ringingWays[] = {rules::Way::desktop, rules::Way::webhook, rules::Way::mail};
+constexpr std::int64_t spansOffered[] = {30, 60, 300, 900, 3600, 4 * 3600, 24 * 3600};
+constexpr int form_width = 400;
+
+}  // namespace
+
+RuleEditor::RuleEditor(const feed::Context& context, QWidget* parent) : Surface(parent), m_context(context) {
+    setObjectName(QStringLiteral("ruleEditor"));
+    m_head = new widgets::PaneHead({}, this);
+    auto* left = new QWidget(this);
+    left->setFixedWidth(form_width);
+    auto* scroll = new QScrollArea(left);
+    scroll->setFrameShape(QFrame::NoFrame);
+    scroll->setWidgetResizable(true);
+    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    theme::setBarOverMargin(scroll);
+    scroll->setWidget(makeForm());
+    auto* column = theme::tight<QVBoxLayout>(left);
+    column->addWidget(scroll, 1);
+    column->addWidget(new widgets::Rule(Qt::Horizontal, false, left));
+    column->addWidget(makeFoot());
+    m_trial = new RuleTrial(context, this);
+    auto* body = theme::tight<QHBoxLayout>();
+    body->addWidget(left);
+    body->addWidget(new widgets::Rule(Qt::Vertical, false, this));
+    body->addWidget(m_trial, 1);
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    outer->addWidget(m_head);
+    outer->addLayout(body, 1);
+    connect(m_trial, &RuleTrial::changed, this, &RuleEditor::showActions);
+}
+
+RuleEditor::~RuleEditor() = default;
+
+QWidget* RuleEditor::makeForm() {
+    auto* box = new widgets::Surface;
+    auto* form = new QFormLayout(box);
+    form->setContentsMargins(theme::grid::pad, theme::grid::pad, theme::grid::pad, theme::grid::pad);
+    form->setHorizontalSpacing(12);
+    form->setVerticalSpacing(8);
+    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    m_name = new QLineEdit(box);
+    m_name->setObjectName(QStringLiteral("rule.name"));
+    m_name->setAccessibleName(tr("Name of the rule"));
+    m_name->setPlaceholderText(tr("Many refusals"));
+    form->addRow(tr("Name"), m_name);
+    m_language = feed::paymentFilterLanguage(m_context);
+    m_filter = new widgets::FilterField(box);
+    m_filter->setObjectName(QStringLiteral("rule.filter"));
+    m_filter->setAccessibleName(tr("Which payments it counts"));
+    m_filter->setLanguage(m_language.get());
+    m_filter->setFieldHint(tr("all, or party: account: node:"));
+    m_filter->setKeyHintText(QStringLiteral("Ctrl F"));
+    m_filter->setResults([this] { return m_measure; });
+    form->addRow(tr("Payments"), m_filter);
+    m_measure = new QComboBox(box);
+    m_measure->setObjectName(QStringLiteral("rule.measure"));
+    m_measure->setAccessibleName(tr("What is measured"));
+    m_measure->addItem(tr("refused: a share of them"), QStringLiteral("20%"));
+    m_measure->addItem(tr("took: 1 in 100 longer"), QStringLiteral("2s"));
+    m_measure->addItem(tr("open: one for longer"), QStringLiteral("10m"));
+    m_measure->addItem(tr("amount: all together"), QStringLiteral("100000 EUR"));
+    m_measure->addItem(tr("number: so many ended"), QStringLiteral("1000"));
+    form->addRow(tr("Measure"), m_measure);
+    m_limit = new QLineEdit(box);
+    m_limit->setObjectName(QStringLiteral("rule.limit"));
+    m_limit->setAccessibleName(tr("It rings above this"));
+    form->addRow(tr("Rings above"), m_limit);
+    m_within = new QComboBox(box);
+    m_within->setObjectName(QStringLiteral("rule.within"));
+    m_within->setAccessibleName(tr("Of payments that ended within"));
+    form->addRow(tr("Within"), m_within);
+    for (const rules::Way way : ringingWays) {
+        auto* check = new QCheckBox(box);
+        check->setObjectName(QStringLiteral("rule.way.") + QString::fromLatin1(rules::word(way).data()));
+        form->addRow(m_ways.isEmpty() ? tr("Rings also by") : QString(), check);
+        m_ways << check;
+    }
+    // What was found is the answer to another question as soon as one of these changes.
+    for (auto* field : std::initializer_list<QLineEdit*>{m_filter, m_limit})
+        connect(field, &QLineEdit::textChanged, this, &RuleEditor::forgetTrial);
+    for (auto* choice : {m_measure, m_within}) connect(choice, &QComboBox::currentIndexChanged, this, &RuleEditor::forgetTrial);
+    connect(m_measure, &QComboBox::activated, this, &RuleEditor::suggestLimit);
+    connect(m_measure, &QComboBox::currentIndexChanged, this, &RuleEditor::showActions);
+    for (auto* field : std::initializer_list<QLineEdit*>{m_name, m_filter, m_limit})
+        connect(field, &QLineEdit::textChanged, this, [this] {
+            m_problem.clear();
+            showActions();
+        });
+    return box;
+}
+
+QWidget* RuleEditor::makeFoot() {
+    auto* foot = new widgets::Surface(this);
+    m_note = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, foot);
+    m_note->setObjectName(QStringLiteral("rule.note"));
+    m_note->setWordWrap(true);
+    m_cancel = widgets::secondaryButton(tr("Cancel"), foot);
+    m_cancel->setObjectName(QStringLiteral("rule.cancel"));
+    m_try = widgets::secondaryButton(tr("Try on the past"), foot);
+    m_try->setObjectName(QStringLiteral("rule.try"));
+    m_keep = widgets::primaryButton(tr("Keep the rule"), foot);
+    m_keep->setObjectName(QStringLiteral("rule.keep"));
+    auto* buttons = new QHBoxLayout;
+    buttons->setSpacing(8);
+    buttons->addWidget(m_cancel);
+    buttons->addStretch(1);
+    buttons->addWidget(m_try);
+    buttons->addWidget(m_keep);
+    auto* lines = new QVBoxLayout(foot);
+    lines->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
+    lines->setSpacing(8);
+    lines->addWidget(m_note);
+    lines->addLayout(buttons);
+    connect(m_cancel, &QPushButton::clicked, this, [this] {
+        m_trial->forget();
+        emit closed();
+    });
+    connect(m_try, &QPushButton::clicked, this, &RuleEditor::attempt);
+    connect(m_keep, &QPushButton::clicked, this, &RuleEditor::keep);
+    return foot;
+}
+
+void RuleEditor::begin(const rules::Rule& rule, bool isKept) {
+    m_isKept = isKept;
+    m_head->setTitle(isKept ? tr("Change a rule") : tr("New rule"));
+    m_head->setRemark(m_context.session->endsWithWindow() ? tr("watched while this window is open")
+                                                          : tr("the cluster watches it, with or without a window"));
+    m_name->setText(feed::exact(rule.name));
+    m_name->setReadOnly(isKept);
+    m_name->setToolTip(isKept ? tr("A rule keeps its name. For another name, make a new one and remove this one.") : QString());
+    m_filter->setText(feed::exact(rule.filter));
+    const auto limit = rules::read_limit(rule.when);
+    m_measure->setCurrentIndex(limit ? static_cast<int>(limit->measure) : 0);
+    suggestLimit();
+    if (limit) m_limit->setText(feed::exact(std::string_view(rule.when).substr(rule.when.find('>') + 1)));
+    std::vector<std::int64_t> spans(std::begin(spansOffered), std::end(spansOffered));
+    if (std::ranges::find(spans, rule.within_s) == spans.end()) spans.push_back(rule.within_s);
+    std::ranges::sort(spans);
+    m_within->clear();
+    for (const std::int64_t span : spans) m_within->addItem(spanText(span), static_cast<qlonglong>(span));
+    m_within->setCurrentIndex(m_within->findData(static_cast<qlonglong>(rule.within_s)));
+    for (qsizetype i = 0; i < m_ways.size(); ++i) m_ways[i]->setChecked(std::ranges::find(rule.ring, ringingWays[i]) != rule.ring.end());
+    m_problem.clear();
+    m_trial->forget();
+    showActions();
+    (isKept ? m_limit : m_name)->setFocus(Qt::OtherFocusReason);
+}
+
+void RuleEditor::forgetTrial() {
+    if (m_trial) m_trial->forget();
+}
+
+void RuleEditor::suggestLimit() { m_limit->setText(m_measure->currentData().toString()); }
+
+void RuleEditor::setKept(const client::RuleList& list) {
+    m_list = list;
+    showActions();
+}
+
+base::Result<rules::Rule> RuleEditor::rule() const { return ruleNamed(m_name->text()); }
+
+// For a trial nobody has to think of a name first.
+base::Result<rules::Rule> RuleEditor::ruleToTry() const { return ruleNamed(named() ? m_name->text() : tr("Trial")); }
+
+bool RuleEditor::named() const { return !m_name->text().trimmed().isEmpty(); }
+
+base::Result<rules::Rule> RuleEditor::ruleNamed(const QString& name) const {
+    const auto measure = static_cast<rules::Measure>(m_measure->currentIndex());
+    QString limit = m_limit->text().trimmed();
+    if (measure == rules::Measure::refused && !limit.isEmpty() && !limit.endsWith(u'%')) limit += u'%';
+    rules::Rule rule;
+    rule.name = name.toStdString();
+    rule.filter = m_filter->text().toStdString();
+    rule.when = std::string(rules::word(measure)) + '>' + limit.toStdString();
+    rule.within_s = m_within->currentData().toLongLong();
+    for (qsizetype i = 0; i < m_ways.size(); ++i)
+        if (m_ways[i]->isChecked()) rule.ring.push_back(ringingWays[i]);
+    return rules::valid(std::move(rule));
+}
+
+void RuleEditor::showActions() {
+    const bool spans = static_cast<rules::Measure>(m_measure->currentIndex()) != rules::Measure::age;
+    feed::allow(m_within, spans ? QString() : tr("It is about payments that are open now"));
+    for (qsizetype i = 0; i < m_ways.size(); ++i) {
+        const bool nowhere = (ringingWays[i] == rules::Way::webhook && m_list.ways.webhook.empty()) ||
+                             (ringingWays[i] == rules::Way::mail && m_list.ways.mail.empty());
+        m_ways[i]->setText(nowhere ? tr("%1 (no address yet)").arg(wayName(ringingWays[i])) : wayName(ringingWays[i]));
+    }
+    const auto written = rule();
+    const auto sameName = [&](const client::RuleState& one) { return written && one.rule.name == written->name; };
+    const QString wrong = !written                                                   ? feed::errorText(written.error())
+                          : !m_isKept && std::ranges::any_of(m_list.rules, sameName) ? tr("There is a rule of this name. Take another one.")
+                                                                                     : QString();
+    const QString silent = feed::whyNoAnswer(m_context), whyNot = feed::whyNoOrder(m_context);
+    const auto toTry = ruleToTry();
+    feed::allow(m_try, m_trial->runs()     ? tr("It is being tried")
+                       : !silent.isEmpty() ? silent
+                       : toTry             ? QString()
+                                           : feed::errorText(toTry.error()));
+    feed::allow(m_keep, m_busy ? tr("It is being kept") : !whyNot.isEmpty() ? whyNot : wrong);
+    const QString note = !m_problem.isEmpty() ? m_problem : !named() ? tr("Still needed: a name.") : !wrong.isEmpty() ? wrong : whyNot;
+    m_note->setText(note);
+    m_note->setVisible(!note.isEmpty());
+}
+
+void RuleEditor::attempt() {
+    const auto written = ruleToTry();
+    if (!written) return showActions();
+    m_trial->begin(*written);
+}
+
+void RuleEditor::keep() {
+    const auto written = rule();
+    if (!written || m_busy) return;
+    m_busy = true;
+    showActions();
+    const client::By by{m_context.session->actor(), {}, feed::newKey()};
+    m_context.executor->run(
+        this, tr("keep a rule"), [rule = *written, by](client::OperatorClient& c) { return c.rules().set(rule, by); },
+        [this](const base::Result<rules::Rule>& answer) {
+            m_busy = false;
+            if (!answer.ok()) m_problem = feed::errorText(answer.error());
+            showActions();
+            if (!answer.ok()) return;
+            m_trial->forget();
+            emit kept(*answer);
+        });
+}
+
+void RuleEditor::focusFilter() {
+    m_filter->setFocus(Qt::ShortcutFocusReason);
+    m_filter->selectAll();
+}
+
+QList<QWidget*> RuleEditor::regions() const { return {m_isKept ? m_limit : m_name, m_trial->table(), m_keep}; }
+
+}  // namespace indoubt::console::watch

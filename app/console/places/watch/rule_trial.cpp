@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/watch/rule_trial.h"
+
+#include <QHBoxLayout>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/cells_model.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/pane_head.h"
+#include "ui/widgets/rest_focus.h"
+
+namespace indoubt::console::watch {
+
+namespace {
+constexpr int trial_tick_ms = 100, trial_steps = 1000;
+}
+
+RuleTrial::RuleTrial(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
+    setObjectName(QStringLiteral("ruleTrial"));
+    auto* head = new widgets::PaneHead(tr("On the past"), this);
+    m_open = widgets::secondaryButton(tr("Open that moment"), this, true);
+    m_open->setObjectName(QStringLiteral("trial.open"));
+    head->addRight(m_open);
+    m_answer = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
+    m_answer->setObjectName(QStringLiteral("trial.answer"));
+    m_answer->setWordWrap(true);
+    m_answer->setAlignment(Qt::AlignTop | Qt::AlignLeft);
+    m_answer->setContentsMargins(theme::grid::pad, 8, theme::grid::pad, 8);
+    m_progress = new QProgressBar(this);
+    m_progress->setObjectName(QStringLiteral("trial.progress"));
+    m_progress->setAccessibleName(tr("Part of the past that was looked at"));
+    m_progress->setTextVisible(false);
+    m_progress->setRange(0, trial_steps);
+    m_stop = widgets::secondaryButton(tr("Stop"), this, true);
+    m_stop->setObjectName(QStringLiteral("trial.stop"));
+    m_rows = new widgets::CellsModel({{"since", tr("Would have rung"), 150, Qt::AlignLeft},
+                                      {"for", tr("For"), 90, Qt::AlignRight},
+                                      {"worst", tr("At worst"), -1, Qt::AlignLeft}},
+                                     this);
+    m_table = new widgets::DataTable("trialTable", tr("When it would have rung"), m_rows, this);
+    m_table->sortByHead();
+
+    auto* busy = new QHBoxLayout;
+    busy->setContentsMargins(theme::grid::pad, 0, theme::grid::pad, 8);
+    busy->setSpacing(8);
+    busy->addWidget(m_progress, 1);
+    busy->addWidget(m_stop);
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    outer->addWidget(head);
+    outer->addWidget(m_answer);
+    outer->addLayout(busy);
+    auto* room = new QWidget(this);  // stays where the table is not: the words keep their place
+    theme::tight<QVBoxLayout>(room)->addWidget(m_table);
+    outer->addWidget(room, 1);
+
+    m_tick.setInterval(trial_tick_ms);
+    connect(&m_tick, &QTimer::timeout, this, [this] {
+        if (m_done) m_progress->setValue(static_cast<int>(*m_done * trial_steps));
+    });
+    connect(m_stop, &QPushButton::clicked, this, [this] {
+        m_stopper.request_stop();
+        end();
+        m_answer->setText(tr("Stopped: nothing is known of the past."));
+    });
+    connect(m_open, &QPushButton::clicked, this, &RuleTrial::open);
+    connect(m_table, &widgets::DataTable::rowActivated, this, &RuleTrial::open);
+    connect(m_table, &widgets::DataTable::rowChosen, this, [this] { m_open->setEnabled(m_table->currentIndex().isValid()); });
+    end();
+    forget();
+}
+
+RuleTrial::~RuleTrial() { m_stopper.request_stop(); }
+
+QWidget* RuleTrial::table() const { return m_table; }
+
+void RuleTrial::forget() {
+    if (m_done) {
+        m_stopper.request_stop();
+        end();
+    }
+    m_alerts.clear();
+    m_rows->setRows({});
+    m_table->hide();
+    m_open->setEnabled(false);
+    m_answer->setText(tr("\"Try on the past\" tells when this rule would have rung in the last seven days. Nobody is rung by that."));
+}
+
+void RuleTrial::end() {
+    m_done.reset();
+    m_tick.stop();
+    m_progress->hide();
+    widgets::restFocus(m_stop);
+    m_stop->hide();
+    emit changed();
+}
+
+void RuleTrial::begin(const rules::Rule& rule) {
+    forget();
+    m_rule = rule;
+    m_done = std::make_shared<std::atomic<double>>(0);
+    m_stopper = {};
+    m_answer->setText(tr("Looking at the past ..."));
+    m_progress->setValue(0);
+    m_progress->show();
+    m_stop->show();
+    m_tick.start();
+    emit changed();
+    m_context.executor->run(
+        this, tr("try a rule on the past"),
+        [rule, done = m_done, stop = m_stopper.get_token()](client::OperatorClient& c) {
+            return c.rules().attempt(
+                rule, 0, [done](double part) { *done = part; }, stop);
+        },
+        [this, done = m_done](const base::Result<client::RuleTrial>& answer) {
+            if (done != m_done) return;  // stopped, or another one was begun
+            end();
+            show(answer);
+        });
+}
+
+void RuleTrial::show(const base::Result<client::RuleTrial>& answer) {
+    if (!answer.ok()) return m_answer->setText(feed::errorText(answer.error()));
+    const auto zone = m_context.session->zone();
+    const std::int64_t now = m_context.feed->liveHlc();
+    const QString since = feed::datedText(answer->from_hlc, now, zone, feed::Precision::Minutes);
+    QString words = answer->count == 0   ? tr("It would not have rung since %1.").arg(since)
+                    : answer->count == 1 ? tr("It would have rung once since %1.").arg(since)
+                                         : tr("It would have rung %1 times since %2.").arg(feed::countText(answer->count), since);
+    words += u' ' + feed::counted(answer->payments, tr("It counts 1 payment of that time."), tr("It counts %1 payments of that time."));
+    if (answer->count > answer->alerts.size()) words += u' ' + tr("The last %1 are listed.").arg(answer->alerts.size());
+    if (!answer->missing.empty()) words += u' ' + feed::said(answer->missing);
+    m_answer->setText(words);
+    m_alerts.assign(answer->alerts.rbegin(), answer->alerts.rend());  // the newest on top, as in every list
+    QList<widgets::CellRow> rows;
+    for (const auto& alert : m_alerts) {
+        widgets::Cell began{feed::momentText(alert.from_hlc, now, zone)},
+            lasted{alert.until_hlc == 0 ? tr("still", "it rings") : feed::ageText(alert.until_hlc - alert.from_hlc)};
+        began.number = alert.from_hlc;
+        lasted.number = (alert.until_hlc == 0 ? now : alert.until_hlc) - alert.from_hlc;
+        rows << widgets::CellRow{{began, lasted, {feed::said(alert.text)}}, widgets::RowTint::None, QString::number(alert.from_hlc)};
+    }
+    m_rows->setRows(rows);
+    m_table->setVisible(!rows.isEmpty());
+    if (!rows.isEmpty()) m_table->setCurrentIndex(m_rows->index(0, 0));
+}
+
+// The payments that it counts, as they stood when it would have begun to ring.
+void RuleTrial::open() {
+    const int place = m_rows->given(m_table->currentIndex().row());
+    if (place < 0 || place >= static_cast<int>(m_alerts.size())) return;
+    const std::int64_t from = m_alerts[static_cast<std::size_t>(place)].from_hlc;
+    m_context.feed->scrubToTime(from);
+    m_context.navigator->openFiltered(QStringLiteral("watch"), feed::exact(rules::counted(m_rule, from)));
+}
+
+}  // namespace indoubt::console::watch

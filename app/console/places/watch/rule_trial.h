@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a rule would have said of the past, before anybody is rung: progress, the answer, and each alert, which opens its moment.
+#pragma once
+#include <QTimer>
+#include <QWidget>
+#include <atomic>
+#include <memory>
+#include <stop_token>
+
+#include "client/api/rule_calls.h"
+#include "feed/stream/place.h"
+#include "ui/widgets/fwd.h"
+
+class QProgressBar;
+class QPushButton;
+
+namespace indoubt::console::watch {
+
+class RuleTrial : public QWidget {
+    Q_OBJECT
+  public:
+    RuleTrial(const feed::Context& context, QWidget* parent);
+    ~RuleTrial() override;
+    void begin(const rules::Rule& rule);
+    void forget();  // what was found is of another rule
+    bool runs() const { return m_done != nullptr; }
+    QWidget* table() const;
+
+  signals:
+    void changed();  // it runs, or does no longer
+
+  private:
+    void show(const base::Result<client::RuleTrial>& answer);
+    void open();
+    void end();
+    feed::Context m_context;
+    rules::Rule m_rule;
+    std::vector<client::PastAlert> m_alerts;
+    std::shared_ptr<std::atomic<double>> m_done;  // of the one that runs; null: none does
+    std::stop_source m_stopper;
+    QTimer m_tick;
+    widgets::TextLabel* m_answer;
+    QProgressBar* m_progress;
+    QPushButton *m_stop, *m_open;
+    widgets::CellsModel* m_rows;
+    widgets::DataTable* m_table;
+};
+
+}  // namespace indoubt::console::watch

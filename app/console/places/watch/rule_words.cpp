@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/watch/rule_words.h"
+
+#include <QCoreApplication>
+
+#include "feed/text/wording.h"
+
+namespace indoubt::console::watch {
+
+namespace {
+
+struct Rules {
+    Q_DECLARE_TR_FUNCTIONS(Rules)
+};
+
+}  // namespace
+
+QString spanText(std::int64_t seconds) {
+    constexpr std::int64_t hour = 3600, s = 1'000'000'000;
+    return seconds % hour == 0 ? Rules::tr("%1 h").arg(seconds / hour) : feed::ageText(seconds * s);
+}
+
+QString limitText(const rules::Rule& rule) {
+    const auto limit = rules::read_limit(rule.when);
+    if (!limit) return feed::qs(rule.when);
+    constexpr std::int64_t s = 1'000'000'000;
+    const QString written = feed::qs(std::string_view(rule.when).substr(rule.when.find('>') + 1)), span = spanText(rule.within_s);
+    const QString time = limit->more_than % s == 0 ? spanText(limit->more_than / s) : feed::ageText(limit->more_than);
+    switch (limit->measure) {
+        case rules::Measure::refused:
+            return Rules::tr("over %1 refused within %2").arg(written, span);
+        case rules::Measure::took:
+            return Rules::tr("over 1% took over %1 within %2").arg(time, span);
+        case rules::Measure::age:
+            return Rules::tr("one open for over %1").arg(time);
+        case rules::Measure::amount:
+            return Rules::tr("over %1 within %2").arg(feed::amountText(limit->more_than, limit->currency), span);
+        case rules::Measure::count:
+            return Rules::tr("over %1 payments within %2").arg(feed::countText(static_cast<std::uint64_t>(limit->more_than)), span);
+    }
+    return {};
+}
+
+QString wayName(rules::Way way) {
+    switch (way) {
+        case rules::Way::window:
+            return Rules::tr("Window");
+        case rules::Way::desktop:
+            return Rules::tr("Desktop");
+        case rules::Way::webhook:
+            return Rules::tr("Webhook");
+        case rules::Way::mail:
+            return Rules::tr("Mail");
+    }
+    return {};
+}
+
+QString whoWatches(const feed::Context& context) {
+    return context.session->endsWithWindow()
+               ? Rules::tr("The cluster of this window watches it, and ends with the window. One that indoubtd runs watches on.")
+               : Rules::tr("The cluster watches it, also while no window is open.");
+}
+
+}  // namespace indoubt::console::watch

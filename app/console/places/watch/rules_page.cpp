@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/watch/rules_page.h"
+
+#include <QLineEdit>
+#include <QPushButton>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+#include "alerts/rules/suggested.h"
+#include "feed/actions/may_order.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "places/watch/rule_editor.h"
+#include "places/watch/rule_words.h"
+#include "places/watch/suggested_rules.h"
+#include "places/watch/ways_pane.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/cells_model.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/dialog_frame.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/pane_head.h"
+
+namespace indoubt::console::watch {
+
+RulesPage::RulesPage(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {
+    setObjectName(QStringLiteral("rulesPage"));
+    m_stack = new QStackedWidget(this);
+    m_stack->addWidget(makeList());
+    m_editor = new RuleEditor(context, this);
+    m_stack->addWidget(m_editor);
+    theme::tight<QVBoxLayout>(this)->addWidget(m_stack);
+
+    connect(m_editor, &RuleEditor::closed, this, [this] {
+        m_stack->setCurrentIndex(0);
+        m_table->setFocus();
+    });
+    connect(m_editor, &RuleEditor::kept, this, [this](const rules::Rule& rule) {
+        m_stack->setCurrentIndex(0);
+        m_table->setFocus();
+        m_context.navigator->say(tr("The rule \"%1\" is kept: %2.").arg(feed::qs(rule.name), limitText(rule)));
+        choose(rule.name);
+    });
+    connect(m_ways, &WaysPane::changed, this, &RulesPage::refresh);
+    connect(context.feed, &feed::Feed::secondPassed, this, [this] {
+        if (isVisible()) refresh();
+    });
+    for (const auto signal : {&feed::Feed::timeChanged, &feed::Feed::secondPassed})
+        connect(context.feed, signal, this, &RulesPage::showActions);
+    connect(context.feed, &feed::Feed::connectionChanged, this, &RulesPage::showActions);
+    connect(context.session, &feed::Session::clusterChanged, this, [this] {
+        m_list.reset();  // another cluster has rules of its own
+        m_problem.clear();
+        showList();
+        if (isVisible()) refresh();
+    });
+    showList();
+}
+
+QWidget* RulesPage::makeList() {
+    auto* page = new QWidget(this);
+    m_head = new widgets::PaneHead(tr("Rules"), page);
+    m_remove = widgets::secondaryButton(tr("Remove..."), page, true);
+    m_remove->setObjectName(QStringLiteral("rules.remove"));
+    m_edit = widgets::secondaryButton(tr("Edit"), page, true);
+    m_edit->setObjectName(QStringLiteral("rules.edit"));
+    m_new = widgets::secondaryButton(tr("New rule"), page, true);
+    m_new->setObjectName(QStringLiteral("rules.new"));
+    for (auto* button : {m_remove, m_edit, m_new}) m_head->addRight(button);
+    makeTable();
+    m_suggested = new SuggestedRules(page);
+    m_ways = new WaysPane(m_context, page);
+    auto* outer = theme::tight<QVBoxLayout>(page);
+    outer->addWidget(m_head);
+    outer->addWidget(m_suggested);
+    outer->addWidget(m_table, 1);
+    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, page));
+    outer->addWidget(m_ways);
+    connect(m_suggested, &SuggestedRules::chosen, this, [this](const rules::Rule& rule) {
+        write(rule);
+        m_editor->attempt();
+    });
+    connect(m_new, &QPushButton::clicked, this, &RulesPage::writeNew);
+    connect(m_edit, &QPushButton::clicked, this, &RulesPage::edit);
+    connect(m_remove, &QPushButton::clicked, this, &RulesPage::askRemove);
+    return page;
+}
+
+void RulesPage::makeTable() {
+    m_rows = new widgets::CellsModel({{"rule", tr("Rule"), 170, Qt::AlignLeft},
+                                      {"rings", tr("Rings"), 130, Qt::AlignLeft},
+                                      {"now", tr("Now"), -1, Qt::AlignLeft},
+                                      {"when", tr("Rings when"), 270, Qt::AlignLeft},
+                                      {"of", tr("Payments"), 140, Qt::AlignLeft},
+                                      {"ways", tr("Rings also by"), 130, Qt::AlignLeft}},
+                                     this);
+    m_table = new widgets::DataTable("rulesTable", tr("Rules"), m_rows, this);
+    m_table->setStretchMinimum(220);
+    m_table->setGivingWay({m_table->columnOf("ways"), m_table->columnOf("of")});
+    m_table->sortByHead();
+    m_empty = new widgets::EmptyState(m_table->viewport());
+    m_empty->setObjectName(QStringLiteral("rules.empty"));
+    m_empty->followParent(8, 130);
+    connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
+        const int place = m_rows->given(index.row());
+        if (!m_list || place < 0 || place >= static_cast<int>(m_list->rules.size())) return;
+        m_chosen = m_list->rules[static_cast<std::size_t>(place)].rule.name;
+        showActions();
+    });
+    connect(m_table, &widgets::DataTable::rowActivated, this, &RulesPage::edit);
+}
+
+void RulesPage::refresh() {
+    m_again = m_asks;
+    if (m_asks) return;
+    m_asks = true;
+    m_context.executor->run(
+        this, {}, [](client::OperatorClient& c) { return c.rules().list(); },
+        [this](const base::Result<client::RuleList>& answer) {
+            m_asks = false;
+            take(answer);
+            if (m_again) refresh();
+        });
+}
+
+void RulesPage::take(const base::Result<client::RuleList>& answer) {
+    m_problem = answer.ok() ? QString() : feed::errorText(answer.error());
+    if (answer.ok()) {
+        m_list = *answer;
+        if (m_chosen.empty() && !m_list->rules.empty()) m_chosen = m_list->rules.front().rule.name;
+        m_ways->setWays(m_list->ways, feed::said(m_list->trouble));
+        m_editor->setKept(*m_list);
+    }
+    showList();
+}
+
+void RulesPage::showList() {
+    const std::int64_t now = m_context.feed->liveHlc();
+    QList<widgets::CellRow> rows;
+    std::vector<rules::Rule> kept;
+    int current = -1, ringing = 0;
+    if (m_list)
+        for (const auto& [rule, since, says] : m_list->rules) {
+            kept.push_back(rule);
+            QStringList ways;
+            for (const rules::Way way : rule.ring) ways << wayName(way);
+            const bool rings = since != 0;
+            ringing += rings ? 1 : 0;
+            if (rule.name == m_chosen) current = static_cast<int>(rows.size());
+            const QString when =
+                rings ? tr("since %1").arg(feed::momentText(since, now, m_context.session->zone())) : tr("no", "a rule does not ring");
+            rows << widgets::CellRow{{{feed::qs(rule.name), widgets::Tone::Strong},
+                                      {when,
+                                       rings ? widgets::Tone::Strong : widgets::Tone::Muted,
+                                       rings ? theme::Glyph::Bell : theme::Glyph::None,
+                                       {},
+                                       {},
+                                       {},
+                                       since},
+                                      {feed::said(says)},
+                                      {limitText(rule)},
+                                      {rule.filter.empty() ? tr("all", "payments") : feed::qs(rule.filter),
+                                       rule.filter.empty() ? widgets::Tone::Muted : widgets::Tone::Mono},
+                                      {feed::listed(ways)}},
+                                     rings ? widgets::RowTint::Blocked : widgets::RowTint::None,
+                                     feed::qs(rule.name)};
+        }
+    m_rows->setRows(rows);
+    current = m_rows->shown(current);
+    if (current >= 0 && m_table->currentIndex().row() != current)
+        m_table->selectionModel()->setCurrentIndex(m_rows->index(current, 0),
+                                                   QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    const bool stale = m_list && !m_problem.isEmpty();
+    m_head->setRemark(stale ? tr("as they were; the cluster does not tell") : tr("what is too much, as of now"));
+    m_head->setRight(ringing == 0 ? QString() : feed::counted(static_cast<std::uint64_t>(ringing), tr("1 rings"), tr("%1 ring")));
+    m_empty->setVisible(rows.isEmpty());
+    m_suggested->offer(m_list ? rules::suggested_beside(kept) : std::vector<rules::Rule>());
+    if (m_list)
+        m_empty->setText(tr("No rule watches yet."),
+                         tr("Every window tells what keeps payments. A rule tells what is too much for you: a share of refusals, a time, "
+                            "an age, an amount or a number.") +
+                             u' ' + whoWatches(m_context));
+    else
+        m_empty->setText(m_problem.isEmpty() ? tr("Asking the cluster ...") : tr("The rules are not known."), m_problem,
+                         theme::Glyph::Undetermined);
+    showActions();
+}
+
+const client::RuleState* RulesPage::chosen() const {
+    if (m_list)
+        for (const auto& one : m_list->rules)
+            if (one.rule.name == m_chosen) return &one;
+    return nullptr;
+}
+
+void RulesPage::showActions() {
+    const QString whyNot = feed::whyNoOrder(m_context), none = chosen() ? whyNot : tr("No rule is chosen");
+    feed::allow(m_new, whyNot);
+    m_suggested->allow(whyNot);
+    feed::allow(m_edit, none);
+    feed::allow(m_remove, none);
+    m_ways->showActions();
+    m_editor->showActions();
+}
+
+void RulesPage::choose(const std::string& rule) {
+    m_chosen = rule;
+    showList();
+    refresh();
+}
+
+void RulesPage::write(const rules::Rule& rule, bool isKept) {
+    m_stack->setCurrentWidget(m_editor);
+    m_editor->begin(rule, isKept);
+}
+
+void RulesPage::writeNew() {
+    rules::Rule rule = rules::suggested().front();
+    rule.name.clear();
+    write(rule);
+}
+
+void RulesPage::edit() {
+    if (const auto* one = chosen(); one && m_edit->isEnabled()) write(one->rule, true);
+}
+
+void RulesPage::askRemove() {
+    const auto* one = chosen();
+    if (!one) return;
+    auto* dialog = new widgets::DialogFrame(m_context.session->environment(), m_context.session->cluster(),
+                                            tr("Remove the rule \"%1\"").arg(feed::qs(one->rule.name)), window());
+    dialog->setObjectName(QStringLiteral("removeRule"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->addWords(one->since_hlc == 0
+                         ? tr("Nobody is told any more when this happens: %1.").arg(limitText(one->rule))
+                         : tr("It rings, and that is over then. Nobody is told any more when this happens: %1.").arg(limitText(one->rule)));
+    auto* reason = dialog->addField(tr("Reason, for the audit"), false);
+    dialog->setSafeButton(tr("Keep it"));
+    dialog->setActButton(tr("Remove"), false);
+    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, reason, name = one->rule.name] {
+        remove(name, reason->text().trimmed());
+        dialog->accept();
+    });
+    dialog->open();
+}
+
+void RulesPage::remove(const std::string& name, const QString& reason) {
+    const client::By by{m_context.session->actor(), reason.toStdString(), feed::newKey()};
+    m_context.executor->run(
+        this, tr("remove a rule"), [name, by](client::OperatorClient& c) { return c.rules().remove(name, by); },
+        [this, name](const base::Result<>& answer) {
+            if (!answer.ok())
+                m_context.navigator->say(tr("It was not removed. %1").arg(feed::errorText(answer.error())), true);
+            else
+                m_context.navigator->say(tr("The rule \"%1\" is gone.").arg(feed::qs(name)));
+            if (answer.ok()) m_chosen.clear();
+            refresh();
+        });
+}
+
+bool RulesPage::focusFilter() {
+    if (m_stack->currentWidget() != m_editor) return false;
+    m_editor->focusFilter();
+    return true;
+}
+
+QList<QWidget*> RulesPage::regions() const {
+    if (m_stack->currentWidget() == m_editor) return m_editor->regions();
+    return {m_table, m_new, m_ways};
+}
+
+}  // namespace indoubt::console::watch

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Watch, page *Rules*: what is too much for somebody, what each rule reads now, and the ways on which its alerts reach people. A rule is
+// written, and tried on the past, in the editor that takes the list's place meanwhile.
+#pragma once
+#include <QWidget>
+#include <optional>
+
+#include "client/api/rule_calls.h"
+#include "feed/stream/place.h"
+#include "ui/widgets/fwd.h"
+
+class QPushButton;
+class QStackedWidget;
+
+namespace indoubt::console::watch {
+
+class RuleEditor;
+class SuggestedRules;
+class WaysPane;
+
+class RulesPage : public QWidget {
+    Q_OBJECT
+  public:
+    RulesPage(const feed::Context& context, QWidget* parent);
+    void refresh();                        // asks the cluster, if nobody does already
+    void choose(const std::string& rule);  // by its name; also one that is not listed yet
+    void write(const rules::Rule& rule, bool isKept = false);
+    void writeNew();
+    bool focusFilter();
+    QList<QWidget*> regions() const;
+    // Its lists take what room there is. With wrapped words in it the window would ask for all that they would like, and scroll.
+    bool hasHeightForWidth() const override { return false; }
+
+  private:
+    QWidget* makeList();
+    void makeTable();
+    void take(const base::Result<client::RuleList>& answer);
+    void showList();
+    void showActions();
+    const client::RuleState* chosen() const;
+    void edit();
+    void askRemove();
+    void remove(const std::string& name, const QString& reason);
+    feed::Context m_context;
+    std::optional<client::RuleList> m_list;  // nothing: not known yet
+    QString m_problem;                       // why it is not known, or no longer
+    std::string m_chosen;
+    bool m_asks = false, m_again = false;
+    QStackedWidget* m_stack;
+    widgets::PaneHead* m_head;
+    widgets::CellsModel* m_rows;
+    widgets::DataTable* m_table;
+    widgets::EmptyState* m_empty;
+    QPushButton *m_new, *m_edit, *m_remove;
+    SuggestedRules* m_suggested;
+    WaysPane* m_ways;
+    RuleEditor* m_editor;
+};
+
+}  // namespace indoubt::console::watch

@@ -1,0 +1,271 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/watch/watch_place.h"
+
+#include <QHBoxLayout>
+#include <QResizeEvent>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "feed/filter/cause_filter.h"
+#include "feed/text/cause_words.h"
+#include "feed/actions/may_order.h"
+#include "feed/text/said.h"
+#include "places/imports/file_page.h"
+#include "places/imports/file_run.h"
+#include "ui/theme/metrics.h"
+#include "view/fold/turned_away.h"
+#include "places/watch/causes_pane.h"
+#include "places/watch/cluster_map.h"
+#include "places/watch/cluster_pane.h"
+#include "places/watch/flow_pane.h"
+#include "places/watch/payments_pane.h"
+#include "places/watch/rule_words.h"
+#include "places/watch/rules_page.h"
+#include "ui/widgets/alert_bar.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/pane_head.h"
+#include "ui/widgets/segmented_control.h"
+
+namespace indoubt::console::watch {
+
+namespace {
+constexpr int half_least = 648, charts_from = 900;  // in between the charts give way to causes and nodes
+constexpr int top_height = 300, top_least = 240, causes_width = 320, causes_width_small = 296, map_width = 328, map_width_small = 300;
+}
+
+WatchPlace::WatchPlace(const feed::Context& context, QWidget* parent, imports::FileRun* file) : Place(context, parent), m_file(file) {
+    setObjectName(QStringLiteral("watchPlace"));
+    setProperty("leastWidth", half_least);
+    m_alert = new widgets::AlertBar(this);
+    m_alert->setObjectName(QStringLiteral("alertBar"));
+    m_alert->setCalm({});
+    m_causes = new CausesPane(context, this);
+    m_flow = new FlowPane(context, this);
+    m_cluster = new ClusterPane(context, this);
+    m_payments = new PaymentsPane(context, this);
+    m_flow->setBegun(m_payments->begun());
+    m_causes->setFixedWidth(causes_width);
+    m_cluster->setFixedWidth(map_width);
+
+    auto* split = new QSplitter(Qt::Vertical, this);
+    split->setObjectName(QStringLiteral("watchSplit"));
+    split->setChildrenCollapsible(false);
+    auto* top = new QWidget(split);
+    top->setMinimumHeight(top_least);
+    auto* row = theme::tight<QHBoxLayout>(top);
+    row->addWidget(m_causes);
+    row->addWidget(new widgets::Rule(Qt::Vertical, false, top));
+    row->addWidget(m_flow, 3);
+    row->addWidget(new widgets::Rule(Qt::Vertical, false, top));
+    row->addWidget(m_cluster, 1);
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    m_pages = new widgets::SegmentedControl({tr("Payments"), tr("Rules"), QString()}, m_alert);
+    m_pages->setObjectName(QStringLiteral("watchPages"));
+    m_pages->setAccessibleName(tr("Page of Watch"));
+    m_alert->addRight(m_pages);
+    outer->addWidget(m_alert);
+    m_stack = new QStackedWidget(this);
+    split->addWidget(top);
+    split->addWidget(m_payments);
+    split->setStretchFactor(0, 0);
+    split->setStretchFactor(1, 1);
+    split->setSizes({top_height, 540});
+    m_stack->addWidget(split);
+    m_rules = new RulesPage(context, this);
+    m_stack->addWidget(m_rules);
+    outer->addWidget(m_stack, 1);
+    if (m_file) {
+        m_filePage = new imports::FilePage(context, *m_file, this);
+        m_stack->addWidget(m_filePage);
+        connect(m_file, &imports::FileRun::changed, this, &WatchPlace::showPages);
+        connect(m_file, &imports::FileRun::opened, this, [this] { openPage(File); });
+        showPages();
+    }
+    addRules();
+    connect(m_pages, &widgets::SegmentedControl::currentChanged, this, [this](int page) {
+        m_stack->setCurrentIndex(page);
+        setProperty("leastWidth", page == Payments ? half_least : 0);
+        activate();
+    });
+
+    connect(m_causes, &CausesPane::filterWanted, m_payments, &PaymentsPane::setFilter);
+    connect(m_payments, &PaymentsPane::tearOffRequested, this, [this] { this->context().navigator->run(QStringLiteral("window.tearoff")); });
+    connect(context.feed, &feed::Feed::secondPassed, this, &WatchPlace::showAlert);
+    connect(context.feed, &feed::Feed::counted, this, &WatchPlace::showAlert);
+    connect(context.feed, &feed::Feed::timeChanged, this, &WatchPlace::showAlert);
+    connect(context.feed, &feed::Feed::connectionChanged, this, [this] {
+        if (isVisible()) activate();
+    });
+    connect(m_alert, &widgets::AlertBar::acknowledged, this, [this] {
+        for (const auto& cause : feed().newestCauses())
+            if (feed::keyOf(cause) == m_alerted) m_acknowledged.add(feed().newest(), cause);
+        feed().countAnew();
+    });
+    connect(m_alert, &widgets::AlertBar::opened, this, [this] {
+        // It tells of now, and so do the payments that it opens.
+        const auto then = feed::paymentsOf(this->context(), m_alerted);
+        if (feed().isPast() && then.empty()) feed().setLive();
+        setFilter(feed::filterOf(this->context(), m_alerted));
+    });
+}
+
+const LastIncident& WatchPlace::lastIncident() const { return m_causes->lastIncident(); }
+void WatchPlace::goOnWith(const LastIncident& last) { m_causes->goOnWith(last); }
+
+void WatchPlace::openPage(Page page) { m_pages->setCurrentIndex(page); }
+WatchPlace::Page WatchPlace::page() const { return static_cast<Page>(m_pages->currentIndex()); }
+
+void WatchPlace::addRules() {
+    const auto openRules = [this] {
+        this->context().navigator->open(id());
+        openPage(Rules);
+    };
+    feed::Command rules{QStringLiteral("watch.rules"), tr("Alert rules, and where alerts go"), tr("Watch, Rules"), {}, theme::Glyph::Bell, openRules, {}};
+    feed::Command added{QStringLiteral("rule.new"), tr("New rule: tell me when something is too much"), tr("Watch, Rules"), {}, theme::Glyph::Bell,
+                        [this, openRules] {
+                            openRules();
+                            m_rules->writeNew();
+                        },
+                        [this] { return feed::whyNotNow(this->context()); }};
+    context().commands->add(this, std::move(rules));
+    context().commands->add(this, std::move(added));
+    connect(context().navigator, &feed::Navigator::remedyRequested, this, [this](const QString& command, const QString& cause) {
+        if (command != QLatin1String("watch.rules")) return;
+        for (const auto& one : feed().newestCauses())
+            if (feed::keyOf(one) == cause) m_rules->choose(one.rule);
+    });
+}
+
+void WatchPlace::showPages() {
+    constexpr int name_most = 32;
+    const bool open = m_file->stage() != imports::Stage::None;
+    const QString name = m_file->name();
+    m_pages->setLabel(File, !open ? QString() : name.size() <= name_most ? name : name.left(name_most / 2) + u'…' + name.right(name_most / 2 - 1));
+    if (!open && page() == File) openPage(Payments);
+}
+
+// What broke comes first. What only payments tell of, a slow node, stands for as long as some wait for it: no line that changes every second.
+std::vector<view::Cause>::iterator WatchPlace::toldFirst(std::vector<view::Cause>& open) const {
+    using Kind = view::Cause::Kind;
+    const auto passing = [](const view::Cause& cause) { return cause.kind == Kind::no_answer || cause.kind == Kind::not_delivered || cause.kind == Kind::lock_wait; };
+    const auto first = std::find_if(open.begin(), open.end(), [&](const auto& cause) { return !passing(cause) || !cause.payments.empty(); });
+    if (first != open.end() && !passing(*first)) {
+        if (first->kind == Kind::rule || !first->payments.empty()) return first;
+        const auto waited = std::find_if(first, open.end(), [&](const auto& cause) { return !passing(cause) && !cause.payments.empty(); });
+        return waited == open.end() ? first : waited;
+    }
+    const auto told = std::find_if(open.begin(), open.end(), [this](const auto& cause) { return feed::keyOf(cause) == m_alerted; });
+    if (told != open.end() && passing(*told) && (!told->payments.empty() || first == open.end())) return told;
+    return first == open.end() ? open.begin() : first;
+}
+
+// One alert per cause, by the newest events whatever moment is shown: beside panes that show what was, the bar says that it tells of now.
+void WatchPlace::showAlert() {
+    const auto& view = feed().newest();
+    const auto& session = *context().session;
+    const std::int64_t now = feed().liveHlc();
+    const auto time = [&](std::int64_t hlc) { return feed::timeText(hlc, session.zone(), feed::Precision::Seconds); };
+    std::vector<view::Cause> open;
+    int quiet = 0;
+    for (auto& cause : feed().newestCauses()) {
+        if (m_acknowledged.has(view, cause)) quiet += cause.over() ? 0 : 1;
+        else open.push_back(std::move(cause));
+    }
+    if (open.empty()) return showCalm(quiet);
+    const auto first = toldFirst(open);
+    std::rotate(open.begin(), first, first + 1);
+    const view::Cause* alerted = &open.front();
+    const auto words = feed::headOf(view, *alerted, now, session);
+    if (words.key != m_alerted) m_alert->leaveButtons();
+    m_alerted = words.key;
+    // It says so until it goes, and there is nothing to press.
+    if (alerted->over()) {
+        const QString told = QStringList{words.sentence, words.best, words.remark}.join(u' ');
+        return m_alert->setCalm(feed().isPast() ? tr("Now: %1").arg(told) : told);
+    }
+    const auto count = alerted->payments.size();
+    const QString wait = count == 0 ? words.size.left(1).toUpper() + words.size.mid(1) : feed::counted(count, tr("1 payment waits"), tr("%1 payments wait"));
+    using Kind = view::Cause::Kind;
+    QString told = alerted->kind == Kind::damage || alerted->kind == Kind::heuristic ? words.size : alerted->held_minor.empty() ? wait : tr("%1, %2 on hold").arg(wait, feed::amountsText(alerted->held_minor));
+    if (alerted->kind == view::Cause::Kind::rule || (count == 0 && !alerted->said.empty())) told = words.best;
+    if (!words.due.isEmpty()) told = feed::listed({told, words.due});
+    told = feed::ended(told);
+    // The bar cuts off what has no room: what goes on harming people comes first.
+    if (count > 0 && view::turns_payments_away(view, *alerted)) told = tr("New payments are turned away.") + u' ' + told;
+    if (open.size() > 1) {
+        // One line for all: the next one is at least named, or a damage case hides that everything stands.
+        const auto& next = open[1];
+        const QString title = feed::headOf(view, next, now, session).title;
+        const QString also = next.payments.empty() ? title : tr("%1 (%2)").arg(title, feed::counted(next.payments.size(), tr("1 payment"), tr("%1 payments")));
+        told += u' ' + (open.size() == 2 ? tr("Also: %1.").arg(also) : tr("Also: %1, and %2 more.").arg(also, QString::number(open.size() - 2)));
+    }
+    const QString strong = feed().outOfTouch() ? tr("As of %1: %2").arg(time(now), words.sentence) : feed().isPast() ? tr("Now: %1").arg(words.sentence) : words.sentence;
+    const QString raised = feed::beginText(view.begin_of(*alerted), time(alerted->since_hlc));
+    m_alert->setText(strong, told, count == 0 ? tr("raised %1").arg(raised) : tr("one alert for %1, raised %2").arg(feed::counted(count, tr("1 payment"), tr("%1 payments")), raised),
+                     words.glyph == theme::Glyph::Crash ? theme::Glyph::Blocked : words.glyph);
+}
+
+QString WatchPlace::alerted() {
+    showAlert();
+    return m_alerted;
+}
+
+// The bar stays where it is: what stands below must not move when an alert ends.
+void WatchPlace::showCalm(int quiet) {
+    m_alerted.clear();
+    const bool unread = context().session->databases() && !feed().notKnown().isEmpty();
+    if (feed().reading() || unread) return m_alert->setCalm(feed().notKnown(), theme::Glyph::Undetermined);  // a tick would say that all is well
+    if (feed().newest().last_hlc() == 0 || feed().outOfTouch()) return m_alert->setCalm({});
+    QString words = quiet == 0 ? tr("No alert.") : quiet == 1 ? tr("No new alert. 1 that you acknowledged still stands.") : tr("No new alert. %1 that you acknowledged still stand.").arg(quiet);
+    if (feed().isPast()) {
+        words = tr("Now: %1").arg(words);
+        const std::int64_t then = feed().nowHlc();
+        const auto causes = feed().causes();
+        const QString at = feed::timeText(then, context().session->zone(), feed::Precision::Seconds);
+        if (causes.size() == 1) words += u' ' + tr("At %1: %2.").arg(at, feed::headOf(feed().view(), causes.front(), then, *context().session).title);
+        else if (!causes.empty()) words += u' ' + tr("At %1: %2, and %3 more.").arg(at, feed::headOf(feed().view(), causes.front(), then, *context().session).title).arg(causes.size() - 1);
+    }
+    m_alert->setCalm(words);
+}
+
+// At the design's width everything has its own; below, charts and map share the loss.
+void WatchPlace::resizeEvent(QResizeEvent* event) {
+    Place::resizeEvent(event);
+    const int width = event->size().width();
+    m_cluster->setFixedWidth(width >= 1360 ? map_width : map_width_small);
+    const bool charts = width >= charts_from;
+    m_flow->setVisible(charts);
+    m_causes->setFixedWidth(!charts ? std::max(causes_width_small, width - map_width_small - 2) : width >= 1240 ? causes_width : causes_width_small);
+    m_flow->parentWidget()->layout()->activate();  // now: the next turn of the event loop comes after the picture
+}
+
+void WatchPlace::activate() {
+    showAlert();
+    if (page() == File) return;
+    if (page() == Rules) return m_rules->refresh();
+    m_causes->refresh();
+    m_flow->refresh();
+    m_cluster->refresh();
+}
+
+bool WatchPlace::focusFilter() {
+    if (page() == Rules && m_rules->focusFilter()) return true;
+    openPage(Payments);
+    m_payments->focusFilter();
+    return true;
+}
+
+void WatchPlace::setFilter(const QString& filter) {
+    openPage(Payments);
+    m_payments->setFilter(filter);
+}
+
+QList<QWidget*> WatchPlace::regions() const {
+    if (page() == File) return QList<QWidget*>{m_pages} + m_filePage->regions();
+    if (page() == Rules) return QList<QWidget*>{m_pages} + m_rules->regions();
+    return {m_causes, m_flow, m_cluster->map(), m_payments->table()};
+}
+
+}  // namespace indoubt::console::watch

@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/cluster_commands.h"
+
+#include <unordered_set>
+
+#include "places/desk/force_dialog.h"
+#include "places/desk/together.h"
+#include "feed/text/cause_words.h"
+#include "feed/actions/may_order.h"
+#include "feed/text/reasons.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+
+namespace indoubt::console::shell {
+
+using client::NodeAction;
+using feed::qs;
+
+ClusterCommands::ClusterCommands(const feed::Context& context, QObject* parent) : QObject(parent), m_context(context), m_many(context) {
+    connect(context.feed, &feed::Feed::arrived, this, &ClusterCommands::follow);
+    connect(&m_many, &feed::ManyOrders::finished, this, &ClusterCommands::sayOrdered);
+    connect(context.navigator, &feed::Navigator::remedyRequested, this, &ClusterCommands::remedy);
+    auto* commands = context.commands;
+    commands->add(this, {QStringLiteral("fault.clear"), tr("Heal all: take away every fault"), tr("held messages go on"), QStringLiteral("Ctrl+Shift+H"), theme::Glyph::FaultTag,
+                         [this] {
+                             m_context.executor->run(this, tr("heal all"), [actor = m_context.session->actor()](client::OperatorClient& c) { return c.clear_faults(std::nullopt, actor); },
+                                                     [this](const base::Result<std::size_t>& answer) {
+                                                         if (!answer.ok()) m_context.navigator->say(feed::errorText(answer.error()), true);
+                                                         else m_context.navigator->say(*answer == 0 ? tr("There was no fault.") : feed::counted(*answer, tr("1 fault taken away."), tr("%1 faults taken away.")));
+                                                     });
+                         },
+                         [this] { return past(); }});
+    commands->add(this, {QStringLiteral("cause.retry"), tr("Ask again: everything that is stuck"), tr("forces nothing"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::retry); }, [this] { return past(); }});
+    commands->add(this, {QStringLiteral("cause.deliver"), tr("Deliver again: every decision that somebody waits for"), tr("forces nothing"), {}, theme::Glyph::Send, [this] { orderStuck(client::Action::deliver); }, [this] { return past(); }});
+    const auto selected = [this] {
+        if (const QString several = desk::whyNotOne(m_context); !several.isEmpty()) return several;
+        return m_context.selection->xid().empty() ? tr("no payment is selected") : past();
+    };
+    commands->add(this, {QStringLiteral("payment.retry"), tr("Ask the coordinator again for the selected payment"), {}, {}, theme::Glyph::Send,
+                         [this] { order(m_context.selection->xid(), client::Action::retry, qs(feed::reason::asked_in_console)); }, selected});
+    commands->add(this, {QStringLiteral("payment.abort"), tr("Abort the selected payment at the coordinator"), tr("safe while it collects votes"), {}, theme::Glyph::Aborting,
+                         [this] { confirmAbort(m_context.selection->xid()); },
+                         [this, selected] {
+                             const auto t = m_context.feed->view().find(m_context.selection->xid());
+                             return t && !t->open() ? tr("it is %1").arg(feed::stateWord(*t)) : selected();
+                         }});
+}
+
+QString ClusterCommands::past() const {
+    return feed::whyNotNow(m_context);
+}
+
+void ClusterCommands::follow() {
+    std::vector<base::NodeId> nodes;
+    for (const auto& row : m_context.feed->newest().nodes()) nodes.push_back(row.node);
+    if (nodes == m_nodes) return;
+    m_nodes = nodes;
+    for (const auto& row : m_context.feed->newest().nodes()) addNode(row);
+}
+
+void ClusterCommands::addNode(const view::NodeRow& row) {
+    const base::NodeId node = row.node;
+    const QString id = qs(node.name()), title = row.title.empty() ? id : qs(row.title);
+    const auto state = [this, node] {
+        const auto* now = m_context.feed->newest().node(node);
+        return now ? now->state : view::NodeState::unknown;
+    };
+    const auto add = [&](const char* word, const QString& text, theme::Glyph glyph, NodeAction action, const QString& done, std::function<QString()> whyNot) {
+        m_context.commands->add(this, {QStringLiteral("node.%1.%2").arg(QLatin1String(word), id), text.arg(id), title, {}, glyph,
+                                       [this, node, action, done, id] { actOnNode(node, action, done.arg(id)); },
+                                       [this, whyNot] {
+                                           const QString gone = past();
+                                           return gone.isEmpty() ? whyNot() : gone;
+                                       }});
+    };
+    using view::NodeState;
+    const auto sandbox = [this] { return m_context.session->faultsAllowed() ? QString() : tr("not in production"); };
+    add("crash", tr("Crash %1"), theme::Glyph::Crash, NodeAction::crash, tr("%1 has crashed: what it had not synced is gone."),
+        [=, this] { return !sandbox().isEmpty() ? sandbox() : state() == NodeState::down ? tr("it is down") : QString(); });
+    add("restart", tr("Restart %1"), theme::Glyph::Restart, NodeAction::restart, tr("%1 is back and has read its log."), [=] { return state() == NodeState::up ? tr("it is up") : QString(); });
+    add("pause", tr("Suspend %1"), theme::Glyph::Suspended, NodeAction::pause, tr("%1 is suspended."),
+        [=, this] { return !sandbox().isEmpty() ? sandbox() : state() != NodeState::up ? tr("it is not up") : QString(); });
+    add("resume", tr("Resume %1"), theme::Glyph::Play, NodeAction::resume, tr("%1 goes on."), [=] { return state() != NodeState::suspended ? tr("it is not suspended") : QString(); });
+}
+
+void ClusterCommands::actOnNode(base::NodeId node, NodeAction action, const QString& done) {
+    const auto* row = m_context.feed->newest().node(node);
+    const base::Incarnation seen = row ? row->incarnation : 0;  // somebody else may press at the same time: it is restarted once
+    m_context.executor->run(this, done,
+                            [node, action, seen, actor = m_context.session->actor()](client::OperatorClient& c) {
+                                return action == NodeAction::restart ? c.restart(node, seen, actor) : c.node(node, action, actor);
+                            },
+                            [this, done](const base::Result<client::NodeStatus>& answer) {
+                                if (answer.ok()) m_context.navigator->say(done);
+                                else m_context.navigator->say(feed::errorText(answer.error()), true);
+                            });
+}
+
+// The same dialog as on the Desk: bound to its xid, and the reason is the person's own.
+void ClusterCommands::confirmAbort(const base::Xid& xid) {
+    auto* dialog = new desk::AbortDialog(m_context, xid, qobject_cast<QWidget*>(parent()));
+    connect(dialog, &desk::AbortDialog::confirmed, this, [this, xid](const QString& reason) { order(xid, client::Action::abort, reason); });
+    dialog->open();
+}
+
+void ClusterCommands::order(const base::Xid& xid, client::Action action, const QString& reason) {
+    client::OrderRequest request;
+    request.xid = xid;
+    request.action = action;
+    m_context.session->sign(request, reason.toStdString());
+    m_context.executor->run(this, feed::reasonText(request.reason), [request](client::OperatorClient& c) { return c.order(request); },
+                            [this](const base::Result<client::OrderReply>& answer) {
+                                if (answer.ok()) m_context.navigator->say(feed::said(answer->text));
+                                else m_context.navigator->say(feed::errorText(answer.error()), true);
+                            });
+}
+
+// What a cause's card offers is meant for the payments of that cause. The other steps are about its node, or about faults.
+void ClusterCommands::remedy(const QString& command, const QString& cause) {
+    const bool asks = command == QLatin1String("cause.retry");
+    if (!asks && command != QLatin1String("cause.deliver")) return m_context.navigator->run(command);
+    if (const QString why = past(); !why.isEmpty()) return m_context.navigator->say(tr("Not now: %1.").arg(why), true);
+    orderStuck(asks ? client::Action::retry : client::Action::deliver, cause);
+}
+
+void ClusterCommands::orderStuck(client::Action action, const QString& ofCause) {
+    const auto busy = [this] {
+        if (m_many.running()) m_context.navigator->say(tr("Still at it: %1 of %2 payments.").arg(feed::countText(m_many.over()), feed::countText(m_many.all())));
+        return m_many.running();
+    };
+    if (busy()) return;
+    std::vector<base::Xid> stuck;
+    std::unordered_set<base::Xid, base::IdHash> known;  // several causes may hold up one payment
+    for (const auto& cause : m_context.feed->newestCauses()) {
+        if (!ofCause.isEmpty() && feed::keyOf(cause) != ofCause) continue;
+        for (const auto& xid : cause.payments)
+            if (known.insert(xid).second) stuck.push_back(xid);
+    }
+    if (stuck.empty()) {
+        const QString notKnown = m_context.feed->notKnown();
+        m_context.navigator->say(notKnown.isEmpty() ? (ofCause.isEmpty() ? tr("Nothing is stuck.") : tr("Nothing waits for it any more.")) : notKnown, !notKnown.isEmpty());
+        return;
+    }
+    const batch::Wanted wanted{action, m_context.session->actor()};
+    m_context.executor->background(this, {}, [view = m_context.feed->newest(), stuck = std::move(stuck), wanted] { return feed::summaryOf(view, stuck, wanted); },
+                                   [this, wanted, busy](const batch::Summary& summary) {
+                                       if (busy()) return;  // asked for twice at once
+                                       m_ordered = *wanted.order;
+                                       const bool asks = m_ordered == client::Action::retry;
+                                       m_many.start(asks ? tr("ask again") : tr("deliver again"), wanted, summary.groups(),
+                                                    {wanted.actor, asks ? feed::reason::asked_for_all : feed::reason::passed_on, {}, feed::newKey()});
+                                   });
+}
+
+// Who was left out counts too: nobody is to take it for done.
+void ClusterCommands::sayOrdered() {
+    std::size_t done = 0;
+    feed::ManyOrders::LeftOut left = m_many.leftOut();
+    for (const auto& [payment, outcome] : m_many.results()) {
+        if (outcome.end == batch::End::done) ++done;
+        else left.add(outcome.text.empty() ? std::string(batch::word(outcome.end)) : outcome.text, 1);
+    }
+    const bool asks = m_ordered == client::Action::retry;
+    if (left.payments > 0)
+        m_context.navigator->say((asks ? tr("Asked for %1; %2 not possible: %3") : tr("Delivered for %1; %2 not possible: %3")).arg(feed::countText(done), feed::countText(left.payments), left.why()), true);
+    else if (asks)
+        m_context.navigator->say(feed::counted(done, tr("Asked again for 1 payment."), tr("Asked again for %1 payments.")));
+    else
+        m_context.navigator->say(feed::counted(done, tr("Delivered for 1 payment."), tr("Delivered for %1 payments.")));
+}
+
+}  // namespace indoubt::console::shell

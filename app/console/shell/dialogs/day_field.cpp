@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/dialogs/day_field.h"
+
+#include <QCalendarWidget>
+#include <QTextCharFormat>
+#include <QToolButton>
+
+#include "ui/theme/glyphs.h"
+#include "ui/theme/theme.h"
+
+namespace indoubt::console::shell {
+
+DayField::DayField(QWidget* parent) : QDateEdit(QDate::currentDate(), parent) {
+    const QDate today = QDate::currentDate();
+    setMinimumDate(today);
+    setCalendarPopup(true);
+    setLocale(QLocale::c());
+    setDisplayFormat(tr("d MMMM yyyy", "a date as Qt writes it: 3 January 2027"));
+    auto* calendar = calendarWidget();
+    calendar->setVerticalHeaderFormat(QCalendarWidget::NoVerticalHeader);
+    const auto& tokens = theme::tokensOf(parent);
+    QTextCharFormat plain, gone;
+    plain.setForeground(tokens.text);
+    gone.setForeground(tokens.faint);
+    for (const auto day : {Qt::Saturday, Qt::Sunday}) calendar->setWeekdayTextFormat(day, plain);
+    for (QDate day = today.addDays(-today.day() - 6); day < today; day = day.addDays(1)) calendar->setDateTextFormat(day, gone);
+    for (const auto& [name, glyph] :
+         {std::pair{"qt_calendar_prevmonth", theme::Glyph::ChevronLeft}, {"qt_calendar_nextmonth", theme::Glyph::ChevronRight}})
+        if (auto* button = calendar->findChild<QToolButton*>(QLatin1String(name))) button->setIcon(theme::glyphIcon(glyph));
+}
+
+std::string DayField::later() const { return date() > QDate::currentDate() ? date().toString(Qt::ISODate).toStdString() : std::string(); }
+
+}  // namespace indoubt::console::shell

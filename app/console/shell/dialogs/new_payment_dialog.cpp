@@ -1,0 +1,454 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/dialogs/new_payment_dialog.h"
+
+#include <QComboBox>
+#include <QDateTime>
+#include <QFormLayout>
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "base/account_number.h"
+#include "base/written_amount.h"
+#include "engine/commit/machine.h"
+#include "feed/text/days.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "places/imports/account_box.h"
+#include "shell/dialogs/day_field.h"
+#include "places/timeline/legs_preview.h"
+#include "payments/types/words.h"
+#include "view/fold/account_choice.h"
+#include "view/filter/written_due.h"
+#include "ui/widgets/environment_band.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::shell {
+
+using feed::qs;
+
+static events::Party partyOf(const view::AccountRow& account, const view::View& view) {
+    const auto [number, bank] = base::parts_of(account.account);
+    const auto* node = view.node(account.node);
+    return {account.holder, number, !bank.empty() || !node ? bank : node->bic};
+}
+
+base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const view::View& view, const std::string& key) {
+    if (draft.from.account.empty() || draft.to.account.empty()) return base::invalid_argument("choose both accounts");
+    if (draft.from.node == draft.to.node && draft.from.account == draft.to.account) return base::invalid_argument("the accounts must differ");
+    if (draft.from.currency != draft.to.currency) return base::invalid_argument("both accounts must have the same currency");
+    if (draft.amountMinor <= 0) return base::invalid_argument("the amount must be more than nothing");
+    if (draft.feeMinor < 0 || draft.feeMinor >= draft.amountMinor) return base::invalid_argument("the fee must be less than the amount");
+    if (draft.feeMinor > 0 && draft.fee.account.empty()) return base::invalid_argument("choose the account that takes the fee");
+    if (draft.feeMinor > 0 && draft.fee.node == draft.from.node && draft.fee.account == draft.from.account) return base::invalid_argument("whoever pays cannot take the fee: choose another account for it");
+    if (draft.feeMinor > 0 && draft.fee.currency != draft.from.currency) return base::invalid_argument("the fee's account must have the same currency");
+    events::Payment payment;
+    payment.idempotency_key = key;
+    payment.refs.reference = draft.reference;
+    payment.refs.end_to_end_id = draft.reference;
+    const auto leg = [](const view::AccountRow& account, events::LegKind kind, events::Amount amount) {
+        const auto [number, bank] = base::parts_of(account.account);
+        return events::Leg{account.node, kind, number, amount, bank};
+    };
+    payment.execution_date = draft.day;
+    payment.debtor = partyOf(draft.from, view);
+    payment.creditor = partyOf(draft.to, view);
+    payment.amount = {draft.amountMinor, draft.from.currency};
+    payment.legs.push_back(leg(draft.from, events::LegKind::debit, payment.amount));
+    payment.legs.push_back(leg(draft.to, events::LegKind::credit, {draft.amountMinor - draft.feeMinor, draft.from.currency}));
+    if (draft.feeMinor > 0) payment.legs.push_back(leg(draft.fee, events::LegKind::fee, {draft.feeMinor, draft.from.currency}));
+    if (auto valid = events::validate(payment); !valid.ok()) return valid.error();
+    return payment;
+}
+
+base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const client::PaymentType& type, const view::View& view, const std::string& key) {
+    if ((type.asks_payer && draft.from.account.empty()) || (type.asks_payee && draft.to.account.empty())) return base::invalid_argument("choose both accounts");
+    if (draft.amountMinor <= 0) return base::invalid_argument("the amount must be more than nothing");
+    const bool both = type.asks_payer && type.asks_payee;
+    if (both && draft.from.node == draft.to.node && draft.from.account == draft.to.account) return base::invalid_argument("the accounts must differ");
+    if (both && draft.from.currency != draft.to.currency) return base::invalid_argument("both accounts must have the same currency");
+    events::Payment payment;
+    payment.type = type.name;
+    payment.idempotency_key = key;
+    payment.refs.reference = payment.refs.end_to_end_id = draft.reference;
+    payment.execution_date = draft.day;
+    if (type.asks_payer) payment.debtor = partyOf(draft.from, view);
+    if (type.asks_payee) payment.creditor = partyOf(draft.to, view);
+    payment.amount = {draft.amountMinor, type.asks_payer ? draft.from.currency : draft.to.currency};
+    return payment;
+}
+
+// With the legs that the service will give it.
+static base::Result<events::Payment> filledIn(events::Payment payment, const PaymentDraft& draft, const client::PaymentType& type) {
+    const auto read = timeline::readType(type);
+    if (!read) return read.error();
+    types::Asked asked;
+    if (type.asks_payer) asked.payer = types::Account{draft.from.node, payment.debtor, base::parts_of(draft.from.account).bank};
+    if (type.asks_payee) asked.payee = types::Account{draft.to.node, payment.creditor, base::parts_of(draft.to.account).bank};
+    asked.payment = std::move(payment);
+    return types::fill(*read, std::move(asked));
+}
+
+constexpr std::size_t transfer_legs = 3;  // with a fee
+
+NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::ProtocolChoice& usual, QWidget* parent, const Accounts& last) : QDialog(parent), m_context(context), m_usual(usual) {
+    setObjectName(QStringLiteral("newPayment"));
+    const auto* session = context.session;
+    setWindowTitle(widgets::titleText(tr("New payment: %1 %2").arg(widgets::EnvironmentBand::environmentWord(session->environment()), session->cluster())));
+    m_type = new QComboBox(this);
+    m_type->setObjectName(QStringLiteral("newPayment.type"));
+    m_type->setAccessibleName(tr("Type of payment"));
+    m_type->addItem(feed::said(types::title("transfer")));
+    m_from = new imports::AccountBox(tr("From account"), this);
+    m_from->setObjectName(QStringLiteral("newPayment.from"));
+    m_to = new imports::AccountBox(tr("To account"), this);
+    m_to->setObjectName(QStringLiteral("newPayment.to"));
+    m_feeTo = new imports::AccountBox(tr("Fee to account"), this);
+    m_feeTo->setObjectName(QStringLiteral("newPayment.feeTo"));
+    m_amount = new QLineEdit(this);
+    m_amount->setObjectName(QStringLiteral("newPayment.amount"));
+    m_amount->setPlaceholderText(QStringLiteral("120.00"));
+    m_fee = new QLineEdit(this);
+    m_fee->setObjectName(QStringLiteral("newPayment.fee"));
+    m_fee->setPlaceholderText(tr("none"));
+    m_reference = new QLineEdit(this);
+    m_reference->setObjectName(QStringLiteral("newPayment.reference"));
+    m_reference->setMaxLength(35);
+    m_reference->setPlaceholderText(tr("such as INV-2043"));
+    m_expires = new QLineEdit(this);
+    m_expires->setObjectName(QStringLiteral("newPayment.expires"));
+    m_expires->setPlaceholderText(tr("never, or 7d, or tomorrow 9:00"));
+    m_day = new DayField(this);
+    m_day->setObjectName(QStringLiteral("newPayment.day"));
+    m_day->setAccessibleName(tr("Pay on"));
+    m_protocol = new QComboBox(this);
+    m_protocol->setObjectName(QStringLiteral("newPayment.protocol"));
+    m_protocol->setAccessibleName(tr("Commit protocol"));
+    m_problem = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
+    m_problem->setObjectName(QStringLiteral("newPayment.problem"));
+    m_problem->setWordWrap(true);
+    m_problem->setMinimumHeight(32);
+    m_sum = new widgets::TextLabel({}, theme::TextRole::Reference, widgets::Ink::Text, this);
+    m_sum->setObjectName(QStringLiteral("newPayment.sum"));
+    m_pay = widgets::primaryButton(tr("Pay"), this);
+    m_pay->setObjectName(QStringLiteral("newPayment.pay"));
+    m_pay->setDefault(true);
+    auto* cancel = widgets::secondaryButton(tr("Cancel"), this);
+
+    auto* outer = new QVBoxLayout(this);
+    outer->setContentsMargins(20, 16, 20, 16);
+    outer->setSpacing(12);
+    outer->addWidget(new widgets::TextLabel(tr("New payment"), theme::TextRole::Title, widgets::Ink::Text, this));
+    auto* form = m_form = new QFormLayout;
+    form->setHorizontalSpacing(16);
+    form->setVerticalSpacing(8);
+    form->addRow(tr("T&ype"), m_type);
+    form->addRow(tr("&From"), m_from);
+    form->addRow(tr("&To"), m_to);
+    form->addRow(tr("&Amount"), m_amount);
+    form->addRow(tr("F&ee"), m_fee);
+    form->addRow(tr("Fee t&o"), m_feeTo);
+    form->addRow(tr("&Reference"), m_reference);
+    form->addRow(tr("E&xpires"), m_expires);
+    form->setRowVisible(m_expires, false);
+    form->addRow(tr("Pay o&n"), m_day);
+    form->addRow(tr("&Protocol"), m_protocol);
+    outer->addLayout(form);
+    auto* legs = new timeline::LegsPreview(context, this);
+    legs->keepRoomFor(transfer_legs);
+    outer->addWidget(legs);
+    outer->addWidget(m_sum);
+    outer->addWidget(m_problem);
+    auto* file = widgets::secondaryButton(tr("From a file..."), this);
+    file->setObjectName(QStringLiteral("newPayment.file"));
+    file->setToolTip(tr("Many payments at once, from a pain.001 or CSV file; they are shown before they are paid"));
+    file->setAutoDefault(false);
+    connect(file, &QPushButton::clicked, this, [this] {
+        reject();
+        emit fileWanted();
+    });
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(file);
+    buttons->addStretch();
+    buttons->addWidget(cancel);
+    buttons->addWidget(m_pay);
+    outer->addLayout(buttons);
+    // As they stand there, whatever was made first.
+    const std::initializer_list<QWidget*> order{m_type, m_from, m_to, m_amount, m_fee, m_feeTo, m_reference, m_expires, m_day, m_protocol, file, cancel, m_pay};
+    for (auto next = order.begin() + 1; next != order.end(); ++next) setTabOrder(*(next - 1), *next);
+
+    fillAccounts(last);
+    fillProtocols();
+    askTypes();
+    connect(m_type, &QComboBox::currentIndexChanged, this, &NewPaymentDialog::showType);
+    for (auto* box : {m_from, m_to, m_feeTo}) {
+        connect(box, &QComboBox::currentIndexChanged, this, &NewPaymentDialog::review);
+        connect(box, &QComboBox::editTextChanged, this, &NewPaymentDialog::review);
+        connect(box->lineEdit(), &QLineEdit::editingFinished, this, &NewPaymentDialog::review);
+    }
+    for (auto* edit : {m_amount, m_fee, m_reference, m_expires}) connect(edit, &QLineEdit::textChanged, this, &NewPaymentDialog::review);
+    connect(m_day, &QDateEdit::dateChanged, this, &NewPaymentDialog::review);
+    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
+    connect(m_pay, &QPushButton::clicked, this, &NewPaymentDialog::submit);
+    m_key = "console-" + feed::newKey();
+    m_amount->setFocus();
+    review();
+}
+
+// A fault that waits for the next payment teaches most with several banks: whom it is proposed to pay, and who takes a fee, are two others.
+// Those that the fault names come first. `payee`: stays if it is at another bank.
+static std::vector<view::AccountRow> accountsForFault(const view::View& view, const view::AccountRow& payer, const view::AccountRow& payee) {
+    QStringList rules;
+    for (const auto& fault : view.faults())
+        if (fault.active) rules << qs(fault.rule).split(u' ');
+    if (rules.isEmpty()) return {};
+    std::vector<view::AccountRow> found;
+    if (!payee.account.empty() && payee.node != payer.node && payee.currency == payer.currency) found.push_back(payee);
+    std::vector<base::NodeId> banks;
+    for (const auto& node : view.nodes()) banks.push_back(node.node);
+    std::stable_partition(banks.begin(), banks.end(), [&](base::NodeId bank) { return rules.contains(qs(bank.name())); });
+    for (const auto bank : banks) {
+        if (found.size() == 2) break;
+        if (bank == payer.node || (!found.empty() && bank == found.front().node)) continue;
+        view.visit_accounts(bank, {}, [&](const view::AccountRow& row) {
+            if (row.node == bank && row.currency != payer.currency) return true;
+            if (row.node == bank) found.push_back(row);
+            return false;
+        });
+    }
+    return found;
+}
+
+static bool isUsableWallet(const view::AccountRow& row) { return row.kind == events::AccountKind::wallet && row.state != events::AccountState::closed; }
+
+void NewPaymentDialog::fillAccounts(const Accounts& last) {
+    constexpr std::size_t most = 500;  // more than a person scrolls; the field finds by typing among these
+    const auto& view = m_context.feed->newest();
+    view.visit_accounts({}, {}, [this](const view::AccountRow& row) {  // those of people: a bank's own are for payment types
+        if (row.kind <= events::AccountKind::loan && row.state != events::AccountState::closed) m_accounts.push_back(row);
+        return m_accounts.size() < most;
+    });
+    const auto placeOf = [this](const auto& wanted) {
+        const auto at = std::find_if(m_accounts.begin(), m_accounts.end(), [&](const auto& row) { return row.node == wanted.first && row.account == wanted.second; });
+        return static_cast<int>(at - m_accounts.begin());
+    };
+    for (const auto& one : last)
+        if (placeOf(one) == static_cast<int>(m_accounts.size()))
+            if (auto row = view.account(one.first, one.second)) m_accounts.push_back(std::move(*row));
+    if (auto row = view.account(m_context.selection->node(), m_context.selection->account().toStdString()); row && isUsableWallet(*row))
+        if (placeOf(std::pair{row->node, row->account}) == static_cast<int>(m_accounts.size())) m_accounts.push_back(std::move(*row));
+    const auto known = [&](const auto& one) {
+        const auto at = static_cast<std::size_t>(placeOf(one));
+        return at < m_accounts.size() ? m_accounts[at] : view::AccountRow{};
+    };
+    const auto payer = known(last[0]);
+    const auto others = m_accounts.empty() ? std::vector<view::AccountRow>() : accountsForFault(view, payer.account.empty() ? m_accounts.front() : payer, known(last[1]));
+    for (const auto& other : others)
+        if (placeOf(std::pair{other.node, other.account}) == static_cast<int>(m_accounts.size())) m_accounts.push_back(other);
+    m_feeTo->addItem(tr("no fee"), -1);
+    for (auto* box : {m_from, m_to, m_feeTo}) box->addAccounts(m_context, m_accounts);
+    if (m_accounts.size() > 1) m_to->setCurrentIndex(1);
+    for (const auto& [box, one] : {std::pair{m_from, last[0]}, std::pair{m_to, last[1]}})
+        if (const int item = box->findData(placeOf(one)); item >= 0) box->setCurrentIndex(item);
+    for (std::size_t i = 0; i < others.size(); ++i) {
+        auto* box = i == 0 ? m_to : m_feeTo;
+        box->setCurrentIndex(box->findData(placeOf(std::pair{others[i].node, others[i].account})));
+    }
+    if (others.size() > 1) m_fee->setText(QStringLiteral("1"));  // without one its bank takes no part
+}
+
+view::AccountRow NewPaymentDialog::chosen(const QComboBox* box) const {
+    const int i = box->currentData().toInt();
+    return i >= 0 && static_cast<std::size_t>(i) < m_accounts.size() ? m_accounts[static_cast<std::size_t>(i)] : view::AccountRow{};
+}
+
+NewPaymentDialog::Accounts NewPaymentDialog::accounts() const {
+    const auto from = chosen(m_from), to = chosen(m_to);
+    return {std::pair{from.node, from.account}, std::pair{to.node, to.account}};
+}
+
+// First the cluster's own, which the payment then does not name. A Raft group is there from the start of a cluster or not at all, and
+// counter-examples carry no payments: neither is offered.
+void NewPaymentDialog::fillProtocols() {
+    QString own = qs(m_usual.name);
+    for (const auto& one : commit::protocols())
+        if (one.name == m_usual.name) own = feed::said(one.title);
+    if (m_usual.cooperative) own += tr(", branches ask each other");
+    m_protocol->addItem(tr("as the cluster: %1").arg(own), QString());
+    for (const auto& one : commit::protocols()) {
+        if (!one.payments || one.make_group || one.name == m_usual.name) continue;
+        m_protocol->addItem(QStringLiteral("%1  (%2)").arg(feed::said(one.title), qs(std::string(one.name))), qs(std::string(one.name)));
+    }
+}
+
+// Follow-ups begin at the payment that they continue.
+void NewPaymentDialog::askTypes() {
+    m_context.executor->run(this, {}, [](client::OperatorClient& c) { return c.rules().types().list(); }, [this](const base::Result<std::vector<client::PaymentType>>& known) {
+        if (!known.ok()) return;  // an older cluster knows none
+        for (const auto& type : *known) {
+            if (!type.after.empty() || (type.name == "transfer" && !type.loaded)) continue;
+            m_types.push_back(type);
+            m_type->addItem(feed::said(types::title(type.name)), qs(type.name));
+            m_type->setItemData(m_type->count() - 1, qs(type.line), Qt::ToolTipRole);
+        }
+    });
+}
+
+const client::PaymentType* NewPaymentDialog::type() const {
+    const int i = m_type->currentIndex() - 1;
+    return i >= 0 && static_cast<std::size_t>(i) < m_types.size() ? &m_types[static_cast<std::size_t>(i)] : nullptr;
+}
+
+// A withdrawal comes from a wallet, a top-up goes to one. What fits already stays.
+void NewPaymentDialog::proposeWallet() {
+    if (!type() || (type()->name != "withdraw" && type()->name != "top-up")) return;
+    QComboBox *walletBox = m_to, *otherBox = m_from;
+    if (type()->name == "withdraw") std::swap(walletBox, otherBox);
+    const view::AccountRow here = chosen(walletBox), there = chosen(otherBox);
+    const auto same = [](const view::AccountRow& a, const view::AccountRow& b) { return a.node == b.node && a.account == b.account; };
+    const auto chooseBest = [this](QComboBox* box, const auto& worth) {  // 0: it does not fit
+        const auto best = std::max_element(m_accounts.begin(), m_accounts.end(), [&](const auto& a, const auto& b) { return worth(a) < worth(b); });
+        if (best == m_accounts.end() || worth(*best) == 0) return false;
+        box->setCurrentIndex(box->findData(static_cast<int>(best - m_accounts.begin())));
+        return true;
+    };
+    const auto selected = [this](const view::AccountRow& row) { return row.node == m_context.selection->node() && row.account == m_context.selection->account().toStdString(); };
+    if (!chooseBest(walletBox, [&](const view::AccountRow& row) {
+            return !isUsableWallet(row) ? 0 : selected(row) ? 5 : same(row, here) ? 4 : same(row, there) ? 3 : row.state == events::AccountState::open ? 2 : 1;
+        }))
+        return;
+    const view::AccountRow wallet = chosen(walletBox);
+    chooseBest(otherBox, [&](const view::AccountRow& row) {
+        if (row.kind != events::AccountKind::current || row.currency != wallet.currency || row.state != events::AccountState::open) return 0;
+        return row.holder == wallet.holder ? 5 : same(row, there) && same(wallet, here) ? 4 : same(row, here) && same(wallet, there) ? 3 : row.node == wallet.node ? 2 : 1;
+    });
+}
+
+// Refusing is for the participant: what is known here may be a moment old.
+QString NewPaymentDialog::warning(const PaymentDraft& draft) const {
+    using State = events::AccountState;
+    const auto* other = type();
+    const auto stopped = [](const view::AccountRow& row) {
+        return tr("The account of %1 is marked \"%2\": the participant will probably refuse.").arg(qs(row.holder), feed::said(events::word(row.state)));
+    };
+    const auto takesNothing = [](const view::AccountRow& row) { return row.state != State::open && row.state != State::no_payments_out; };
+    if (!m_from->isHidden() && draft.from.state != State::open) return stopped(draft.from);
+    if (!m_to->isHidden() && takesNothing(draft.to)) return stopped(draft.to);
+    if (draft.feeMinor > 0 && takesNothing(draft.fee)) return stopped(draft.fee);
+    if (other && other->name == "withdraw" && draft.from.kind != events::AccountKind::wallet) return tr("A withdrawal comes from a wallet, and this account is none.");
+    if (other && other->name == "top-up" && draft.to.kind != events::AccountKind::wallet) return tr("A top-up goes to a wallet, and this account is none.");
+    return {};
+}
+
+void NewPaymentDialog::showType() {
+    proposeWallet();
+    const auto* chosen = type();
+    m_form->setRowVisible(m_from, !chosen || chosen->asks_payer);
+    m_form->setRowVisible(m_to, !chosen || chosen->asks_payee);
+    m_form->setRowVisible(m_fee, !chosen);  // the type says what it costs
+    m_form->setRowVisible(m_feeTo, !chosen);
+    std::size_t legs = transfer_legs;
+    bool reserves = false;
+    if (chosen)
+        if (const auto read = timeline::readType(*chosen)) {
+            legs = read->legs.size();
+            reserves = read->reserves();
+        }
+    m_form->setRowVisible(m_expires, reserves);
+    findChild<timeline::LegsPreview*>()->keepRoomFor(legs);
+    review();
+    layout()->activate();
+    resize(width(), sizeHint().height());
+}
+
+void NewPaymentDialog::review() {
+    QString problem;
+    for (auto* box : {m_from, m_to, m_feeTo})
+        if (problem.isEmpty() && !box->isHidden() && box->unfinished()) problem = tr("%1: \"%2\" is not one of the accounts. Choose one from the list.").arg(box->accessibleName(), box->currentText());
+    const auto* other = type();
+    PaymentDraft draft{chosen(m_from), chosen(m_to), chosen(m_feeTo), 0, 0, m_reference->text().trimmed().toStdString(), m_day->later()};
+    const auto read = [&](QLineEdit* edit, std::int64_t& minor, const QString& what) {
+        const std::string text = edit->text().trimmed().toStdString();
+        if (text.empty()) return;
+        const auto amount = base::typed_amount(text, draft.from.currency);
+        if (amount.ok()) minor = amount->minor;
+        else if (problem.isEmpty()) problem = tr("%1: %2").arg(what, feed::said(amount.error().message));
+    };
+    if (other && !other->asks_payer) draft.from.currency = draft.to.currency;
+    read(m_amount, draft.amountMinor, tr("Amount"));
+    if (!other) read(m_fee, draft.feeMinor, tr("Fee"));
+    std::int64_t expiresNs = 0;
+    if (const QString typed = m_expires->text().trimmed(); !m_expires->isHidden() && !typed.isEmpty()) {
+        const auto expiry = view::read_due(typed.toStdString(), QDateTime::currentMSecsSinceEpoch() * 1'000'000, feed::clockOf(m_context.session->zone()));
+        if (expiry.ok() && *expiry > 0) expiresNs = *expiry;
+        else if (problem.isEmpty()) problem = tr("Expires: enter a time in the future, such as 7d or tomorrow 9:00.");
+    }
+    base::Result<events::Payment> payment = base::invalid_argument("");
+    events::Payment withLegs;
+    if (problem.isEmpty()) {
+        if (m_accounts.empty()) problem = tr("There is no account yet: \"Generate traffic\" in Ctrl+K opens some.");
+        else if (m_amount->text().trimmed().isEmpty()) problem = tr("Still needed: the amount.");
+        else {
+            payment = other ? paymentOf(draft, *other, m_context.feed->newest(), m_key) : paymentOf(draft, m_context.feed->newest(), m_key);
+            if (payment.ok()) payment->expires_at_ns = expiresNs;
+            const auto filled = payment.ok() && other ? filledIn(*payment, draft, *other) : payment;
+            if (filled.ok()) withLegs = *filled;
+            if (!filled.ok()) problem = feed::errorText(filled.error());
+            else if (draft.reference.empty()) problem = tr("Still needed: a reference, which finds the payment again.");
+        }
+    }
+    findChild<timeline::LegsPreview*>()->showLegs(withLegs);
+    const auto& currency = draft.from.currency;
+    QString sum;  // as it was understood
+    if (draft.amountMinor > 0 && !currency.empty()) {
+        sum = feed::amountText(draft.amountMinor, currency);
+        if (draft.feeMinor > 0) sum = tr("%1 = %2 to the creditor + %3 fee").arg(sum, feed::amountText(draft.amountMinor - draft.feeMinor, currency), feed::amountText(draft.feeMinor, currency));
+    }
+    if (other && !withLegs.legs.empty()) {
+        const std::int64_t fees = timeline::feesOf(withLegs);
+        sum = fees == 0 ? tr("No fees.") : tr("Fees in all: %1.").arg(feed::amountText(fees, withLegs.amount.currency));
+    }
+    m_sum->setText(sum);
+    const QString warned = warning(draft);
+    m_problem->setInk(warned.isEmpty() ? widgets::Ink::Muted : widgets::Ink::Text);
+    if (!warned.isEmpty()) m_problem->setText((warned + u' ' + problem).trimmed());
+    // Refused for want of money is for the participant to say: the balance here may be a moment old.
+    else if (problem.isEmpty() && draft.day.empty() && (!other || other->asks_payer) && events::has_floor(draft.from.kind) && draft.amountMinor > draft.from.available_minor())
+        m_problem->setText(tr("%1 has %2 available: the participant will probably refuse.").arg(qs(draft.from.holder), feed::amountText(draft.from.available_minor(), currency)));
+    else m_problem->setText(problem);
+    if (!m_busy) m_pay->setText(!draft.day.empty() ? tr("Keep until %1").arg(feed::dayShort(draft.day)) : other ? widgets::buttonText(feed::said(types::title(other->name))) : tr("Pay"));
+    m_pay->setEnabled(problem.isEmpty() && !m_busy);
+    m_pay->setProperty("payment", QVariant());
+    if (payment.ok() && problem.isEmpty()) m_pay->setProperty("payment", QVariant::fromValue(std::make_shared<events::Payment>(*payment)));
+}
+
+void NewPaymentDialog::submit() {
+    const auto payment = m_pay->property("payment").value<std::shared_ptr<events::Payment>>();
+    if (!payment || m_busy) return;
+    m_busy = true;
+    payment->by = m_context.session->actor();
+    m_pay->setEnabled(false);
+    m_pay->setText(tr("Paying"));
+    std::optional<events::ProtocolChoice> protocol;
+    if (const QString chosen = m_protocol->currentData().toString(); !chosen.isEmpty()) protocol = events::ProtocolChoice{chosen.toStdString(), m_usual.cooperative};
+    m_context.executor->run(this, tr("pay"), [payment, protocol](client::OperatorClient& c) { return c.submit(*payment, protocol, client::Wait::none); },
+                            [this, payment](const base::Result<client::SubmitReply>& answer) {
+                                m_busy = false;
+                                if (!answer.ok()) {
+                                    review();
+                                    m_problem->setText(feed::errorText(answer.error()));
+                                    return;
+                                }
+                                if (answer->parked_until.empty()) {
+                                    m_context.selection->selectPayment(answer->xid);
+                                    emit submitted(answer->xid);
+                                } else {
+                                    emit parked(qs(payment->refs.reference), feed::dayText(answer->parked_until));
+                                }
+                                accept();
+                            });
+}
+
+}  // namespace indoubt::console::shell

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Ctrl+N: what kind of payment, from whom, to whom, how much, fee, reference, on which day, and by which protocol. Checks as one types; submits off the GUI thread and then selects the
+// payment. It names cluster and environment, as every dialog that acts.
+#pragma once
+#include <QDialog>
+#include <array>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "client/api/type_calls.h"
+#include "feed/stream/place.h"
+#include "ui/widgets/fwd.h"
+
+class QComboBox;
+class QFormLayout;
+class QLineEdit;
+class QPushButton;
+
+namespace indoubt::console::imports {
+class AccountBox;
+}
+namespace indoubt::console::shell {
+
+class DayField;
+
+struct PaymentDraft {
+    view::AccountRow from, to, fee;       // fee.account empty: no fee
+    std::int64_t amountMinor = 0, feeMinor = 0;
+    std::string reference;
+    std::string day = {};                 // YYYY-MM-DD, if it is to be paid on a later one
+};
+// The same of another type, whose legs the cluster makes.
+base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const client::PaymentType& type, const view::View& view, const std::string& key);
+// The payment a draft becomes: debit amount; credit amount minus fee; fee. Same participant twice makes one branch.
+base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const view::View& view, const std::string& key);
+
+class NewPaymentDialog : public QDialog {
+    Q_OBJECT
+  public:
+    // Who pays and who is paid.
+    using Accounts = std::array<std::pair<base::NodeId, std::string>, 2>;
+    // `usual`: how the cluster's payments commit that name no protocol. `last`: offered first; new accounts would push strangers to the front.
+    NewPaymentDialog(const feed::Context& context, const events::ProtocolChoice& usual, QWidget* parent, const Accounts& last = {});
+    Accounts accounts() const;
+
+  signals:
+    void submitted(const base::Xid& xid);  // taken, not yet decided
+    void parked(const QString& reference, const QString& day);  // kept until then
+    void fileWanted();                     // many at once: the dialog has closed
+
+  private:
+    void fillAccounts(const Accounts& last);
+    view::AccountRow chosen(const QComboBox* box) const;
+    void fillProtocols();
+    void askTypes();
+    void showType();
+    void proposeWallet();
+    QString warning(const PaymentDraft& draft) const;  // of accounts that will not take part
+    const client::PaymentType* type() const;  // null: a transfer, with the legs that are chosen here
+    void review();
+    void submit();
+    feed::Context m_context;
+    events::ProtocolChoice m_usual;
+    std::vector<view::AccountRow> m_accounts;
+    imports::AccountBox *m_from, *m_to, *m_feeTo;
+    QComboBox *m_type, *m_protocol;
+    QFormLayout* m_form;
+    std::vector<client::PaymentType> m_types;  // those in m_type behind the transfer
+    QLineEdit *m_amount, *m_fee, *m_reference, *m_expires;
+    DayField* m_day;
+    widgets::TextLabel *m_problem, *m_sum;
+    QPushButton* m_pay;
+    std::string m_key;                     // one intent, one key: a second press after a time-out pays once
+    bool m_busy = false;
+};
+
+}  // namespace indoubt::console::shell

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/notifications/taken_over.h"
+
+#include <QSettings>
+#include <vector>
+
+#include "events/hand_over.h"
+#include "events/order.h"
+#include "feed/text/wording.h"
+#include "shell/notifications/open_look.h"
+#include "shell/notifications/told_together.h"
+#include "view/filter/order_filter.h"
+
+namespace indoubt::console::shell {
+
+using feed::qs;
+
+namespace {
+
+constexpr std::size_t remembered_most = 1000;
+
+struct LastClaim {
+    QString why;
+    std::int64_t hlc = 0;  // 0: not known
+};
+
+// The payment knows its last order only: a note may have come behind the claim.
+LastClaim lastClaim(const feed::Feed& feed, const view::Transaction& payment) {
+    const std::string_view claim = events::word(events::OrderKind::claim);
+    LastClaim last;
+    for (const auto& event : feed.eventsOf(payment.xid)) {
+        const auto order = view::given_order(event);
+        if (order && order->action == claim && order->actor == payment.claimed_by && event.hlc >= last.hlc)
+            last = {qs(events::take_over_of(order->reason).why), event.hlc};
+    }
+    if (last.hlc == 0 && payment.order && payment.order->action == claim) last.why = qs(events::take_over_of(payment.order->reason).why);
+    return last;
+}
+
+}  // namespace
+
+QString personKey(const QString& what, std::uint32_t cluster, const std::string& person) {
+    return QStringLiteral("%1/%2/%3")
+        .arg(what)
+        .arg(cluster, 8, 16, QLatin1Char('0'))
+        .arg(QLatin1String(QByteArray::fromStdString(person).toHex()));
+}
+
+TakenOver::TakenOver(const feed::Context& context, QObject* parent) : QObject(parent), m_context(context) {
+    connect(OpenLook::of(context.feed), &OpenLook::looked, this, &TakenOver::look);
+}
+
+void TakenOver::look(const std::vector<view::TransactionPtr>& claimed) {
+    const view::View& now = m_context.feed->newest();
+    const std::string me = m_context.session->actor();
+    if (const QString key = personKey(QStringLiteral("claimed"), now.shape()->tag(), me); key != m_key) {
+        m_key = key;
+        m_mine.clear();
+        const QStringList kept = QSettings().value(m_key).toStringList();
+        for (const QString& one : kept)
+            if (const auto xid = base::Xid::parse(one.toStdString()); xid.ok()) m_mine.insert(*xid);
+    }
+    std::set<base::Xid> mine;
+    const auto take = [&](const view::TransactionPtr& payment) {
+        if (payment && payment->claimed_by == me && mine.size() < remembered_most) mine.insert(payment->xid);
+    };
+    const auto add = [&](const std::vector<base::Xid>& payments) {
+        for (const auto& xid : payments) take(now.find(xid));
+    };
+    for (const auto& payment : claimed) take(payment);
+    add(now.to_tell());
+    for (const auto& cause : m_context.feed->newestCauses())  // what is over by the protocol, and still needs a person
+        if (cause.kind == view::Cause::Kind::damage || cause.kind == view::Cause::Kind::heuristic) add(cause.payments);
+    if (mine == m_mine) return;
+    std::vector<view::TransactionPtr> taken;
+    for (const auto& xid : m_mine)
+        if (const auto payment = now.find(xid); payment && !payment->claimed_by.empty() && payment->claimed_by != me)
+            taken.push_back(payment);
+    m_mine = std::move(mine);
+    QStringList kept;
+    for (const auto& xid : m_mine) kept << qs(xid.text());
+    QSettings().setValue(m_key, kept);
+    tell(taken);
+}
+
+void TakenOver::tell(const std::vector<view::TransactionPtr>& taken) {
+    ToldTogether news;
+    for (const auto& payment : taken) {
+        const LastClaim claim = lastClaim(*m_context.feed, *payment);
+        news.add(payment->claimed_by, claim.why, payment->xid, feed::referenceText(*payment), claim.hlc);
+    }
+    const auto sentence = [](const QString& who, const QString& what, const QString& why) {
+        return why.isEmpty() ? tr("%1 has taken over %2 from you, without a remark.").arg(who, what)
+                             : tr("%1 has taken over %2 from you: %3").arg(who, what, why);
+    };
+    for (const News::Line& line : news.lines(sentence)) emit told(line);
+}
+
+}  // namespace indoubt::console::shell

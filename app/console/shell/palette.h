@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What Ctrl+K finds: payments by any reference, name, IBAN tail, amount or xid, several words in any order, and every command of
+// the registry.
+#pragma once
+#include <QHash>
+#include <QObject>
+#include <memory>
+#include <stop_token>
+#include <string>
+#include <vector>
+
+#include "feed/queries/older_payments.h"
+#include "feed/text/other_language.h"
+#include "ui/widgets/command_palette.h"
+
+namespace indoubt::console::shell {
+
+// At once the newest that fit; a moment later the rest of what the console's own view holds, from a worker; then what only the cluster's logs
+// still know. The list says that it searches, and `changed` when there is more.
+class PaymentProvider : public QObject, public widgets::PaletteProvider {
+    Q_OBJECT
+  public:
+    explicit PaymentProvider(const feed::Context& context);
+    ~PaymentProvider() override { m_scan.request_stop(); }
+    QString heading() const override;
+    QList<widgets::PaletteItem> search(const QString& query) override;
+    bool ranked() const override { return true; }
+    void choose(const QString& id) override;
+    void setAtDesk(bool atDesk) { m_atDesk = atDesk; }  // whoever searches there stays there
+
+  signals:
+    void changed();
+
+  private:
+    struct Found {
+        std::vector<base::Xid> xids;      // newest first
+        bool whole = false;
+    };
+    static Found look(const view::View& view, const std::string& text, std::size_t newest, const std::stop_token& stop);
+    widgets::PaletteItem itemOf(const view::Transaction& transaction) const;
+    void begin(const QString& text);
+    void take(const Found& found);
+    feed::Context m_context;
+    bool m_atDesk = false;
+    QString m_wanted;
+    std::stop_source m_scan;
+    Found m_here;
+    feed::OlderPayments m_older;
+};
+
+// Commands by their names in both languages and by what people call them. The names in the other one are read by a worker: `changed` tells when
+// they are known.
+class CommandProvider : public QObject, public widgets::PaletteProvider {
+    Q_OBJECT
+  public:
+    explicit CommandProvider(const feed::Context& context);
+    QString heading() const override;
+    QList<widgets::PaletteItem> search(const QString& query) override;
+    void choose(const QString& id) override;
+
+  signals:
+    void changed();
+
+  private:
+    QString inOtherLanguage(const QString& text);
+    feed::Context m_context;
+    std::shared_ptr<const feed::OtherLanguage> m_otherLanguage;
+    QHash<QString, QString> m_otherNames;  // asked with each letter typed
+};
+
+}  // namespace indoubt::console::shell

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/reports/incident_span.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/limits.h"
+#include "events/alert.h"
+#include "events/test_alert.h"
+#include "view/queries/waited.h"
+
+namespace indoubt::console::shell {
+
+namespace {
+
+using events::Event;
+using events::EventKind;
+
+constexpr std::int64_t second_ns = 1'000'000'000;
+constexpr std::int64_t quiet_ns = 15 * second_ns;  // with less between them one thing led to the other
+constexpr std::int64_t long_wait = 10 * second_ns, an_hour = 3600 * second_ns;
+constexpr std::int64_t late = base::limits::stuck_after_ms * 1'000'000, between_late = 5 * second_ns;
+constexpr std::int64_t rules_look_back = 600 * second_ns;
+
+void putInOrder(std::vector<Trouble>& troubles) {
+    std::sort(troubles.begin(), troubles.end(), [](const Trouble& a, const Trouble& b) { return a.from_hlc < b.from_hlc; });
+}
+
+bool ends(const Event& begun, const Event& later) {
+    if (begun.kind == EventKind::fault_on)
+        return later.kind == EventKind::fault_off && later.note() && later.note()->count == begun.note()->count;
+    return later.node == begun.node && (later.kind == EventKind::restart || later.kind == EventKind::resume);
+}
+
+// Its end may have been told to nobody: a cluster that was started again has no faults any more.
+bool lasts(const Event& begun, const view::View& newest) {
+    if (begun.kind != EventKind::fault_on) {
+        const auto* row = newest.node(begun.node);
+        return row && (row->state == view::NodeState::down || row->state == view::NodeState::suspended);
+    }
+    const auto faults = newest.faults();
+    return std::any_of(faults.begin(), faults.end(), [&](const auto& fault) { return fault.active && fault.id == begun.note()->count; });
+}
+
+}  // namespace
+
+std::vector<Trouble> troublesOf(std::vector<Event> marks, const view::View& newest, std::int64_t nowHlc) {
+    std::stable_sort(marks.begin(), marks.end(), [](const Event& a, const Event& b) { return a.hlc < b.hlc; });
+    std::vector<Trouble> troubles;
+    for (auto mark = marks.begin(); mark != marks.end(); ++mark) {
+        const bool fault = mark->kind == EventKind::fault_on && mark->note();
+        if (!fault && mark->kind != EventKind::crash && mark->kind != EventKind::suspend) continue;
+        if (fault && !mark->note()->text.starts_with("cut ")) {
+            troubles.push_back({mark->hlc, mark->hlc, false});
+            continue;
+        }
+        const auto end = std::find_if(mark + 1, marks.end(), [&](const Event& later) { return ends(*mark, later); });
+        troubles.push_back({mark->hlc, end != marks.end() ? end->hlc : lasts(*mark, newest) ? nowHlc : mark->hlc});
+    }
+    return troubles;
+}
+
+std::vector<Trouble> longWaitsOf(const view::View& newest, std::int64_t nowHlc) {
+    const std::int64_t oldest = newest.oldest_in_doubt_ns(nowHlc);  // it lasts, and has a cause that says since when
+    std::vector<Trouble> waits;
+    for (const view::FlowBucket& bucket : newest.flow((nowHlc - an_hour) / second_ns)) {
+        const std::int64_t end = (bucket.second + 1) * second_ns, begin = end - bucket.oldest_in_doubt_ns;
+        // While payments go on, some are in doubt at any moment: what waited since before them is over.
+        const bool lasts = oldest != 0 && begin >= nowHlc - oldest - 2 * second_ns;
+        if (bucket.oldest_in_doubt_ns <= late || bucket.oldest_in_doubt_ns >= an_hour || lasts) continue;
+        if (waits.empty() || begin - waits.back().until_hlc > between_late)
+            waits.push_back({begin, end});
+        else
+            waits.back() = {std::min(waits.back().from_hlc, begin), end};
+    }
+    std::erase_if(waits, [](const Trouble& wait) { return wait.until_hlc - wait.from_hlc < long_wait; });
+    return waits;
+}
+
+std::optional<report::Span> incidentAt(std::vector<Trouble> troubles, std::int64_t hlc) {
+    putInOrder(troubles);
+    std::optional<report::Span> last;
+    for (std::size_t i = 0; i < troubles.size() && troubles[i].from_hlc <= hlc;) {
+        report::Span span{troubles[i].from_hlc, troubles[i].until_hlc};
+        bool broke = false;
+        for (; i < troubles.size() && troubles[i].from_hlc - span.until_hlc <= quiet_ns; ++i) {
+            span.until_hlc = std::max(span.until_hlc, troubles[i].until_hlc);
+            broke = broke || troubles[i].broke;
+        }
+        if (broke) last = span;
+    }
+    return last;
+}
+
+report::Span incidentWith(std::vector<Trouble> troubles, report::Span shown) {
+    putInOrder(troubles);
+    for (auto one = troubles.rbegin(); one != troubles.rend(); ++one)
+        if (one->broke && one->from_hlc < shown.from_hlc && shown.from_hlc - one->from_hlc <= quiet_ns) shown.from_hlc = one->from_hlc;
+    for (const Trouble& one : troubles)
+        if (one.from_hlc >= shown.from_hlc && one.from_hlc <= shown.until_hlc) shown.until_hlc = std::max(shown.until_hlc, one.until_hlc);
+    return shown;
+}
+
+report::Span incidentOfRule(std::vector<Trouble> troubles, report::Span rings) {
+    std::erase_if(troubles, [&](const Trouble& one) {  // nobody has mended it for long: it is another matter
+        return rings.from_hlc - one.from_hlc > an_hour && one.until_hlc >= rings.until_hlc;
+    });
+    report::Span all = rings;  // it rings for all that it has seen, also if there was some quiet between
+    for (auto one = incidentAt(troubles, rings.until_hlc); one && rings.from_hlc - one->until_hlc <= rules_look_back;
+         one = incidentAt(troubles, one->from_hlc - 1))
+        all = {std::min(one->from_hlc, all.from_hlc), std::max(one->until_hlc, all.until_hlc)};
+    return all;
+}
+
+std::vector<Trouble> ringsOver(const view::EventRows& rows, std::int64_t sinceHlc) {
+    std::vector<Trouble> rings;
+    rows.scan(rows.lower_bound(sinceHlc), rows.size(), [&](std::size_t, view::RowId id, const view::EventRow& row) {
+        if (!row.is(view::EventRow::is_record) || row.what != static_cast<std::uint8_t>(events::RecordKind::order)) return true;
+        const Event event = rows.event(id);
+        const auto alert = event.record() && event.record()->order ? events::alert_of(*event.record()->order) : std::nullopt;
+        if (alert && !alert->rings && alert->rule != events::test_alert_rule) rings.push_back({alert->since_ns, event.hlc, false});
+        return true;
+    });
+    return rings;
+}
+
+report::Span untilSettled(report::Span incident, const view::View& newest, const std::vector<Trouble>& rings, std::int64_t nowHlc) {
+    std::vector<Trouble> waits;
+    std::vector<std::pair<std::int64_t, std::int64_t>> ordered;  // of payments: when they began, and the last order
+    for (std::size_t i = 0; i < newest.size(); ++i) {
+        const view::Transaction& payment = newest.at(i);
+        if (payment.open() || !view::had_to_wait(payment, incident.from_hlc, nowHlc, nowHlc)) continue;
+        waits.push_back({payment.begun_hlc, payment.begun_hlc + payment.age_ns(nowHlc)});
+        if (payment.order) ordered.emplace_back(payment.begun_hlc, payment.order_hlc);
+    }
+    putInOrder(waits);
+    for (const Trouble& wait : waits) {
+        if (wait.from_hlc - incident.until_hlc > quiet_ns) break;
+        incident.until_hlc = std::max(incident.until_hlc, wait.until_hlc);
+    }
+    // A rule may ring on, and somebody may write a remark, days later.
+    const std::int64_t over = incident.until_hlc;
+    const auto goesOn = [&](std::int64_t from, std::int64_t until) {
+        if (from <= over && until - over <= an_hour) incident.until_hlc = std::max(incident.until_hlc, until);
+    };
+    for (const Trouble& ring : rings) goesOn(ring.from_hlc, ring.until_hlc);
+    for (const auto& [begun, last] : ordered) goesOn(begun, last);
+    return incident;
+}
+
+}  // namespace indoubt::console::shell

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/reports/report_page.h"
+
+#include <QGuiApplication>
+#include <QPainter>
+#include <QSvgRenderer>
+
+namespace indoubt::console::shell {
+
+QList<QImage> picturesOf(const report::Report& report) {
+    constexpr int sharp = 3;  // a printer has three dots where a screen has one
+    QList<QImage> pictures;
+    for (const report::Plot& plot : report.plots) {
+        QByteArray drawn = QByteArray::fromStdString(report::svg(plot));
+        drawn.replace("\"sans-serif\"", '"' + QGuiApplication::font().family().toUtf8() + '"');  // the letters of the page around it
+        QSvgRenderer renderer(drawn);
+        QImage image(report::plot_width * sharp, report::plot_height * sharp, QImage::Format_RGB32);
+        image.fill(Qt::white);
+        QPainter painter(&image);
+        painter.setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing);
+        renderer.render(&painter);
+        pictures << image;
+    }
+    return pictures;
+}
+
+}  // namespace indoubt::console::shell

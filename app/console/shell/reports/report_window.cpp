@@ -1,0 +1,312 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/reports/report_window.h"
+
+#include <QDir>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPrintDialog>
+#include <QPrinter>
+#include <QPushButton>
+#include <QVBoxLayout>
+#include <mutex>
+
+#include "client/report/payment.h"
+#include "feed/actions/reports.h"
+#include "feed/text/wording.h"
+#include "shell/dialogs/time_jump.h"
+#include "shell/reports/report_page.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/alert_bar.h"
+#include "ui/widgets/export_dialog.h"
+#include "ui/widgets/image_export.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/paper.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::shell {
+
+struct ReportWindow::Progress {
+    std::mutex mutex;
+    std::optional<report::Report> begun;  // taken once
+    std::size_t looks = 0, all = 0;
+};
+
+ReportWindow::~ReportWindow() {
+    m_stop.request_stop();
+    for (auto* field : {m_from, m_until}) field->disconnect(this);  // the one with the focus loses it now, and would ask for another report
+}
+
+ReportWindow::ReportWindow(const feed::Context& context, QWidget* parent) : QDialog(parent), m_context(context) {
+    setObjectName(QStringLiteral("reportWindow"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(widgets::titleText(tr("Report")));
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    m_spanRow = makeSpan();
+    outer->addWidget(m_spanRow);
+    m_page = new widgets::Paper(this);
+    m_page->setObjectName(QStringLiteral("reportPage"));
+    m_page->setAccessibleName(tr("The report"));
+    m_notice = new widgets::Notice(m_page);  // the window behind has one too, where nobody would see it
+    m_notice->setObjectName(QStringLiteral("reportNotice"));
+    m_reading = makeReading();
+    outer->addWidget(m_reading);
+    outer->addWidget(m_page, 1);
+    outer->addWidget(makeFoot());
+    // The time bar stays in sight, for its ends can be dragged there.
+    const QSize room = parent ? parent->window()->size() : QSize(1440, 900);
+    resize(std::min(820, room.width() - 40), std::max(360, room.height() - 2 * theme::grid::timeBar - 40));
+    if (parent)
+        move(parent->window()->frameGeometry().center().x() - width() / 2, parent->window()->frameGeometry().top() + theme::grid::timeBar);
+}
+
+QWidget* ReportWindow::makeSpan() {
+    auto* row = new QWidget(this);
+    auto* line = new QHBoxLayout(row);
+    line->setContentsMargins(14, 8, 14, 8);
+    line->setSpacing(8);
+    const auto field = [&](const char* name, const QString& words) {
+        auto* label = new QLabel(words, row);
+        auto* edit = new QLineEdit(row);
+        edit->setObjectName(QLatin1String(name));
+        edit->setAccessibleName(words);
+        edit->setMaximumWidth(180);
+        label->setBuddy(edit);
+        line->addWidget(label);
+        line->addWidget(edit, 1);
+        connect(edit, &QLineEdit::editingFinished, this, &ReportWindow::readSpan);
+        return edit;
+    };
+    m_from = field("reportFrom", tr("From", "a time"));
+    m_until = field("reportUntil", tr("until", "a time"));
+    line->addWidget(
+        new widgets::TextLabel(tr("Both ends can be dragged on the time bar, too."), theme::TextRole::Small, widgets::Ink::Muted, row), 2);
+    return row;
+}
+
+QWidget* ReportWindow::makeReading() {
+    auto* row = new QWidget(this);
+    auto* line = new QHBoxLayout(row);
+    line->setContentsMargins(14, 0, 14, 8);
+    line->setSpacing(8);
+    m_looks = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, row);
+    m_looks->setObjectName(QStringLiteral("reportLooks"));
+    line->addWidget(m_looks, 1);
+    m_stopButton = widgets::secondaryButton(tr("Stop"), row, true);
+    m_stopButton->setObjectName(QStringLiteral("reportStop"));
+    m_stopButton->setAutoDefault(false);
+    line->addWidget(m_stopButton);
+    connect(m_stopButton, &QPushButton::clicked, this, &ReportWindow::stopOrGoOn);
+    m_follow.setInterval(100);
+    connect(&m_follow, &QTimer::timeout, this, &ReportWindow::follow);
+    row->hide();
+    return row;
+}
+
+QWidget* ReportWindow::makeFoot() {
+    auto* foot = new QWidget(this);
+    auto* line = new QHBoxLayout(foot);
+    line->setContentsMargins(14, 8, 14, 8);
+    line->setSpacing(8);
+    const auto add = [&](const char* name, const QString& words, auto&& act) {
+        auto* button = m_uses.isEmpty() ? widgets::primaryButton(words, foot) : widgets::secondaryButton(words, foot);
+        button->setObjectName(QLatin1String(name));
+        button->setAutoDefault(false);
+        line->addWidget(button);
+        connect(button, &QPushButton::clicked, this, act);
+        m_uses << button;
+    };
+    add("reportPdf", tr("Save as PDF"), [this] { save(QStringLiteral("pdf"), tr("Document, PDF")); });
+    add("reportHtml", tr("Save as HTML"), [this] { save(QStringLiteral("html"), tr("Page for a browser or a mail, HTML")); });
+    add("reportPrint", tr("Print"), [this] { print(); });
+    add("reportCopy", tr("Copy for a ticket"), [this] {
+        widgets::copyText(feed::exact(report::plain_text(*m_report)));
+        m_notice->say(tr("The report is on the clipboard, as plain text."));
+    });
+    line->addStretch();
+    auto* close = widgets::secondaryButton(tr("Close"), foot);
+    close->setObjectName(QStringLiteral("reportClose"));
+    close->setAutoDefault(false);
+    connect(close, &QPushButton::clicked, this, &QDialog::close);
+    line->addWidget(close);
+    return foot;
+}
+
+void ReportWindow::showPayment(const base::Xid& xid) {
+    m_of = ReportOf::Payment;
+    m_xid = xid;
+    make();
+}
+
+void ReportWindow::showSpan(ReportOf of, report::Span span) {
+    m_of = of;
+    m_span = span;
+    make();
+}
+
+void ReportWindow::readSpan() {
+    if (!isVisible()) return;  // a field says so, too, when its window is closed
+    const std::int64_t now = m_context.feed->liveHlc();
+    const auto shown = [&](std::int64_t hlc) { return feed::momentText(hlc, now, m_context.session->zone()); };
+    const bool typed = m_from->text() != shown(m_span.from_hlc) || m_until->text() != shown(m_span.until_hlc);
+    if (!typed && (m_report || m_making)) return;
+    const auto from = momentOf(m_from->text(), now, m_context.session->zone()),
+               until = momentOf(m_until->text(), now, m_context.session->zone());
+    if (!from || !until) return wait(tr("\"%1\" is no time. 09:15 is one, and 18 Dec 09:15.").arg(from ? m_until->text() : m_from->text()));
+    if (*from >= *until) return wait(tr("It has to begin before it ends."));
+    m_span = {*from, *until};
+    emit spanTyped(*from, *until);
+    make();
+}
+
+// Enter presses the button that has the focus. None is the dialog's own: Enter in a field reads the time, and must not save as well.
+void ReportWindow::keyPressEvent(QKeyEvent* event) {
+    const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
+    auto* button = enter ? qobject_cast<QPushButton*>(focusWidget()) : nullptr;
+    if (!button) return QDialog::keyPressEvent(event);
+    if (!event->isAutoRepeat()) button->click();
+}
+
+// In place of the report.
+void ReportWindow::wait(const QString& words) {
+    m_report.reset();
+    m_begun.reset();
+    m_making = false;
+    ++m_asked;
+    m_stop.request_stop();  // whoever drags an end asks again and again: the cluster answers the last question only
+    m_follow.stop();
+    showReading({});
+    for (auto* button : std::as_const(m_uses)) button->setEnabled(false);
+    m_page->setWords(words);
+}
+
+void ReportWindow::make() {
+    wait(tr("Reading what the cluster's logs have of it ..."));
+    m_making = true;
+    m_spanRow->setVisible(m_of != ReportOf::Payment);
+    if (m_of != ReportOf::Payment) {
+        const std::int64_t now = m_context.feed->liveHlc();
+        m_from->setText(feed::momentText(m_span.from_hlc, now, m_context.session->zone()));
+        m_until->setText(feed::momentText(m_span.until_hlc, now, m_context.session->zone()));
+    }
+    report::Reader reader = feed::readerOf(m_context);
+    reader.now_hlc = m_context.feed->liveHlc();
+    m_stop = std::stop_source();
+    m_progress = std::make_shared<Progress>();
+    report::Reading reading;
+    reading.stop = m_stop.get_token();
+    reading.begun = [progress = m_progress](report::Report begun) {
+        feed::sayReport(begun);
+        std::lock_guard lock(progress->mutex);
+        progress->begun = std::move(begun);
+    };
+    reading.step = [progress = m_progress](std::size_t looks, std::size_t all) {
+        std::lock_guard lock(progress->mutex);
+        progress->looks = looks;
+        progress->all = all;
+    };
+    if (m_of != ReportOf::Payment) m_follow.start();
+    const auto call = [of = m_of, xid = m_xid, span = m_span, reader,
+                       reading](client::OperatorClient& client) -> base::Result<report::Report> {
+        auto made = of == ReportOf::Payment    ? report::of_payment(client, xid, reader)
+                    : of == ReportOf::Incident ? report::of_incident(client, span, reader, reading)
+                                               : report::of_shift(client, span, reader, reading);
+        if (made) feed::sayReport(*made);
+        return made;
+    };
+    m_context.executor->run(this, tr("report"), call, [this, asked = m_asked](const base::Result<report::Report>& made) {
+        if (asked == m_asked) take(made);
+    });
+}
+
+// What is known at once, as soon as it is, and how far the rest is.
+void ReportWindow::follow() {
+    std::optional<report::Report> begun;
+    std::size_t looks = 0, all = 0;
+    {
+        std::lock_guard lock(m_progress->mutex);
+        begun.swap(m_progress->begun);
+        looks = m_progress->looks;
+        all = m_progress->all;
+    }
+    if (begun) {
+        m_begun = std::move(begun);
+        showPage(*m_begun);
+    }
+    showReading(all == 0 ? tr("What was wrong is being read.")
+                         : tr("What was wrong is being read: look %1 of %2 into the logs.").arg(looks + 1).arg(all),
+                tr("Stop"));
+}
+
+void ReportWindow::stopOrGoOn() {
+    if (!m_making) return make();
+    auto begun = std::move(m_begun);
+    wait(tr("The reading was stopped."));
+    if (begun) {
+        begun->summary.insert(begun->summary.begin(),
+                              tr("The reading was stopped: what was wrong, and which payments had to wait, is not in "
+                                 "this report.")
+                                  .toStdString());
+        m_report = std::move(begun);
+        showPage(*m_report);
+        for (auto* button : std::as_const(m_uses)) button->setEnabled(true);
+    }
+    showReading(tr("The reading was stopped."), tr("Read it all"));
+}
+
+// Above the page. No words: nothing is read, and nothing was stopped.
+void ReportWindow::showReading(const QString& words, const QString& button) {
+    if (words.isEmpty() && m_reading->isAncestorOf(focusWidget())) m_page->setFocus(Qt::OtherFocusReason);
+    m_reading->setVisible(!words.isEmpty());
+    if (m_looks->text() != words) m_looks->setText(words);
+    if (!button.isEmpty()) m_stopButton->setText(button);
+}
+
+void ReportWindow::showPage(const report::Report& report) {
+    setWindowTitle(widgets::titleText(feed::qs(report::heading(report))));
+    m_page->setPage(feed::exact(report::html(report, report::Pictures::named)), picturesOf(report));
+}
+
+void ReportWindow::take(const base::Result<report::Report>& made) {
+    m_making = false;
+    m_follow.stop();
+    showReading({});
+    if (made)
+        m_report = *made;
+    else if (m_of == ReportOf::Payment)
+        m_report = feed::reportNow(m_context, m_xid);  // what the console has heard before, and it says so
+    if (!m_report) return m_page->setWords(tr("There is no report. %1").arg(feed::errorText(made.error())));
+    if (!made) m_report->summary.insert(m_report->summary.begin(), widgets::withoutIsolates(feed::errorText(made.error())).toStdString());
+    showPage(*m_report);
+    for (auto* button : std::as_const(m_uses)) button->setEnabled(true);
+}
+
+void ReportWindow::saveAs(const QString& path) {
+    if (!m_report) return;
+    const auto result = path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive)
+                            ? m_page->saveAsPdf(path, feed::exact(report::heading(*m_report)))
+                            : widgets::exportText(path, feed::exact(report::html(*m_report)));
+    m_notice->say(result.ok ? tr("Saved %1").arg(QDir::toNativeSeparators(path)) : result.message,
+                  result.ok ? theme::Glyph::Check : theme::Glyph::Undetermined);
+}
+
+void ReportWindow::save(const QString& ending, const QString& kind) {
+    auto* dialog = new widgets::ExportDialog(tr("Save the report"), feed::exact(report::heading(*m_report)), {{kind, ending}}, this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &widgets::ExportDialog::chosen, this, &ReportWindow::saveAs);
+    dialog->open();
+}
+
+void ReportWindow::print() {
+    auto* printer = new QPrinter(QPrinter::HighResolution);
+    printer->setPageSize(QPageSize(QPageSize::A4));
+    printer->setDocName(widgets::withoutIsolates(feed::exact(report::heading(*m_report))));
+    auto* dialog = new QPrintDialog(printer, this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, qOverload<QPrinter*>(&QPrintDialog::accepted), this, [this](QPrinter* chosen) { m_page->printOn(*chosen); });
+    connect(dialog, &QObject::destroyed, [printer] { delete printer; });
+    dialog->open();
+}
+
+}  // namespace indoubt::console::shell

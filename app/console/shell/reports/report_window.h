@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A report as people will read it, on white paper in every colouring: to save as PDF or HTML, to print, or to copy for a ticket. Of a
+// payment, or of a stretch of time, an incident or a shift, whose ends can be typed here and dragged on the time bar. The cluster is asked
+// anew for each. While it looks into its logs the page has what is known at once, and the reading can be stopped.
+#pragma once
+#include <QDialog>
+#include <QTimer>
+#include <memory>
+#include <optional>
+#include <stop_token>
+
+#include "client/report/incident.h"
+#include "feed/stream/place.h"
+
+class QLabel;
+class QLineEdit;
+class QPushButton;
+
+namespace indoubt::console::widgets {
+class Notice;
+class Paper;
+}  // namespace indoubt::console::widgets
+
+namespace indoubt::console::shell {
+
+enum class ReportOf { Payment, Incident, Shift };
+
+class ReportWindow : public QDialog {
+    Q_OBJECT
+  public:
+    ReportWindow(const feed::Context& context, QWidget* parent);
+    ~ReportWindow() override;
+    void showPayment(const base::Xid& xid);
+    void showSpan(ReportOf of, report::Span span);
+    const std::optional<report::Report>& report() const { return m_report; }  // nothing: it is being made, or could not be
+    void saveAs(const QString& path);                                         // by its ending: pdf or html
+
+  signals:
+    void spanTyped(std::int64_t fromHlc, std::int64_t untilHlc);
+
+  protected:
+    void keyPressEvent(QKeyEvent* event) override;
+
+  private:
+    struct Progress;  // as the thread that makes the report tells it
+    QWidget* makeSpan();
+    QWidget* makeReading();
+    QWidget* makeFoot();
+    void make();
+    void take(const base::Result<report::Report>& made);
+    void wait(const QString& words);
+    void follow();
+    void stopOrGoOn();
+    void showPage(const report::Report& report);
+    void showReading(const QString& words, const QString& button = {});
+    void readSpan();
+    void save(const QString& ending, const QString& kind);
+    void print();
+    feed::Context m_context;
+    ReportOf m_of = ReportOf::Payment;
+    base::Xid m_xid;
+    report::Span m_span;
+    std::optional<report::Report> m_report;
+    int m_asked = 0;  // questions; only the last answer counts
+    bool m_making = false;
+    std::shared_ptr<Progress> m_progress;
+    std::optional<report::Report> m_begun;  // what was known at once
+    std::stop_source m_stop;
+    QTimer m_follow;
+    QWidget *m_spanRow = nullptr, *m_reading = nullptr;
+    QLabel* m_looks = nullptr;
+    QPushButton* m_stopButton = nullptr;
+    QLineEdit *m_from = nullptr, *m_until = nullptr;
+    widgets::Paper* m_page;
+    widgets::Notice* m_notice;
+    QList<QPushButton*> m_uses;
+};
+
+}  // namespace indoubt::console::shell

@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/startup/start_page.h"
+
+#include <QGridLayout>
+#include <QHBoxLayout>
+#include <QPainter>
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "shell/startup/options.h"
+#include "ui/theme/metrics.h"
+#include "ui/theme/style.h"
+#include "ui/widgets/environment_band.h"
+#include "ui/widgets/labels.h"
+
+namespace indoubt::console::shell {
+
+namespace {
+
+// Whom --connect was to reach. What stands in the way is on this side (the token), between, or over there.
+StartFailure connectFailure(const base::Error& error, const QString& target) {
+    using Code = base::ErrorCode;
+    StartFailure failure;
+    failure.elsewhere = StartPage::tr("Start my own cluster");
+    const bool silent = error.code == Code::unavailable || error.code == Code::deadline_exceeded;
+    failure.title = silent ? StartPage::tr("%1 does not answer").arg(target) : StartPage::tr("Not connected to %1").arg(target);
+    if (silent) failure.advice = StartPage::tr("Check that the cluster runs and that the address is right, then retry.");
+    else if (error.code == Code::unauthenticated) failure.advice = StartPage::tr("The token must be the one the cluster wrote at its last start. Name its file with --token-file, or retry when it is there.");
+    else if (error.code == Code::permission_denied) failure.advice = StartPage::tr("The token can be read by its owner only: start the console as that user.");
+    else if (feed::qs(error.message).contains(QLatin1String("token"))) failure.advice = StartPage::tr("Name the token file the cluster wrote with --token-file, or retry when it is there.");
+    else failure.advice = StartPage::tr("Nothing was changed. Check the address, then retry.");
+    return failure;
+}
+
+}  // namespace
+
+StartFailure startFailure(const base::Error& error, const QString& target, const QString& dataDirectory, bool running) {
+    using Code = base::ErrorCode;
+    if (!target.isEmpty()) return connectFailure(error, target);
+    StartFailure failure;
+    failure.title = StartPage::tr("The cluster did not start");
+    failure.elsewhere = StartPage::tr("Open another directory...");
+    const QString text = feed::qs(error.message);
+    if (running) {
+        failure.advice = StartPage::tr("Another Indoubt runs on this data. Watch its cluster from here, or open another directory.");
+        failure.watch = true;
+    } else if (text.contains(QLatin1String("newer"))) {
+        failure.advice = StartPage::tr("A newer Indoubt has written this data. Nothing was changed. Use that version, or open another directory.");
+        failure.retry = false;
+    } else if (error.code == Code::data_loss) {
+        failure.advice = StartPage::tr("Nothing was changed. Copy %1 before anything else; a backup or the log of another node may hold what is missing.").arg(dataDirectory);
+    } else if (text.startsWith(QLatin1String("port "))) {
+        failure.advice = StartPage::tr("Close the program that uses the port, then retry.");
+        failure.elsewhere.clear();  // the same port waits there
+    } else if (text.contains(QLatin1String("in use")) || error.code == Code::already_exists) {
+        failure.advice = StartPage::tr("Another Indoubt runs on this data. Close it and retry, or open another directory here.");
+    } else if (error.code == Code::resource_exhausted) {
+        failure.advice = StartPage::tr("Free some space and retry. Nothing that was acknowledged is lost.");
+    } else if (error.code == Code::permission_denied) {
+        failure.advice = StartPage::tr("Check who owns %1, or open another directory.").arg(dataDirectory);
+    } else {
+        failure.advice = StartPage::tr("Retry, or open another directory.");
+    }
+    return failure;
+}
+
+StartPage::StartPage(QWidget* parent) : QWidget(parent) {
+    setObjectName(QStringLiteral("startPage"));
+    auto* whole = new QVBoxLayout(this);
+    whole->setContentsMargins(0, 0, 0, 0);
+    auto* room = new QScrollArea(this);  // a long message, or many clusters, in a small window
+    room->setObjectName(QStringLiteral("startPage.room"));
+    room->setFrameShape(QFrame::NoFrame);
+    room->setWidgetResizable(true);
+    room->setFocusPolicy(Qt::NoFocus);
+    theme::setBarOverMargin(room);
+    whole->addWidget(room);
+    auto* page = new QWidget(room);
+    room->setWidget(page);
+    auto* outer = new QVBoxLayout(page);
+    outer->addStretch(2);
+    auto* row = new QHBoxLayout;
+    row->addStretch();
+    // As wide as its texts: a long name above them would have their height reckoned for lines as long as itself.
+    constexpr int texts_width = 560;
+    auto* middle = new QWidget(page);
+    middle->setFixedWidth(texts_width);
+    auto* column = m_column = theme::tight<QVBoxLayout>(middle, 8);
+    auto* head = new QHBoxLayout;
+    m_glyph = new widgets::GlyphLabel(theme::Glyph::Clock, 20, this);
+    m_title = new widgets::TextLabel({}, theme::TextRole::Title, widgets::Ink::Text, this);
+    m_title->setObjectName(QStringLiteral("startPage.title"));
+    m_title->setWordWrap(true);
+    head->addWidget(m_glyph, 0, Qt::AlignTop);
+    head->addSpacing(8);
+    head->addWidget(m_title, 1);
+    m_words = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Text, this);
+    m_words->setObjectName(QStringLiteral("startPage.words"));
+    m_advice = new widgets::TextLabel({}, theme::TextRole::Body, widgets::Ink::Muted, this);
+    for (auto* label : {m_words, m_advice}) {
+        label->setWordWrap(true);
+        label->setFixedWidth(texts_width);
+        label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    }
+    auto* buttons = new QHBoxLayout;
+    m_advice->setObjectName(QStringLiteral("startPage.advice"));
+    m_watch = widgets::primaryButton(tr("Watch the running cluster"), this);
+    m_watch->setObjectName(QStringLiteral("startPage.watch"));
+    m_retry = widgets::primaryButton(tr("Retry"), this);
+    m_retry->setObjectName(QStringLiteral("startPage.retry"));
+    m_elsewhere = widgets::secondaryButton({}, this);
+    m_elsewhere->setObjectName(QStringLiteral("startPage.elsewhere"));
+    m_oneMore = widgets::secondaryButton(tr("Start another cluster"), this);
+    m_oneMore->setObjectName(QStringLiteral("startPage.oneMore"));
+    buttons->addWidget(m_watch);
+    buttons->addWidget(m_retry);
+    buttons->addWidget(m_elsewhere);
+    buttons->addWidget(m_oneMore);
+    buttons->addStretch();
+    column->addLayout(head);
+    column->addWidget(m_words);
+    column->addWidget(m_advice);
+    column->addSpacing(8);
+    column->addLayout(buttons);
+    row->addWidget(middle);
+    row->addStretch();
+    outer->addLayout(row);
+    outer->addStretch(3);
+    connect(m_watch, &QPushButton::clicked, this, &StartPage::watchRequested);
+    connect(m_retry, &QPushButton::clicked, this, &StartPage::retryRequested);
+    connect(m_elsewhere, &QPushButton::clicked, this, &StartPage::elsewhereRequested);
+    connect(m_oneMore, &QPushButton::clicked, this, &StartPage::oneMoreRequested);
+    showStarting({}, {});
+}
+
+void StartPage::showStarting(const QString& title, const QString& what) {
+    m_failed = false;
+    m_glyph->setGlyph(theme::Glyph::Clock);
+    m_title->setText(title);
+    m_words->setText(what);
+    m_advice->setText({});
+    for (QWidget* way : {m_watch, m_retry, m_elsewhere, m_oneMore}) way->hide();
+    endChoice();
+}
+
+// The button that was clicked may stand in it.
+void StartPage::endChoice() {
+    if (!m_running) return;
+    m_running->hide();
+    m_running->deleteLater();
+    m_running = nullptr;
+}
+
+void StartPage::showRunning(const std::vector<client::Running>& clusters, bool ours) {
+    const bool one = clusters.size() == 1;
+    showStarting(one ? tr("A cluster of yours is running") : tr("%1 clusters of yours are running").arg(clusters.size()),
+                 one ? tr("Watch it here, or start another one beside it.") : tr("Watch one of them here, or start another one beside them."));
+    m_glyph->setGlyph(theme::Glyph::Watch);
+    m_advice->setText(tr("Another one has accounts and payments of its own. With --connect you then say which one a command in a terminal is for."));
+    m_running = new QWidget(this);
+    m_running->setFixedWidth(m_words->width());
+    auto* rows = new QGridLayout(m_running);
+    rows->setContentsMargins(0, 8, 0, 8);
+    rows->setHorizontalSpacing(16);
+    rows->setVerticalSpacing(8);
+    rows->setColumnStretch(0, 1);
+    QPushButton* first = nullptr;
+    for (const auto& cluster : clusters) {
+        const int row = rows->rowCount();
+        const QString name = feed::said(cluster.name), directory = feed::qs(cluster.data_directory);
+        auto* words = new QVBoxLayout;
+        words->setSpacing(0);
+        words->addWidget(new widgets::ElidedLabel(name + QStringLiteral(" · ") + widgets::EnvironmentBand::environmentWord(environmentOf(cluster.environment)), theme::TextRole::Body, widgets::Ink::Text, m_running));
+        auto* place = new widgets::ElidedLabel(tr("data in %1").arg(directory), theme::TextRole::Body, widgets::Ink::Muted, m_running);
+        place->setElide(Qt::ElideMiddle);
+        words->addWidget(place);
+        auto* watch = first ? widgets::secondaryButton(tr("Watch"), m_running) : widgets::primaryButton(tr("Watch"), m_running);
+        watch->setObjectName(QStringLiteral("startPage.running.%1").arg(row));
+        watch->setAccessibleName(tr("Watch %1, data in %2").arg(name, directory));
+        connect(watch, &QPushButton::clicked, this, [this, connection = cluster.connection] { emit chosen(connection); });
+        rows->addLayout(words, row, 0);
+        rows->addWidget(watch, row, 1, Qt::AlignVCenter);
+        if (!first) first = watch;
+    }
+    m_column->insertWidget(m_column->indexOf(m_words) + 1, m_running);
+    m_running->show();
+    m_elsewhere->setText(tr("Open another directory..."));
+    m_elsewhere->setVisible(ours);
+    m_oneMore->setVisible(!ours);
+    first->setFocus();
+}
+
+void StartPage::showFailure(const base::Error& error, const QString& target, const QString& dataDirectory, bool running) {
+    const auto failure = startFailure(error, target, dataDirectory, running);
+    endChoice();
+    m_oneMore->hide();
+    m_failed = true;
+    m_glyph->setGlyph(theme::Glyph::Crash);
+    m_title->setText(failure.title);
+    m_words->setText(feed::errorText(error));
+    m_advice->setText(failure.advice);
+    m_elsewhere->setText(failure.elsewhere);
+    m_watch->setVisible(failure.watch);
+    m_retry->setVisible(failure.retry);
+    theme::setButtonKind(m_retry, failure.watch ? theme::ButtonKind::Secondary : theme::ButtonKind::Primary);
+    m_elsewhere->setVisible(!failure.elsewhere.isEmpty());
+    (failure.watch ? m_watch : failure.retry ? m_retry : m_elsewhere)->setFocus();
+}
+
+}  // namespace indoubt::console::shell

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/startup/zoom.h"
+
+#include <dlfcn.h>
+
+#include <QApplication>
+#include <QScreen>
+#include <QSettings>
+#include <QWidget>
+#include <algorithm>
+#include <iterator>
+
+namespace indoubt::console::shell {
+
+namespace {
+
+constexpr int steps[] = {50, 60, 70, 80, 90, 100, 110, 125, 150, 175, 200, 250, 300};
+const QString zoomKey = QStringLiteral("view/zoom");
+constexpr const char* scaleVariable = "QT_SCALE_FACTOR";
+
+struct Drawn {
+    double system = 1;  // what QT_SCALE_FACTOR asked for before us
+    int percent = 100;
+};
+Drawn& drawn() {
+    static Drawn one;
+    return one;
+}
+
+// Qt has a factor over every window, and reads it once, at the start. The call that changes it later is exported, but in no header that
+// programs may use: where a Qt lacks it, a new factor holds from the next start on.
+bool drawAt(double factor) {
+    using Set = void (*)(double);
+    static const Set set = reinterpret_cast<Set>(dlsym(RTLD_DEFAULT, "_ZN15QHighDpiScaling15setGlobalFactorEd"));
+    if (!set) return false;
+    // It warns that windows are open; they are given their new sizes below.
+    const QtMessageHandler usual = qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString&) {});
+    set(factor);
+    qInstallMessageHandler(usual);
+    return true;
+}
+
+void draw(int percent) {
+    const double before = drawn().percent, now = percent;
+    if (!drawAt(drawn().system * now / 100)) return;
+    drawn().percent = percent;
+    for (QWidget* window : QApplication::topLevelWidgets()) {
+        if (!window->isVisible() || window->windowType() == Qt::ToolTip || window->windowType() == Qt::Popup) continue;
+        window->resize((QSizeF(window->size()) * before / now).toSize());
+        window->update();
+        for (auto* part : window->findChildren<QWidget*>()) part->update();
+    }
+}
+
+}  // namespace
+
+int zoomPercent() { return drawn().percent; }
+
+void rememberZoom() {
+    bool given = false;
+    const double system = qEnvironmentVariable(scaleVariable).toDouble(&given);
+    if (given && system > 0) drawn().system = system;
+    const int percent = QSettings().value(zoomKey, 100).toInt();
+    if (percent == 100 || std::find(std::begin(steps), std::end(steps), percent) == std::end(steps)) return;
+    drawn().percent = percent;
+    qputenv(scaleVariable, QByteArray::number(drawn().system * percent / 100));
+}
+
+int fittingPercent(const QSizeF& room) {
+    constexpr double wide = 1040, high = 600;  // what the places need, and the window's frame and title
+    const int fits = static_cast<int>(100 * std::min(room.width() / wide, room.height() / high));
+    return std::clamp(fits, steps[0], 100);
+}
+
+void fitZoom() {
+    if (QSettings().contains(zoomKey)) return;
+    if (const int fits = fittingPercent(QGuiApplication::primaryScreen()->availableSize()); fits < 100) draw(fits);
+}
+
+bool changeZoom(int direction) {
+    int next = 100;
+    if (direction > 0) {
+        const auto* larger = std::upper_bound(std::begin(steps), std::end(steps), zoomPercent());
+        if (larger == std::end(steps)) return false;
+        next = *larger;
+    } else if (direction < 0) {
+        const auto* same = std::lower_bound(std::begin(steps), std::end(steps), zoomPercent());
+        if (same == std::begin(steps)) return false;
+        next = *std::prev(same);
+    }
+    QSettings().setValue(zoomKey, next);
+    if (next != zoomPercent()) draw(next);
+    return true;
+}
+
+}  // namespace indoubt::console::shell

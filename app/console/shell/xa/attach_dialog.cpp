@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/xa/attach_dialog.h"
+
+#include <QComboBox>
+#include <QCompleter>
+#include <QFileDialog>
+#include <QFormLayout>
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "feed/text/said.h"
+#include "ui/widgets/labels.h"
+#include "xa/databases/address.h"
+#include "xa/databases/attaching.h"
+#include "xa/databases/typed_passwords.h"
+#include "xa/drill/stuck.h"
+
+namespace indoubt::console::shell {
+
+using databases::Attached;
+using databases::AttachedServer;
+using databases::TypedPasswords;
+
+AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
+    setObjectName(QStringLiteral("attachDialog"));
+    setWindowTitle(tr("Look at your databases"));
+    setMinimumWidth(620);
+    auto* lines = new QVBoxLayout(this);
+    lines->setContentsMargins(24, 20, 24, 20);
+    lines->setSpacing(12);
+    lines->addWidget(new widgets::TextLabel(tr("Look at your databases"), theme::TextRole::Title, widgets::Ink::Text, this));
+    auto* words = new widgets::TextLabel(
+        tr("Which PostgreSQL or MariaDB server holds transactions that nobody finishes? It is only read until you settle one."),
+        theme::TextRole::Body, widgets::Ink::Muted, this);
+    words->setWordWrap(true);
+    lines->addWidget(words);
+    const auto field = [this](const char* name) {
+        auto* line = new QLineEdit(this);
+        line->setObjectName(QStringLiteral("attach.") + QLatin1String(name));
+        connect(line, &QLineEdit::textEdited, this, [this] { m_allTheSame = {}; });
+        return line;
+    };
+    m_form = new QFormLayout;
+    m_form->setSpacing(10);
+    m_way = new QComboBox(this);
+    m_way->setObjectName(QStringLiteral("attach.way"));
+    m_way->addItems({tr("by its address"), tr("by a service of PostgreSQL"), tr("by an option file of MariaDB")});
+    m_address = field("address");
+    m_choose = widgets::secondaryButton(tr("Choose..."), this);
+    auto* place = new QHBoxLayout;
+    place->addWidget(m_address, 1);
+    place->addWidget(m_choose);
+    m_group = field("group");
+    m_group->setPlaceholderText(tr("none but [client]"));
+    m_name = field("name");
+    m_name->setPlaceholderText(tr("what to call it here, such as orders"));
+    m_name->setMaxLength(8);
+    m_where = new QComboBox(this);
+    m_where->setObjectName(QStringLiteral("attach.environment"));
+    for (const auto& [name, word] : {std::pair{"production", tr("production")}, {"test", tr("test")}})
+        m_where->addItem(word, QString::fromLatin1(name));
+    m_password = field("password");
+    m_password->setEchoMode(QLineEdit::Password);
+    m_form->addRow(tr("Reach it"), m_way);
+    m_form->addRow(tr("Address"), place);
+    m_form->addRow(tr("Group"), m_group);
+    m_form->addRow(tr("Name"), m_name);
+    m_form->addRow(tr("Environment"), m_where);
+    m_form->addRow(tr("Password"), m_password);
+    lines->addLayout(m_form);
+    m_said = new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this);
+    m_said->setObjectName(QStringLiteral("attach.said"));
+    m_said->setWordWrap(true);
+    lines->addWidget(m_said);
+    auto* row = new QHBoxLayout;
+    auto* drill = widgets::secondaryButton(tr("Practise on two private servers"), this);
+    drill->setObjectName(QStringLiteral("attach.practise"));
+    auto* cancel = widgets::secondaryButton(tr("Cancel"), this);
+    m_go = widgets::primaryButton(tr("Attach"), this);
+    m_go->setObjectName(QStringLiteral("attach.go"));
+    m_go->setDefault(true);
+    row->addWidget(drill);
+    row->addStretch();
+    row->addWidget(cancel);
+    row->addWidget(m_go);
+    lines->addLayout(row);
+    m_buttons = {drill, m_go};
+    connect(m_way, &QComboBox::currentIndexChanged, this, &AttachDialog::showWay);
+    connect(m_choose, &QPushButton::clicked, this, [this] {
+        if (const QString file = QFileDialog::getOpenFileName(this, tr("An option file of MariaDB")); !file.isEmpty())
+            m_address->setText(file);
+    });
+    connect(m_go, &QPushButton::clicked, this, &AttachDialog::attach);
+    connect(drill, &QPushButton::clicked, this, &AttachDialog::practise);
+    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
+    showWay();
+}
+
+AttachDialog::~AttachDialog() { m_pool.waitForDone(); }
+
+void AttachDialog::showWay() {
+    const int way = m_way->currentIndex();
+    m_address->setPlaceholderText(way == Address   ? QStringLiteral("postgresql://ana@db1/orders")
+                                  : way == Service ? tr("its name in pg_service.conf")
+                                                   : QStringLiteral("~/bank.cnf"));
+    qobject_cast<QLabel*>(m_form->labelForField(m_form->itemAt(1, QFormLayout::FieldRole)->layout()))
+        ->setText(way == Address   ? tr("Address")
+                  : way == Service ? tr("Service")
+                                   : tr("File"));
+    m_choose->setVisible(way == OptionFile);
+    m_group->setVisible(way == OptionFile);
+    m_form->labelForField(m_group)->setVisible(way == OptionFile);
+    m_password->hide();
+    m_form->labelForField(m_password)->hide();
+    QStringList services;
+    if (way == Service)
+        for (const auto& name : databases::known_services()) services << QString::fromStdString(name);
+    delete m_address->completer();
+    if (way == Service) m_address->setCompleter(new QCompleter(services, m_address));
+    say(way == Address
+            ? tr("Or mariadb://ana@db2. Leave out the password: it is read from ~/.pgpass or ~/.my.cnf, or you are asked for it.")
+        : services.isEmpty() ? tr("The password is read from the same file, or you are asked for it.")
+                             : tr("There are: %1.").arg(services.join(QStringLiteral(", "))),
+        false);
+}
+
+AttachedServer AttachDialog::server() const {
+    const QString typed = m_address->text().trimmed();
+    std::string place = typed.toStdString();
+    if (m_way->currentIndex() == Service)
+        place = databases::uri_of_service(place);
+    else if (m_way->currentIndex() == OptionFile)
+        place =
+            databases::uri_of_option_file(typed.startsWith(QLatin1String("~/")) ? QDir::home().filePath(typed.mid(2)).toStdString() : place,
+                                          m_group->text().trimmed().toStdString());
+    return {m_name->text().trimmed().toStdString(), place, m_where->currentData().toString().toStdString()};
+}
+
+void AttachDialog::say(const QString& text, bool busy) {
+    m_said->setText(text);
+    for (auto* button : m_buttons) button->setEnabled(!busy);
+    m_go->setText(m_allTheSame.name.empty() ? tr("Attach") : tr("Attach it all the same"));
+}
+
+void AttachDialog::attach() {
+    if (m_address->text().trimmed().isEmpty()) return say(tr("Where is it?"), false);
+    const AttachedServer wanted = server();
+    if (wanted == m_allTheSame) return keep(wanted);
+    m_allTheSame = {};
+    auto attached = Attached::read(Attached::file());
+    if (!attached) return say(feed::said(attached.error().message), false);
+    const auto others = attached->servers();
+    if (const auto added = attached->add(wanted); !added) return say(feed::said(added.error().message), false);
+    // Without one the server is asked again at once, too: a file may have it by now, or it was typed before.
+    if (const auto typed = m_password->text().toStdString(); typed.empty())
+        TypedPasswords::here().try_again(wanted.uri);
+    else
+        TypedPasswords::here().give(wanted.uri, typed);
+    say(tr("Asking the server..."), true);
+    m_pool.start([this, wanted, others] {
+        auto found = std::make_shared<databases::Candidate>(databases::try_out(wanted, others));
+        QMetaObject::invokeMethod(
+            this, [this, wanted, found] { judge(wanted, *found); }, Qt::QueuedConnection);
+    });
+}
+
+void AttachDialog::judge(const AttachedServer& server, const databases::Candidate& found) {
+    if (!found.asked.look && found.asked.look.error().code == base::ErrorCode::unauthenticated) {
+        m_password->show();
+        m_form->labelForField(m_password)->show();
+        m_password->setFocus();
+        m_password->selectAll();
+        const QString why = feed::said(found.asked.look.error().message);
+        if (!m_password->text().isEmpty()) return say(tr("The server does not take this password: %1").arg(why), false);
+        return say(tr("%1. Type it here: this window keeps it in memory alone, and asks again when you open it the next time.")
+                       .arg(why.left(1).toUpper() + why.mid(1)),
+                   false);
+    }
+    if (!found.same_as.empty())
+        return say(
+            tr("This server is attached already, as %1. All its databases are shown there.").arg(QString::fromStdString(found.same_as)),
+            false);
+    QStringList flaws;
+    if (!found.asked.look) flaws << tr("It does not answer: %1").arg(feed::said(found.asked.look.error().message));
+    for (const auto& remark : found.remarks) flaws << feed::said(remark);
+    if (flaws.isEmpty()) return keep(server);
+    m_allTheSame = server;
+    say(flaws.join(u'\n'), false);
+}
+
+void AttachDialog::keep(const AttachedServer& server) {
+    auto attached = Attached::read(Attached::file());
+    if (!attached) return say(feed::said(attached.error().message), false);
+    if (const auto added = attached->add(server); !added) return say(feed::said(added.error().message), false);
+    if (const auto written = attached->write(); !written) return say(feed::said(written.error().message), false);
+    m_environment = QString::fromStdString(server.environment);
+    accept();
+}
+
+void AttachDialog::practise() {
+    m_allTheSame = {};
+    say(tr("Starting two private servers with transactions that nobody finishes. This takes some seconds."), true);
+    m_pool.start([this] {
+        auto started = std::make_shared<base::Result<std::unique_ptr<drill::Stuck>>>(drill::Stuck::start());
+        QMetaObject::invokeMethod(
+            this,
+            [this, started] {
+                if (!*started) return say(feed::said(started->error().message), false);
+                m_practice = std::move(**started);
+                if (const auto listed = m_practice->list(); !listed) return say(feed::said(listed.error().message), false);
+                m_environment = QStringLiteral("drill");
+                accept();
+            },
+            Qt::QueuedConnection);
+    });
+}
+
+}  // namespace indoubt::console::shell

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Attaches a database server, or starts two private ones to practise on. Nothing is kept before the server was asked; one that does not
+// answer, or has a flaw, is attached if the person says so.
+#pragma once
+#include <QDialog>
+#include <QThreadPool>
+#include <memory>
+
+#include "xa/databases/attached.h"
+
+class QComboBox;
+class QFormLayout;
+class QLineEdit;
+class QPushButton;
+
+namespace indoubt::databases {
+struct Candidate;
+}
+namespace indoubt::drill {
+class Stuck;
+}
+namespace indoubt::console::widgets {
+class TextLabel;
+}
+
+namespace indoubt::console::shell {
+
+class AttachDialog : public QDialog {
+    Q_OBJECT
+  public:
+    explicit AttachDialog(QWidget* parent = nullptr);
+    ~AttachDialog() override;
+    QString environment() const { return m_environment; }  // accepted: of the servers that were attached
+    // Of "Practise": they end when the last owner lets go.
+    std::shared_ptr<drill::Stuck> practice() const { return m_practice; }
+
+  private:
+    enum Way : int { Address, Service, OptionFile };
+    void showWay();
+    databases::AttachedServer server() const;
+    void attach();
+    void judge(const databases::AttachedServer& server, const databases::Candidate& found);
+    void keep(const databases::AttachedServer& server);
+    void practise();
+    void say(const QString& text, bool busy);
+
+    QFormLayout* m_form;
+    QComboBox *m_way, *m_where;
+    QLineEdit *m_address, *m_group, *m_name, *m_password;
+    QPushButton *m_choose, *m_go;
+    widgets::TextLabel* m_said;
+    QList<QPushButton*> m_buttons;
+    databases::AttachedServer m_allTheSame;  // its flaws were told: the next press attaches it
+    QString m_environment;
+    std::shared_ptr<drill::Stuck> m_practice;
+    QThreadPool m_pool;
+};
+
+}  // namespace indoubt::console::shell

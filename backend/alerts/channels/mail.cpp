@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <spawn.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <chrono>
+#include <cstdlib>
+#include <cstring>
+#include <thread>
+
+#include "alerts/channels/send.h"
+
+extern char** environ;
+
+namespace indoubt::channels {
+
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+// Where Debian and others have it; a service often has no /usr/sbin in its PATH.
+std::string find_sendmail() {
+    const char* path = std::getenv("PATH");
+    std::string places = std::string(path ? path : "") + ":/usr/sbin:/usr/lib";
+    for (std::size_t from = 0; from < places.size();) {
+        const std::size_t to = std::min(places.find(':', from), places.size());
+        std::string file = places.substr(from, to - from) + "/sendmail";
+        if (file.front() == '/' && file != "/sendmail" && ::access(file.c_str(), X_OK) == 0) return file;
+        from = to + 1;
+    }
+    return {};
+}
+
+// Its standard input is a socket: writing to a program that has ended is an error then, and no signal.
+pid_t start(const std::string& program, int input) {
+    posix_spawn_file_actions_t files;
+    posix_spawnattr_t attributes;
+    posix_spawn_file_actions_init(&files);
+    posix_spawnattr_init(&attributes);
+    posix_spawn_file_actions_adddup2(&files, input, STDIN_FILENO);
+    posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
+    posix_spawn_file_actions_addopen(&files, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
+    posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
+    sigset_t none, all;
+    sigemptyset(&none);
+    sigfillset(&all);
+    posix_spawnattr_setsigmask(&attributes, &none);
+    posix_spawnattr_setsigdefault(&attributes, &all);
+    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
+    std::string name = "sendmail", to = "-t", dots = "-i";  // recipients from the headers; a line with a dot ends nothing
+    char* arguments[] = {name.data(), to.data(), dots.data(), nullptr};
+    pid_t child = -1;
+    const int error = posix_spawn(&child, program.c_str(), &files, &attributes, arguments, environ);
+    posix_spawn_file_actions_destroy(&files);
+    posix_spawnattr_destroy(&attributes);
+    return error == 0 ? child : -1;
+}
+
+bool write_all(int socket, std::string_view text, Clock::time_point until, const std::atomic<bool>& stop) {
+    while (!text.empty()) {
+        pollfd ready{socket, POLLOUT, 0};
+        if (stop || Clock::now() > until) return false;
+        if (::poll(&ready, 1, 100) <= 0) continue;
+        const ssize_t sent = ::send(socket, text.data(), text.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
+        if (sent < 0 && errno != EAGAIN && errno != EINTR) return false;
+        if (sent > 0) text.remove_prefix(static_cast<std::size_t>(sent));
+    }
+    return true;
+}
+
+}  // namespace
+
+base::Result<> mail(const std::vector<std::string>& to, const Message& message, const std::atomic<bool>& stop) {
+    const std::string program = find_sendmail();
+    if (program.empty())
+        return base::failed_precondition("mail: this system has no program sendmail; install a mail server, such as the package msmtp-mta");
+    int ends[2];
+    if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
+        return base::unavailable("mail: " + std::string(std::strerror(errno)));
+    const pid_t child = start(program, ends[1]);
+    ::close(ends[1]);
+    const auto until = Clock::now() + std::chrono::seconds(answer_most_s);
+    const bool written = child > 0 && write_all(ends[0], as_mail(message, to), until, stop);
+    ::close(ends[0]);
+    if (child <= 0) return base::unavailable("mail: " + program + " cannot be started");
+    int status = 0;
+    while (::waitpid(child, &status, WNOHANG) == 0) {
+        if (stop || Clock::now() > until) {
+            ::kill(child, SIGKILL);
+            ::waitpid(child, &status, 0);
+            if (stop) return base::unavailable("mail: the cluster is stopping");
+            return base::unavailable("mail: " + program + " had not taken it after " + std::to_string(answer_most_s) + " seconds");
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    }
+    if (!WIFEXITED(status) || WEXITSTATUS(status) != 0)
+        return base::unavailable("mail: " + program +
+                                 (WIFEXITED(status) ? " refused it with exit code " + std::to_string(WEXITSTATUS(status))
+                                                    : std::string(" was ended by a signal")));
+    if (!written) return base::unavailable("mail: " + program + " did not read it whole");
+    return base::Ok{};
+}
+
+}  // namespace indoubt::channels

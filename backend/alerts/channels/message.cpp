@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/channels/message.h"
+
+#include <ctime>
+#include <nlohmann/json.hpp>
+
+namespace indoubt::channels {  // untranslated: mails and other programs get this
+
+namespace {
+
+std::string utc(std::int64_t ns) {
+    const std::time_t second = ns / 1'000'000'000;
+    std::tm parts{};
+    ::gmtime_r(&second, &parts);
+    char text[32];
+    return {text, std::strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%SZ", &parts)};
+}
+
+std::string base64(std::string_view bytes) {
+    static constexpr std::string_view letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    std::string text;
+    for (std::size_t at = 0; at < bytes.size(); at += 3) {
+        const std::size_t count = std::min<std::size_t>(3, bytes.size() - at);
+        std::uint32_t bits = 0;
+        for (std::size_t i = 0; i < 3; ++i) bits = bits << 8 | (i < count ? static_cast<unsigned char>(bytes[at + i]) : 0U);
+        for (std::size_t i = 0; i < 4; ++i) text += i <= count ? letters[bits >> (18 - 6 * i) & 63] : '=';
+    }
+    return text;
+}
+
+bool continues(char c) { return (static_cast<unsigned char>(c) & 0xc0) == 0x80; }
+
+// RFC 2047: words of at most 75 characters, none of which parts a letter.
+std::string header(std::string_view text) {
+    constexpr std::size_t bytes_most = 45;
+    std::string words;
+    while (!text.empty()) {
+        std::size_t size = std::min(bytes_most, text.size());
+        while (size < text.size() && size > 1 && continues(text[size])) --size;
+        words += (words.empty() ? "" : "\r\n ") + ("=?UTF-8?B?" + base64(text.substr(0, size)) + "?=");
+        text.remove_prefix(size);
+    }
+    return words;
+}
+
+}  // namespace
+
+std::string title(const Message& message) {
+    if (message.test) return "Indoubt: a test";
+    return "Indoubt: " + message.alert.rule + (message.alert.rings ? "" : " is over");
+}
+
+std::string body(const Message& message) {
+    if (message.test) return message.alert.text + "\nCluster: " + message.cluster + "\n";
+    std::string text =
+        message.alert.text + "\n" + (message.alert.rings ? "Since: " : "It had begun: ") + utc(message.alert.since_ns) + "\n";
+    if (!message.alert.filter.empty()) text += "Payments: " + message.alert.filter + "\n";
+    return text + "Cluster: " + message.cluster + "\n";
+}
+
+std::string as_json(const Message& message) {
+    const nlohmann::ordered_json json = {{"kind", "alert"},
+                                         {"test", message.test},
+                                         {"rule", message.alert.rule},
+                                         {"rings", message.alert.rings},
+                                         {"text", message.alert.text},
+                                         {"filter", message.alert.filter},
+                                         {"since", utc(message.alert.since_ns)},
+                                         {"since_ns", message.alert.since_ns},
+                                         {"cluster", message.cluster}};
+    return json.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+}
+
+std::string as_mail(const Message& message, const std::vector<std::string>& to) {
+    std::string mail = "To: ";
+    for (const std::string& address : to) mail += (&address == &to.front() ? "" : ",\r\n ") + address;
+    mail += "\r\nSubject: " + header(title(message)) +
+            "\r\nAuto-Submitted: auto-generated\r\nMIME-Version: 1.0\r\nContent-Type: text/plain; "
+            "charset=utf-8\r\nContent-Transfer-Encoding: base64\r\n\r\n";
+    const std::string text = base64(body(message));
+    constexpr std::size_t line = 76;
+    for (std::size_t at = 0; at < text.size(); at += line) mail += text.substr(at, line) + "\r\n";
+    return mail;
+}
+
+std::string as_markup(const Message& message) {
+    std::string markup;
+    for (const char c : body(message)) {
+        if (c == '&')
+            markup += "&amp;";
+        else if (c == '<')
+            markup += "&lt;";
+        else if (c == '>')
+            markup += "&gt;";
+        else
+            markup += c;
+    }
+    return markup;
+}
+
+}  // namespace indoubt::channels

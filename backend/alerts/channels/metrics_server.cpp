@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/channels/metrics_server.h"
+
+#include <httplib.h>
+
+#include <charconv>
+#include <string_view>
+#include <thread>
+
+#include "net/security/token.h"
+
+namespace indoubt::channels {  // untranslated: the daemon says this
+
+namespace {
+
+constexpr int server_threads = 2;
+
+struct Place {
+    std::string host;
+    int port = 0;
+};
+
+base::Result<Place> place_of(const std::string& listen) {
+    const auto colon = listen.rfind(':');
+    Place place{listen.substr(0, colon), -1};
+    if (colon != std::string::npos) {
+        const char* end = listen.data() + listen.size();
+        if (const auto read = std::from_chars(listen.data() + colon + 1, end, place.port); read.ec != std::errc() || read.ptr != end)
+            place.port = -1;
+    }
+    if (place.port < 0 || place.port > 65535)
+        return base::invalid_argument("metrics: \"" + listen + "\" is no address; write 127.0.0.1:PORT");
+    if (place.host != "127.0.0.1" && place.host != "localhost" && place.host != "[::1]")
+        return base::invalid_argument("metrics: only loopback is served (127.0.0.1, localhost or [::1]), not " + place.host);
+    if (place.host == "[::1]") place.host = "::1";
+    return place;
+}
+
+bool is_token(const std::string& header, const std::string& token) {
+    const std::string_view given = header;
+    return given.starts_with(security::token_scheme) && security::same_token(given.substr(security::token_scheme.size()), token);
+}
+
+}  // namespace
+
+struct MetricsServer::Parts {
+    httplib::Server server;
+    std::string address;
+    std::thread thread;
+};
+
+MetricsServer::MetricsServer() : m_parts(std::make_unique<Parts>()) {}
+
+base::Result<std::unique_ptr<MetricsServer>> MetricsServer::start(const std::string& listen, std::string token,
+                                                                  std::function<std::string()> tell) {
+    const auto place = place_of(listen);
+    if (!place) return place.error();
+    std::unique_ptr<MetricsServer> made(new MetricsServer);
+    httplib::Server& server = made->m_parts->server;
+    server.new_task_queue = [] { return new httplib::ThreadPool(server_threads); };
+    server.set_socket_options([](socket_t socket) {  // its own would let two daemons share a port, and each be asked by turns
+        const int yes = 1;
+        ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
+    });
+    server.set_read_timeout(5);
+    server.set_write_timeout(5);
+    server.set_keep_alive_max_count(1);  // a connection that waits for the next question would hold up a stop
+    server.set_keep_alive_timeout(1);    // so long somebody may be connected before they ask
+    server.set_payload_max_length(0);
+    server.set_pre_routing_handler([token = std::move(token)](const httplib::Request& request, httplib::Response& response) {
+        if (is_token(request.get_header_value("Authorization"), token)) return httplib::Server::HandlerResponse::Unhandled;
+        response.status = 401;
+        response.set_header("WWW-Authenticate", "Bearer");
+        response.set_content("this needs the header Authorization: Bearer TOKEN, with the token of the cluster\n", "text/plain");
+        return httplib::Server::HandlerResponse::Handled;
+    });
+    server.Get("/metrics", [tell = std::move(tell)](const httplib::Request&, httplib::Response& response) {
+        response.set_content(tell(), "text/plain; version=0.0.4; charset=utf-8");
+    });
+    int port = place->port;
+    const bool bound =
+        port == 0 ? (port = server.bind_to_any_port(place->host.c_str())) > 0 : server.bind_to_port(place->host.c_str(), port);
+    if (!bound) return base::failed_precondition("metrics: " + listen + " cannot be listened on; it may be in use");
+    made->m_parts->address = listen.substr(0, listen.rfind(':') + 1) + std::to_string(port);
+    made->m_parts->thread = std::thread([&server] { server.listen_after_bind(); });
+    while (!server.is_running()) std::this_thread::yield();  // stop() would miss it
+    return made;
+}
+
+MetricsServer::~MetricsServer() {
+    m_parts->server.stop();
+    if (m_parts->thread.joinable()) m_parts->thread.join();
+}
+
+const std::string& MetricsServer::address() const { return m_parts->address; }
+
+}  // namespace indoubt::channels

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/rules/book.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+namespace indoubt::rules {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+constexpr const char* off_key = "ways_off";
+
+base::Error damaged(const std::string& why) { return base::data_loss(std::string(book_file) + " cannot be read: " + why); }
+
+Json to_json(const Rule& rule) {
+    Json ring = Json::array();
+    for (const Way way : rule.ring) ring.push_back(std::string(word(way)));
+    return {{"name", rule.name}, {"filter", rule.filter}, {"when", rule.when}, {"within_s", rule.within_s}, {"ring", ring}};
+}
+
+// Throws what nlohmann's library throws for a member that is missing or of another type.
+Rule rule_of(const Json& json) {
+    Rule rule;
+    rule.name = json.at("name").get<std::string>();
+    rule.filter = json.value("filter", std::string());
+    rule.when = json.at("when").get<std::string>();
+    rule.within_s = json.value("within_s", rule.within_s);
+    for (const auto& name : json.value("ring", Json::array())) rule.ring.push_back(way_of(name.get<std::string>()).value());
+    return rule;
+}
+
+base::Result<Book> book_of(const Json& json) {
+    const int format = json.at("format").get<int>();
+    if (format > book_format)
+        return base::failed_precondition(std::string(book_file) + " was written by a newer version of Indoubt (format " +
+                                         std::to_string(format) + "; this one reads " + std::to_string(book_format) +
+                                         "); start that version");
+    Book book;
+    for (const auto& one : json.at("rules")) {
+        for (const auto& name : one.value("ring", Json::array()))
+            if (auto way = way_of(name.get<std::string>()); !way) return damaged(way.error().message);
+        auto rule = valid(rule_of(one));
+        if (!rule) return damaged("rule \"" + one.at("name").get<std::string>() + "\": " + rule.error().message);
+        if (auto kept = set(book, std::move(rule).value()); !kept) return kept.error();
+    }
+    book.ways.webhook = json.value("webhook", std::string());
+    book.ways.mail = json.value("mail", std::vector<std::string>());
+    book.ways.off = json.value(off_key, false);
+    auto ways = valid(book.ways);
+    if (!ways) return damaged(ways.error().message);
+    book.ways = std::move(ways).value();
+    return book;
+}
+
+}  // namespace
+
+std::string written(const Book& book) {
+    Json rules = Json::array();
+    for (const Rule& rule : book.rules) rules.push_back(to_json(rule));
+    Json all = {{"format", book_format}, {"rules", rules}, {"webhook", book.ways.webhook}, {"mail", book.ways.mail}};
+    if (book.ways.off) all[off_key] = true;
+    return all.dump(2) + "\n";
+}
+
+std::string with_ways_off(const std::string& text) {
+    Json all = Json::parse(text, nullptr, false);
+    if (!all.is_object()) return text;
+    all[off_key] = true;
+    return all.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+base::Result<Book> read_book(std::string_view text) {
+    try {
+        return book_of(Json::parse(text));
+    } catch (const Json::exception& error) {  // its library knows no other way to say so
+        return damaged(error.what());
+    }
+}
+
+base::Result<> set(Book& book, Rule rule) {
+    const auto place =
+        std::lower_bound(book.rules.begin(), book.rules.end(), rule, [](const Rule& a, const Rule& b) { return a.name < b.name; });
+    if (place != book.rules.end() && place->name == rule.name) {
+        *place = std::move(rule);
+        return base::Ok{};
+    }
+    if (book.rules.size() >= rules_max)
+        return base::Error{base::ErrorCode::resource_exhausted,
+                           "there are " + std::to_string(rules_max) + " rules already; remove one first"};
+    book.rules.insert(place, std::move(rule));
+    return base::Ok{};
+}
+
+}  // namespace indoubt::rules

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Rules as the service and its clients send them. What comes is read as it is: valid() judges it.
+#pragma once
+#include "alerts/rules/rule.h"
+#include "indoubt/v1/rules.pb.h"
+
+namespace indoubt::wire {
+
+void to_message(const rules::Rule& rule, v1::AlertRule& out);
+base::Result<rules::Rule> from_message(const v1::AlertRule& message);  // an error: a way that this program does not know
+void to_message(const rules::WaySettings& ways, v1::AlertWays& out);
+rules::WaySettings from_message(const v1::AlertWays& message);
+void to_message(const rules::WaysChange& change, v1::SetRuleRequest& out);
+base::Result<rules::WaysChange> ways_change(const v1::SetRuleRequest& request);
+
+}  // namespace indoubt::wire

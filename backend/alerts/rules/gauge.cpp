@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/rules/gauge.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "base/check.h"
+
+namespace indoubt::rules {
+
+namespace {
+
+constexpr std::int64_t ns_of_second = 1'000'000'000, billion = 1'000'000'000;
+
+std::string span_text(std::int64_t seconds) {
+    if (seconds % 3600 == 0) return std::to_string(seconds / 3600) + " h";
+    if (seconds % 60 == 0) return std::to_string(seconds / 60) + " min";
+    return std::to_string(seconds) + " s";
+}
+
+std::string age_text(std::int64_t seconds) {
+    if (seconds >= 2 * 3600) return std::to_string(seconds / 3600) + " h";
+    if (seconds >= 120) return std::to_string(seconds / 60) + " min";
+    return std::to_string(seconds) + " s";
+}
+
+std::string count_text(std::uint64_t count) { return base::decimal_text(static_cast<std::int64_t>(count), 0, true); }
+
+view::FilterContext as_of(std::int64_t hlc) {
+    view::FilterContext context;
+    context.now_hlc = hlc;
+    return context;
+}
+
+// Never "0 %" of some, nor "100 %" of not all.
+std::string share_text(std::uint64_t part, std::uint64_t all) {
+    if (all == 0 || part == 0) return "0";
+    const std::uint64_t percent = (part * 200 + all) / (2 * all);
+    return std::to_string(std::clamp<std::uint64_t>(percent, 1, part == all ? 100 : 99));
+}
+
+std::string more_than_text(const Limit& limit) { return limit.text().substr(word(limit.measure).size() + 1); }
+
+}  // namespace
+
+void Gauge::Money::add(std::int64_t minor, int sign) {
+    billions += sign * (minor / billion);
+    rest += sign * (minor % billion);
+    billions += rest / billion;
+    rest %= billion;
+    if (rest >= 0) return;
+    rest += billion;
+    --billions;
+}
+
+bool Gauge::Money::more_than(std::int64_t minor) const { return std::pair(billions, rest) > std::pair(minor / billion, minor % billion); }
+
+std::int64_t Gauge::Money::minor() const {
+    constexpr std::int64_t most = std::numeric_limits<std::int64_t>::max() / billion - 1;
+    return std::min(billions, most) * billion + rest;
+}
+
+void Gauge::Sums::add(const Sums& other, int sign) {
+    const auto signed_one = static_cast<std::uint64_t>(sign);  // wraps back: what is taken off was added
+    payments += signed_one * other.payments;
+    hits += signed_one * other.hits;
+    away += signed_one * other.away;
+    money.billions += sign * other.money.billions;
+    money.add(other.money.rest, sign);
+}
+
+Gauge::Gauge(const Rule& rule, std::int64_t from_ns)
+    : m_rule(rule), m_limit(read_limit(rule.when).value()), m_from(from_ns / ns_of_second), m_judged(m_from - 1) {
+    auto filter = view::Filter::parse(rule.filter);
+    INDOUBT_CHECK(filter.ok(), "a rule that was not looked at");
+    m_filter = std::move(filter).value();
+}
+
+void Gauge::close(const base::Xid& xid) {
+    const auto known = m_begun.find(xid);
+    if (known == m_begun.end()) return;
+    m_open.erase({known->second.begun_ns, xid});
+    m_begun.erase(known);
+}
+
+void Gauge::open(const view::Transaction& payment) {
+    if (m_limit.measure != Measure::age) return;
+    close(payment.xid);
+    if (!m_filter.matches(payment, as_of(payment.last_hlc))) return;
+    m_open.emplace(payment.begun_hlc, payment.xid);
+    m_begun.emplace(payment.xid, Begun{payment.begun_hlc, 0});
+}
+
+void Gauge::over_again(const view::Transaction& payment) {
+    const auto known = m_begun.find(payment.xid);
+    if (known == m_begun.end()) return;
+    known->second.ended = payment.ended_hlc / ns_of_second;
+    m_closing.emplace(known->second.ended, payment.xid);
+}
+
+Gauge::Sums& Gauge::second(std::int64_t second) {
+    auto place = m_seconds.end();
+    while (place != m_seconds.begin() && std::prev(place)->second >= second) --place;
+    if (place == m_seconds.end() || place->second != second) place = m_seconds.insert(place, {second, {}});
+    return place->sums;
+}
+
+void Gauge::over(const view::Transaction& payment) {
+    const std::int64_t ended = payment.ended_hlc / ns_of_second;
+    if (m_limit.measure == Measure::age) {
+        if (!m_begun.contains(payment.xid) && payment.begun_hlc >= (m_judged + 1) * ns_of_second) open(payment);  // nobody has seen it open
+        over_again(payment);
+    }
+    if (payment.repeats_another() || !m_filter.matches(payment, as_of(payment.ended_hlc))) return;
+    if (ended >= m_from) ++m_counted;
+    if (ended <= m_judged - m_rule.within_s) return;
+    const bool paid = payment.state == view::PaymentState::committed;
+    Sums one;
+    one.payments = 1;
+    switch (m_limit.measure) {
+        case Measure::refused:
+            one.hits = paid ? 0 : 1;
+            break;
+        case Measure::took:  // a refusal after a time-out says nothing of how quick a payment is
+            if (!paid) return;
+            one.hits = payment.age_ns(payment.ended_hlc) > m_limit.more_than ? 1 : 0;
+            break;
+        case Measure::amount:
+            if (!payment.payment || payment.payment->amount.currency != m_limit.currency) return;
+            one.money.add(payment.payment->amount.minor, 1);
+            break;
+        case Measure::age:
+            return;
+        case Measure::count:
+            break;
+    }
+    second(ended).add(one, 1);
+    if (ended <= m_judged) m_span.add(one, 1);  // its disk was slow: it counts from now on
+}
+
+void Gauge::turned_away(std::int64_t at_ns, std::uint64_t payments) {
+    if (m_limit.measure == Measure::refused && m_filter.empty()) refuse(at_ns, payments);
+}
+
+void Gauge::turned_away(const view::Transaction& payment) {
+    if (asks_who_was_turned_away() && m_filter.matches(payment, as_of(payment.ended_hlc))) refuse(payment.ended_hlc, 1);
+}
+
+void Gauge::refuse(std::int64_t at_ns, std::uint64_t payments) {
+    const std::int64_t at = at_ns / ns_of_second;
+    if (at >= m_from) m_counted += payments;
+    if (at <= m_judged - m_rule.within_s) return;
+    const Sums all{payments, payments, payments, {}};
+    second(at).add(all, 1);
+    if (at <= m_judged) m_span.add(all, 1);
+}
+
+bool Gauge::passes() const {
+    const std::uint64_t payments = m_span.payments, hits = m_span.hits;
+    switch (m_limit.measure) {
+        case Measure::refused:
+            return payments >= payments_least && hits * 10'000 > payments * static_cast<std::uint64_t>(m_limit.more_than);
+        case Measure::took:
+            return payments >= payments_least && hits * 100 > payments;
+        case Measure::age:
+            return !m_open.empty() && (m_judged + 1) * ns_of_second - m_open.begin()->first > m_limit.more_than;
+        case Measure::amount:
+            return m_span.money.more_than(m_limit.more_than);
+        case Measure::count:
+            return payments > static_cast<std::uint64_t>(m_limit.more_than);
+    }
+    return false;
+}
+
+std::uint64_t Gauge::excess() const {
+    switch (m_limit.measure) {
+        case Measure::refused:
+        case Measure::took:
+            return m_span.payments == 0 ? 0 : m_span.hits * 1'000'000 / m_span.payments;
+        case Measure::age:
+            return m_open.empty()
+                       ? 0
+                       : static_cast<std::uint64_t>(std::max<std::int64_t>(0, (m_judged + 1) * ns_of_second - m_open.begin()->first));
+        case Measure::amount:
+            return static_cast<std::uint64_t>(m_span.money.minor());
+        case Measure::count:
+            return m_span.payments;
+    }
+    return 0;
+}
+
+std::string Gauge::reading() const {
+    const std::string span = span_text(m_rule.within_s), payments = count_text(m_span.payments),
+                      share = share_text(m_span.hits, m_span.payments);
+    const bool none = m_span.payments == 0;
+    switch (m_limit.measure) {
+        case Measure::refused:
+            if (none) return "no payment ended within " + span;
+            return m_span.away == 0 ? share + " % of " + payments + " payments were refused within " + span
+                                    : share + " % of " + payments + " payments were refused within " + span + ", " +
+                                          count_text(m_span.away) + " of them before they began";
+        case Measure::took: {
+            const std::string limit = more_than_text(m_limit);
+            return none ? "nothing was paid within " + span
+                        : share + " % of " + payments + " payments took longer than " + limit + " within " + span;
+        }
+        case Measure::age: {
+            if (m_open.empty()) return "no payment is open";
+            const std::string age = age_text(std::max<std::int64_t>(0, m_judged + 1 - m_open.begin()->first / ns_of_second));
+            return "the oldest open payment began " + age + " ago";
+        }
+        case Measure::amount:
+            return base::text({m_span.money.minor(), m_limit.currency}, true) + " in " + payments + " payments within " + span;
+        case Measure::count:
+            return payments + " payments ended within " + span;
+    }
+    return {};
+}
+
+// This text stands in the log and beside the alert for as long as it rings. An age would be wrong a second later.
+std::string Gauge::why_it_rings() const {
+    return m_limit.measure == Measure::age ? "a payment is open for longer than " + more_than_text(m_limit) : reading();
+}
+
+void Gauge::judge(std::int64_t now, const Tell& tell) {
+    const std::int64_t at_ns = (now + 1) * ns_of_second;
+    if (passes()) {
+        m_well_since = 0;
+        if (const std::uint64_t bad = excess(); m_since_ns == 0 || bad > m_worst) {
+            m_worst = bad;
+            m_worst_text = reading();
+        }
+        if (m_since_ns != 0) return;
+        m_since_ns = at_ns;
+        return tell({true, m_since_ns, at_ns, why_it_rings(), {}});
+    }
+    if (m_since_ns == 0) return;
+    if (m_well_since == 0) m_well_since = now;
+    if (now - m_well_since < quiet_s) return;
+    const Turn turn{false, m_since_ns, at_ns, reading(), m_worst_text};
+    m_since_ns = m_well_since = 0;
+    m_worst = 0;
+    m_worst_text.clear();
+    tell(turn);
+}
+
+void Gauge::advance(std::int64_t told_ns, const Tell& tell) {
+    const std::int64_t last = told_ns / ns_of_second - 1;  // the last one that is over
+    while (m_judged < last) {
+        const std::int64_t now = ++m_judged;
+        while (!m_seconds.empty() && m_seconds.front().second <= now - m_rule.within_s) {
+            m_span.add(m_seconds.front().sums, -1);
+            m_seconds.pop_front();
+        }
+        const auto place = std::lower_bound(m_seconds.begin(), m_seconds.end(), now,
+                                            [](const Second& one, std::int64_t wanted) { return one.second < wanted; });
+        if (place != m_seconds.end() && place->second == now) m_span.add(place->sums, 1);
+        for (; !m_closing.empty() && m_closing.begin()->first <= now; m_closing.erase(m_closing.begin())) {
+            const auto& [ended, xid] = *m_closing.begin();
+            if (const auto known = m_begun.find(xid); known != m_begun.end() && known->second.ended == ended)
+                close(xid);  // else it is open again
+        }
+        judge(now, tell);
+    }
+}
+
+}  // namespace indoubt::rules

@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/rules/rule.h"
+
+#include <algorithm>
+#include <charconv>
+#include <iterator>
+#include <optional>
+#include <utility>
+
+#include "base/limits.h"
+#include "base/utf8.h"
+#include "view/filter/filter.h"
+#include "view/filter/written_limit.h"
+
+namespace indoubt::rules {
+
+namespace {
+
+constexpr std::string_view measures[] = {"refused", "took", "age", "amount", "count"};
+constexpr std::string_view ways[] = {"window", "desktop", "webhook", "mail"};
+constexpr std::int64_t second_ns = 1'000'000'000;
+constexpr std::int64_t percent = 100;  // of what Limit::more_than counts for a share
+
+std::string_view trimmed(std::string_view text) {
+    while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
+    while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
+    return text;
+}
+
+bool one_line(std::string_view text) {
+    return base::valid_utf8(text) &&
+           std::none_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; });
+}
+
+// "20", "20.5" or "0.25", in hundredths; nothing: it is none, or has more digits.
+std::optional<std::int64_t> read_hundredths(std::string_view text) {
+    const auto point = text.find('.');
+    const std::string_view whole = text.substr(0, point), part = point == text.npos ? "0" : text.substr(point + 1);
+    if (whole.empty() || whole.size() > 9 || part.empty() || part.size() > 2) return std::nullopt;
+    if (!std::all_of(text.begin(), text.end(), [](char c) { return (c >= '0' && c <= '9') || c == '.'; }) || part.find('.') != part.npos)
+        return std::nullopt;
+    std::int64_t value = std::stoll(std::string(whole)) * 100;
+    return value + std::stoll(std::string(part)) * (part.size() == 1 ? 10 : 1);
+}
+
+std::string hundredths_text(std::int64_t value) {
+    std::string text = std::to_string(value / 100);
+    if (value % 100 == 0) return text;
+    text += '.';
+    text += static_cast<char>('0' + value % 100 / 10);
+    if (value % 10 != 0) text += static_cast<char>('0' + value % 10);
+    return text;
+}
+
+// In the largest unit that says it whole.
+std::string duration_text(std::int64_t ns) {
+    constexpr std::pair<std::int64_t, std::string_view> units[] = {
+        {3600 * second_ns, "h"}, {60 * second_ns, "m"}, {second_ns, "s"}, {1'000'000, "ms"}};
+    for (const auto& [size, name] : units)
+        if (ns % size == 0) return std::to_string(ns / size) + std::string(name);
+    return std::to_string(ns / 1'000'000) + "ms";
+}
+
+base::Error wrong_limit(std::string_view text, std::string_view why) {
+    return base::invalid_argument("when: \"" + std::string(text) + "\" " + std::string(why));
+}
+
+bool is_letter_or_digit(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); }
+
+bool may_stand_in_address(char c) {
+    return is_letter_or_digit(c) || std::string_view("!#$%&'*+-/=?^_`{|}~.").find(c) != std::string_view::npos;
+}
+
+bool is_mail_address(std::string_view text) {
+    const auto at = text.find('@');
+    if (at == 0 || at == text.npos || at + 1 == text.size() || text.size() > base::limits::text_bytes_max) return false;
+    const std::string_view name = text.substr(0, at), host = text.substr(at + 1);
+    return name.front() != '-' && std::all_of(name.begin(), name.end(), may_stand_in_address) &&
+           std::all_of(host.begin(), host.end(), [](char c) { return c == '-' || c == '.' || is_letter_or_digit(c); });
+}
+
+}  // namespace
+
+std::string_view word(Measure measure) { return measures[static_cast<std::size_t>(measure)]; }
+std::string_view word(Way way) { return ways[static_cast<std::size_t>(way)]; }
+
+base::Result<Way> way_of(std::string_view text) {
+    const auto* found = std::find(std::begin(ways), std::end(ways), trimmed(text));
+    if (found == std::end(ways))
+        return base::invalid_argument("\"" + std::string(text) + "\" is no way to ring; there are window, desktop, webhook and mail");
+    return static_cast<Way>(found - std::begin(ways));
+}
+
+std::string Limit::text() const {
+    const std::string start = std::string(word(measure)) + ">";
+    switch (measure) {
+        case Measure::refused:
+            return start + hundredths_text(more_than) + "%";
+        case Measure::took:
+        case Measure::age:
+            return start + duration_text(more_than);
+        case Measure::amount:
+            return start + base::text({more_than, currency});
+        case Measure::count:
+            return start + std::to_string(more_than);
+    }
+    return start;
+}
+
+base::Result<Limit> read_limit(std::string_view text) {
+    const auto sign = text.find('>');
+    const std::string_view name = trimmed(text.substr(0, sign));
+    const auto* measure = std::find(std::begin(measures), std::end(measures), name);
+    if (sign == text.npos || measure == std::end(measures))
+        return wrong_limit(text, "is no limit; write refused>20%, took>2s, age>10m, amount>100000 EUR or count>1000");
+    const std::string_view value = trimmed(text.substr(sign + 1));
+    Limit limit{static_cast<Measure>(measure - std::begin(measures)), 0, {}};
+    switch (limit.measure) {
+        case Measure::refused: {
+            const auto share = value.ends_with('%') ? read_hundredths(trimmed(value.substr(0, value.size() - 1))) : std::nullopt;
+            if (!share || *share >= 100 * percent) return wrong_limit(text, "needs a share below 100 %: refused>20%");
+            limit.more_than = *share;
+            return limit;
+        }
+        case Measure::took:
+        case Measure::age: {
+            const auto ns = view::written_duration_ns(value);
+            if (!ns || *ns < 1'000'000) return wrong_limit(text, "needs a time with its unit: 500ms, 2s, 10m or 1h");
+            limit.more_than = *ns / 1'000'000 * 1'000'000;
+            return limit;
+        }
+        case Measure::amount: {
+            const auto amount = view::written_money(value);
+            if (!amount) return wrong_limit(text, "needs an amount of money: " + amount.error().message);
+            limit.more_than = amount->minor;
+            limit.currency = amount->currency;
+            return limit;
+        }
+        case Measure::count:
+            break;
+    }
+    const auto read = std::from_chars(value.data(), value.data() + value.size(), limit.more_than);
+    if (read.ec != std::errc() || read.ptr != value.data() + value.size() || limit.more_than < 0)
+        return wrong_limit(text, "needs a whole number: count>1000");
+    return limit;
+}
+
+base::Result<Rule> valid(Rule rule) {
+    rule.name = trimmed(rule.name);
+    if (rule.name.empty()) return base::invalid_argument("name: a rule needs one, such as \"many refusals\"");
+    if (rule.name.size() > name_bytes_max)
+        return base::invalid_argument("name: has " + std::to_string(rule.name.size()) + " bytes, at most " +
+                                      std::to_string(name_bytes_max) + " are allowed");
+    if (!one_line(rule.name)) return base::invalid_argument("name: has to be one line of text");
+    view::Filter filter;
+    view::FilterError error;
+    if (!view::Filter::parse(rule.filter, filter, error)) return base::invalid_argument("filter: " + error.message);
+    if (filter.needs_events()) return base::invalid_argument("filter: asks for events, and a rule counts payments");
+    if (const std::string term = view::passing_term(filter); !term.empty())
+        return base::invalid_argument("filter: \"" + term +
+                                      "\" depends on when or by whom it is asked; for how long is what a limit says: age>10m");
+    rule.filter = filter.to_text();
+    if (rule.filter.size() > filter_bytes_max)
+        return base::invalid_argument("filter: has more than " + std::to_string(filter_bytes_max) + " bytes");
+    if (!one_line(rule.filter)) return base::invalid_argument("filter: has to be one line of text");
+    auto limit = read_limit(rule.when);
+    if (!limit) return limit.error();
+    rule.when = limit->text();
+    if (rule.within_s == 0) rule.within_s = Rule{}.within_s;
+    if (rule.within_s < within_s_least || rule.within_s > within_s_most)
+        return base::invalid_argument("within: a rule looks at 10 seconds to 24 hours, not at " + std::to_string(rule.within_s) +
+                                      " seconds");
+    std::sort(rule.ring.begin(), rule.ring.end());
+    rule.ring.erase(std::unique(rule.ring.begin(), rule.ring.end()), rule.ring.end());
+    std::erase(rule.ring, Way::window);
+    return rule;
+}
+
+std::string counted(const Rule& rule, std::int64_t since_ns) {
+    const Limit limit = read_limit(rule.when).value();
+    std::string terms;
+    switch (limit.measure) {
+        case Measure::refused:
+            terms = "is:refused";
+            break;
+        case Measure::took:
+            terms = "state:committed " + limit.text();
+            break;
+        case Measure::age:
+            terms = "is:open " + limit.text();
+            break;
+        case Measure::amount:
+            terms = "(state:committed or is:refused) currency:" + std::string(limit.currency.code());
+            break;
+        case Measure::count:
+            terms = "(state:committed or is:refused)";  // not what only repeated another one
+            break;
+    }
+    if (limit.measure != Measure::age) {
+        const auto second = [](std::int64_t ns) {
+            return view::utc_text(ns).substr(0, std::string_view("2026-11-20T08:15:30").size()) + "Z";
+        };
+        terms += " ended:" + second(since_ns - rule.within_s * second_ns) + ".." + second(since_ns - 1);
+    }
+    return view::Filter::parse(rule.filter).value().with(view::Filter::parse(terms).value()).to_text();
+}
+
+base::Result<WaySettings> valid(WaySettings settings) {
+    settings.webhook = trimmed(settings.webhook);
+    const bool http = settings.webhook.starts_with("http://") || settings.webhook.starts_with("https://");
+    const bool clean = std::all_of(settings.webhook.begin(), settings.webhook.end(), [](char c) { return c > 0x20 && c < 0x7f; });
+    if (!settings.webhook.empty() && (!http || !clean || settings.webhook.size() > 2000))
+        return base::invalid_argument("webhook: needs an address that begins with http:// or https://, without blanks");
+    for (std::string& address : settings.mail) {
+        address = trimmed(address);
+        if (!is_mail_address(address))
+            return base::invalid_argument("mail: \"" + address + "\" is no address; write one like ops@example.org");
+    }
+    if (settings.mail.size() > 20) return base::invalid_argument("mail: at most 20 addresses are kept; use a list at your mail server");
+    return settings;
+}
+
+void change(WaySettings& ways, const WaysChange& change) {
+    if (change.webhook) ways.webhook = *change.webhook;
+    if (change.mail) ways.mail = *change.mail;
+    if (change.off) ways.off = *change.off;
+}
+
+std::string server_of(const std::string& address) {
+    const auto scheme = address.find("://");
+    if (scheme == std::string::npos) return {};
+    const std::string rest = address.substr(scheme + 3), server = rest.substr(0, rest.find_first_of("/?#"));
+    return address.substr(0, scheme + 3) + server.substr(server.rfind('@') + 1) + "/...";
+}
+
+}  // namespace indoubt::rules

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Counts of payments that only grow, for whoever reads them again and again. One thread at a time.
+#pragma once
+#include <array>
+#include <cstdint>
+#include <map>
+
+#include "view/fold/transaction.h"
+
+namespace indoubt::rules {
+
+struct Totals {
+    // Up to how many milliseconds a payment of each step took; the last step has no end.
+    static constexpr std::array<std::int64_t, 12> steps_ms{5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10'000, 60'000};
+
+    std::uint64_t committed = 0, refused = 0;
+    std::uint64_t turned_away = 0;                          // of those refused: before they began, while no node took them
+    std::map<events::Refusal, std::uint64_t> refusals;      // those refused, by why
+    std::array<std::uint64_t, steps_ms.size() + 1> took{};  // those committed, each in one step
+    std::int64_t took_ns = 0;                               // together
+
+    void add(const view::Transaction& over) {
+        if (over.repeats_another()) return;  // it was counted when it paid
+        if (over.state != view::PaymentState::committed) {
+            ++refused;
+            ++refusals[over.refusal];
+            return;
+        }
+        ++committed;
+        const std::int64_t ns = over.age_ns(over.ended_hlc);
+        std::size_t step = 0;
+        while (step < steps_ms.size() && ns > steps_ms[step] * 1'000'000) ++step;
+        ++took[step];
+        took_ns += ns;
+    }
+};
+
+}  // namespace indoubt::rules

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/api/channel.h"
+
+#include <cstdlib>
+
+#include "client/api/convert.h"
+#include "client/api/running.h"
+#include "net/security/address.h"
+#include "net/security/listener.h"
+#include "net/security/registry.h"
+#include "net/security/token.h"
+#include "net/transport/channel.h"
+
+namespace indoubt::client {
+Target::Target(Connection connection)
+    : m_connection{security::address_given(connection.target), std::move(connection.token_file)}, m_channel(transport::open_channel(m_connection.target, transport::Use::calls)), m_stub(v1::OperatorService::NewStub(m_channel)) {}
+
+// A cluster of this user that is named by its address alone tells in the registry where its token is.
+Result<std::string> Target::token_file() const {
+    if (!m_connection.token_file.empty()) return m_connection.token_file;
+    for (const auto& running : security::running_clusters())
+        if (security::same_address(running.address, name())) return running.token_file;
+    if (const char* file = std::getenv(token_variable); file && *file) return std::string(file);
+    return base::not_found("no cluster of this user is known at " + name() +
+                           "; is the address right? For another one, name the file with its token: --token-file or INDOUBT_TOKEN_FILE");
+}
+
+Result<std::string> Target::token() {
+    if (!m_token.empty()) return m_token;
+    auto file = token_file();
+    if (!file) return file.error();
+    auto token = security::read_token_file(*file);
+    if (!token) return base::Error{token.error().code, "the token of " + name() + ": " + token.error().message};
+    return m_token = std::move(token).value();
+}
+
+Result<std::string> Target::sign(grpc::ClientContext& context) {
+    if (security::stranger_listens(name()))
+        return base::Error{base::ErrorCode::permission_denied, "at " + name() + " listens a program of another user: it is not shown the token; is your cluster still running there?"};
+    std::lock_guard lock(m_mutex);
+    auto known = token();
+    if (known) context.AddMetadata(std::string(security::token_header), std::string(security::token_scheme) + *known);
+    return known;
+}
+
+void Target::forget_token() {
+    std::lock_guard lock(m_mutex);
+    m_token.clear();
+}
+
+bool Target::has_other_token(const std::string& refused) {
+    std::lock_guard lock(m_mutex);
+    if (m_token == refused) m_token.clear();
+    const auto now = token();
+    return now && *now != refused;
+}
+
+base::Error Target::error(const grpc::Status& status) const { return from_status(status, name()); }
+
+void Target::end_calls() {
+    std::lock_guard lock(m_calls_mutex);
+    m_ended = true;
+    for (auto* context : m_calls) context->TryCancel();
+}
+
+Target::UnderWay::UnderWay(Target& target, grpc::ClientContext& context) : m_target(target), m_context(context) {
+    std::lock_guard lock(m_target.m_calls_mutex);
+    m_target.m_calls.insert(&m_context);
+}
+
+Target::UnderWay::~UnderWay() {
+    std::lock_guard lock(m_target.m_calls_mutex);
+    m_target.m_calls.erase(&m_context);
+}
+
+bool Target::UnderWay::ended() const {
+    std::lock_guard lock(m_target.m_calls_mutex);
+    return m_target.m_ended;
+}
+
+}  // namespace indoubt::client

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One target: its channel, its token, and calls with deadlines. Internal to client.
+#pragma once
+#include <grpcpp/channel.h>
+#include <grpcpp/client_context.h>
+
+#include <chrono>
+#include <memory>
+#include <mutex>
+#include <set>
+#include <stop_token>
+#include <string>
+
+#include "client/api/operator_client.h"
+#include "indoubt/v1/operator_service.grpc.pb.h"
+
+namespace indoubt::client {
+
+class Target {
+  public:
+    explicit Target(Connection connection);
+
+    const std::string& name() const { return m_connection.target; }
+    v1::OperatorService::Stub& stub() { return *m_stub; }
+    // Adds the token, and says which. It is read from its file when first needed, and again after the service turned it away: the cluster
+    // writes a new one at each start.
+    Result<std::string> sign(grpc::ClientContext& context);
+    void forget_token();
+    // Whether another one than that stands in its file by now: the same is not worth a second call.
+    bool has_other_token(const std::string& refused);
+
+    template <class Request, class Reply>
+    using Method = grpc::Status (v1::OperatorService::Stub::*)(grpc::ClientContext*, const Request&, Reply*);
+
+    template <class Request, class Reply>
+    Result<> call(Method<Request, Reply> method, const Request& request, Reply& reply, std::chrono::milliseconds deadline,
+                  const std::stop_token& stop = {}) {
+        for (int attempt = 0;; ++attempt) {
+            grpc::ClientContext context;
+            const auto token = sign(context);
+            if (!token) return token.error();
+            context.set_deadline(std::chrono::system_clock::now() + deadline);
+            const UnderWay under_way(*this, context);
+            if (under_way.ended()) return base::unavailable("the program is closing");
+            const std::stop_callback stops(stop, [&context] { context.TryCancel(); });
+            const grpc::Status status = (stub().*method)(&context, request, &reply);
+            if (status.ok()) return base::Ok{};
+            if (stop.stop_requested()) return base::unavailable("nobody waits for the answer any more");
+            if (under_way.ended()) return base::unavailable("the program closed before the answer came");
+            if (status.error_code() == grpc::StatusCode::UNAUTHENTICATED && attempt == 0 && has_other_token(*token)) continue;
+            return error(status);
+        }
+    }
+    // An answer that comes in several parts; `take` may refuse one.
+    template <class Request, class Reply>
+    using Stream = std::unique_ptr<grpc::ClientReader<Reply>> (v1::OperatorService::Stub::*)(grpc::ClientContext*, const Request&);
+    template <class Request, class Reply, class Take>
+    Result<> call(Stream<Request, Reply> method, const Request& request, std::chrono::milliseconds deadline, const Take& take,
+                  const std::stop_token& stop = {}) {
+        for (int attempt = 0;; ++attempt) {
+            grpc::ClientContext context;
+            const auto token = sign(context);
+            if (!token) return token.error();
+            context.set_deadline(std::chrono::system_clock::now() + deadline);
+            const UnderWay under_way(*this, context);
+            if (under_way.ended()) return base::unavailable("the program is closing");
+            const std::stop_callback stops(stop, [&context] { context.TryCancel(); });
+            auto reader = (stub().*method)(&context, request);
+            Result<> taken = base::Ok{};
+            for (Reply reply; taken.ok() && reader->Read(&reply); reply.Clear()) taken = take(reply);
+            if (!taken) context.TryCancel();
+            const grpc::Status status = reader->Finish();
+            if (!taken || status.ok()) return taken;
+            if (stop.stop_requested()) return base::unavailable("nobody waits for the answer any more");
+            if (under_way.ended()) return base::unavailable("the program closed before the answer came");
+            if (status.error_code() == grpc::StatusCode::UNAUTHENTICATED && attempt == 0 && has_other_token(*token)) continue;
+            return error(status);
+        }
+    }
+    base::Error error(const grpc::Status& status) const;
+    void end_calls();
+
+  private:
+    Result<std::string> token_file() const;
+    Result<std::string> token();  // m_mutex
+    class UnderWay {
+      public:
+        UnderWay(Target& target, grpc::ClientContext& context);
+        ~UnderWay();
+        bool ended() const;
+
+      private:
+        Target& m_target;
+        grpc::ClientContext& m_context;
+    };
+    const Connection m_connection;
+    const std::shared_ptr<grpc::Channel> m_channel;
+    const std::unique_ptr<v1::OperatorService::Stub> m_stub;
+    std::mutex m_mutex;
+    std::string m_token;
+    mutable std::mutex m_calls_mutex;
+    std::set<grpc::ClientContext*> m_calls;  // m_calls_mutex: under way now
+    bool m_ended = false;                    // m_calls_mutex
+};
+
+}  // namespace indoubt::client

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/api/close_account.h"
+
+#include <algorithm>
+#include <chrono>
+#include <thread>
+
+#include "base/account_number.h"
+#include "view/fold/account_choice.h"
+
+namespace indoubt::client {
+namespace {
+
+using events::AccountState;
+
+constexpr auto under_way_most = std::chrono::seconds(5);
+constexpr auto look_again_after = std::chrono::milliseconds(100);
+constexpr std::size_t named_most = 100;
+
+Result<view::AccountRow> one_account(OperatorClient& client, const std::string& text, std::optional<NodeId> node) {
+    const auto [number, bank] = base::parts_of(base::account_number(text));
+    auto found = client.accounts_of({number});
+    if (!found) return found.error();
+    std::erase_if(found->accounts, [&](const view::AccountRow& row) { return node && row.node != *node; });
+    auto chosen = view::choose_account(found->accounts, bank);
+    if (!chosen.unclear.empty()) return base::invalid_argument(chosen.unclear);
+    if (!chosen.row) return base::not_found("no account '" + text + "' is known here");
+    return std::move(*chosen.row);
+}
+
+bool touches(const events::Payment& payment, const view::AccountRow& row) {
+    return std::any_of(payment.legs.begin(), payment.legs.end(),
+                       [&](const events::Leg& leg) { return leg.node == row.node && leg.name() == row.account; });
+}
+
+std::string filter_for(const view::AccountRow& row) { return "account:\"" + base::parts_of(row.account).number + "\""; }
+
+std::string listed(const std::vector<std::string>& references) {
+    std::string all;
+    for (std::size_t i = 0; i < std::min<std::size_t>(references.size(), 5); ++i) all += (i == 0 ? "" : ", ") + references[i];
+    return references.size() > 5 ? all + " and " + std::to_string(references.size() - 5) + " more" : all;
+}
+
+std::vector<std::string> under_way_at(OperatorClient& client, const view::AccountRow& row) {
+    std::vector<std::string> references;
+    const auto open = client.list(filter_for(row) + " is:open", named_most);
+    if (!open) return references;
+    for (const auto& payment : open->transactions)
+        if (payment->payment && touches(*payment->payment, row)) references.push_back(events::best_reference(*payment->payment));
+    return references;
+}
+
+events::Payment rest_of(const view::AccountRow& row, const view::AccountRow& to, const AccountOrder& order, int attempt) {
+    const auto from = base::parts_of(row.account), into = base::parts_of(to.account);
+    events::Payment payment;
+    const auto now = std::chrono::system_clock::now().time_since_epoch();
+    payment.idempotency_key = "close/" + row.node.name() + "/" +
+                              std::to_string(std::chrono::duration_cast<std::chrono::milliseconds>(now).count()) + "/" +
+                              std::to_string(attempt);
+    payment.refs.reference = "Closing " + from.number;
+    payment.debtor = {row.holder, from.number, ""};
+    payment.creditor = {to.holder, into.number, ""};
+    payment.amount = {row.posted_minor, row.currency};
+    payment.legs = {{row.node, events::LegKind::debit, from.number, payment.amount, from.bank},
+                    {to.node, events::LegKind::credit, into.number, payment.amount, into.bank}};
+    payment.remark = order.reason;
+    payment.by = order.actor;
+    return payment;
+}
+
+}  // namespace
+
+Result<ClosePlan> plan_to_close(OperatorClient& client, const std::string& account, std::optional<NodeId> node, const std::string& to) {
+    auto row = one_account(client, account, node);
+    if (!row) return row.error();
+    ClosePlan plan{std::move(*row), {}, {}, {}};
+    const view::AccountRow& closing = plan.account;
+    const std::string name = "account " + view::full_name(closing);
+    if (closing.state == AccountState::closed) return base::failed_precondition(name + " is closed already");
+    using Kind = events::AccountKind;
+    if (closing.kind != Kind::current && closing.kind != Kind::wallet && closing.kind != Kind::loan)
+        return base::failed_precondition(closing.account +
+                                         " is the bank's own account, and is never closed: payments and settlement need it");
+    if (closing.state == AccountState::frozen || closing.state == AccountState::no_payments_out)
+        return base::failed_precondition(name + " is frozen and cannot be closed; unfreeze it first");
+    if (closing.posted_minor < 0)
+        return base::failed_precondition(name + " is " + base::text({-closing.posted_minor, closing.currency}) +
+                                         " below zero; that has to be paid back before it is closed");
+    if (!to.empty()) {
+        auto target = one_account(client, to, {});
+        if (!target) return target.error();
+        if (target->node == closing.node && target->account == closing.account)
+            return base::invalid_argument(name + " cannot get its own money; name another one");
+        if (target->currency != closing.currency)
+            return base::failed_precondition(name + " is kept in " + closing.currency.code() + ", and " + view::full_name(*target) +
+                                             " in " + target->currency.code());
+        if (target->state != AccountState::open && target->state != AccountState::no_payments_out)
+            return base::failed_precondition("account " + view::full_name(*target) + " is " + std::string(events::word(target->state)) +
+                                             ", and takes no money");
+        plan.to = std::move(*target);
+    }
+    plan.under_way = under_way_at(client, closing);
+    if (const auto parked = client.parked(filter_for(closing), named_most))
+        for (const auto& one : parked->payments)
+            if (one.state == "waiting" && one.payment && touches(*one.payment, closing))
+                plan.parked.push_back(events::best_reference(*one.payment));
+    return plan;
+}
+
+Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& plan, AccountOrder order) {
+    ClosedAccount done{plan.account, 0, {}};
+    const auto unnamed = [&done] {
+        return base::invalid_argument("account " + view::full_name(done.account) + " has " +
+                                      base::text({done.account.posted_minor, done.account.currency}) +
+                                      "; name the account that is to get it");
+    };
+    if (!plan.to && plan.account.posted_minor != 0) return unnamed();
+    const auto set = [&](AccountState state) {
+        order.account = plan.account.account;
+        order.node = plan.account.node;
+        order.settings = {};
+        order.settings.state = state;
+        order.idempotency_key.clear();  // each step is an order of its own
+        return client.set_account(order);
+    };
+    if (done.account.state != AccountState::closing) {
+        auto row = set(AccountState::closing);
+        if (!row) return row.error();
+        done.account = std::move(*row);
+    }
+    const auto until = std::chrono::steady_clock::now() + under_way_most;
+    std::string in_the_way;
+    for (int attempt = 1;; ++attempt) {
+        if (done.account.posted_minor > 0 && done.account.held_minor == 0) {
+            if (!plan.to) return unnamed();  // it has come since
+            const auto paid = client.submit(rest_of(done.account, *plan.to, order, attempt), std::nullopt, Wait::applied);
+            if (!paid) return paid.error();
+            if (paid->outcome == events::Outcome::commit) {
+                done.xid = paid->xid;
+                done.moved_minor += done.account.posted_minor;
+                done.account.posted_minor = 0;
+            } else if (paid->refusal != events::Refusal::account_closed) {  // else a payment to it is still under way
+                return base::failed_precondition("what is left could not be paid to " + view::full_name(*plan.to) + ": " + paid->text +
+                                                 "; the account is closing, and nothing else comes or goes");
+            }
+        }
+        if (done.account.posted_minor == 0) {
+            auto row = set(AccountState::closed);
+            if (row) {
+                done.account = std::move(*row);
+                return done;
+            }
+            if (row.error().code != base::ErrorCode::failed_precondition) return row.error();
+            in_the_way = row.error().message;
+        }
+        if (std::chrono::steady_clock::now() > until) break;
+        std::this_thread::sleep_for(look_again_after);
+        auto row = one_account(client, plan.account.account, plan.account.node);
+        if (!row) return row.error();
+        done.account = std::move(*row);
+    }
+    const auto under_way = under_way_at(client, done.account);
+    return base::unavailable("account " + view::full_name(done.account) + " is closing, and takes and pays nothing new. " +
+                             (under_way.empty() ? in_the_way : "Under way: " + listed(under_way)) + ". Close it again once that is over");
+}
+
+}  // namespace indoubt::client

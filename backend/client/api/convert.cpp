@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/api/convert.h"
+
+#include "client/api/unreadable.h"
+#include "view/export/fields.h"
+#include "wire/by_fields.h"
+#include "wire/codec.h"
+
+namespace indoubt::client {
+namespace {
+base::Error odd(const std::string& what) { return base::data_loss("the service sent something this program cannot read: " + what); }
+
+Result<NodeId> node_of(const std::string& name) {
+    if (name.empty()) return NodeId{};
+    return NodeId::parse(name);
+}
+}  // namespace
+
+base::Error from_status(const grpc::Status& status, const std::string& target) {
+    auto code = static_cast<base::ErrorCode>(status.error_code());
+    std::string message = status.error_message();
+    if (code == base::ErrorCode::unavailable && (message.starts_with("failed to connect") || message.starts_with("connections to all") || message.empty()))
+        message = "no cluster answers at " + target + "; is it running? (" + message.substr(message.rfind(": ") == message.npos ? 0 : message.rfind(": ") + 2) + ")";  // "Connection refused"
+    // untranslated: the library's words for a connection that ended under a call, which say nothing to a person
+    constexpr const char* ended[] = {"Cancelling all calls", "Socket closed", "Connection reset", "GOAWAY", "recvmsg", "CANCELLED", "Broken pipe"};
+    for (const char* library : ended)
+        if (message.find(library) != std::string::npos) message = "the cluster at " + target + " went away; what was under way is answered by asking again";
+    if (status.error_code() == grpc::StatusCode::CANCELLED || status.error_code() == grpc::StatusCode::UNKNOWN) code = base::ErrorCode::unavailable;
+    if (status.error_code() == grpc::StatusCode::UNIMPLEMENTED && message.empty()) message = "the cluster at " + target + " runs an older version, which cannot do this; start it with this one";
+    if (message.empty()) message = "the call to " + target + " could not be made, or its answer not be read: one of its texts may be no UTF-8";
+    if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED && message == "Deadline Exceeded") message = target + " did not answer in time; whether the call was carried out is not known";
+    return {code, message};
+}
+
+Result<Xid> from_message(const v1::Xid& xid) {
+    if (xid.coordinator().empty()) return Xid{};
+    auto node = NodeId::parse(xid.coordinator());
+    if (!node) return odd("xid");
+    return Xid{*node, xid.incarnation(), xid.counter(), xid.cluster()};
+}
+
+void to_message(const Xid& xid, v1::Xid& out) {
+    out.set_coordinator(xid.coordinator.name());
+    out.set_incarnation(xid.incarnation);
+    out.set_counter(xid.counter);
+    out.set_cluster(xid.cluster);
+}
+
+namespace {
+
+// What the service wrote through the same list of fields (view/export/fields.h).
+template <class T, class Message>
+Result<> by_fields(const Message& message, T& value, const char* what) {
+    wire::Failure failure;
+    if (wire::from_generated(message, value, failure)) return base::Ok{};
+    failure.inside(what);
+    return odd(failure.path + " " + failure.what);
+}
+
+template <class T, class Message>
+Result<T> read_as(const Message& message, const char* what) {
+    T value;
+    if (auto done = by_fields(message, value, what); !done) return done.error();
+    return value;
+}
+
+}  // namespace
+
+Result<view::Posting> from_message(const v1::Posting& message) { return read_as<view::Posting>(message, "posting"); }
+Result<NodeStatus> from_message(const v1::NodeStatus& message) { return read_as<NodeStatus>(message, "node"); }
+Result<Fault> from_message(const v1::Fault& message) { return read_as<Fault>(message, "fault"); }
+Result<ParkedPayment> from_message(const v1::ParkedPayment& message) { return read_as<ParkedPayment>(message, "parked payment"); }
+Result<view::GivenOrder> from_message(const v1::GivenOrder& message) { return read_as<view::GivenOrder>(message, "order"); }
+
+Result<view::TransactionPtr> from_message(const v1::Transaction& message) {
+    auto transaction = std::make_shared<view::Transaction>();
+    if (auto read = by_fields(message, *transaction, "payment"); !read) return read.error();
+    return view::TransactionPtr(std::move(transaction));
+}
+
+Result<view::People> from_message(const v1::ListPeopleReply& message) { return read_as<view::People>(message, "people"); }
+
+v1::ChangePeopleRequest to_message(const view::PeopleOrder& order) {
+    v1::ChangePeopleRequest request;
+    request.set_change(static_cast<v1::PeopleChange>(order.change));
+    wire::to_generated(order.person, *request.mutable_person());
+    wire::to_generated(order.second_above, *request.mutable_second_above());
+    request.set_actor(order.actor);
+    request.set_reason(order.reason);
+    request.set_idempotency_key(order.idempotency_key);
+    return request;
+}
+
+Result<view::AccountRow> from_message(const v1::AccountRow& message) {
+    view::AccountRow row;
+    if (auto read = by_fields(message, row, "account"); !read) return read.error();
+    if (row.currency.empty()) return odd("account");
+    if (row.account.empty()) row.account = message.account();  // of a service that knew no banks
+    return row;
+}
+
+Result<ClusterInfo> from_message(const v1::ClusterInfo& message) {
+    ClusterInfo info;
+    if (auto read = by_fields<view::ClusterFacts>(message, info, "cluster"); !read) return read.error();
+    if (auto read = read_all(message.nodes(), info.nodes); !read) return read.error();
+    info.coverage = from_message(message.coverage());
+    info.compares_files = message.compares_files();
+    info.keeps_dated = message.keeps_dated();
+    info.reminds = message.reminds();
+    return info;
+}
+
+SubmitReply from_message(const v1::SubmitReply& message) {
+    SubmitReply reply;
+    if (auto xid = from_message(message.xid()); xid) reply.xid = *xid;
+    reply.outcome = static_cast<events::Outcome>(message.outcome());
+    reply.refusal = static_cast<events::Refusal>(message.refusal());
+    reply.text = message.text();
+    reply.duplicate = message.duplicate();
+    reply.applied = message.applied();
+    reply.parked_until = message.parked_until();
+    if (!reply.parked_until.empty()) reply.applied = false;  // it only says that nothing more will come
+    reply.decided_us = message.decided_us();
+    reply.applied_us = message.applied_us();
+    if (message.has_earlier()) {
+        const auto& earlier = message.earlier();
+        reply.earlier = EarlierPayment{{}, earlier.paid_on(), earlier.execution_date(), earlier.end_to_end_id(), earlier.reference(), earlier.file(), earlier.parked_until(), earlier.withdrawn_on(), earlier.withdrawn_by(), earlier.withdrawn_reason()};
+        if (auto xid = from_message(earlier.xid()); xid) reply.earlier->xid = *xid;
+    }
+    return reply;
+}
+
+Coverages from_message(const google::protobuf::RepeatedPtrField<v1::Coverage>& coverage) {
+    Coverages result;
+    for (const auto& entry : coverage) {
+        auto node = node_of(entry.node());
+        if (node) result.push_back({*node, entry.reached(), entry.as_of_ns()});
+    }
+    return result;
+}
+
+void to_message(const events::Payment& payment, v1::Payment& out) { out.ParseFromString(wire::encode_payment(payment)); }
+
+bool unreadable(const events::Event& event) { return wire::is_unreadable(event); }
+
+Result<std::vector<events::Event>> events_of(const v1::EventBatch& batch) {
+    auto events = batch.packed().empty() ? wire::decode_events_with_gaps(batch.SerializeAsString()) : wire::decode_events_with_gaps(batch.packed());
+    if (!events) return odd(events.error().message);
+    return events;
+}
+
+}  // namespace indoubt::client

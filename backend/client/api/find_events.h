@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Every event that matches, over the whole history: all records of the nodes' logs, what befell the nodes, and what whoever asks has been
+// told besides, in the one order. It reads every log from its first record on, page by page: for a worker, and for a table that somebody
+// saves.
+#pragma once
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <unordered_set>
+#include <vector>
+
+#include "client/api/operator_client.h"
+#include "view/filter/filter.h"
+
+namespace indoubt::client {
+
+struct EventQuestion {
+    view::Filter filter;
+    std::string actor;
+    view::Zone zone = nullptr;                                       // of whoever wrote at:09:00
+    const std::unordered_set<Xid, base::IdHash>* watched = nullptr;  // for is:watched
+    std::int64_t until_hlc = 0;  // only what happened before, and payments as they were then; 0: up to now
+};
+
+// The next of those events that the caller has, in the one order; nothing: that was the last. Logs do not keep messages.
+using NextEvent = std::function<std::optional<events::Event>()>;
+// With the payment that it is about: null: of none, or not known. False: enough.
+using EventFound = std::function<bool(const events::Event& event, const view::PaymentPtr& payment)>;
+
+// Payments are judged by what became of them, as far as the next ten thousand events tell. Returns a sentence for each log that could not
+// be read to its end.
+Result<std::vector<std::string>> find_events(OperatorClient& client, const EventQuestion& question, const NextEvent& told,
+                                             const EventFound& found);
+
+}  // namespace indoubt::client

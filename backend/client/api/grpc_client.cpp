@@ -1,0 +1,500 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// OperatorClient over gRPC: one service. Answers that come in pages are joined here.
+#include <algorithm>
+#include <atomic>
+#include <set>
+#include <unordered_set>
+
+#include "base/account_number.h"
+#include "client/api/channel.h"
+#include "client/api/convert.h"
+#include "client/api/past.h"
+#include "client/api/payment_pages.h"
+#include "client/api/rule_target.h"
+#include "client/api/session.h"
+#include "client/api/settlement_target.h"
+#include "client/api/sources.h"
+#include "client/api/watch.h"
+#include "view/fold/account_line.h"
+#include "view/filter/filter.h"
+
+namespace indoubt::client {
+namespace {
+using namespace std::chrono_literals;
+using Stub = v1::OperatorService::Stub;
+// How long a call may take before its caller is told that nothing is known.
+constexpr auto question_most = 10s;
+constexpr auto clock_most = 4s;  // the answer would be too old
+constexpr auto act = 20s;
+constexpr auto payment_most = 60s;
+constexpr auto accounts_most = 120s;
+constexpr std::size_t open_bytes_most = 1u << 20;  // lines of one call: gRPC takes 4 MiB at most
+constexpr std::size_t list_default = 1000;         // a limit of 0
+
+// Mutating calls carry a key made once per intent; those of this interface that name none are intents of their own.
+std::string fresh_key(const char* what) {
+    static std::atomic<std::uint64_t> count{0};
+    const auto now = std::chrono::system_clock::now().time_since_epoch().count();
+    return std::string(what) + "-" + std::to_string(now) + "-" + std::to_string(++count);
+}
+
+// Who orders it, why, and the key under which it is carried out once.
+template <class Request, class Order>
+void sign(Request& request, const Order& order, const char* what) {
+    request.set_actor(order.actor);
+    request.set_reason(order.reason);
+    request.set_ticket(order.ticket);
+    request.set_idempotency_key(order.idempotency_key.empty() ? fresh_key(what) : order.idempotency_key);
+}
+
+class GrpcClient final : public OperatorClient, public HasSettlement {
+  public:
+    explicit GrpcClient(Connection connection) : m_target(std::make_shared<Target>(std::move(connection))), m_rules(make_rule_calls(m_target)), m_settlement(make_settlement_calls(m_target)) {}
+
+    Result<ClusterInfo> info() override {
+        const auto reply = ask(&Stub::GetInfo, v1::GetInfoRequest(), question_most);
+        if (!reply) return reply.error();
+        return from_message(*reply);
+    }
+    std::unique_ptr<Subscription> watch(EventSink& sink, std::uint64_t tail) override { return std::make_unique<WatchThread>(m_target, sink, tail); }
+    Result<ClusterClock> clock() override {
+        const auto reply = ask(&Stub::GetClock, v1::GetClockRequest(), clock_most);
+        if (!reply) return reply.error();
+        return ClusterClock{reply->now_hlc(), reply->told_hlc(), reply->newest_hlc()};
+    }
+    std::unique_ptr<SubmitSession> submit_session() override { return make_session(m_target); }
+    Result<SubmitReply> submit(const events::Payment& payment, std::optional<events::ProtocolChoice> protocol, Wait wait) override;
+    Result<std::size_t> open_accounts(NodeId node, const std::vector<events::AccountLine>& lines, const std::string& actor) override;
+    Result<view::AccountRow> set_account(const AccountOrder& order, Coverages* coverage) override;
+
+    Result<ParkedList> parked(const std::string& filter, std::size_t limit) override;
+    Result<ParkedPayment> withdraw_parked(const WithdrawOrder& order, Coverages* coverage) override {
+        v1::WithdrawParkedRequest request;
+        request.set_payment(order.payment);
+        sign(request, order, "withdraw");
+        const auto reply = ask(&Stub::WithdrawParked, request, act, coverage);
+        if (!reply) return reply.error();
+        return from_message(reply->payment());
+    }
+
+    Result<TransactionList> list(const std::string& filter, std::size_t limit) override;
+    Result<TransactionList> page(const PageRequest& request, std::stop_token stop) override { return page_of_payments(*m_target, request, stop); }
+    Result<Xid> resolve_reference(const std::string& text) override {
+        v1::ResolveReferenceRequest request;
+        request.set_text(text);
+        const auto reply = ask(&Stub::ResolveReference, request, question_most);
+        if (!reply) return reply.error();
+        return from_message(reply->xid());
+    }
+    Result<std::vector<Xid>> exact_matches(const std::string& text) override {
+        v1::ResolveReferenceRequest request;
+        request.set_text(text);
+        request.set_exact(true);
+        const auto reply = ask(&Stub::ResolveReference, request, question_most);
+        if (!reply) return reply.error();
+        if (reply->matches().empty())
+            return base::Error{base::ErrorCode::unimplemented, "this cluster runs an older version that cannot match exactly; name the payment by its XID"};
+        std::vector<Xid> matches;
+        for (const auto& match : reply->matches()) {
+            const Result<Xid> xid = from_message(match);
+            if (!xid) return xid.error();
+            matches.push_back(*xid);
+        }
+        return matches;
+    }
+    Result<view::TransactionPtr> show(const Xid& xid, Coverages* coverage) override {
+        v1::GetTransactionRequest request;
+        to_message(xid, *request.mutable_xid());
+        const auto reply = ask(&Stub::GetTransaction, request, question_most, coverage);
+        if (!reply) return reply.error();
+        return from_message(reply->transaction());
+    }
+    Result<std::vector<events::Event>> timeline(const Xid& xid, Coverages* coverage) override;
+    Result<std::vector<events::Event>> records(NodeId node, std::uint64_t from_lsn, std::size_t most, Coverages* coverage) override;
+
+    Result<Moment> moment(std::int64_t at_hlc, std::size_t most) override { return read_moment(*m_target, at_hlc, most); }
+    Result<HistorySpan> history_span() override { return read_history_span(*m_target); }
+
+    Result<OrderReply> order(const OrderRequest& order) override;
+    Result<OrderList> orders(const OrderQuestion& question) override;
+    Result<NodeStatus> node(NodeId node, NodeAction action, const std::string& actor, Coverages* coverage) override {
+        return control(node, static_cast<v1::NodeAction>(action), {}, actor, coverage);
+    }
+    Result<NodeStatus> restart(NodeId node, base::Incarnation seen, const std::string& actor) override {
+        return control(node, v1::NODE_ACTION_RESTART, {}, actor, nullptr, seen);
+    }
+    Result<NodeStatus> accept_loss(NodeId node, const std::string& reason, const std::string& actor, Coverages* coverage) override {
+        return control(node, v1::NODE_ACTION_ACCEPT_LOSS, reason, actor, coverage);
+    }
+    Result<NodeStatus> control(NodeId node, v1::NodeAction action, const std::string& reason, const std::string& actor, Coverages* coverage,
+                               std::optional<base::Incarnation> seen = {}) {
+        v1::ControlNodeRequest request;
+        if (seen) request.set_seen_incarnation(*seen);
+        request.set_node(node.name());
+        request.set_action(action);
+        request.set_actor(actor);
+        request.set_reason(reason);
+        request.set_idempotency_key(fresh_key("node"));
+        const auto reply = ask(&Stub::ControlNode, request, act, coverage);
+        if (!reply) return reply.error();
+        return from_message(reply->node());
+    }
+    Result<Fault> add_fault(const std::string& rule, const std::string& actor, Coverages* coverage) override {
+        v1::AddFaultRequest request;
+        request.set_rule(rule);
+        request.set_actor(actor);
+        request.set_idempotency_key(fresh_key("fault"));
+        const auto reply = ask(&Stub::AddFault, request, act, coverage);
+        if (!reply) return reply.error();
+        return from_message(reply->fault());
+    }
+    Result<std::vector<Fault>> faults(Coverages* coverage) override {
+        const auto reply = ask(&Stub::ListFaults, v1::ListFaultsRequest(), question_most, coverage);
+        if (!reply) return reply.error();
+        std::vector<Fault> faults;
+        if (auto read = read_all(reply->faults(), faults); !read) return read.error();
+        return faults;
+    }
+    Result<std::size_t> clear_faults(std::optional<std::uint64_t> id, const std::string& actor, Coverages* coverage) override {
+        v1::ClearFaultsRequest request;
+        if (id) request.set_id(*id);
+        request.set_actor(actor);
+        request.set_idempotency_key(fresh_key("clear"));
+        const auto reply = ask(&Stub::ClearFaults, request, act, coverage);
+        if (!reply) return reply.error();
+        return static_cast<std::size_t>(reply->cleared());
+    }
+
+    Result<AccountList> accounts(const std::string& filter, std::size_t limit, std::int64_t at_hlc) override;
+    Result<AccountList> accounts_of(const std::vector<std::string>& numbers) override;
+    Result<AccountHistory> history(const std::string& account) override { return history({}, account, 0); }
+    Result<AccountHistory> older_bookings(NodeId node, const std::string& account, std::int64_t before_hlc) override { return history(node, account, before_hlc); }
+    Result<AccountHistory> history(NodeId node, const std::string& account, std::int64_t before_hlc);
+    Result<> keep_trace(const Xid& xid) override {
+        v1::KeepTraceRequest request;
+        to_message(xid, *request.mutable_xid());
+        v1::KeepTraceReply reply;
+        return m_target->call(&Stub::KeepTrace, request, reply, question_most);
+    }
+    RuleCalls& rules() override { return *m_rules; }
+    SettlementCalls& settlement() override { return *m_settlement; }
+    Result<view::People> people() override {
+        const auto reply = ask(&Stub::ListPeople, v1::ListPeopleRequest(), question_most);
+        if (!reply) return reply.error();
+        return from_message(*reply);
+    }
+    Result<std::string> change_people(const view::PeopleOrder& order) override {
+        const auto reply = ask(&Stub::ChangePeople, to_message(order), act);
+        if (!reply) return reply.error();
+        return reply->token();
+    }
+    void end_calls() override { m_target->end_calls(); }
+
+  private:
+    // One call; `coverage` is told on what its answer rests.
+    template <class Request, class Reply>
+    Result<Reply> ask(Target::Method<Request, Reply> method, const Request& request, std::chrono::milliseconds within, Coverages* coverage = nullptr) {
+        Reply reply;
+        if (auto done = m_target->call(method, request, reply, within); !done) return done.error();
+        if constexpr (requires { reply.coverage(); })
+            if (coverage) *coverage = from_message(reply.coverage());
+        return reply;
+    }
+
+    // Asks page by page until `take(reply)` has enough (false) or nothing is left.
+    template <class Request, class Reply, class Take>
+    Result<> pages(Target::Method<Request, Reply> method, Request& request, const Take& take) {
+        for (;;) {
+            Reply reply;
+            if (auto done = m_target->call(method, request, reply, question_most); !done) return done.error();
+            Result<bool> more = take(reply);
+            if (!more) return more.error();
+            if (!*more || reply.next_page_token().empty()) return base::Ok{};
+            request.set_page_token(reply.next_page_token());
+        }
+    }
+
+    // The service may run in another zone than whoever wrote the filter. An older one cannot read a time with a zone, and reads it as it is.
+    template <class Request, class Reply, class Take>
+    Result<> filtered_pages(Target::Method<Request, Reply> method, Request& request, const std::string& filter, const Take& take) {
+        const auto now = std::chrono::system_clock::now().time_since_epoch();
+        request.set_filter(view::filter_in_utc(filter, view::local_zone, std::chrono::duration_cast<std::chrono::nanoseconds>(now).count()));
+        auto done = pages(method, request, take);
+        if (done || done.error().code != base::ErrorCode::invalid_argument || request.filter() == filter) return done;
+        request.set_filter(filter);
+        return pages(method, request, take);
+    }
+
+    // A service that does not know the time of a note would write the note without it, and nobody would be reminded.
+    Result<> reminds(const OrderRequest& order) {
+        if (order.look_again_ns <= 0 || m_reminds) return base::Ok{};
+        const auto service = info();
+        if (!service) return service.error();
+        if (!service->reminds)
+            return base::failed_precondition("this cluster runs an older version, which cannot remind anybody; leave out the time to look again, or start it with this one");
+        m_reminds = true;
+        return base::Ok{};
+    }
+
+    std::shared_ptr<Target> m_target;
+    const std::unique_ptr<RuleCalls> m_rules;
+    const std::unique_ptr<SettlementCalls> m_settlement;
+    std::atomic<bool> m_reminds = false;  // it was asked, and does
+};
+
+Result<SubmitReply> GrpcClient::submit(const events::Payment& payment, std::optional<events::ProtocolChoice> protocol, Wait wait) {
+    v1::SubmitRequest request;
+    to_message(payment, *request.mutable_payment());
+    if (protocol) {
+        request.mutable_protocol()->set_name(protocol->name);
+        request.mutable_protocol()->set_cooperative(protocol->cooperative);
+    }
+    request.set_wait(static_cast<v1::Wait>(wait));
+    const auto reply = ask(&Stub::Submit, request, payment_most);
+    if (!reply) return reply.error();
+    return from_message(*reply);
+}
+
+Result<std::size_t> GrpcClient::open_accounts(NodeId node, const std::vector<events::AccountLine>& lines, const std::string& actor) {
+    std::size_t opened = 0;
+    for (std::size_t at = 0; at < lines.size();) {
+        v1::OpenAccountsRequest request;
+        request.set_node(node.name());
+        request.set_actor(actor);
+        request.set_idempotency_key(fresh_key("open"));
+        for (std::size_t bytes = 0; at < lines.size() && bytes < open_bytes_most; ++at) {
+            auto* line = request.add_lines();
+            line->set_account(lines[at].account);
+            line->set_holder(lines[at].holder);
+            line->set_currency(lines[at].currency.code());
+            line->set_posted_minor(lines[at].posted_minor);
+            line->set_limit_minor(lines[at].limit_minor);
+            line->set_alone(lines[at].alone);
+            line->set_kind(static_cast<v1::AccountKind>(lines[at].kind));
+            line->set_floor_minor(lines[at].floor_minor);
+            line->set_ceiling_minor(lines[at].ceiling_minor);
+            line->set_day_limit_minor(lines[at].day_limit_minor);
+            line->set_aliases(lines[at].aliases);
+            line->set_bank(lines[at].bank);
+            bytes += line->ByteSizeLong();
+        }
+        const auto reply = ask(&Stub::OpenAccounts, request, accounts_most);
+        if (!reply) return reply.error();
+        opened += reply->opened();
+    }
+    return opened;
+}
+
+Result<view::AccountRow> GrpcClient::set_account(const AccountOrder& order, Coverages* coverage) {
+    v1::SetAccountRequest request;
+    request.set_account(order.account);
+    if (order.node) request.set_node(order.node->name());
+    sign(request, order, "account");
+    if (order.settings.alone) request.set_alone(*order.settings.alone);
+    if (order.settings.state) request.set_state(static_cast<v1::AccountState>(*order.settings.state));
+    if (order.settings.floor_minor) request.set_floor_minor(*order.settings.floor_minor);
+    if (order.settings.ceiling_minor) request.set_ceiling_minor(*order.settings.ceiling_minor);
+    if (order.settings.day_limit_minor) request.set_day_limit_minor(*order.settings.day_limit_minor);
+    if (order.settings.aliases) request.set_aliases(*order.settings.aliases);
+    if (order.settings.bank) request.set_bank(*order.settings.bank);
+    const auto reply = ask(&Stub::SetAccount, request, act, coverage);
+    if (!reply) return reply.error();
+    return from_message(reply->account());
+}
+
+Result<ParkedList> GrpcClient::parked(const std::string& filter, std::size_t limit) {
+    if (limit == 0) limit = list_default;
+    ParkedList list;
+    v1::ListParkedRequest request;
+    request.set_limit(limit);
+    auto done = filtered_pages<v1::ListParkedRequest, v1::ListParkedReply>(&Stub::ListParked, request, filter, [&](const auto& reply) -> Result<bool> {
+        if (request.page_token().empty()) list.matched = reply.matched();
+        if (auto read = read_all(reply.payments(), list.payments); !read) return read.error();
+        list.missing = reply.missing();
+        list.coverage = from_message(reply.coverage());
+        request.set_limit(limit - std::min(limit, list.payments.size()));
+        return list.payments.size() < limit;
+    });
+    if (!done) return done.error();
+    return list;
+}
+
+Result<OrderList> GrpcClient::orders(const OrderQuestion& asked) {
+    const std::size_t limit = asked.limit == 0 ? list_default : asked.limit;
+    OrderList list;
+    v1::ListOrdersRequest request;
+    request.set_limit(limit);
+    request.set_from_hlc(asked.from_hlc);
+    request.set_until_hlc(asked.until_hlc);
+    auto done = filtered_pages<v1::ListOrdersRequest, v1::ListOrdersReply>(&Stub::ListOrders, request, asked.filter, [&](const auto& reply) -> Result<bool> {
+        if (auto read = read_all(reply.orders(), list.orders); !read) return read.error();
+        if (!reply.missing().empty()) list.missing = reply.missing();
+        list.coverage = from_message(reply.coverage());
+        list.more = !reply.next_page_token().empty();
+        request.set_limit(limit - std::min(limit, list.orders.size()));
+        return list.orders.size() < limit;
+    });
+    if (!done && done.error().code == base::ErrorCode::unimplemented)
+        return base::Error{base::ErrorCode::unimplemented, "this cluster runs an older version, which cannot list orders; start it with this one"};
+    if (!done) return done.error();
+    return list;
+}
+
+Result<TransactionList> GrpcClient::list(const std::string& filter, std::size_t limit) {
+    if (limit == 0) limit = list_default;
+    TransactionList list;
+    // Between two pages a payment may leave the service's memory: then the logs tell it again.
+    std::unordered_set<Xid, base::IdHash> known;
+    bool gaps = false;  // some page lacked a log, or payments that were not indexed yet
+    v1::ListTransactionsRequest request;
+    request.set_limit(limit);
+    auto done = filtered_pages<v1::ListTransactionsRequest, v1::ListTransactionsReply>(&Stub::ListTransactions, request, filter, [&](const auto& reply) -> Result<bool> {
+        const bool first = request.page_token().empty(), last = reply.next_page_token().empty();
+        if (first) {
+            list.matched = reply.matched();
+            list.now_hlc = reply.now_hlc();
+        }
+        const auto before = static_cast<std::ptrdiff_t>(list.transactions.size());
+        if (auto read = read_all(reply.transactions(), list.transactions); !read) return read.error();
+        const auto again = std::remove_if(list.transactions.begin() + before, list.transactions.end(), [&](const auto& one) { return !known.insert(one->xid).second; });
+        list.transactions.erase(again, list.transactions.end());
+        list.coverage = from_message(reply.coverage());
+        // The total is known after the last page, or from a full first page that counted every match.
+        const std::size_t rows = list.transactions.size();
+        gaps = gaps || (reply.incomplete() && (!reply.missing().empty() || reply.indexed_hlc() != 0));
+        list.complete = !gaps && !reply.incomplete() && (last || (first && rows >= limit));
+        if (!first) list.matched = last ? rows : std::max<std::uint64_t>(list.matched, rows);
+        list.looked_back_hlc = reply.looked_back_hlc();
+        if (!reply.missing().empty()) list.missing = reply.missing();
+        if (reply.indexed_hlc() != 0) list.indexed_hlc = list.indexed_hlc == 0 ? reply.indexed_hlc() : std::min<std::int64_t>(list.indexed_hlc, reply.indexed_hlc());
+        request.set_limit(limit - std::min(limit, list.transactions.size()));
+        // A page may be short because its time ran out. Only one that made no progress ends the search early.
+        return rows < limit && reply.next_page_token() != request.page_token();
+    });
+    if (!done) return done.error();
+    return list;
+}
+
+Result<std::vector<events::Event>> GrpcClient::timeline(const Xid& xid, Coverages* coverage) {
+    std::vector<events::Event> all;
+    v1::GetTimelineRequest request;
+    to_message(xid, *request.mutable_xid());
+    request.set_packed(true);
+    auto done = pages<v1::GetTimelineRequest, v1::GetTimelineReply>(&Stub::GetTimeline, request, [&](const auto& reply) -> Result<bool> {
+        auto events = events_of(reply.batch());
+        if (!events) return events.error();
+        all.insert(all.end(), std::make_move_iterator(events->begin()), std::make_move_iterator(events->end()));
+        if (coverage) *coverage = from_message(reply.coverage());
+        return true;
+    });
+    if (!done) return done.error();
+    return all;
+}
+
+Result<std::vector<events::Event>> GrpcClient::records(NodeId node, std::uint64_t from_lsn, std::size_t most, Coverages* coverage) {
+    std::vector<events::Event> all;
+    v1::ReadRecordsRequest request;
+    request.set_node(node.name());
+    request.set_packed(true);
+    while (all.size() < most) {
+        request.set_from_lsn(all.empty() ? from_lsn : all.back().lsn + 1);
+        request.set_most(most - all.size());
+        const auto reply = ask(&Stub::ReadRecords, request, question_most, coverage);
+        if (!reply) return reply.error();
+        auto events = events_of(reply->batch());
+        if (!events) return events.error();
+        const bool last = events->empty() || events->back().lsn >= reply->last_lsn();
+        all.insert(all.end(), std::make_move_iterator(events->begin()), std::make_move_iterator(events->end()));
+        if (last) break;
+    }
+    return all;
+}
+
+Result<OrderReply> GrpcClient::order(const OrderRequest& order) {
+    v1::OrderRequest request;
+    to_message(order.xid, *request.mutable_xid());
+    request.set_action(static_cast<v1::OrderAction>(order.action));
+    if (order.branch) request.set_branch(order.branch->name());
+    request.set_pays_file(order.pays_file);
+    request.set_asked_hlc(order.asked_hlc);
+    request.set_look_again_ns(order.look_again_ns);
+    if (auto can = reminds(order); !can) return can.error();
+    sign(request, order, "order");
+    const auto reply = ask(&Stub::Order, request, act);
+    if (!reply) return reply.error();
+    OrderReply told{reply->text(), from_message(reply->coverage())};
+    for (const auto& name : reply->missed())
+        if (auto node = NodeId::parse(name)) told.missed.push_back(*node);
+    return told;
+}
+
+Result<AccountList> GrpcClient::accounts(const std::string& filter, std::size_t limit, std::int64_t at_hlc) {
+    if (limit == 0) limit = list_default;
+    AccountList list;
+    v1::ListAccountsRequest request;
+    request.set_filter(filter);
+    request.set_limit(limit);
+    request.set_at_hlc(at_hlc);
+    auto done = pages<v1::ListAccountsRequest, v1::ListAccountsReply>(&Stub::ListAccounts, request, [&](const auto& reply) -> Result<bool> {
+        if (request.page_token().empty()) list.matched = reply.matched();
+        for (const auto& message : reply.accounts()) {
+            auto row = from_message(message);
+            if (!row) return row.error();
+            list.accounts.push_back(std::move(row).value());
+            if (at_hlc != 0) list.at_minor.push_back(message.has_at_minor() ? std::optional(message.at_minor()) : std::nullopt);
+        }
+        list.coverage = from_message(reply.coverage());
+        request.set_limit(limit - std::min(limit, list.accounts.size()));
+        return list.accounts.size() < limit;
+    });
+    if (!done) return done.error();
+    return list;
+}
+
+Result<AccountList> GrpcClient::accounts_of(const std::vector<std::string>& numbers) {
+    AccountList list;
+    v1::ListAccountsRequest request;
+    const std::set<std::string_view> asked(numbers.begin(), numbers.end());
+    for (const auto& number : numbers) request.add_numbers(number);
+    const auto reply = ask(&Stub::ListAccounts, request, question_most);
+    if (!reply) return reply.error();
+    for (const auto& message : reply->accounts()) {
+        auto row = from_message(message);
+        if (!row) return row.error();
+        // An older service does not know the question, and answers with all accounts.
+        const auto aliases = view::aliases_of(row->aliases);
+        const bool by_alias = std::any_of(aliases.begin(), aliases.end(), [&](std::string_view alias) { return asked.contains(alias); });
+        if (!by_alias && !asked.contains(row->account) && !asked.contains(base::parts_of(row->account).number)) continue;
+        list.accounts.push_back(std::move(row).value());
+    }
+    list.matched = list.accounts.size();
+    list.coverage = from_message(reply->coverage());
+    return list;
+}
+
+Result<AccountHistory> GrpcClient::history(NodeId node, const std::string& account, std::int64_t before_hlc) {
+    AccountHistory history;
+    v1::GetAccountHistoryRequest request;
+    request.set_account(account);
+    request.set_node(node.name());
+    request.set_before_hlc(before_hlc);
+    auto done = pages<v1::GetAccountHistoryRequest, v1::GetAccountHistoryReply>(&Stub::GetAccountHistory, request, [&](const auto& reply) -> Result<bool> {
+        auto row = from_message(reply.account());
+        if (!row) return row.error();
+        history.account = std::move(row).value();
+        if (auto read = read_all(reply.postings(), history.postings); !read) return read.error();
+        if (auto read = read_all(reply.transactions(), history.payments); !read) return read.error();
+        history.older_hlc = reply.older_hlc();
+        history.complete = reply.complete();
+        history.coverage = from_message(reply.coverage());
+        return true;
+    });
+    if (!done) return done.error();
+    return history;
+}
+
+}  // namespace
+
+std::unique_ptr<OperatorClient> make_grpc_client(Connection connection) { return std::make_unique<GrpcClient>(std::move(connection)); }
+
+}  // namespace indoubt::client

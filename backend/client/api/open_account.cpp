@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/api/open_account.h"
+
+#include "base/account_number.h"
+
+namespace indoubt::client {
+
+Result<> open_account(OperatorClient& client, NodeId node, const events::AccountLine& line, const std::string& actor) {
+    const auto others = client.accounts_of({line.account});
+    if (!others) return others.error();
+    for (const view::AccountRow& row : others->accounts)
+        if (row.account == line.name())
+            return base::Error{base::ErrorCode::already_exists, "the account " + line.name() + " is at " + row.node.name() + " already"};
+    const std::string fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : "";
+    if (!fault.empty() && others->accounts.empty())
+        return base::invalid_argument("the account " + line.account + " cannot be opened: " + fault);
+    const auto opened = client.open_accounts(node, {line}, actor);
+    return opened ? Result<>(base::Ok{}) : opened.error();
+}
+
+}  // namespace indoubt::client

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The cluster's history as one service tells it, and as several do together. Internal to client.
+#pragma once
+#include <vector>
+
+#include "client/api/channel.h"
+
+namespace indoubt::client {
+
+Result<Moment> read_moment(Target& target, std::int64_t at_hlc, std::size_t most);
+Result<HistorySpan> read_history_span(Target& target);
+
+// Each service knows its own nodes. What one of them does not cover is left out of all; what one covers alone before that belongs to the
+// state.
+Moment merged(std::vector<Moment>&& parts);
+HistorySpan merged(std::vector<HistorySpan>&& parts);
+void into_one_order(std::vector<events::Event>& list);
+
+}  // namespace indoubt::client

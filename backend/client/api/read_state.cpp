@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/api/read_state.h"
+
+#include <algorithm>
+#include <chrono>
+#include <condition_variable>
+#include <mutex>
+#include <utility>
+
+namespace indoubt::client {
+
+namespace {
+
+constexpr std::chrono::milliseconds long_read(500);
+
+class StateReader final : public EventSink {
+  public:
+    explicit StateReader(const std::function<void(events::Event&&)>& take) : m_take(take) {}
+    void events(std::vector<events::Event>&& batch) override {
+        const std::lock_guard lock(m_mutex);
+        for (auto& event : batch) {
+            m_newest_hlc = std::max(m_newest_hlc, event.hlc);
+            m_take(std::move(event));
+        }
+        m_seen += batch.size();
+        // On a busy computer whoever is woken for nothing takes the processor from whoever reads.
+        if (!std::exchange(m_answers, true) || !m_says || m_whole) m_came.notify_one();
+    }
+    void connection(const std::string& text) override {
+        const std::lock_guard lock(m_mutex);
+        m_trouble = text;
+        m_answers = m_answers || text.empty();
+        m_came.notify_one();
+    }
+    void whole(bool all) override {
+        const std::lock_guard lock(m_mutex);
+        m_answers = m_says = true;
+        m_whole = all;
+        m_came.notify_one();
+    }
+
+    base::Result<> wait(std::int64_t asked_ns) {
+        using namespace std::chrono_literals;
+        std::unique_lock lock(m_mutex);
+        // Of several services one may break off, and the others go on.
+        const auto comes = [&](const bool& what) {
+            const auto news = [&] { return what || !m_trouble.empty(); };
+            for (auto seen = m_seen; !m_came.wait_for(lock, 60s, news) && m_seen > seen;) seen = m_seen;  // there is much to tell
+            return m_came.wait_for(lock, 3s, [&] { return what; });
+        };
+        if (!comes(m_answers) || (m_says && !comes(m_whole)))
+            return base::unavailable("the cluster has not told all of its state" + (m_trouble.empty() ? "" : ": " + m_trouble));
+        if (m_says) return base::Ok{};
+        // An older service does not say: it has told all when events are younger than the question, or none come any more.
+        while (m_newest_hlc <= asked_ns)
+            if (!m_came.wait_for(lock, 1s, [this, known = m_seen] { return m_seen > known; })) break;
+        return base::Ok{};
+    }
+
+    // And what has happened since. Gives up when none comes any more.
+    void go_on_until(std::int64_t hlc) {
+        std::unique_lock lock(m_mutex);
+        while (m_newest_hlc < hlc)
+            if (!m_came.wait_for(lock, std::chrono::seconds(1), [this, known = m_seen] { return m_seen > known; })) return;
+    }
+
+  private:
+    const std::function<void(events::Event&&)>& m_take;
+    std::mutex m_mutex;
+    std::condition_variable m_came;
+    std::uint64_t m_seen = 0;
+    std::int64_t m_newest_hlc = 0;
+    std::string m_trouble;
+    bool m_answers = false, m_says = false, m_whole = false;
+};
+
+}  // namespace
+
+base::Result<> read_state(OperatorClient& client, std::uint64_t tail, const std::function<void(events::Event&&)>& take) {
+    const auto newest = client.list({}, 1);  // by the cluster's clock, which may be ahead of ours
+    const auto here = std::chrono::system_clock::now().time_since_epoch();
+    const std::int64_t asked_ns =
+        newest && newest->now_hlc != 0 ? newest->now_hlc : std::chrono::duration_cast<std::chrono::nanoseconds>(here).count();
+    StateReader reader(take);
+    const auto began = std::chrono::steady_clock::now();
+    const auto subscription = client.watch(reader, tail);
+    auto read = reader.wait(asked_ns);
+    // After a long read that is an old state, and people would take it for how things stand now.
+    if (read && std::chrono::steady_clock::now() - began > long_read)
+        if (const auto clock = client.clock()) reader.go_on_until(clock->newest_hlc);
+    return read;
+}
+
+std::vector<events::Event> recent_events(OperatorClient& client, std::uint64_t tail,
+                                         const std::function<bool(const events::Event&)>& wanted) {
+    std::vector<events::Event> kept;
+    const auto read = read_state(client, tail, [&](events::Event&& event) {
+        if (wanted(event)) kept.push_back(std::move(event));
+    });
+    static_cast<void>(read);  // what came before it broke off is still so
+    return kept;
+}
+
+}  // namespace indoubt::client

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// All that a cluster tells a new watcher, read once. Any thread.
+#pragma once
+#include <functional>
+#include <vector>
+
+#include "client/api/operator_client.h"
+
+namespace indoubt::client {
+
+// Hands over the newest `tail` events that the cluster still has (0: all), in the order they come, until everything is told that was so
+// when it was asked. From a part of that, payments look as if nobody had ended them. `take` runs on another thread, and no more once this
+// returns.
+base::Result<> read_state(OperatorClient& client, std::uint64_t tail, const std::function<void(events::Event&&)>& take);
+
+// Those wanted among them.
+std::vector<events::Event> recent_events(OperatorClient& client, std::uint64_t tail,
+                                         const std::function<bool(const events::Event&)>& wanted);
+
+}  // namespace indoubt::client

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/api/rule_calls.h"
+
+#include <atomic>
+#include <chrono>
+#include <utility>
+
+#include "alerts/rules/codec.h"
+#include "client/api/convert.h"
+#include "client/api/rule_target.h"
+#include "client/api/type_target.h"
+
+namespace indoubt::client {
+namespace {
+using namespace std::chrono_literals;
+using Stub = v1::OperatorService::Stub;
+constexpr auto rule_question_most = 10s;
+constexpr auto rule_act_most = 20s;
+constexpr auto way_most = 60s;      // a webhook has 10 seconds to answer, and others may be tried before
+constexpr auto trial_most = 10min;  // the service ends it sooner
+constexpr auto causes_most = 60s;   // with hundreds of thousands of payments there is much to tell
+
+std::string fresh_rule_key() {
+    static std::atomic<std::uint64_t> count{0};
+    return "rule-" + std::to_string(std::chrono::system_clock::now().time_since_epoch().count()) + "-" + std::to_string(++count);
+}
+
+view::Cause cause_from(const v1::Cause& message) {
+    using Kind = view::Cause::Kind;
+    view::Cause cause;
+    for (auto kind = Kind::node_down; kind <= Kind::rule; kind = static_cast<Kind>(static_cast<int>(kind) + 1))
+        if (view::word(kind) == message.kind()) cause.kind = kind;
+    if (const auto node = base::NodeId::parse(message.node())) cause.node = *node;
+    if (const auto peer = base::NodeId::parse(message.peer())) cause.peer = *peer;
+    cause.both_ways = message.both_ways();
+    cause.late = message.late();
+    cause.since_hlc = message.since_hlc();
+    cause.mended_hlc = message.mended_hlc();
+    cause.leaves_hlc = message.leaves_hlc();
+    cause.in_time = message.in_time();
+    for (const auto& held : message.held()) cause.held_minor[base::Currency::of(held.currency())] = held.minor();
+    cause.first_due_ns = message.first_due_ns();
+    cause.rule = message.rule();
+    cause.said = message.said();
+    cause.filter = message.filter();
+    return cause;
+}
+
+class GrpcRules final : public RuleCalls {
+  public:
+    explicit GrpcRules(std::shared_ptr<Target> target) : m_target(std::move(target)), m_types(make_type_calls(m_target)) {}
+
+    Result<RuleList> list() override {
+        v1::ListRulesReply reply;
+        if (auto done = m_target->call(&Stub::ListRules, v1::ListRulesRequest(), reply, rule_question_most); !done) return done.error();
+        RuleList list;
+        for (const auto& one : reply.rules()) {
+            auto rule = wire::from_message(one.rule());
+            if (!rule) return rule.error();
+            list.rules.push_back({std::move(rule).value(), one.since_hlc(), one.says()});
+        }
+        list.ways = wire::from_message(reply.ways());
+        list.trouble = reply.trouble();
+        list.coverage = from_message(reply.coverage());
+        return list;
+    }
+    Result<rules::Rule> set(const rules::Rule& rule, const By& by) override {
+        v1::SetRuleRequest request;
+        wire::to_message(rule, *request.mutable_rule());
+        const auto reply = set(request, by);
+        if (!reply) return reply.error();
+        return wire::from_message(reply->rule());
+    }
+    Result<rules::WaySettings> set(const rules::WaysChange& ways, const By& by) override {
+        v1::SetRuleRequest request;
+        wire::to_message(ways, request);
+        const auto reply = set(request, by);
+        if (!reply) return reply.error();
+        return wire::from_message(reply->ways());
+    }
+    Result<> remove(const std::string& name, const By& by) override {
+        v1::RemoveRuleRequest request;
+        request.set_name(name);
+        request.set_reason(by.reason);
+        sign(request, by);
+        v1::RemoveRuleReply reply;
+        return m_target->call(&Stub::RemoveRule, request, reply, rule_act_most);
+    }
+    Result<RuleTrial> attempt(const rules::Rule& rule, std::int64_t from_hlc, const std::function<void(double)>& progress,
+                              std::stop_token stop) override {
+        v1::TryRuleRequest request;
+        wire::to_message(rule, *request.mutable_rule());
+        request.set_from_hlc(from_hlc);
+        RuleTrial trial;
+        bool complete = false;
+        const auto take = [&](const v1::TryRuleReply& reply) -> Result<> {
+            if (progress) progress(reply.done());
+            if (!reply.complete()) return base::Ok{};
+            complete = true;
+            for (const auto& alert : reply.alerts()) trial.alerts.push_back({alert.from_hlc(), alert.until_hlc(), alert.text()});
+            trial.count = reply.count();
+            trial.from_hlc = reply.from_hlc();
+            trial.until_hlc = reply.until_hlc();
+            trial.payments = reply.payments();
+            trial.missing = reply.missing();
+            trial.coverage = from_message(reply.coverage());
+            return base::Ok{};
+        };
+        if (auto done = m_target->call<v1::TryRuleRequest, v1::TryRuleReply>(&Stub::TryRule, request, trial_most, take, stop); !done)
+            return done.error();
+        if (!complete) return base::unavailable("the answer of " + m_target->name() + " broke off; try again");
+        return trial;
+    }
+    Result<std::string> test(rules::Way way, const By& by) override {
+        v1::TestWayRequest request;
+        request.set_way(std::string(rules::word(way)));
+        sign(request, by);
+        v1::TestWayReply reply;
+        if (auto done = m_target->call(&Stub::TestWay, request, reply, way_most); !done) return done.error();
+        return reply.text();
+    }
+    Result<WhatIsWrong> what_is_wrong() override {
+        v1::ListCausesRequest request;
+        request.set_evidence(true);
+        WhatIsWrong wrong;
+        std::string last;
+        bool complete = false;
+        const auto take = [&](const v1::ListCausesReply& reply) -> Result<> {
+            complete = reply.complete();
+            for (const auto& part : reply.causes()) {
+                if (std::exchange(last, part.id()) != part.id() || wrong.causes.empty()) wrong.causes.push_back(cause_from(part));
+                for (const auto& message : part.payments()) {
+                    auto xid = from_message(message);
+                    if (!xid) return xid.error();
+                    wrong.causes.back().payments.push_back(*xid);
+                }
+            }
+            if (!reply.has_events()) return base::Ok{};
+            const auto events = events_of(reply.events());
+            if (!events) return events.error();
+            for (const auto& event : *events) wrong.known.fold(event);
+            return base::Ok{};
+        };
+        if (auto done = m_target->call<v1::ListCausesRequest, v1::ListCausesReply>(&Stub::ListCauses, request, causes_most, take); !done)
+            return done.error();
+        if (!complete) return base::unavailable("the answer of " + m_target->name() + " broke off; try again");
+        return wrong;
+    }
+    TypeCalls& types() override { return *m_types; }
+
+  private:
+    template <class Request>
+    static void sign(Request& request, const By& by) {
+        request.set_actor(by.actor);
+        request.set_idempotency_key(by.idempotency_key.empty() ? fresh_rule_key() : by.idempotency_key);
+    }
+    Result<v1::SetRuleReply> set(v1::SetRuleRequest& request, const By& by) {
+        request.set_reason(by.reason);
+        sign(request, by);
+        v1::SetRuleReply reply;
+        if (auto done = m_target->call(&Stub::SetRule, request, reply, rule_act_most); !done) return done.error();
+        return reply;
+    }
+    const std::shared_ptr<Target> m_target;
+    const std::unique_ptr<TypeCalls> m_types;
+};
+
+// A simulation or an import's rehearsal rings nobody.
+class NoRules final : public RuleCalls {
+  public:
+    Result<RuleList> list() override { return none(); }
+    Result<rules::Rule> set(const rules::Rule&, const By&) override { return none(); }
+    Result<rules::WaySettings> set(const rules::WaysChange&, const By&) override { return none(); }
+    Result<> remove(const std::string&, const By&) override { return none(); }
+    Result<RuleTrial> attempt(const rules::Rule&, std::int64_t, const std::function<void(double)>&, std::stop_token) override {
+        return none();
+    }
+    Result<std::string> test(rules::Way, const By&) override { return none(); }
+
+  private:
+    static base::Error none() { return {base::ErrorCode::unimplemented, "there are no alert rules here; they need a running cluster"}; }
+};
+
+}  // namespace
+
+std::unique_ptr<RuleCalls> make_rule_calls(std::shared_ptr<Target> target) { return std::make_unique<GrpcRules>(std::move(target)); }
+
+RuleCalls& OperatorClient::rules() {
+    static NoRules none;  // it has no state
+    return none;
+}
+
+}  // namespace indoubt::client

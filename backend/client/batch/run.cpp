@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/batch/run.h"
+
+#include <algorithm>
+#include <atomic>
+#include <iterator>
+#include <mutex>
+#include <thread>
+
+#include "events/hand_over.h"
+#include "events/lapse.h"
+#include "events/second_person.h"
+#include "events/withdrawal.h"
+
+namespace indoubt::batch {
+
+namespace {
+
+using base::ErrorCode;
+
+constexpr std::size_t at_once = 8;  // the service works on four orders at a time, and each waits for a disk
+
+constexpr std::chrono::seconds told_within{10};
+constexpr std::chrono::milliseconds between_questions{20}, without_clock{500};
+
+bool aborts(client::Action order) { return order == client::Action::abort || order == client::Action::refuse; }
+
+// What ends no payment: words about it, the word of a second person, which stands before the order itself, and that a request has lapsed.
+bool is_remark(const events::OperatorNote& order) {
+    using events::OrderKind;
+    constexpr OrderKind remarks[] = {OrderKind::note,   OrderKind::claim,           OrderKind::release_claim,
+                                     OrderKind::unmask, OrderKind::approve_request, OrderKind::decline_request};
+    return events::asked_of(order.action) || events::lapse_of(order) || order.action == events::withdraws_request ||
+           std::any_of(std::begin(remarks), std::end(remarks), [&](OrderKind kind) { return order.action == events::word(kind); });
+}
+
+using OrderPtr = std::shared_ptr<const events::OperatorNote>;
+
+OrderPtr order_in(const events::Event& event) {
+    if (const auto* record = event.record()) return record->kind == events::RecordKind::order ? record->order : nullptr;
+    return event.kind == events::EventKind::order && event.note() ? event.note()->order : nullptr;
+}
+
+// The last order that ends payments; null: nobody has given one. A payment knows its last order of any kind, and somebody may have written
+// a note on it since: then its history tells.
+base::Result<OrderPtr> last_order(client::OperatorClient& client, const view::Transaction& payment) {
+    if (!payment.order || !is_remark(*payment.order)) return payment.order;
+    const auto history = client.timeline(payment.xid);
+    if (!history) return history.error();
+    for (auto event = history->rbegin(); event != history->rend(); ++event)
+        if (auto order = events::as_given(order_in(*event)); order && !events::is_refused(*order) && !is_remark(*order)) return order;
+    return OrderPtr();
+}
+
+Outcome changed(client::OperatorClient& client, const view::Transaction& payment, const Judgement& now, client::Action order,
+                const std::string& actor) {
+    Outcome outcome{End::changed, now.reason};
+    // Once it is decided there is nothing to abort, whoever has yet to hear of it.
+    outcome.ended = (now.left == Left::over && !payment.open()) || (aborts(order) && payment.decision != events::Outcome::none);
+    const auto ordered = last_order(client, payment);
+    if (!ordered) return outcome;  // by itself or not: nobody can tell
+    if (const OrderPtr& first = *ordered) {
+        if (first->actor != actor) outcome.text += "; " + first->actor + " was first: " + first->action;
+    } else if (outcome.ended) {
+        const bool committed = payment.decision == events::Outcome::commit || payment.state == view::PaymentState::committed;
+        outcome.by_itself = committed ? events::Outcome::commit : events::Outcome::abort;
+        outcome.text = committed                ? "it was committed by then"
+                       : payment.reason.empty() ? "it was aborted by then"
+                                                : "it was aborted by then: " + payment.reason;
+    }
+    return outcome;
+}
+
+// `work` on as many threads as it has things to do, and no more than the service answers at a time.
+void side_by_side(std::size_t things, const std::function<void()>& work) {
+    std::vector<std::thread> workers;
+    for (std::size_t i = 1; i < std::min(at_once, things); ++i) workers.emplace_back(work);
+    if (things > 0) work();
+    for (auto& worker : workers) worker.join();
+}
+
+class Run {
+  public:
+    Run(client::OperatorClient& client, Surroundings& nodes, const Wanted& wanted, const Group& group, const Intent& intent)
+        : m_client(client), m_nodes(nodes), m_wanted(wanted), m_group(group), m_intent(intent) {}
+
+    // What keeps all others from being tried; empty: nothing does.
+    std::string gone() const {
+        const std::lock_guard lock(m_mutex);
+        return m_gone;
+    }
+
+    // `unsure`: it was refused, and somebody may have been quicker: look_anew tells, once the view has been told.
+    Outcome order(const Member& member, bool& unsure) {
+        if (auto changed = look_again(member)) return std::move(*changed);
+        client::OrderRequest request;
+        request.xid = member.xid;
+        request.action = m_group.order->order;
+        if (!m_group.order->branch.empty()) request.branch = m_group.order->branch;
+        request.actor = m_intent.actor;
+        request.reason = m_intent.reason;
+        request.ticket = m_intent.ticket;
+        request.look_again_ns = m_intent.look_again_ns;
+        request.idempotency_key = m_intent.key + "/" + member.xid.text();
+        auto reply = m_client.order(request);
+        // The connection may have ended while the order was carried out. With the same key the cluster says what became of it.
+        if (!reply && reply.error().code == ErrorCode::unavailable && !is_gone(reply.error())) reply = m_client.order(request);
+        if (reply) return {reply->missed.empty() ? End::done : End::in_part, reply->text};
+        const base::Error& error = reply.error();
+        if (error.code == ErrorCode::deadline_exceeded) return {End::not_known, error.message};
+        if (error.code == ErrorCode::unavailable && is_gone(error)) return {End::not_known, error.message};
+        unsure = error.code == ErrorCode::failed_precondition;
+        return {End::refused, error.message};
+    }
+
+    // The service's view follows its nodes, under load by seconds. Until it has all that was so by now: once for all that were refused.
+    void wait_until_told(const std::function<bool()>& go_on) {
+        const auto now = m_client.clock();
+        if (!now) return std::this_thread::sleep_for(without_clock);  // an older service has none
+        const auto is_told = [&] {
+            const auto clock = m_client.clock();
+            return clock && clock->told_hlc >= now->now_hlc;
+        };
+        const auto until = std::chrono::steady_clock::now() + told_within;
+        while (go_on() && !is_told() && std::chrono::steady_clock::now() < until) std::this_thread::sleep_for(between_questions);
+    }
+
+    void look_anew(const Member& member, Outcome& refused) {
+        if (auto changed = look_again(member); changed && changed->end == End::changed) refused = std::move(*changed);
+    }
+
+  private:
+    // How it is now, where that is no longer what the summary said.
+    std::optional<Outcome> look_again(const Member& member) {
+        const auto payment = m_client.show(member.xid);
+        if (!payment) {
+            if (payment.error().code == ErrorCode::unavailable || payment.error().code == ErrorCode::deadline_exceeded) {
+                if (is_gone(payment.error())) return Outcome{End::not_tried, payment.error().message};
+            }
+            return Outcome{End::refused, payment.error().message};
+        }
+        const Judgement now = judge(m_nodes.now(m_client), **payment, m_wanted);
+        if (now.order == m_group.order && now.verdict == m_group.verdict) return std::nullopt;
+        return changed(m_client, **payment, now, m_group.order->order, m_intent.actor);
+    }
+
+    // A node that is down is the state of the cluster. If the cluster itself does not answer, all others would wait for the same.
+    bool is_gone(const base::Error& error) {
+        if (m_client.info()) return false;
+        const std::lock_guard lock(m_mutex);
+        m_gone = error.message;
+        return true;
+    }
+
+    client::OperatorClient& m_client;
+    Surroundings& m_nodes;
+    const Wanted& m_wanted;
+    const Group& m_group;
+    const Intent& m_intent;
+    mutable std::mutex m_mutex;
+    std::string m_gone;
+};
+
+}  // namespace
+
+bool is_settled(const Outcome& outcome, client::Action order) {
+    if (outcome.end == End::done) return true;
+    return aborts(order) ? outcome.by_itself == events::Outcome::abort : outcome.by_itself != events::Outcome::none;
+}
+
+std::string_view word(End end) {
+    switch (end) {
+        case End::not_tried:
+            return "not tried";
+        case End::done:
+            return "done";
+        case End::in_part:
+            return "done in part";
+        case End::refused:
+            return "refused";
+        case End::changed:
+            return "changed since";
+        case End::not_known:
+            return "not known";
+    }
+    return "";
+}
+
+std::vector<Outcome> run(client::OperatorClient& client, Surroundings& nodes, const Wanted& wanted, const Group& group,
+                         const Intent& intent, const std::function<void(std::size_t index, const Outcome& outcome)>& told,
+                         const std::function<bool()>& go_on) {
+    std::vector<Outcome> outcomes(group.payments.size());
+    if (!group.order) return outcomes;
+    Run orders(client, nodes, wanted, group, intent);
+    std::atomic<std::size_t> next{0};
+    std::mutex telling;
+    std::vector<std::size_t> unsure;  // `telling`
+    const auto goes_on = [&] { return orders.gone().empty() && go_on(); };
+    const auto work = [&] {
+        while (goes_on()) {
+            const std::size_t index = next++;
+            if (index >= outcomes.size()) return;
+            bool once_more = false;
+            outcomes[index] = orders.order(group.payments[index], once_more);
+            const std::lock_guard lock(telling);
+            if (once_more)
+                unsure.push_back(index);
+            else
+                told(index, outcomes[index]);
+        }
+    };
+    side_by_side(outcomes.size(), work);
+    if (!unsure.empty() && goes_on()) orders.wait_until_told(goes_on);
+    std::atomic<std::size_t> looked{0};
+    side_by_side(unsure.size(), [&] {
+        for (std::size_t i = looked++; i < unsure.size(); i = looked++) {
+            const std::size_t index = unsure[i];
+            if (goes_on()) orders.look_anew(group.payments[index], outcomes[index]);  // else the service's refusal is what is known
+            const std::lock_guard lock(telling);
+            told(index, outcomes[index]);
+        }
+    });
+    for (Outcome& outcome : outcomes)
+        if (outcome.end == End::not_tried && outcome.text.empty()) outcome.text = orders.gone();
+    return outcomes;
+}
+
+}  // namespace indoubt::batch

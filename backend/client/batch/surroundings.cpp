@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/batch/surroundings.h"
+
+#include <algorithm>
+#include <iterator>
+#include <memory>
+#include <optional>
+
+#include "client/api/read_state.h"
+#include "client/api/type_calls.h"
+#include "view/fold/obstacles.h"
+
+namespace indoubt::batch {
+
+namespace {
+
+using events::EventKind;
+
+constexpr auto asked_again_after = std::chrono::milliseconds(500);
+
+// Said now, about when the node was last heard.
+void say(view::View& known, base::NodeId node, base::Incarnation incarnation, EventKind kind, std::uint64_t lsn,
+         events::Payload payload = {}) {
+    events::Event event;
+    event.node = node;
+    event.incarnation = incarnation;
+    event.kind = kind;
+    event.lsn = lsn;
+    const auto* row = known.node(node);
+    event.hlc = (row ? row->last_hlc : 0) + 1;
+    event.payload = std::move(payload);
+    known.fold(event);
+}
+
+// The same life has gone on, or has been away, since that was told: whoever says it again forgets since when.
+bool told_already(const view::View& known, const client::NodeStatus& node) {
+    const auto* row = known.node(node.node);
+    return row && row->incarnation == node.incarnation && view::word(row->state) == node.state;
+}
+
+void say_how_nodes_are(view::View& known, const client::ClusterInfo& info) {
+    for (const auto& node : info.nodes) {
+        const bool told = told_already(known, node);
+        if (node.synced_lsn > 0) say(known, node.node, node.incarnation, EventKind::sync, node.synced_lsn);
+        if (told) continue;
+        const EventKind state = node.state == "up" ? EventKind::resume : node.state == "suspended" ? EventKind::suspend : EventKind::crash;
+        say(known, node.node, node.incarnation, state, 0);
+    }
+}
+
+// How this node went away, if it is away: the last that befell it. Nothing: the cluster does not know, or has not written it down yet.
+std::optional<events::Event> went(const std::vector<events::Event>& marks, const client::NodeStatus& node) {
+    const auto of_node = [&](const events::Event& mark) {
+        return mark.node == node.node && (mark.kind == EventKind::crash || mark.kind == EventKind::restart ||
+                                          mark.kind == EventKind::suspend || mark.kind == EventKind::resume);
+    };
+    const auto last = std::find_if(marks.rbegin(), marks.rend(), of_node);
+    const EventKind kind = node.state == "suspended" ? EventKind::suspend : EventKind::crash;
+    if (node.state == "up" || last == marks.rend() || last->kind != kind || last->incarnation != node.incarnation) return std::nullopt;
+    return *last;
+}
+
+bool has_not_voted(const view::Transaction& payment, base::NodeId node) {
+    const view::Branch* branch = payment.branch(node);
+    return payment.open() && branch && branch->vote == events::Vote::none;
+}
+
+// What is said of a payment that was captured, refunded or returned since has to know of that.
+void add_follow_ups(client::OperatorClient& client, std::vector<events::Event>& events) {
+    view::View alone;
+    for (const auto& event : events) alone.fold(event);
+    for (std::size_t i = 0; i < alone.size(); ++i) {
+        const view::Transaction& payment = alone.at(i);
+        if (!payment.payment || payment.decision != events::Outcome::commit) continue;
+        const auto chain = client.rules().types().chain(payment.xid);
+        if (!chain) continue;  // an older cluster knows no types
+        std::vector<std::string> keys{payment.payment->idempotency_key};
+        for (const client::ChainedPayment& one : *chain) {
+            if (one.outcome != events::Outcome::commit || std::find(keys.begin(), keys.end(), one.payment->follows) == keys.end()) continue;
+            keys.push_back(one.payment->idempotency_key);
+            if (alone.find(one.xid)) continue;
+            if (auto more = client.timeline(one.xid, nullptr)) std::move(more->begin(), more->end(), std::back_inserter(events));
+        }
+    }
+}
+
+}  // namespace
+
+view::View known_of(client::OperatorClient& client, std::vector<events::Event> events, const client::ClusterInfo& info) {
+    add_follow_ups(client, events);
+    auto beside = client::recent_events(client, beside_most,
+                                        [](const events::Event& event) { return event.xid.empty() && event.kind != EventKind::balance; });
+    std::move(beside.begin(), beside.end(), std::back_inserter(events));
+    std::sort(events.begin(), events.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
+    view::View known;
+    auto shape = std::make_shared<events::Record>();
+    shape->kind = events::RecordKind::shape;
+    shape->shape = std::make_shared<const events::ClusterShape>(info.shape);
+    say(known, info.shape.coordinator, 0, EventKind::append, 0, events::RecordPtr(std::move(shape)));
+    for (const auto& event : events) known.fold(event);
+    const auto untold = [&](const client::NodeStatus& node) { return node.state != "up" && !told_already(known, node); };
+    if (std::any_of(info.nodes.begin(), info.nodes.end(), untold))  // on a busy cluster that is soon further back than the newest events
+        if (const auto span = client.history_span())
+            for (const auto& node : info.nodes)
+                if (const auto how = untold(node) ? went(span->marks, node) : std::nullopt) known.fold(*how);
+    say_how_nodes_are(known, info);
+    return known;
+}
+
+view::Broken broken_around(client::OperatorClient& client, const client::Coverages& coverage,
+                           const std::vector<view::TransactionPtr>& payments) {
+    view::Broken broken;
+    if (std::none_of(payments.begin(), payments.end(), [](const auto& tx) { return tx->open(); })) return broken;
+    if (const auto faults = client.faults()) broken.cuts = view::cuts_of(*faults);
+    // How it is with a node that was not reached the coverage does not say, the cluster does.
+    const auto info = client.info();
+    const auto nodes = info ? info->nodes : std::vector<client::NodeStatus>();
+    std::optional<client::HistorySpan> span;
+    for (const auto& node : nodes) {
+        broken.lives.emplace_back(node.node, node.incarnation);
+        if (node.state == "up") continue;
+        broken.nodes.push_back(view::lost(node.node, node.state));
+        if (std::none_of(payments.begin(), payments.end(), [&](const auto& tx) { return has_not_voted(*tx, node.node); })) continue;
+        if (!span) {
+            auto read = client.history_span();
+            span = read ? std::move(*read) : client::HistorySpan();
+        }
+        if (const auto how = went(span->marks, node)) broken.nodes.back().since_hlc = how->hlc;
+    }
+    for (const auto& one : coverage)
+        if (!one.reached && std::none_of(broken.nodes.begin(), broken.nodes.end(), [&](const auto& lost) { return lost.node == one.node; }))
+            broken.nodes.push_back(view::lost(one.node, "unreachable"));
+    return broken;
+}
+
+base::Result<view::View> Surroundings::read(client::OperatorClient& client) {
+    const auto info = client.info();
+    if (!info) return info.error();
+    return known_of(client, {}, *info);
+}
+
+view::View Surroundings::now(client::OperatorClient& client) {
+    const std::lock_guard lock(m_mutex);
+    if (Clock::now() - m_asked < asked_again_after) return m_known;
+    if (const auto info = client.info()) say_how_nodes_are(m_known, *info);  // without an answer an order will tell
+    m_asked = Clock::now();
+    return m_known;
+}
+
+}  // namespace indoubt::batch

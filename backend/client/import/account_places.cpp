@@ -1,0 +1,251 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/import/account_places.h"
+
+#include <algorithm>
+#include <functional>
+#include <initializer_list>
+#include <map>
+#include <optional>
+#include <set>
+
+#include "base/card_number.h"
+#include "payments/files/text.h"
+#include "view/fold/account_choice.h"
+#include "view/fold/account_line.h"
+
+namespace indoubt::workload {
+
+namespace {
+
+constexpr std::size_t numbers_of_a_question = 1000;
+
+bool is_meant_as_iban(const events::Party& party, NumberKind kind) {
+    if (kind == NumberKind::iban || kind == NumberKind::alias) return kind == NumberKind::iban;
+    return kind == NumberKind::other ? base::is_iban(party.account) : base::means_iban(party.account, party.bic);
+}
+
+std::string fault_of(const events::Party& party, NumberKind kind) {
+    return is_meant_as_iban(party, kind) ? base::number_fault(party.account) : "";
+}
+
+constexpr std::size_t grouped_digits_least = 8;
+
+// Digits that are written in groups, without what parts them; empty: it is another kind of number, or has no groups.
+std::string digits_of_groups(const std::string& account) {
+    std::string digits;
+    for (const char c : account) {
+        if (c >= '0' && c <= '9')
+            digits += c;
+        else if (c != ' ' && c != '-')
+            return {};
+    }
+    return digits.size() < account.size() && digits.size() >= grouped_digits_least ? digits : std::string();
+}
+
+bool starts_with_any(std::string_view text, std::initializer_list<std::string_view> prefixes) {
+    return std::any_of(prefixes.begin(), prefixes.end(), [text](std::string_view prefix) { return text.starts_with(prefix); });
+}
+
+// Only the whole number counts: the digits inside an IBAN or another account number may happen to look like a card.
+bool is_card_number(const std::string& name) {
+    const std::string number = name.substr(name.find(':') + 1);
+    return number.find_first_not_of("0123456789 -.") == std::string::npos && base::holds_card_number(number);
+}
+
+// Why a name that matches no account must not become one; empty: it may.
+std::string why_never_opened(const std::string& name, NumberKind kind) {
+    if (is_card_number(name))
+        return "it is a full card number, which is never stored; give the account number or an alias such as card:4471";
+    const bool alias = kind == NumberKind::alias || starts_with_any(name, {"mail:", "phone:", "card:"});
+    return alias ? "no account has this alias" : "";
+}
+
+// A pain.001 proxy is written without our prefixes, and a phone number has hyphens there: +49-40-123.
+std::vector<std::string> spellings_of(const std::string& name, NumberKind kind) {
+    if (kind != NumberKind::alias) return {name};
+    if (!name.starts_with('+')) return {name, "mail:" + name};
+    std::string phone = name;
+    std::erase_if(phone, [](char c) { return c == '-' || c == '(' || c == ')' || c == ' '; });
+    return {name, "phone:" + name, phone, "phone:" + phone};
+}
+
+struct Named {
+    const events::Party* party;
+    NumberKind kind;
+};
+
+// Each party of the file once. Those with a bank come first: they decide for those without.
+std::vector<Named> parties_of(const PaymentFile& file) {
+    std::vector<Named> with_bank, without;
+    std::set<std::pair<std::string, std::string>> seen;
+    for (const PaymentOrder& order : file.orders)
+        for (const Named& one : {Named{&order.debtor, order.debtor_number}, Named{&order.creditor, order.creditor_number}})
+            if (seen.insert({one.party->account, bank_code(one.party->bic)}).second)
+                (one.party->bic.empty() ? without : with_bank).push_back(one);
+    with_bank.insert(with_bank.end(), without.begin(), without.end());
+    return with_bank;
+}
+
+using ByNumber = std::map<std::string, std::vector<view::AccountRow>>;
+
+base::Result<ByNumber> accounts_there_are(client::OperatorClient& client, const std::vector<Named>& parties) {
+    std::set<std::string> numbers;
+    for (const Named& one : parties) {
+        for (std::string& name : spellings_of(one.party->account, one.kind)) numbers.insert(std::move(name));
+        numbers.insert(base::parts_of(one.party->account).number);
+        if (std::string digits = digits_of_groups(one.party->account); !digits.empty()) numbers.insert(std::move(digits));
+    }
+    ByNumber known;
+    for (auto next = numbers.begin(); next != numbers.end();) {
+        std::vector<std::string> some;
+        for (; next != numbers.end() && some.size() < numbers_of_a_question; ++next) some.push_back(*next);
+        auto found = client.accounts_of(some);
+        if (!found) return found.error();
+        // An account comes once for each of its names that was asked for.
+        for (const auto& row : found->accounts) {
+            const auto add = [&](const std::string& name) {
+                if (!std::binary_search(some.begin(), some.end(), name)) return;
+                auto& rows = known[name];
+                const auto same = [&row](const view::AccountRow& other) { return other.node == row.node && other.account == row.account; };
+                if (std::none_of(rows.begin(), rows.end(), same)) rows.push_back(row);
+            };
+            add(base::parts_of(row.account).number);
+            for (const std::string_view alias : view::aliases_of(row.aliases)) add(std::string(alias));
+        }
+    }
+    // As in view::accounts_of, a number comes before an alias unless its account is closed.
+    for (auto& [name, rows] : known) {
+        const auto by_number = [&asked = name](const view::AccountRow& row) { return base::parts_of(row.account).number == asked; };
+        const auto hides_alias = [&](const view::AccountRow& row) { return by_number(row) && row.state != events::AccountState::closed; };
+        if (std::any_of(rows.begin(), rows.end(), hides_alias))
+            std::erase_if(rows, std::not_fn(by_number));
+        else if (!std::all_of(rows.begin(), rows.end(), by_number))
+            std::erase_if(rows, by_number);
+    }
+    return known;
+}
+
+class Places {
+  public:
+    Places(Mapping& mapping, const ByNumber& known, const std::vector<Named>& parties) : m_mapping(mapping), m_known(known) {
+        for (const Named& one : parties) m_numbers.insert(one.party->account);
+    }
+
+    void settle(const Named& written) {
+        events::Party party = *written.party;
+        party.account = number_in_books(party.account);
+        if (auto place = of_other_name(party, written.kind)) return m_mapping.place(*written.party, std::move(*place));
+        const Named one{&party, written.kind};
+        std::vector<view::AccountRow> rows;
+        if (const auto found = m_known.find(one.party->account); found != m_known.end()) rows = found->second;
+        // Earlier versions opened accounts by the rules alone, one of a number at each participant: where they say is looked first.
+        const auto by_rule = m_mapping.node_of(*one.party);
+        std::stable_partition(rows.begin(), rows.end(), [&](const view::AccountRow& row) { return by_rule && row.node == *by_rule; });
+        Mapping::Place place = is_meant_as_iban(*one.party, one.kind) ? of_iban(one, rows) : of_number(*one.party, rows);
+        if (!place.account && place.refusal.empty()) place.refusal = why_never_opened(party.account, written.kind);
+        if (party.account != written.party->account) {
+            place.number = party.account;
+            if (place.node.empty()) place.node = m_mapping.node_of(party).value_or(base::NodeId{});
+        }
+        m_mapping.place(*written.party, std::move(place));
+    }
+
+  private:
+    // Blanks between digits mean nothing. Hyphens may: they go only if somebody has the number without them.
+    std::string number_in_books(const std::string& account) const {
+        const std::string digits = digits_of_groups(account);
+        if (digits.empty() || m_known.contains(account)) return account;
+        const bool is_same = m_known.contains(digits) || m_numbers.contains(digits) || account.find('-') == account.npos;
+        return is_same ? digits : account;
+    }
+
+    // An alias, or NUMBER@BANK as lists print it. Nothing: the name is to be taken as a plain number.
+    std::optional<Mapping::Place> of_other_name(const events::Party& party, NumberKind kind) const {
+        std::vector<view::AccountRow> rows;
+        for (const std::string& name : spellings_of(party.account, kind))
+            if (const auto found = m_known.find(name);
+                rows.empty() && found != m_known.end() && base::parts_of(found->second.front().account).number != name)
+                rows = found->second;
+        if (const auto parts = base::parts_of(party.account); rows.empty() && !parts.bank.empty() && m_known.contains(parts.number))
+            for (const view::AccountRow& row : m_known.at(parts.number))
+                if (view::full_name(row) == party.account) rows.push_back(row);
+        if (rows.empty() && kind != NumberKind::alias) return std::nullopt;
+        if (rows.empty()) return Mapping::Place{{}, "", why_never_opened(party.account, kind)};
+        const auto chosen = view::choose_account(rows, "");
+        if (!chosen.row) return Mapping::Place{{}, "", chosen.unclear};
+        const auto banks = view::banks_of(*chosen.row);
+        if (const std::string bank = bank_code(party.bic);
+            !bank.empty() && !banks.empty() && std::find(banks.begin(), banks.end(), bank) == banks.end())
+            return Mapping::Place{{}, "", "it stands for " + view::full_name(*chosen.row) + ", which is not at the bank " + bank};
+        const auto name = base::parts_of(chosen.row->account);
+        return Mapping::Place{chosen.row->node, name.bank, "", std::make_shared<const view::AccountRow>(*chosen.row), name.number, true};
+    }
+
+    Mapping::Place of_iban(const Named& one, const std::vector<view::AccountRow>& rows) {
+        if (!rows.empty()) return {rows.front().node, "", "", std::make_shared<const view::AccountRow>(rows.front())};
+        if (const std::string fault = fault_of(*one.party, one.kind); !fault.empty()) return {{}, "", fault};
+        const auto [first, is_new] = m_new.try_emplace(one.party->account, m_mapping.node_of(*one.party).value_or(base::NodeId{}));
+        return {first->second, "", ""};
+    }
+
+    Mapping::Place of_number(const events::Party& party, const std::vector<view::AccountRow>& rows) {
+        const std::string bank = bank_code(party.bic);
+        const auto chosen = view::choose_account(rows, bank);
+        if (!chosen.unclear.empty()) return {{}, "", chosen.unclear};
+        if (const std::string fault = base::number_fault(party.account); rows.empty() && bank.empty() && !fault.empty())
+            return {{}, "", "it looks like an IBAN, but " + fault + "; if it is none, name its bank"};
+        if (chosen.row)
+            return {chosen.row->node, bank.empty() ? base::parts_of(chosen.row->account).bank : bank, "",
+                    std::make_shared<const view::AccountRow>(*chosen.row)};
+        auto& banks = m_banks[party.account];
+        if (!bank.empty()) {
+            const auto node = m_mapping.node_of(party);
+            banks.emplace(bank, node.value_or(base::NodeId{}));
+            return {node.value_or(base::NodeId{}), bank, ""};
+        }
+        if (banks.size() == 1) return {banks.begin()->second, banks.begin()->first, ""};
+        if (banks.empty()) return {};
+        std::string all;
+        for (const auto& [code, node] : banks) all += (all.empty() ? "" : ", ") + code;
+        return {{}, "", "the file has accounts with this number at several banks (" + all + "); name the bank here too"};
+    }
+
+    Mapping& m_mapping;
+    const ByNumber& m_known;
+    std::set<std::string> m_numbers;                                     // as the file writes them
+    std::map<std::string, base::NodeId> m_new;                           // IBANs that nobody has yet
+    std::map<std::string, std::map<std::string, base::NodeId>> m_banks;  // other numbers, and the banks that the file names with them
+};
+
+}  // namespace
+
+std::string shown_account(const std::string& name) {
+    constexpr std::size_t last_digits = 4;
+    return is_card_number(name) ? "****" + name.substr(name.size() - last_digits) : name;
+}
+
+std::string bank_of(const events::Party& party, NumberKind kind) { return is_meant_as_iban(party, kind) ? "" : bank_code(party.bic); }
+
+base::Result<> place_accounts(client::OperatorClient& client, const PaymentFile& file, Mapping& mapping) {
+    const std::vector<Named> parties = parties_of(file);
+    const auto known = accounts_there_are(client, parties);
+    if (!known) return known.error();
+    Places places(mapping, *known, parties);
+    for (const Named& one : parties) places.settle(one);
+    return base::Ok{};
+}
+
+std::vector<std::string> doubtful_accounts(const PaymentFile& file) {
+    std::vector<std::string> doubts;
+    for (const PaymentOrder& order : file.orders) {
+        const auto look = [&](const events::Party& party, NumberKind kind, const char* whose) {
+            if (const std::string fault = fault_of(party, kind); !fault.empty())
+                doubts.push_back(order.where + ": " + whose + " account " + party.account + ": " + fault);
+        };
+        look(order.debtor, order.debtor_number, "the debtor's");
+        look(order.creditor, order.creditor_number, "the creditor's");
+    }
+    return doubts;
+}
+
+}  // namespace indoubt::workload

@@ -1,0 +1,312 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/import/import_plan.h"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+
+#include "base/written_amount.h"
+#include "client/import/account_places.h"
+#include "engine/ledger/wording.h"
+#include "events/iso_status.h"
+#include "events/likeness.h"
+#include "payments/files/currency_words.h"
+#include "payments/files/execution_time.h"
+#include "payments/files/text.h"
+#include "view/fold/account_choice.h"
+
+namespace indoubt::workload {
+
+namespace {
+
+using events::AccountLine;
+using events::LegKind;
+using events::Payment;
+
+const events::Party& party_of(const Payment& payment, const events::Leg& leg) {
+    return leg.kind == LegKind::debit ? payment.debtor : payment.creditor;
+}
+
+// In what an account is kept, as far as the file tells: it may say so beside another payment. Else the money of the account's country is
+// more likely than any other that is paid from it.
+class AccountCurrencies {
+  public:
+    void learn(const events::Leg& leg, const PaymentOrder& order) {
+        const events::Currency said = leg.kind == LegKind::debit ? order.debtor_currency : order.creditor_currency;
+        const int certainty = !said.empty() ? 2 : leg.amount.currency == currency_of_iban(leg.account) ? 1 : 0;
+        const auto [known, is_new] = m_known.try_emplace({leg.node, leg.name()}, Told{leg.amount.currency, -1});
+        if (certainty > known->second.certainty) known->second = {said.empty() ? leg.amount.currency : said, certainty};
+    }
+    events::Currency of(const events::Leg& leg) const { return m_known.at({leg.node, leg.name()}).currency; }
+
+  private:
+    struct Told {
+        events::Currency currency;
+        int certainty;
+    };
+    std::map<std::pair<base::NodeId, std::string>, Told> m_known;
+};
+
+// One whose opening is lost is opened again: its participant adds the amount.
+bool is_there(const Plan& plan, const events::Leg& leg) {
+    const view::AccountRow* known = plan.account_of(leg);
+    return known && !known->unopened;
+}
+
+bool payer_is_there(const Plan& plan, const Payment& payment) {
+    return std::all_of(payment.legs.begin(), payment.legs.end(),
+                       [&](const events::Leg& leg) { return leg.kind != LegKind::debit || is_there(plan, leg); });
+}
+
+// Accounts that the file names and nobody has, each once.
+base::Result<Openings> find_accounts_to_open(const std::vector<PaymentOrder>& orders, const std::string& amount, bool of_payees,
+                                             const Plan& plan) {
+    Openings openings;
+    AccountCurrencies currencies;
+    for (std::size_t i = 0; i < orders.size(); ++i)
+        if (const auto& payment = plan.payments[i])
+            for (const events::Leg& leg : payment->legs) currencies.learn(leg, orders[i]);
+    for (std::size_t i = 0; i < orders.size(); ++i) {
+        const auto& payment = plan.payments[i];
+        if (!payment || (of_payees && !payer_is_there(plan, *payment))) continue;
+        for (const events::Leg& leg : payment->legs) {
+            if (is_there(plan, leg) || openings[leg.node].contains(leg.name())) continue;
+            const events::Currency currency = currencies.of(leg);
+            const auto opening = base::typed_amount(amount, currency);
+            if (!opening) return base::invalid_argument("--open-accounts: " + opening.error().message);
+            openings[leg.node].emplace(leg.name(),
+                                       AccountLine{leg.account, party_of(*payment, leg).name, currency, opening->minor, -1, leg.bank});
+        }
+    }
+    std::erase_if(openings, [](const auto& at) { return at.second.empty(); });
+    return openings;
+}
+
+// Where a file names the same payment again: the place of the first. Both are paid, for the position tells them apart (two equal
+// wages are two wages); that somebody may have meant one is for a person to see.
+std::map<std::size_t, std::size_t> said_twice(const std::vector<PaymentOrder>& orders) {
+    using What = std::tuple<std::string, std::string, std::string, std::string, std::int64_t>;
+    std::map<What, std::size_t> first;
+    std::map<std::size_t, std::size_t> again;
+    for (std::size_t i = 0; i < orders.size(); ++i) {
+        const PaymentOrder& one = orders[i];
+        if (one.refs.end_to_end_id.empty()) continue;
+        // Where a row has no id, its reference tells it apart.
+        const bool named = one.refs.end_to_end_id != "NOTPROVIDED";
+        const auto [at, is_new] =
+            first.try_emplace({named ? one.refs.end_to_end_id : "NOTPROVIDED " + one.refs.reference, one.debtor.account,
+                               one.creditor.account, one.amount.currency.code(), one.amount.minor},
+                              i);
+        if (!is_new) again.emplace(i, at->second);
+    }
+    return again;
+}
+
+ledger::Verdict verdict_on(const Plan& plan, const events::Leg& leg) {
+    namespace wording = ledger::wording;
+    const view::AccountRow* account = plan.account_of(leg);
+    if (!account) {
+        const AccountLine* opening = plan.opening_of(leg);
+        if (!opening) return wording::unknown_account(leg.name());
+        return opening->currency == leg.amount.currency ? ledger::Verdict{}
+                                                        : wording::wrong_currency(leg.name(), opening->currency, leg.amount.currency);
+    }
+    if (!leg.bank.empty() && view::banks_of(*account).size() > 1) return wording::bank_unclear(leg.account, account->bank);
+    if (account->currency != leg.amount.currency) return wording::wrong_currency(leg.name(), account->currency, leg.amount.currency);
+    if (account->state == events::AccountState::closed) return wording::account_closed(leg.name(), false);
+    if (leg.kind == LegKind::debit && account->limit_minor >= 0 && leg.amount.minor > account->limit_minor)
+        return wording::over_limit(leg.name(), account->limit_minor, leg.amount.minor, account->currency);
+    return {};
+}
+
+// A scheduled payment reaches the participants only on its day, so what they would certainly reject is rejected now.
+std::optional<OrderResult> rejection_before_its_day(const Plan& plan, const PaymentOrder& order, const Payment& payment) {
+    for (const events::Leg& leg : payment.legs)
+        if (const ledger::Verdict verdict = verdict_on(plan, leg); verdict.vote == events::Vote::no)
+            return rejection_of(order, events::iso_reason(verdict.refusal), verdict.text);
+    return std::nullopt;
+}
+
+std::optional<OrderResult> rejection_before_its_time(const PaymentOrder& order, std::int64_t now_ns) {
+    if (is_start_of_day(order.execution_time) || execution_ns(order.execution_date, order.execution_time) <= now_ns) return std::nullopt;
+    return rejection_of(order, "DT01",
+                        "the execution time " + order.execution_time + " may still be ahead, and payments are scheduled only by day; " +
+                            "import the file again after that time, or remove the time to pay now");
+}
+
+std::string purpose_of(const Payment& payment) {
+    const events::Likeness like = events::likeness_of(payment);
+    return like.money + ' ' + (like.reference.empty() ? like.end_to_end_id : like.reference);
+}
+
+// Whoever marks a row as cancelled may think that this is enough. Of one that an earlier import has brought it is not.
+void tell_of_cancelled_that_wait(client::OperatorClient& client, const PaymentFile& file, Plan& plan) {
+    constexpr std::size_t waiting_most = 10'000;
+    if (std::all_of(file.orders.begin(), file.orders.end(), [](const PaymentOrder& one) { return one.withheld.empty(); })) return;
+    const auto waiting = client.parked("state:waiting", waiting_most);
+    if (!waiting) return;  // an older cluster keeps none
+    std::map<std::string, std::string> days;
+    for (const client::ParkedPayment& one : waiting->payments)
+        if (one.payment) days.emplace(purpose_of(*one.payment), one.due);
+    for (std::size_t i = 0; i < file.orders.size(); ++i) {
+        const PaymentOrder& order = file.orders[i];
+        if (order.withheld.empty()) continue;
+        Payment payment;
+        payment.refs = order.refs;
+        payment.debtor = order.debtor;
+        payment.creditor = order.creditor;
+        for (events::Party* party : {&payment.debtor, &payment.creditor})
+            if (const auto* place = plan.mapping.placed(*party); place && place->by_alias) party->account = place->number;
+        payment.amount = order.amount;
+        if (const auto day = days.find(purpose_of(payment)); day != days.end())
+            plan.results[i].reason = "an equal payment is scheduled and will be paid on " + day->second +
+                                     " unless you cancel it; this row is rejected: " + plan.results[i].reason;
+    }
+}
+
+}  // namespace
+
+const view::AccountRow* Plan::account_of(const events::Leg& leg) const {
+    const auto found = accounts.find({leg.node, leg.name()});
+    return found == accounts.end() ? nullptr : found->second.get();
+}
+
+const AccountLine* Plan::opening_of(const events::Leg& leg) const {
+    const auto at = to_open.find(leg.node);
+    if (at == to_open.end()) return nullptr;
+    const auto line = at->second.find(leg.name());
+    return line == at->second.end() ? nullptr : &line->second;
+}
+
+base::Result<Plan> plan_of(client::OperatorClient& client, const PaymentFile& file, const Mapping& mapping, const ImportOptions& options) {
+    Plan plan{mapping, {}, {}, {}, {}, {}, said_twice(file.orders)};
+    if (auto placed = place_accounts(client, file, plan.mapping); !placed) return placed.error();
+    plan.payments.resize(file.orders.size());
+    plan.results.resize(file.orders.size());
+    for (std::size_t i = 0; i < file.orders.size(); ++i) {
+        const PaymentOrder& order = file.orders[i];
+        const auto& payment = plan.payments[i] = payment_of(order, plan.mapping, options.now_ns, plan.results[i]);
+        if (!payment) continue;
+        for (const events::Leg& leg : payment->legs)
+            if (const auto* place = plan.mapping.placed(leg.kind == LegKind::debit ? order.debtor : order.creditor);
+                place && place->account)
+                plan.accounts.try_emplace({leg.node, leg.name()}, place->account);
+    }
+    tell_of_cancelled_that_wait(client, file, plan);
+    if (options.open_accounts) {
+        auto found = find_accounts_to_open(file.orders, *options.open_accounts, false, plan);
+        if (!found) return found.error();
+        plan.to_open = std::move(*found);
+    } else if (options.open_payees) {
+        plan.to_open = accounts_of_new_payees(file, plan);
+    }
+    return plan;
+}
+
+Openings accounts_of_new_payees(const PaymentFile& file, const Plan& plan) {
+    auto found = find_accounts_to_open(file.orders, "0", true, plan);  // every currency can hold nothing
+    return found ? std::move(*found) : Openings();
+}
+
+base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& session, const PaymentFile& file,
+                                                         const ImportOptions& options, Plan& plan) {
+    std::vector<std::size_t> places, answered;
+    std::vector<Payment> rows;  // lent by the plan: a large file is not held twice
+    for (std::size_t i = 0; i < plan.payments.size(); ++i) {
+        if (!plan.payments[i]) continue;
+        places.push_back(i);
+        rows.push_back(std::move(*plan.payments[i]));
+    }
+    if (rows.empty()) return answered;
+    const auto answers = session.compare(rows);
+    for (std::size_t k = 0; k < places.size(); ++k) plan.payments[places[k]] = std::move(rows[k]);
+    if (!answers)
+        return base::Error{answers.error().code,
+                           "whether the file was paid before cannot be told, so nothing was paid: " + answers.error().message};
+    for (std::size_t k = 0; k < places.size(); ++k) {
+        const std::size_t i = places[k];
+        const base::Result<client::SubmitReply>& answer = (*answers)[k];
+        if (answer && answer->outcome == events::Outcome::none && answer->parked_until.empty()) {
+            if (!answer->text.empty()) plan.tries.emplace(i, answer->text);
+            continue;
+        }
+        OrderResult result = result_of(*plan.payments[i], file.orders[i].position, answer);
+        if (result.suspected && (options.allow_duplicates || options.allowed.contains(result.position))) {
+            plan.allowed.emplace(i, std::move(result));
+            continue;
+        }
+        plan.payments[i].reset();
+        plan.results[i] = std::move(result);
+        answered.push_back(i);
+    }
+    const std::string today = date_of_ns(options.now_ns);
+    for (std::size_t i = 0; i < plan.payments.size(); ++i) {
+        if (!plan.payments[i]) continue;
+        auto refused = plan.payments[i]->execution_date > today ? rejection_before_its_day(plan, file.orders[i], *plan.payments[i])
+                                                                : rejection_before_its_time(file.orders[i], options.now_ns);
+        if (!refused) continue;
+        plan.payments[i].reset();
+        plan.results[i] = std::move(*refused);
+        answered.push_back(i);
+    }
+    return answered;
+}
+
+OrderResult rejection_of(const PaymentOrder& order, std::string_view code, std::string reason) {
+    OrderResult result;
+    result.position = order.position;
+    result.outcome = OrderOutcome::rejected;
+    result.code = code;
+    result.reason = std::move(reason);
+    return result;
+}
+
+OrderResult result_of(const Payment& payment, std::uint32_t position, const base::Result<client::SubmitReply>& reply) {
+    OrderResult result;
+    result.position = position;
+    result.remark = payment.remark;
+    if (!reply) {
+        const bool refused = reply.error().code == base::ErrorCode::invalid_argument;
+        result.outcome = refused ? OrderOutcome::rejected : OrderOutcome::unknown;
+        result.code = refused ? "FF01" : "";
+        result.reason = refused ? reply.error().message : "no answer (" + reply.error().message + "); importing the file again is safe";
+        return result;
+    }
+    result.xid = reply->xid;
+    result.earlier = reply->earlier;
+    result.suspected = reply->refusal == events::Refusal::suspected_duplicate;
+    result.duplicate = reply->duplicate && reply->outcome == events::Outcome::commit;
+    switch (reply->outcome) {
+        case events::Outcome::commit:
+            result.outcome = OrderOutcome::committed;
+            if (result.duplicate) {
+                result.reason = "paid before";
+                result.remark.clear();  // of what would be done today
+            }
+            break;
+        case events::Outcome::abort:
+            result.outcome = OrderOutcome::rejected;
+            result.code = events::iso_reason(reply->refusal, reply->text, payment);
+            result.reason = reply->text.empty() ? std::string(events::word(reply->refusal)) : reply->text;
+            break;
+        case events::Outcome::none:
+            if (!reply->parked_until.empty()) {
+                result.outcome = OrderOutcome::parked;
+                result.parked_until = reply->parked_until;
+                result.duplicate = reply->duplicate;
+                result.reason = reply->text;
+                break;
+            }
+            result.reason = reply->text.empty() ? "not decided yet; see `indoubtctl tx show " + reply->xid.text() + "`" : reply->text;
+            break;
+    }
+    return result;
+}
+
+std::string remark_on_twin(const Plan& plan, const PaymentFile& file, std::size_t order) {
+    const auto twin = plan.again.find(order);
+    if (twin == plan.again.end()) return "";
+    return "paid too, though end-to-end id, parties and amount are those of " + file.orders[twin->second].where;
+}
+
+}  // namespace indoubt::workload

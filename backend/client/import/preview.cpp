@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/import/preview.h"
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <numeric>
+
+#include "client/import/forecast.h"
+#include "client/import/import_plan.h"
+#include "events/iso_status.h"
+#include "payments/files/text.h"
+#include "view/fold/view.h"
+
+namespace indoubt::workload {
+
+namespace {
+
+Fate fate_of(const OrderResult& result) {
+    if (result.outcome == OrderOutcome::parked) return Fate::ahead;
+    if (result.duplicate) return Fate::paid_before;
+    if (result.suspected) return Fate::suspected;
+    return result.outcome == OrderOutcome::rejected ? Fate::refused : Fate::unknown;
+}
+
+// Of a row that is not paid now, as the import would say it.
+PreviewRow row_of(OrderResult result) {
+    const bool waits = result.outcome == OrderOutcome::parked;
+    return {result.position,
+            fate_of(result),
+            std::move(result.code),
+            std::move(result.reason),
+            "",
+            std::move(result.parked_until),
+            std::move(result.earlier),
+            waits};
+}
+
+PreviewRow row_to_pay(const Plan& plan, const PaymentFile& file, std::size_t i, const std::string& today, const Forecast& forecast) {
+    PreviewRow row;
+    row.reason = forecast.reason;
+    if (forecast.result == Forecast::Result::rejected) {
+        row.fate = Fate::refused;
+        row.code = events::iso_reason(forecast.refusal);
+    } else if (forecast.result == Forecast::Result::unknown) {
+        row.fate = Fate::unknown;
+        row.attempted = true;
+    }
+    if (const std::string& date = plan.payments[i]->execution_date; date > today) {
+        row.fate = Fate::ahead;
+        row.paid_on = date;
+    }
+    row.position = file.orders[i].position;
+    row.remark = plan.payments[i]->remark;
+    const auto add = [&row](const std::string& remark) {
+        if (!remark.empty()) row.remark += (row.remark.empty() ? "" : "; ") + remark;
+    };
+    if (const auto allowed = plan.allowed.find(i); allowed != plan.allowed.end()) {
+        row.earlier = allowed->second.earlier;
+        add(allowed->second.reason);
+    }
+    if (const auto before = plan.tries.find(i); before != plan.tries.end()) add(before->second);
+    if (row.fate != Fate::refused) add(remark_on_twin(plan, file, i));
+    return row;
+}
+
+// Who pays more today than there is.
+class Funds {
+  public:
+    void take(const Plan& plan, const events::Payment& payment, bool lacks_funds) {
+        for (const events::Leg& leg : payment.legs) {
+            if (leg.kind != events::LegKind::debit) continue;
+            Account& account = m_accounts[{leg.node, leg.name()}];
+            if (account.takes.currency.empty()) account = {{0, leg.amount.currency}, available(plan, leg)};
+            account.lacks_funds = account.lacks_funds || lacks_funds;
+            // What no number can hold is more than anybody has.
+            if (!base::add_minor(account.takes.minor, leg.amount.minor)) account.takes.minor = std::numeric_limits<std::int64_t>::max();
+        }
+    }
+    std::vector<ShortOfMoney> too_little() const {
+        std::vector<ShortOfMoney> found;
+        for (const auto& [name, account] : m_accounts)
+            if (account.lacks_funds) found.push_back({name.second, account.takes, {account.available_minor, account.takes.currency}});
+        return found;
+    }
+
+  private:
+    struct Account {
+        events::Amount takes;
+        std::int64_t available_minor = 0;
+        bool lacks_funds = false;
+    };
+    static std::int64_t available(const Plan& plan, const events::Leg& leg) {
+        const view::AccountRow* account = plan.account_of(leg);
+        const events::AccountLine* opening = plan.opening_of(leg);
+        return (account ? account->available_minor() : 0) + (opening ? opening->posted_minor : 0);
+    }
+    std::map<std::pair<base::NodeId, std::string>, Account> m_accounts;
+};
+
+// Refused, and paid if the account were there.
+bool names_stranger(const Plan& plan, const PaymentOrder& order, const PreviewRow& row) {
+    if (row.fate != Fate::refused || row.code != events::iso_reason(events::Refusal::unknown_account)) return false;
+    const auto can_be_opened = [&](const events::Party& party) {
+        const Mapping::Place* place = plan.mapping.placed(party);
+        return place && place->refusal.empty();
+    };
+    return can_be_opened(order.debtor) && can_be_opened(order.creditor);
+}
+
+}  // namespace
+
+std::string_view word(Fate fate) {
+    switch (fate) {
+        case Fate::refused:
+            return "refused";
+        case Fate::unknown:
+            return "not clear";
+        case Fate::suspected:
+            return "suspected duplicate";
+        case Fate::paid_before:
+            return "paid before";
+        case Fate::ahead:
+            return "paid on its day";
+        case Fate::now:
+            return "paid now";
+    }
+    return "not clear";
+}
+
+std::vector<std::size_t> Preview::exceptions_first() const {
+    std::vector<std::size_t> places(rows.size());
+    std::iota(places.begin(), places.end(), std::size_t{0});
+    std::stable_sort(places.begin(), places.end(), [this](std::size_t a, std::size_t b) { return rows[a].fate < rows[b].fate; });
+    return places;
+}
+
+base::Result<Preview> preview_file(client::OperatorClient& client, const PaymentFile& file, const Mapping& mapping,
+                                   const ImportOptions& options) {
+    auto plan = plan_of(client, file, mapping, options);
+    if (!plan) return plan.error();
+    Preview preview;
+    for (const auto& [node, lines] : accounts_of_new_payees(file, *plan)) preview.new_payees.push_back({node, lines.size()});
+    const auto session = client.submit_session();
+    if (const auto compared = compare_with_paid(*session, file, options, *plan); !compared) return compared.error();
+    const std::string today = date_of_ns(options.now_ns);
+    const std::vector<Forecast> forecasts = forecast_rows(client, *plan, today);
+    Funds funds;
+    for (std::size_t i = 0; i < file.orders.size(); ++i) {
+        const auto& payment = plan->payments[i];
+        preview.rows.push_back(payment ? row_to_pay(*plan, file, i, today, forecasts[i]) : row_of(std::move(plan->results[i])));
+        const PreviewRow& row = preview.rows.back();
+        const bool lacks_funds = forecasts[i].refusal == events::Refusal::insufficient_funds;
+        if (row.fate == Fate::now || row.attempted || lacks_funds) funds.take(*plan, *payment, lacks_funds);
+        preview.strangers += names_stranger(*plan, file.orders[i], row);
+        FateTotal& total = preview.totals[static_cast<std::size_t>(row.fate)];
+        ++total.payments;
+        events::add(total.sums, file.orders[i].amount);
+    }
+    preview.short_of_money = funds.too_little();
+    for (const auto& [node, lines] : plan->to_open) preview.accounts_to_open += lines.size();
+    return preview;
+}
+
+}  // namespace indoubt::workload

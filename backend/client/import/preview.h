@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What an import would do with each row of a payment file, before it does it. Nothing is paid, opened or kept for this.
+//
+// The cluster is asked the same questions in the same way as by import_payments(): whose the accounts are, what each row becomes, and
+// which rows were paid before. Account states, funds and limits are applied row by row, as they are now (forecast.h).
+//
+// Blocking; any thread.
+#pragma once
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "client/import/importer.h"
+#include "events/stake.h"
+
+namespace indoubt::workload {
+
+enum class Fate : std::uint8_t {  // exceptions first: rows are shown in this order
+    refused,                      // nothing will move: `code` and `reason` say why
+    unknown,                      // cannot be told now (`reason`), such as while a bank is down
+    suspected,                    // may have been paid before: paid only with ImportOptions::allow_duplicates
+    paid_before,
+    ahead,  // kept by the cluster and paid on its day
+    now,
+};
+inline constexpr std::size_t fate_kinds = 6;
+std::string_view word(Fate fate);  // "refused", "not clear", "suspected duplicate", "paid before", "paid on its day", "paid now"
+
+struct PreviewRow {
+    std::uint32_t position = 0;  // in the file, from 1
+    Fate fate = Fate::now;
+    std::string code, reason;                            // refused, suspected: ISO 20022 reason code, and in words. unknown: in words
+    std::string remark;                                  // of what is paid: "execution date 2010-11-25 is past: paid today"
+    std::string paid_on;                                 // ahead: "2027-01-03"
+    std::optional<client::EarlierPayment> earlier = {};  // paid_before, suspected: the payment that it repeats
+    bool waits = false;                                  // ahead: an earlier import has brought it, and it waits for its day
+    bool attempted = false;                              // unknown: the import submits it, so it may be paid
+};
+
+// An account for whose lack of funds rows are, or may be, rejected. `available`: before the import.
+struct ShortOfMoney {
+    std::string account;
+    events::Amount takes, available;
+};
+
+// So many accounts that payees of the file name and nobody has, and who would have them.
+struct NewPayees {
+    base::NodeId node;
+    std::size_t accounts = 0;
+};
+
+struct FateTotal {
+    std::uint64_t payments = 0;
+    events::Sums sums;  // by currency
+};
+
+struct Preview {
+    std::vector<PreviewRow> rows;  // beside PaymentFile::orders
+    std::array<FateTotal, fate_kinds> totals;
+    std::vector<ShortOfMoney> short_of_money;
+    std::vector<NewPayees> new_payees;  // opened with ImportOptions::open_payees or open_accounts; else payments to them are refused
+    std::size_t accounts_to_open = 0;   // with either of these options
+    std::size_t strangers = 0;          // without: payments that are refused only because nobody has an account that they name
+
+    const FateTotal& total(Fate fate) const { return totals[static_cast<std::size_t>(fate)]; }
+    std::vector<std::size_t> exceptions_first() const;  // places in `rows`, by fate and then as in the file
+};
+
+// `options`: as for the import; of them count open_accounts, open_payees, now_ns and allow_duplicates.
+base::Result<Preview> preview_file(client::OperatorClient& client, const PaymentFile& file, const Mapping& mapping,
+                                   const ImportOptions& options);
+
+}  // namespace indoubt::workload

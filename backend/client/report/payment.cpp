@@ -1,0 +1,281 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/report/payment.h"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+#include <tuple>
+
+#include "client/batch/other_attempts.h"
+#include "client/batch/surroundings.h"
+#include "client/report/databases.h"
+#include "events/references.h"
+#include "events/second_person.h"
+#include "view/advice/evidence.h"
+#include "view/advice/remedy.h"
+#include "view/advice/told.h"
+#include "view/filter/order_filter.h"
+#include "view/fold/damage.h"
+#include "view/fold/foreign.h"
+#include "view/queries/iso_status.h"
+#include "view/queries/same_payer.h"
+#include "view/queries/stands_since.h"
+
+namespace indoubt::report {  // translated: people read each word of a report
+
+namespace {
+
+using client::OperatorClient;
+using view::Transaction;
+using view::View;
+
+constexpr std::size_t others_most = 20, orders_of_payment_most = 200;
+
+// As the filter language writes a value, whatever it holds.
+std::string quoted(const std::string& value) {
+    std::string out = "\"";
+    for (const char c : value) out += (c == '"' || c == '\\' ? "\\" : "") + std::string(1, c);
+    return out + '"';
+}
+
+// What else this payer has open: who has paid again already must not hear that they may.
+void add_others(OperatorClient& client, const Transaction& t, std::vector<events::Event>& events) {
+    if (!t.payment || t.payment->debtor.account.empty()) return;
+    // untranslated: a filter
+    const auto open = client.list("is:open account:" + quoted(t.payment->debtor.account), others_most);
+    if (!open) return;
+    for (const auto& other : open->transactions) {
+        if (other->xid == t.xid) continue;
+        if (auto own = client.timeline(other->xid)) std::move(own->begin(), own->end(), std::back_inserter(events));
+    }
+}
+
+void add_state(std::vector<Fact>& facts, const Transaction& t, const Reader& reader) {
+    const std::int64_t since = view::stands_since(t);
+    facts.push_back({"state", state_text(t)});
+    facts.push_back({"begun at", time_text(t.begun_hlc, reader.zone), Of::as_is});
+    facts.push_back({"since", since == t.begun_hlc ? "" : time_beside(since, t.begun_hlc, reader.zone), Of::as_is});
+    facts.push_back({t.open() ? "for so long" : "took", length_text(t.open() ? reader.now_hlc - since : t.age_ns(reader.now_hlc))});
+}
+
+// "A", "A and B", "A, B and C"
+std::string names_of(const std::vector<base::NodeId>& nodes) {
+    std::string names;
+    for (std::size_t i = 0; i < nodes.size(); ++i) names += (i == 0 ? "" : i + 1 == nodes.size() ? " and " : ", ") + nodes[i].name();
+    return names;
+}
+
+// What is safe, why, and the step that takes it on without forcing anything.
+void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t) {
+    const auto against = t.damage && !t.damage_open() ? advice::ForcedAgainst{} : advice::forced_against(view, t);
+    if (!against.branches.empty())
+        facts.push_back({"damage", "the decision is " + std::string(events::word(against.proved)) + ", and the other way was forced at " +
+                                       names_of(against.branches)});
+    facts.push_back({"wrong there", against.stake.empty() ? "" : amounts_text(against.stake), Of::number});
+    const auto advised = advice::advise(view, t);
+    if (against.branches.empty() || advised.verdict != commit::Verdict::settled) {  // else there is something left to do
+        facts.push_back({"advice", advice::verdict_text(advised, against)});
+        facts.push_back({"why so", advice::reason_of(advised)});
+    }
+    facts.push_back({"would settle it", advice::settled_by(advised)});
+    facts.push_back({"next step, which forces nothing", advice::next_command(view, t, advised), Of::as_is});
+}
+
+void add_sentences(std::vector<Fact>& facts, const char* name, const std::vector<std::string>& sentences) {
+    for (const std::string& sentence : sentences) {
+        facts.push_back({name, sentence});
+        name = "";
+    }
+}
+
+// What to tell the customer now, and what they have heard last.
+void add_customer(std::vector<Fact>& facts, const Transaction& t, const KnownPayment& known, const Reader& reader) {
+    add_sentences(facts, "tell the customer", advice::customer_words(known.view, t, known.attempts));
+    const auto told = advice::last_told(known.orders.orders);
+    if (!told) return;
+    add_sentences(facts, "the customer was told", told->sentences);
+    facts.push_back({"told by", told->by + ", " + time_beside(told->hlc, t.begun_hlc, reader.zone), Of::as_is});
+}
+
+std::string others_text(const View& view, const Transaction& t) {
+    std::vector<std::string> others;
+    for (const auto& other : view::open_of_same_payer(view, t))
+        others.push_back(events::best_reference(*other->payment) + " " + base::text(other->payment->amount, true));
+    return joined(others, ", ");
+}
+
+std::vector<Fact> facts_of(const KnownPayment& known, const Transaction& t, const Reader& reader) {
+    const View& view = known.view;
+    std::vector<Fact> facts;
+    add_state(facts, t, reader);
+    facts.push_back({"aborted because", view::why_aborted(t)});
+    facts.push_back({t.open() ? "waits because" : "remark", view::why(t, known.broken)});
+    facts.push_back({"on hold", t.held_minor() > 0 ? amounts_text(t.held()) : "", Of::number});
+    add_advice(facts, view, t);
+    add_customer(facts, t, known, reader);
+    facts.push_back({"also open for this payer", others_text(view, t), Of::as_is});
+    facts.push_back({"worked on by", t.claimed_by, Of::as_is});
+    facts.push_back({"look at it again", time_text(t.look_again_ns, reader.zone), Of::as_is});
+    if (t.payment) {
+        const events::Payment& payment = *t.payment;
+        facts.push_back({"payer", party_text(payment.debtor, reader), Of::as_is});
+        facts.push_back({"payee", party_text(payment.creditor, reader), Of::as_is});
+        facts.push_back({"due", time_text(payment.due_at_ns, reader.zone), Of::as_is});
+        facts.push_back({"execution date", payment.execution_date, Of::as_is});
+        for (const events::ReferenceKind& kind : events::reference_kinds)
+            facts.push_back({std::string(kind.title), payment.refs.*kind.text, Of::as_is});
+        facts.push_back({"reason code", payment.reason_code, Of::as_is});
+        facts.push_back({"made by", payment.by, Of::as_is});
+        facts.push_back({"remark on it", payment.remark, Of::as_is});
+    }
+    facts.push_back({"status in pain.002", view::iso_text(t), Of::as_is});
+    // untranslated: a name
+    facts.push_back({"xid", t.xid.text(), Of::as_is});
+    return facts;
+}
+
+// Who did it, and why; of an outcome that takes two people, both.
+std::string by_whom(const std::string& actor, const std::string& reason) {  // untranslated: people have typed it
+    const events::Approved approved = events::approved_of(reason);
+    return actor + (approved.by.empty() ? "" : " and " + approved.by) + (approved.why.empty() ? "" : ": " + approved.why);
+}
+
+// When it was forced, by whom and why: its order in the branch's log tells. What made that good later is a step of its own.
+void add_forced(std::vector<Step>& steps, const Transaction& t, const view::Branch& branch, const client::OrderList& known) {
+    const bool commits = branch.heuristic == events::Heuristic::commit, compensated = view::compensated(t, branch);
+    const auto action = events::word(commits ? events::OrderKind::force_commit : events::OrderKind::force_rollback);
+    const auto order = std::find_if(known.orders.begin(), known.orders.end(),
+                                    [&](const view::GivenOrder& one) { return one.node == branch.node && one.action == action; });
+    const bool told = order != known.orders.end();
+    const std::string by = told ? by_whom(order->actor, order->reason) : "";
+    const Step forced{told ? order->hlc : branch.decided_hlc, branch.node,
+                      by.empty() ? "was forced: " + std::string(events::word(branch.heuristic))
+                      : commits  ? "was forced to COMMIT by " + by
+                                 : "was forced to ROLLBACK by " + by,
+                      compensated && told ? order->lsn : branch.decided_lsn};  // the branch's newest record tells what is now
+    if (told || !compensated) steps.push_back(forced);
+    if (!compensated || !branch.closed_by) return;
+    const std::string corrected = by_whom(branch.closed_by->actor, branch.closed_by->reason);
+    steps.push_back({branch.decided_hlc, branch.node, "was compensated by " + corrected, branch.decided_lsn});
+}
+
+std::string ended_text(const view::Branch& branch) {
+    if (branch.vote == events::Vote::no) return branch.reason.empty() ? "said NO" : "said NO: " + branch.reason;
+    return branch.phase == view::BranchPhase::committed ? "committed" : "rolled back";
+}
+
+// In short, with crashes and faults meanwhile; what people did has a table of its own.
+std::vector<Step> steps_of(const KnownPayment& known, const Transaction& t, const Reader& reader) {
+    std::vector<Step> steps{{t.begun_hlc, t.xid.coordinator, "began it"}};
+    for (const auto& branch : t.branches) {
+        if (branch.prepared_hlc != 0) steps.push_back({branch.prepared_hlc, branch.node, "said YES", branch.prepared_lsn});
+        if (branch.decided_hlc == 0) continue;
+        if (branch.heuristic != events::Heuristic::none)
+            add_forced(steps, t, branch, known.orders);
+        else
+            steps.push_back({branch.decided_hlc, branch.node, ended_text(branch), branch.decided_lsn});
+    }
+    if (t.decided_hlc != 0 && !t.decided_at.empty())
+        steps.push_back({t.decided_hlc, t.decided_at, "decided " + std::string(events::word(t.decision)), t.decision_lsn});
+    const auto nodes = steps_of_nodes(known.marks, {t.begun_hlc, t.open() || t.ended_hlc == 0 ? reader.now_hlc : t.ended_hlc});
+    steps.insert(steps.end(), nodes.begin(), nodes.end());
+    return steps;
+}
+
+Table evidence_table(const View& view, const Transaction& t, const Reader& reader) {
+    Table table{"Evidence", {{"Node"}, {"Part"}, {"Says"}, {"Record", Of::number}, {"Read at"}}, {}};
+    for (const auto& reading : advice::readings_of(view, t))
+        table.rows.push_back({name_in(view, reading.node), reading.coordinator ? "coordinator" : "branch",
+                              std::string(commit::word(reading)), reading.lsn > 0 ? std::to_string(reading.lsn) : "-",
+                              reading.reached        ? "now"
+                              : reading.as_of_ns > 0 ? time_text(reading.as_of_ns, reader.zone)
+                                                     : "never"});
+    return table;
+}
+
+Table money_table(const View& view, const Transaction& t, const Reader& reader) {
+    Table table{"Money", {{"Account", Of::as_is}, {"Bank"}, {"Leg"}, {"Amount", Of::number}, {"Booking"}}, {}};
+    if (!t.payment) return table;
+    for (const events::Leg& leg : t.payment->legs) {
+        const auto* branch = t.branch(leg.node);
+        std::string is = "not booked";
+        if (branch && view::posted(*branch))
+            is = "booked";
+        else if (branch && branch->in_doubt())
+            is = events::takes(leg.kind) ? "on hold" : "expected";
+        table.rows.push_back({account_text(leg.account, reader), name_in(view, leg.node), std::string(events::word(leg.kind)),
+                              base::text({leg.signed_minor(), leg.amount.currency}, true), leg.moves_money() ? is : "moves nothing"});
+    }
+    return table;
+}
+
+}  // namespace
+
+client::OrderList orders_in(const std::vector<events::Event>& events) {
+    client::OrderList found;
+    std::set<std::tuple<std::string, std::string, std::string, std::string>> known;  // several logs may have the same one
+    for (const auto& event : events)
+        if (event.kind == events::EventKind::append)
+            if (auto order = view::given_order(event);
+                order && known.emplace(order->actor, order->action, order->reason, order->ticket).second)
+                found.orders.push_back(std::move(*order));
+    std::stable_sort(found.orders.begin(), found.orders.end(), [](const auto& a, const auto& b) { return a.hlc > b.hlc; });
+    return found;
+}
+
+view::Broken broken_in(const View& view) {
+    view::Broken broken{{}, view.cuts()};
+    for (const auto& node : view.nodes())
+        if (node.state == view::NodeState::down || node.state == view::NodeState::suspended)
+            broken.nodes.push_back(view::lost(node.node, view::word(node.state)));
+    return broken;
+}
+
+Report of_payment(const KnownPayment& known, const Transaction& t, const Reader& reader) {
+    if (view::is_other_program(known.view, t.xid.coordinator)) return of_transaction(known, t, reader);
+    const std::int64_t begun = t.begun_hlc;
+    Report report;
+    report.title = "Payment";
+    report.subject = t.payment ? events::best_reference(*t.payment) + ", " + base::text(t.payment->amount, true) : t.xid.short_text();
+    report.summary = known.missing;
+    report.facts = facts_of(known, t, reader);
+    report.tables = {steps_table(steps_of(known, t, reader), known.view, begun, reader), evidence_table(known.view, t, reader),
+                     money_table(known.view, t, reader), orders_table(known.orders, begun, reader, false)};
+    add_reader(report, known.view.shape() ? known.view.shape()->name : "", reader);
+    return report;
+}
+
+base::Result<Report> of_payment(OperatorClient& client, const base::Xid& xid, const Reader& reader) {
+    client::Coverages coverage;
+    auto events = client.timeline(xid, &coverage);
+    if (!events) return events.error();
+    const auto info = client.info();
+    if (!info) return info.error();
+    View alone;
+    for (const auto& event : *events) alone.fold(event);
+    KnownPayment known;
+    known.told = advice::told_at_servers(*events);
+    known.events = *events;
+    known.attempts = batch::add_other_attempts(client, *events);
+    if (const auto payment = alone.find(xid)) add_others(client, *payment, *events);
+    known.view = batch::known_of(client, std::move(*events), *info);
+    const auto payment = known.view.find(xid);
+    if (!payment) return base::failed_precondition("nothing is known of this payment any more: no node in reach has a record of it");
+    known.broken = batch::broken_around(client, coverage, {payment});
+    known.missing = not_reached(coverage, reader.zone);
+    if (auto span = client.history_span())
+        known.marks = std::move(span->marks);
+    else
+        known.missing.emplace_back("What befell the nodes meanwhile could not be read.");
+    client::OrderQuestion question;
+    // untranslated: a filter
+    question.filter = "xid:" + xid.text();
+    question.limit = orders_of_payment_most;
+    if (auto orders = client.orders(question))
+        known.orders = std::move(*orders);
+    else
+        known.orders.missing = orders.error().message;
+    return of_payment(known, *payment, reader);
+}
+
+}  // namespace indoubt::report

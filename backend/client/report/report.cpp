@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/report/report.h"
+
+#include <algorithm>
+#include <cctype>
+#include <utility>
+
+#include "base/plain_text.h"
+#include "base/shown_text.h"
+#include "client/report/markup.h"
+
+namespace indoubt::report {
+
+namespace {
+
+constexpr std::size_t padded_most = 80;  // one long reason does not push every other row out of sight
+
+std::size_t letters(std::string_view text) {
+    std::size_t count = 0;
+    for (std::size_t at = 0; at < text.size(); ++count) base::next_character(text, at);
+    return count;
+}
+
+std::string padded(std::string text, std::size_t width, bool right) {
+    const std::size_t have = letters(text);
+    const std::string space(width > have ? width - have : 0, ' ');
+    return right ? space + text : text + space;
+}
+
+void write_line(std::string& out, std::string line) {
+    while (line.ends_with(' ')) line.pop_back();
+    out += line + '\n';
+}
+
+bool at_the_right(Of of) { return of == Of::number || of == Of::count; }
+
+// A program reads counts without separators, people read them with.
+std::string cell_text(const std::string& text, Of of) {
+    std::string shown = text;
+    if (of == Of::count && text.find_first_not_of("0123456789") == text.npos)
+        for (std::size_t i = shown.size(); i > 3; i -= 3) shown.insert(i - 3, ",");
+    return shown;
+}
+
+// "tell the customer" stands at the beginning of a line.
+std::string at_begin(std::string name) {
+    if (!name.empty()) name.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(name.front())));
+    return name;
+}
+
+std::string sentences_text(const std::vector<std::string>& sentences) {
+    std::string out;
+    for (const std::string& sentence : sentences) out += (out.empty() ? "" : " ") + at_begin(sentence);
+    return out;
+}
+
+void write_plain(std::string& out, const Table& table) {
+    out += "\n" + table.title + "\n";
+    std::vector<std::vector<std::string>> lines(1);
+    for (const Column& column : table.columns) lines.front().push_back(column.title);
+    for (const auto& row : table.rows) {
+        lines.emplace_back();
+        for (std::size_t i = 0; i < row.size(); ++i) lines.back().push_back(base::shown(cell_text(row[i], table.columns[i].of)));
+    }
+    if (table.rows.empty()) lines.clear();
+    std::vector<std::size_t> widths(table.columns.size());
+    for (const auto& line : lines)
+        for (std::size_t i = 0; i < line.size(); ++i) widths[i] = std::min(std::max(widths[i], letters(line[i])), padded_most);
+    for (const auto& line : lines) {
+        std::string text = "  ";
+        std::size_t column = text.size();
+        for (std::size_t i = 0; i < line.size(); ++i) {
+            text += padded(line[i], widths[i], at_the_right(table.columns[i].of)) + "  ";
+            column += widths[i] + 2;
+            const bool more =
+                std::any_of(line.begin() + static_cast<std::ptrdiff_t>(i) + 1, line.end(), [](const auto& cell) { return !cell.empty(); });
+            if (letters(line[i]) <= widths[i] || !more) continue;
+            write_line(out, std::exchange(text, std::string(column, ' ')));  // the others stand below their heads, a line further down
+        }
+        write_line(out, std::move(text));
+    }
+    for (const std::string& sentence : table.remarks) out += "  " + base::shown(at_begin(sentence)) + "\n";
+}
+
+// "16,006.54 EUR + 46,263 JPY" has two lines where there is no room for one, and no amount is torn apart.
+std::string amounts_whole(const std::string& amounts) {
+    std::string out;
+    for (std::size_t i = 0; i < amounts.size(); ++i)
+        out += amounts[i] == ' ' && (i == 0 || amounts[i - 1] != '+') ? "\u00a0" : std::string(1, amounts[i]);
+    return out;
+}
+
+bool is_time(const std::string& text) {
+    constexpr std::size_t longest = std::string_view("2026-12-21 09:15:30.221 +00:00").size();
+    return text.size() <= longest && text.find(':') != text.npos && text.find_first_not_of("0123456789-+:. ") == text.npos;
+}
+
+// A time, an amount or a reference stays whole, so that it can be copied. A word that would leave no room for other columns may be broken.
+std::string class_of(const std::string& text, Of of) {
+    constexpr std::size_t long_word = 36, narrow_word = 20;  // banks allow 35 letters, a UETR has 36
+    if (at_the_right(of)) return text.find('+') == text.npos ? " class=\"number whole\"" : " class=\"number\"";
+    if (is_time(text)) return " class=\"whole\"";
+    if (of == Of::as_is && text.size() <= long_word && text.find(' ') == text.npos)
+        return text.size() > narrow_word ? " class=\"whole dense\"" : " class=\"whole\"";
+    for (std::size_t from = 0; from < text.size();) {
+        const std::size_t space = std::min(text.find(' ', from), text.size());
+        if (space - from > long_word) return " class=\"long\"";
+        from = space + 1;
+    }
+    return {};
+}
+
+std::string cell(const std::string& text, Of of) {
+    const std::string marks = class_of(text, of) + (at_the_right(of) ? " align=\"right\"" : " align=\"left\"");
+    if (text.empty()) return "<td" + marks + ">&#160;</td>";  // behind a last cell without any text Qt gives the next heading no room
+    return element("td", of == Of::number ? amounts_whole(text) : text, marks);
+}
+
+constexpr std::size_t columns_of_full_size = 5;
+
+void write_html(std::string& out, const Table& table) {
+    out += element("h2", table.title) + "\n";
+    if (!table.rows.empty()) {
+        const std::string wide = table.columns.size() > columns_of_full_size ? " class=\"wide\"" : "";
+        out += "<table" + wide + " width=\"100%\">\n<thead><tr>";
+        for (const Column& column : table.columns)
+            out += element("th", column.title, at_the_right(column.of) ? " class=\"number\" align=\"right\"" : " align=\"left\"");
+        out += "</tr></thead>\n<tbody>\n";
+        for (const auto& row : table.rows) {
+            out += "<tr>";
+            for (std::size_t i = 0; i < row.size(); ++i) out += cell(cell_text(row[i], table.columns[i].of), table.columns[i].of);
+            out += "</tr>\n";
+        }
+        out += "</tbody>\n</table>\n";
+    }
+    if (!table.remarks.empty()) out += element("p", sentences_text(table.remarks), " class=\"remark\"") + "\n";
+}
+
+bool says_something(const Table& table) { return !table.rows.empty() || !table.remarks.empty(); }
+
+constexpr const char* style =
+    "<style>\n"
+    "@page { size: A4; margin: 15mm; }\n"
+    "body { font: 10pt/1.35 sans-serif; color: #1b2128; background: #ffffff; margin: 0px; }\n"
+    "h1 { font-size: 15pt; margin-top: 0px; margin-bottom: 8px; }\n"
+    "h2 { font-size: 11pt; margin-top: 16px; margin-bottom: 4px; break-after: avoid; }\n"
+    "p { margin-top: 3px; margin-bottom: 3px; }\n"
+    "table { border-collapse: collapse; width: 100%; margin-top: 4px; }\n"
+    "th, td { text-align: left; vertical-align: top; padding: 2px 10px 2px 0px; border-bottom: 1px solid #d5dbe1; }\n"
+    ".long, .facts td { overflow-wrap: anywhere; }\n"
+    ".whole { white-space: nowrap; }\n"
+    ".wide td, .wide th { font-size: 8pt; padding-right: 7px; }\n"
+    ".wide .dense { font-size: 7pt; }\n"
+    "th { font-weight: 600; }\n"
+    "thead { display: table-header-group; }\n"
+    "tr { break-inside: avoid; }\n"
+    ".number { text-align: right; }\n"
+    ".remark { color: #5a6472; }\n"
+    "svg { max-width: 100%; height: auto; }\n"
+    ".facts th { width: 150px; font-weight: normal; color: #5a6472; }\n"
+    "</style>\n";
+// Not for Qt, which has margins of its own: it keeps to these on paper too, and there moves tables further in than texts.
+constexpr const char* on_screen = "<style>@media screen { body { max-width: 700px; margin: 30px auto; } }</style>\n";
+
+}  // namespace
+
+void translate(Report& report, const Say& say, const Say& reason) {
+    const auto change = [&](std::string& text, Of of = Of::words) {
+        const Say& by = of == Of::reason ? reason : say;
+        if (!text.empty() && by && (of == Of::words || of == Of::reason)) text = by(text);
+    };
+    change(report.title);
+    for (std::string& sentence : report.summary) change(sentence);
+    for (Fact& fact : report.facts) {
+        change(fact.name);
+        change(fact.text, fact.of);
+    }
+    for (Plot& plot : report.plots) {
+        change(plot.title);
+        change(plot.trouble);
+        for (std::string& sentence : plot.caption) change(sentence);
+        for (Series& one : plot.series) change(one.name);
+    }
+    for (Table& table : report.tables) {
+        change(table.title);
+        for (std::string& sentence : table.remarks) change(sentence);
+        for (auto& row : table.rows)
+            for (std::size_t i = 0; i < row.size(); ++i) change(row[i], table.columns[i].of);
+        for (Column& column : table.columns) change(column.title);
+    }
+}
+
+std::string heading(const Report& report) { return report.title + (report.subject.empty() ? "" : " " + report.subject); }
+
+std::string plain_text(const Report& report) {
+    std::string out = base::shown(heading(report)) + "\n";
+    for (const std::string& sentence : report.summary) out += base::shown(at_begin(sentence)) + "\n";
+    std::size_t width = 0;
+    for (const Fact& fact : report.facts)
+        if (!fact.text.empty()) width = std::max(width, letters(fact.name) + 1);
+    if (width > 0) out += "\n";
+    for (const Fact& fact : report.facts)
+        if (!fact.text.empty())
+            write_line(out, padded(at_begin(fact.name) + (fact.name.empty() ? "" : ":"), width, false) + " " + base::shown(fact.text));
+    for (const Plot& plot : report.plots) {
+        out += "\n" + plot.title + "\n";
+        for (const std::string& sentence : plot.caption) out += "  " + base::shown(sentence) + "\n";
+    }
+    for (const Table& table : report.tables)
+        if (says_something(table)) write_plain(out, table);
+    return out;
+}
+
+std::string html(const Report& report, Pictures pictures) {
+    // Even if a text got through as a mark, nothing in it would run or be loaded.
+    std::string out = "<!DOCTYPE html>\n<html lang=\"" + escaped(report.language) +
+                      "\">\n<head>\n<meta charset=\"utf-8\">\n"
+                      "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'\">\n";
+    out += element("title", heading(report)) + "\n" + style;
+    if (pictures == Pictures::drawn) out += on_screen;
+    out += "</head>\n<body>\n" + element("h1", heading(report)) + "\n";
+    for (const std::string& sentence : report.summary) out += element("p", at_begin(sentence)) + "\n";
+    std::string facts;
+    for (const Fact& fact : report.facts)
+        if (!fact.text.empty())
+            facts += "<tr>" + element("th", at_begin(fact.name), " align=\"left\" width=\"150\"") + element("td", fact.text) + "</tr>\n";
+    if (!facts.empty()) out += "<table class=\"facts\" width=\"100%\">\n" + facts + "</table>\n";
+    for (std::size_t i = 0; i < report.plots.size(); ++i) {
+        const Plot& plot = report.plots[i];
+        out += element("h2", plot.title) + "\n";
+        if (pictures == Pictures::drawn)
+            out += svg(plot);
+        else
+            out += "<p><img src=\"plot" + std::to_string(i) + "\" width=\"" + std::to_string(plot_width * 9 / 10) + "\" height=\"" +
+                   std::to_string(plot_height * 9 / 10) + "\"></p>\n";
+        out += element("p", sentences_text(plot.caption), " class=\"remark\"") + "\n";
+    }
+    for (const Table& table : report.tables)
+        if (says_something(table)) write_html(out, table);
+    return out + "</body>\n</html>\n";
+}
+
+}  // namespace indoubt::report

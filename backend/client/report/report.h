@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A report of one thing, for a colleague, a ticket or a file: sentences, facts, charts and tables; and the two ways to write it down. Names
+// and references may hold anything: in both ways they stay text (base/shown_text.h). Pure functions; any thread.
+#pragma once
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "client/report/plot.h"
+
+namespace indoubt::report {
+
+// What a text is: words of the program's own, which the console translates; names, times and what people typed, which stay; a number; how
+// many there were; why somebody did something, in their words or, where nobody was asked, in the program's.
+enum class Of : unsigned char { words, as_is, number, reason, count };
+
+struct Fact {
+    std::string name, text;  // without a name it goes on with the fact before it
+    Of of = Of::words;
+};
+
+struct Column {
+    std::string title;
+    Of of = Of::words;  // numbers stand at the right
+};
+
+struct Table {
+    std::string title;
+    std::vector<Column> columns;
+    std::vector<std::vector<std::string>> rows;
+    std::vector<std::string> remarks = {};  // below it, a sentence each: what was left out, or why it is empty
+};
+
+struct Report {
+    std::string title, subject;        // "Payment", "INV-2042, 120.00 EUR"; the second may be typed
+    std::vector<std::string> summary;  // a sentence each
+    std::vector<Fact> facts;           // one without a text is left out
+    std::vector<Table> tables;         // one without rows and remark too
+    std::vector<Plot> plots = {};      // before the tables
+    std::string language = "en";       // as HTML names it
+};
+
+using Say = std::function<std::string(const std::string&)>;
+
+// Every text of the program's own through `say`; reasons through `reason`, which knows those of the program.
+void translate(Report& report, const Say& say, const Say& reason = {});
+std::string heading(const Report& report);     // "Payment INV-2042, 120.00 EUR"
+std::string plain_text(const Report& report);  // for a ticket or a mail
+
+// One file that loads nothing, and prints on A4. Who shows it with something that cannot draw SVG gets a picture's place instead:
+// <img src="plot0">, for the first.
+enum class Pictures : unsigned char { drawn, named };
+std::string html(const Report& report, Pictures pictures = Pictures::drawn);
+
+}  // namespace indoubt::report

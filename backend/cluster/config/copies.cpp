@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/config/copies.h"
+
+#include <cstdlib>
+#include <ctime>
+
+#include "storage/disk/directory_files.h"
+
+namespace indoubt::cluster {
+
+namespace {
+
+std::string utc(std::int64_t ns) {
+    const auto time = static_cast<std::time_t>(ns / 1'000'000'000);
+    std::tm parts{};
+    char text[40];
+    std::strftime(text, sizeof text, "%Y-%m-%d %H:%M:%S UTC", ::gmtime_r(&time, &parts));
+    return text;
+}
+
+}  // namespace
+
+base::Result<> check_no_backup(const std::filesystem::path& directory) {
+    std::error_code code;
+    if (std::filesystem::exists(directory / storage::manifest_file, code))
+        return base::failed_precondition(directory.string() +
+                                         " is a backup, and stays one; make a data directory of it: indoubtctl restore " +
+                                         directory.string() + " --data NEW");
+    if (storage::first_line(directory / storage::restored_file) == storage::restoring_word)
+        return base::failed_precondition("restoring " + directory.string() + " was not finished; empty the directory and restore it again");
+    return base::Ok{};
+}
+
+std::string told_as_restored(const std::filesystem::path& directory) {
+    const std::string line = storage::first_line(directory / storage::restored_file);
+    if (line.empty()) return {};
+    const std::size_t space = line.find(' ');
+    return "this cluster is a restored copy of \"" + (space == std::string::npos ? std::string() : line.substr(space + 1)) + "\" as of " +
+           utc(std::strtoll(line.c_str(), nullptr, 10)) +
+           "; what the original has paid since is not in it. If the original is gone for good and this one takes its place, remove " +
+           (directory / storage::restored_file).string() + ", and it no longer says so";
+}
+
+}  // namespace indoubt::cluster

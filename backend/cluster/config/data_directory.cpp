@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/config/data_directory.h"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <fstream>
+#include <map>
+
+#include "base/hash.h"
+#include "base/limits.h"
+#include "base/no_room.h"
+#include "base/utf8.h"
+#include "cluster/config/options.h"
+#include "engine/commit/machine.h"
+#include "net/security/files.h"
+#include "net/security/registry.h"
+#include "storage/disk/directory_files.h"
+#include "storage/log/sqlite_log.h"
+
+namespace indoubt::cluster {
+namespace {
+constexpr std::size_t socket_directory_bytes_max = 90;
+
+// To gRPC a comma ends an address, escaped or not.
+bool takes_sockets(const std::filesystem::path& directory) {
+    return directory.string().size() <= socket_directory_bytes_max && directory.string().find(',') == std::string::npos;
+}
+}
+
+base::Result<DataDirectory> DataDirectory::lock(const std::filesystem::path& path) {
+    std::error_code code;
+    const auto absolute = std::filesystem::absolute(path, code).lexically_normal();
+    // Whoever looks for the cluster is told its path, on one line and in UTF-8.
+    if (!base::valid_utf8(absolute.string()) || absolute.string().find_first_of("\n\r") != std::string::npos)
+        return base::invalid_argument("the data directory's path has a line break in it or is not valid UTF-8, so that no program could be told where the cluster is; rename it, or choose another with --data");
+    if (std::filesystem::exists(absolute, code) && !std::filesystem::is_directory(absolute, code))
+        return base::failed_precondition(absolute.string() + " is a file; the cluster needs a directory");
+    if (auto made = security::make_private_directory(absolute, storage::cluster_lock_file); !made) return made.error();
+    const std::string file = (absolute / storage::cluster_lock_file).string();
+    const int fd = ::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    if (fd < 0) {
+        const int error = errno;
+        const std::string message = "cannot write in " + absolute.string() + ": " + std::strerror(error) + "; choose a directory of your own with --data";
+        if (const std::string no_room = base::no_room(error); !no_room.empty())
+            return base::Error{base::ErrorCode::resource_exhausted, "cannot write in " + absolute.string() + ": " + no_room + ", or choose another directory with --data"};
+        return base::Error{base::ErrorCode::permission_denied, message};
+    }
+    if (::flock(fd, LOCK_EX | LOCK_NB) != 0) {
+        char holder[32] = {};
+        const ssize_t got = ::pread(fd, holder, sizeof holder - 1, 0);
+        ::close(fd);
+        const std::string who = got > 0 ? " (process " + std::string(holder, std::strcspn(holder, "\n")) + ")" : "";
+        return base::failed_precondition("another running cluster" + who + " uses " + absolute.string() + "; stop it, or choose another directory with --data");
+    }
+    const std::string pid = std::to_string(::getpid()) + "\n";
+    if (::ftruncate(fd, 0) != 0 || ::pwrite(fd, pid.data(), pid.size(), 0) < 0) {
+        const int error = errno;
+        ::close(fd);
+        const std::string no_room = base::no_room(error);
+        return base::Error{no_room.empty() ? base::ErrorCode::permission_denied : base::ErrorCode::resource_exhausted,
+                           "cannot write in " + absolute.string() + ": " + (no_room.empty() ? std::strerror(error) : no_room)};
+    }
+    return DataDirectory(absolute, fd);
+}
+
+DataDirectory::DataDirectory(DataDirectory&& other) noexcept : m_path(std::move(other.m_path)), m_fd(std::exchange(other.m_fd, -1)) {}
+
+DataDirectory& DataDirectory::operator=(DataDirectory&& other) noexcept {
+    std::swap(m_path, other.m_path);
+    std::swap(m_fd, other.m_fd);
+    return *this;
+}
+
+DataDirectory::~DataDirectory() {
+    if (m_fd >= 0) ::close(m_fd);  // gives up the lock
+}
+
+// A database that is gone leaves its lock file, which knows what it held: opening it will say so.
+bool DataDirectory::was_here(base::NodeId node) const {
+    std::error_code code;
+    return std::filesystem::exists(database(node), code) || std::filesystem::exists(database(node) + ".lock", code);
+}
+
+int DataDirectory::participants_found() const {
+    int count = 0;
+    for (int i = 0; i < base::limits::participants_max; ++i) {
+        const char name[] = {static_cast<char>('A' + i), '\0'};
+        if (was_here(base::NodeId::of(name))) count = i + 1;
+    }
+    return count;
+}
+
+int DataDirectory::managers_found() const {
+    int count = 0;
+    for (int i = 1; i <= 2 * faults_max + 1; ++i) {
+        if (was_here(base::NodeId::of(i == 1 ? "T" : "T" + std::to_string(i)))) count = i;
+    }
+    return count;
+}
+
+std::optional<Made> DataDirectory::made_as() const {
+    std::map<Made, int> told;
+    const auto ask = [&](const std::string& name) {
+        const auto first = storage::SqliteLog::first(database(base::NodeId::of(name)));
+        const auto* record = first ? first->record() : nullptr;
+        if (!record || !record->shape) return;
+        const auto& shape = *record->shape;
+        Made made{0, static_cast<int>(shape.managers().size() / 2), false};
+        for (const auto& member : shape.members) {
+            made.participants += shape.participates(member.node) ? 1 : 0;
+            made.colocated = made.colocated || member.role == events::ClusterShape::both;
+        }
+        ++told[made];
+    };
+    for (int i = 0; i < base::limits::participants_max; ++i) ask(std::string(1, static_cast<char>('A' + i)));
+    for (int i = 1; i <= 2 * faults_max + 1; ++i) ask(i == 1 ? "T" : "T" + std::to_string(i));
+    const auto most = std::max_element(told.begin(), told.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
+    return most == told.end() ? std::nullopt : std::optional(most->first);
+}
+
+Started DataDirectory::started() const {
+    std::ifstream file(m_path / storage::protocol_file);
+    Started found;
+    events::ProtocolChoice protocol;
+    if (!(file >> protocol.name) || !commit::find_protocol(protocol.name)) return found;
+    for (std::string how; file >> how;) {
+        protocol.cooperative = protocol.cooperative || how == "cooperative";
+        if (how == "colocated" && !(file >> found.colocated_faults)) found.colocated_faults = 0;
+    }
+    found.protocol = protocol;
+    return found;
+}
+
+void DataDirectory::remember(const Started& started) const {
+    const auto fresh = m_path / "protocol.new";
+    std::ofstream file(fresh, std::ios::trunc);
+    file << started.protocol.value_or(events::ProtocolChoice{}).name << (started.protocol && started.protocol->cooperative ? " cooperative" : "");
+    if (started.colocated_faults > 0) file << " colocated " << started.colocated_faults;
+    file << "\n";
+    file.close();
+    std::error_code code;  // without it the next start takes the defaults, and the nodes' logs refuse what does not fit them
+    if (file) std::filesystem::rename(fresh, m_path / storage::protocol_file, code);
+}
+
+base::Result<std::filesystem::path> DataDirectory::socket_directory() const {
+    auto directory = m_path / "run";
+    if (!takes_sockets(directory)) {
+        const auto tag = base::digest128(m_path.string()).low & 0xffffffffU;
+        directory = security::runtime_directory() / ("run-" + std::to_string(tag));
+        if (!takes_sockets(directory))
+            directory = std::filesystem::path("/tmp") / ("indoubt-" + std::to_string(::geteuid()) + "-" + std::to_string(tag));
+    }
+    if (auto made = security::make_private_directory(directory); !made) return made.error();
+    return directory;
+}
+
+}  // namespace indoubt::cluster

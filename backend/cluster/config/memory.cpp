@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/config/memory.h"
+
+#include <pthread.h>
+
+#include <algorithm>
+#include <chrono>
+
+namespace indoubt::cluster {
+namespace {
+
+// Measured; the last three are of usual payments with three legs, in bytes.
+constexpr std::size_t process_mb = 60, node_mb = 15;
+constexpr std::size_t of_an_event = 110, of_a_payment = 5000, of_a_traced_event = 2000;
+
+constexpr int looks_a_judgement = 4;
+constexpr auto look_every = std::chrono::milliseconds(base::memory_judged_every) / looks_a_judgement;
+
+}  // namespace
+
+MemoryShares share_out(int memory_mb, std::size_t nodes) {
+    const auto all = static_cast<std::size_t>(memory_mb), taken = process_mb + node_mb * nodes;
+    const std::size_t rest = std::max(all > taken ? all - taken : 0, all / 4) * 1'000'000;
+    MemoryShares shares;  // the rest is for what is under way, and for the allocator
+    shares.hub.bytes = rest / 5;
+    shares.hub.events = std::min(base::limits::hub_events_max, shares.hub.bytes / of_an_event);
+    shares.hub.payments = rest / 5 / of_a_payment;
+    shares.ring_events = std::clamp<std::size_t>(rest * 3 / 10 / of_a_traced_event / nodes, 1024, base::limits::trace_ring_events_max);
+    return shares;
+}
+
+operators::HubLimits part_of(const operators::HubLimits& share, double part) {
+    const auto of = [part](std::size_t count) { return static_cast<std::size_t>(static_cast<double>(count) * part); };
+    return {of(share.events), of(share.bytes), of(share.payments)};
+}
+
+MemoryKeeper::MemoryKeeper(operators::Hub& hub, const operators::HubLimits& share, int memory_mb)
+    : m_hub(hub), m_share(share), m_allowance(static_cast<std::size_t>(memory_mb) * 1'000'000), m_thread([this] {
+          pthread_setname_np(pthread_self(), "memory");
+          run();
+      }) {}
+
+MemoryKeeper::~MemoryKeeper() {
+    {
+        std::lock_guard lock(m_mutex);
+        m_stopping = true;
+    }
+    m_wake.notify_all();
+    m_thread.join();
+}
+
+void MemoryKeeper::run() {
+    double part = 1;
+    std::unique_lock lock(m_mutex);
+    for (int look = 1; !m_wake.wait_for(lock, look_every, [this] { return m_stopping; }); ++look) {
+        const base::MemoryUse use = base::memory_use();
+        base::give_spare_back(use);
+        if (look % looks_a_judgement != 0) continue;
+        if (const double now = base::part_of_share(part, use); now != part) m_hub.limit(part_of(m_share, part = now));
+    }
+}
+
+}  // namespace indoubt::cluster

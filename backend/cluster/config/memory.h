@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How the memory that a cluster may take is shared out between what it shows of the past: events for consoles that come later, payments
+// that are over, and each node's trace. What is open, and accounts, stay whatever they take; what leaves is on disk.
+#pragma once
+#include <condition_variable>
+#include <cstddef>
+#include <mutex>
+#include <thread>
+
+#include "base/process_memory.h"
+#include "service/hub/hub.h"
+
+namespace indoubt::cluster {
+
+inline constexpr int memory_mb_min = 100;
+
+struct MemoryShares {
+    operators::HubLimits hub;
+    std::size_t ring_events = 0;  // of each node's trace
+};
+MemoryShares share_out(int memory_mb, std::size_t nodes);
+
+operators::HubLimits part_of(const operators::HubLimits& share, double part);
+
+// Looks on while the cluster runs, on a thread of its own: whatever else grows, the hub holds so much less of the past, and memory that was
+// freed goes back to the kernel before the process takes too much.
+class MemoryKeeper {
+  public:
+    MemoryKeeper(operators::Hub& hub, const operators::HubLimits& share, int memory_mb);
+    ~MemoryKeeper();
+
+  private:
+    void run();
+    operators::Hub& m_hub;
+    const operators::HubLimits m_share;
+    const base::MemoryAllowance m_allowance;
+    std::mutex m_mutex;
+    std::condition_variable m_wake;
+    bool m_stopping = false;
+    std::thread m_thread;
+};
+
+}  // namespace indoubt::cluster

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a local cluster is to be. Defaults: the sandbox of the console's first run.
+#pragma once
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/limits.h"
+#include "cluster/config/trace_level.h"
+#include "xa/databases/attached.h"
+#include "xa/databases/server.h"
+#include "events/record.h"
+
+namespace indoubt::storage {
+class VfsShim;
+}
+
+namespace indoubt::cluster {
+
+inline constexpr int faults_max = 2;  // F: up to 2F+1 = 5 managers
+
+enum class Remark : std::uint8_t { progress, trouble };
+
+using OpenDatabase = std::function<base::Result<std::unique_ptr<databases::Server>>(const databases::Opening&)>;
+
+struct ClusterOptions {
+    std::filesystem::path data_directory;
+    std::optional<int> participants;            // 1..16; none: as in the data directory, else 3
+    std::optional<int> faults;                  // F: 2F+1 managers, T, T2, T3...; 0..2; none: as in the data directory, else 0
+    bool colocated = false;                     // the 2F further managers live on participants' nodes; so for good, once a directory was made so
+    std::string name = "Local sandbox";
+    std::string environment = "sandbox";        // sandbox, drill, test, production
+    bool cooperative = false;                   // in-doubt branches may ask each other, whichever protocol it is
+    std::optional<events::ProtocolChoice> protocol;  // of payments that name none; none: as in the data directory, else presumed abort
+    TraceLevel trace = TraceLevel::sampled;
+    std::string listen = "unix";                // "unix", "unix:PATH" or "127.0.0.1:PORT" of the operator service; nodes have sockets of their own
+    std::string metrics = {};                   // "127.0.0.1:PORT" where Prometheus may ask, with the token; port 0: any free one; empty: nowhere
+    std::int64_t prepare_timeout_ms = 10000;    // long enough for a person to act while votes are collected
+    std::int64_t lock_timeout_ms = base::limits::lock_timeout_ms;
+    std::int64_t inquiry_first_ms = base::limits::inquiry_first_ms;
+    std::int64_t retry_first_ms = base::limits::retry_first_ms;
+    bool story_accounts = true;                 // those of the first run, when a participant is new
+    std::size_t bench_accounts = 0;             // further accounts per participant, when new: "A-000001" ... of 1,000,000.00 EUR
+    std::size_t retold_events_max = 50000;      // of logs with no more records, all is told again at a start; of larger ones, what is open
+    int memory_mb = 600;                        // about what the process takes at most; older events and payments are then on disk alone
+    int search_days = 0;                        // texts of payments older than so many days leave the search index; 0: none does
+    std::int64_t index_wait_ms = 3000;          // after a long load indexes are behind: a look-up waits so long, then says what it could not ask
+    bool announce = true;                       // enter the registry, so that indoubtctl finds it
+    std::vector<base::NodeId> accept_loss;      // these go on although records of their logs are gone...
+    events::OperatorNote accept_note;           // ...and who says so, and why
+    std::vector<databases::AttachedServer> databases;  // not empty: the participants stand for these servers, and nobody pays here
+    OpenDatabase open_database;                 // tests: a server that does what real ones do seldom; empty: databases::open
+    std::function<std::shared_ptr<storage::VfsShim>(base::NodeId)> disk;  // tests and drills: the disk of a node, which may fail; empty: its own
+    std::function<std::int64_t()> wall_ns;      // tests: the computer's clock, UTC, which people set and which runs on while it sleeps; empty: its own
+    std::function<void(Remark, const std::string&)> log_line;  // any thread; may be empty
+};
+
+base::Result<> validate(const ClusterOptions& options);
+
+// T, then A, B, C...: with the names and BICs of the story; then the further managers of a coordinator that is replicated.
+events::ClusterShape make_shape(const ClusterOptions& options, int participants, int faults = 0);
+// What a new participant opens.
+std::vector<events::AccountLine> first_accounts(const ClusterOptions& options, base::NodeId participant);
+
+}  // namespace indoubt::cluster

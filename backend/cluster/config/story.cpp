@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Who is in the sandbox. A, B and C have a story (the console's first run tells it); the others have plausible names.
+#include <algorithm>
+#include <array>
+
+#include "base/account_number.h"
+#include "base/utf8.h"
+#include "cluster/config/memory.h"
+#include "cluster/config/options.h"
+#include "engine/commit/machine.h"
+
+namespace indoubt::cluster {
+namespace {
+
+struct Bank {
+    const char* title;
+    const char* bic;
+};
+constexpr std::array<Bank, base::limits::participants_max> banks{{  // untranslated: names
+    {"Hafenbank", "HAFBDEH0XXX"},     {"Banque du Lac", "BLACLUL0XXX"},  {"Kestrel Pay", "KSTLNLA0XXX"},   {"Fjordbanken", "FJRDNOO0XXX"},
+    {"Banco Tejo", "BTEJPTP0XXX"},    {"Alpenkasse", "ALPKATW0XXX"},     {"Cassa Ligure", "CLIGITG0XXX"},  {"Isla Credit", "ISLCESM0XXX"},
+    {"Baltic Trust", "BLTTEEH0XXX"},  {"Wisla Bank", "WISLPLP0XXX"},     {"Moravska", "MORACZB0XXX"},      {"Duna Bank", "DUNAHUB0XXX"},
+    {"Aegean Pay", "AEGPGRA0XXX"},    {"Shannon Union", "SHANIED0XXX"},  {"Helvetia Zahl", "HELZCHZ0XXX"}, {"Saimaa", "SAIMFIH0XXX"},
+}};
+
+struct StoryAccount {
+    const char* node;
+    const char* account;
+    const char* holder;
+    const char* currency;
+    std::int64_t posted_minor;
+};
+constexpr std::array<StoryAccount, 5> story{{  // untranslated: names
+    {"A", "DE37900000010000471108", "Mara Lindholm", "EUR", 248000},
+    {"B", "LU289990000000471200", "Velo Atelier", "EUR", 31075},
+    {"B", "LU449990000000471300", "Sakura Import", "JPY", 1250000},
+    {"C", "NL36KSTL0000471300", "Kestrel Pay fees", "EUR", 0},
+    {"C", "NL52KSTL0000471400", "Al Noor", "KWD", 812450},
+}};
+
+constexpr std::int64_t bench_balance_minor = 100'000'000;
+
+std::string participant_name(int index) { return std::string(1, static_cast<char>('A' + index)); }
+
+}  // namespace
+
+base::Result<> validate(const ClusterOptions& options) {
+    if (options.data_directory.empty()) return base::invalid_argument("data: name a directory for the cluster's files");
+    if (options.participants && (*options.participants < 1 || *options.participants > base::limits::participants_max))
+        return base::invalid_argument("participants: from 1 to " + std::to_string(base::limits::participants_max));
+    if (options.name.empty() || options.name.size() > base::limits::text_bytes_max || !base::valid_utf8(options.name))
+        return base::invalid_argument("name: 1 to " + std::to_string(base::limits::text_bytes_max) + " bytes of UTF-8");
+    const std::array<std::string_view, 4> environments{"sandbox", "drill", "test", "production"};
+    if (std::find(environments.begin(), environments.end(), options.environment) == environments.end())
+        return base::invalid_argument("environment: '" + options.environment + "' is not sandbox, drill, test or production");
+    const std::string name = options.protocol.value_or(events::ProtocolChoice{}).name;
+    auto protocol = commit::find_protocol(name);
+    if (!protocol) return base::invalid_argument("protocol: " + protocol.error().message);
+    if (!(*protocol)->payments) return base::invalid_argument("protocol: '" + name + "' is a counter-example for lessons and never carries a payment");
+    if (options.faults && (*options.faults < 0 || *options.faults > faults_max))
+        return base::invalid_argument("faults: from 0 to " + std::to_string(faults_max));
+    if (options.colocated && options.faults.value_or(0) == 0) return base::invalid_argument("colocated: there are further managers only where faults are tolerated; give 1 or 2 of them");
+    if (!options.accept_loss.empty() && options.accept_note.reason.empty())
+        return base::invalid_argument("reason: records that are gone cannot be had back afterwards; say why " + options.accept_loss.front().name() + " goes on without them");
+    if (options.memory_mb < memory_mb_min) return base::invalid_argument("memory: at least " + std::to_string(memory_mb_min) + " MB");
+    if (options.search_days < 0 || options.search_days > 36'500) return base::invalid_argument("search days: from 1 to 36,500, or 0 for all");
+    if (options.prepare_timeout_ms < 1) return base::invalid_argument("prepare timeout: at least 1 ms");
+    if (options.bench_accounts > 10'000'000) return base::invalid_argument("bench accounts: at most 10,000,000 per participant");
+    return base::Ok{};
+}
+
+events::ClusterShape make_shape(const ClusterOptions& options, int participants, int faults) {
+    events::ClusterShape shape;
+    shape.name = options.name;
+    shape.environment = options.environment;
+    shape.coordinator = base::NodeId::of("T");
+    shape.protocol = options.protocol.value_or(events::ProtocolChoice{});
+    using Shape = events::ClusterShape;
+    shape.members.push_back({shape.coordinator, "Coordinator", ""});
+    for (int i = 0; i < participants; ++i) {
+        const Bank& bank = banks[static_cast<std::size_t>(i)];
+        shape.members.push_back({base::NodeId::of(participant_name(i)), bank.title, bank.bic, options.colocated && i < 2 * faults ? Shape::both : Shape::by_place});
+    }
+    for (int i = 2; i <= 2 * faults + 1 && !options.colocated; ++i)
+        shape.members.push_back({base::NodeId::of("T" + std::to_string(i)), "Manager " + std::to_string(i), "", events::ClusterShape::manager});
+    return shape;
+}
+
+std::vector<events::AccountLine> first_accounts(const ClusterOptions& options, base::NodeId participant) {
+    std::vector<events::AccountLine> lines;
+    const std::string name = participant.name();
+    const int index = name[0] - 'A';
+    if (options.story_accounts) {
+        for (const auto& entry : story)
+            if (name == entry.node) lines.push_back({entry.account, entry.holder, base::Currency::of(entry.currency), entry.posted_minor, -1});
+        if (index >= 3) {
+            const Bank& bank = banks[static_cast<std::size_t>(index)];
+            lines.push_back({base::made_up_iban(bank.bic, 471500 + static_cast<std::uint64_t>(index) * 100), std::string(bank.title) + " customers", base::Currency::of("EUR"), 500000, -1});
+        }
+    }
+    lines.reserve(lines.size() + options.bench_accounts);
+    for (std::size_t i = 1; i <= options.bench_accounts; ++i) {
+        std::string number = std::to_string(i);
+        if (number.size() < 6) number.insert(0, 6 - number.size(), '0');
+        lines.push_back({name + "-" + number, "Load " + number, base::Currency::of("EUR"), bench_balance_minor, -1});
+    }
+    return lines;
+}
+
+}  // namespace indoubt::cluster

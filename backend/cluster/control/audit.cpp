@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/control/audit.h"
+
+#include <future>
+
+namespace indoubt::cluster {
+
+namespace {
+constexpr auto audit_most = std::chrono::milliseconds(500);
+}  // namespace
+
+// The log of one node keeps who did this: the coordinator's, else the next that is up. The struck node's own only if there is no
+// other: what it has not synced shall stay unsynced when it is crashed. On disk before it is carried out, unless that disk stands
+// still: an emergency must not wait for it.
+bool Audit::write(std::string action, const events::OperatorNote& note, base::NodeId struck) const {
+    auto order = std::make_shared<events::OperatorNote>(note);
+    order->action = std::move(action);
+    std::vector<Node*> candidates;
+    for (const auto& node : m_members)
+        if (node->id() != struck) candidates.push_back(node.get());
+    if (Node* last = m_members.find(struck)) candidates.push_back(last);
+    for (Node* node : candidates) {
+        auto life = node->life();
+        if (!life || life->paused()) continue;
+        auto promise = std::make_shared<std::promise<void>>();
+        auto written = promise->get_future();
+        if (!life->audit(order, [promise](const runtime::OutAnswer&) { promise->set_value(); })) continue;
+        if (written.wait_for(audit_most) == std::future_status::ready) return true;
+        m_log("node " + node->id().name() + " has not yet written down: " + order->action + " by " + order->actor, Remark::trouble);
+        return true;
+    }
+    return false;
+}
+
+}  // namespace indoubt::cluster

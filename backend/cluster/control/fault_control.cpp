@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/control/fault_control.h"
+
+#include <algorithm>
+
+namespace indoubt::cluster {
+
+namespace {
+operators::FaultFacts facts_of(const runtime::FaultRule& rule, const runtime::FaultBox& box) {
+    operators::FaultFacts facts;
+    facts.id = rule.id;
+    facts.rule = rule.text;
+    facts.active = rule.active();
+    facts.hits = rule.hits;
+    facts.held = static_cast<std::uint32_t>(box.held(rule.id));
+    return facts;
+}
+}  // namespace
+
+// One node makes the event: the first of these that is up, else any other.
+void FaultControl::tell_one(std::vector<base::NodeId> candidates, const runtime::DriverInput& input) const {
+    for (const auto& node : m_members) candidates.push_back(node->id());
+    for (const auto& candidate : candidates) {
+        Node* node = m_members.find(candidate);
+        auto life = node ? node->life() : nullptr;
+        if (life && !life->paused() && life->post(input)) return;
+    }
+}
+
+void FaultControl::tell(const runtime::FaultRule& rule, bool on, const events::OperatorNote& note) const {
+    const auto order = std::make_shared<const events::OperatorNote>(note);
+    tell_one({rule.at, rule.from, rule.to}, runtime::FaultNotice{on, rule.id, rule.text, order});
+}
+
+// A message that was held back for a node that is down is lost now, as on any network; the sender's node tells it, else another.
+void FaultControl::lose(const events::Envelope& envelope, std::uint64_t rule) const {
+    tell_one({envelope.message->from}, runtime::Lost{envelope, rule});
+}
+
+base::Result<operators::FaultFacts> FaultControl::add(const std::string& text, const events::OperatorNote& note) {
+    auto rule = runtime::parse_fault(text);
+    if (!rule) return rule.error();
+    if (m_faults.full())
+        return base::Error{base::ErrorCode::resource_exhausted,
+                           "there are " + std::to_string(runtime::fault_rules_max) + " fault rules; clear some, then try again"};
+    for (const base::NodeId named : {rule->at, rule->from, rule->to})
+        if (!named.empty())
+            if (auto node = m_members.known(named); !node) return base::invalid_argument("rule: " + node.error().message);
+    if (!rule->xid.empty() && rule->xid.cluster != m_members.shape().tag())
+        return operators::of_another_cluster(rule->xid, m_members.shape());
+    m_audit.write("add fault: " + rule->text, note);
+    rule->id = m_faults.add(*rule);
+    tell(*rule, true, note);
+    return facts_of(*rule, m_faults);
+}
+
+std::vector<operators::FaultFacts> FaultControl::list() const {
+    std::vector<operators::FaultFacts> result;
+    for (const auto& rule : m_faults.list()) result.push_back(facts_of(rule, m_faults));
+    return result;
+}
+
+base::Result<std::size_t> FaultControl::clear(std::optional<std::uint64_t> id, const events::OperatorNote& note) {
+    const auto known_rules = m_faults.list();
+    const bool known = std::any_of(known_rules.begin(), known_rules.end(), [&](const auto& rule) { return !id || rule.id == *id; });
+    if (id && !known) return base::not_found("no fault has the number " + std::to_string(*id));
+    m_audit.write(id ? "clear fault " + std::to_string(*id) : "clear all faults", note);
+    const auto rules = m_faults.clear(id);
+    for (const auto& rule : rules) {
+        tell(rule, false, note);
+        for (const auto& envelope : m_faults.release(rule.id)) {
+            Node* node = m_members.find(envelope.message->to);
+            auto life = node ? node->life() : nullptr;
+            if (!life || !life->post(runtime::Released{envelope})) lose(envelope, rule.id);
+        }
+    }
+    return rules.size();
+}
+
+}  // namespace indoubt::cluster

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Fault rules as people set and clear them. The rules themselves strike in each node's driver (engine/runtime/faults.h).
+#pragma once
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cluster/control/audit.h"
+#include "service/host/host.h"
+
+namespace indoubt::cluster {
+
+class FaultControl {
+  public:
+    FaultControl(const Members& members, runtime::FaultBox& faults, const Audit& audit)
+        : m_members(members), m_faults(faults), m_audit(audit) {}
+
+    base::Result<operators::FaultFacts> add(const std::string& rule, const events::OperatorNote& note);
+    std::vector<operators::FaultFacts> list() const;
+    // Messages that a rule held back go on. Errors: NOT_FOUND.
+    base::Result<std::size_t> clear(std::optional<std::uint64_t> id, const events::OperatorNote& note);
+
+  private:
+    void tell_one(std::vector<base::NodeId> candidates, const runtime::DriverInput& input) const;
+    void tell(const runtime::FaultRule& rule, bool on, const events::OperatorNote& note) const;
+    void lose(const events::Envelope& envelope, std::uint64_t rule) const;
+
+    const Members& m_members;
+    runtime::FaultBox& m_faults;
+    const Audit& m_audit;
+};
+
+}  // namespace indoubt::cluster

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Keeps one idempotency key to one payment in a cluster with several managers, where no single coordinator knows every key. The Raft
+// leader does not know the payments that chose another protocol, and Paxos acceptors can commit a payment that its coordinator has lost in
+// a crash. The branches of a payment always know its key (engine/runtime/core_keys.cpp), but a different payment may involve other banks.
+//
+// - Before a key that may have been used reaches a coordinator, every node that is up is asked about it.
+// - Concurrent submissions of one key all go to the same coordinator, which serialises them.
+// - If only nodes that are down could know the key, the submission is rejected as UNAVAILABLE.
+//
+// Two Bloom filters tell which keys may have been used. They are loaded from each node while it is up, and extended with each submission.
+// A new key therefore costs no question, and passes while nodes are down. Any thread may call submit().
+#pragma once
+#include <atomic>
+#include <cstddef>
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "base/hash.h"
+#include "base/result.h"
+#include "cluster/node/clock.h"
+#include "cluster/node/members.h"
+#include "engine/runtime/key_use.h"
+#include "service/host/host.h"
+#include "service/host/worker.h"
+#include "storage/tables/key_filter.h"
+
+namespace indoubt::cluster {
+
+struct Submission {
+    events::PaymentPtr payment;
+    std::optional<events::ProtocolChoice> protocol;
+    operators::ProgressCallback progress;
+    std::optional<ports::Paid> paid = {};  // what admission found to be paid under its key
+};
+
+class KeyAdmission {
+  public:
+    // Hands a submission to its coordinator. After an error no progress is reported.
+    using Begin = std::function<base::Result<>(Submission)>;
+
+    // The nodes must be running. `members` and `clock` must outlive this object, and this object must outlive the nodes' incarnations.
+    KeyAdmission(const Members& members, const HostClock& clock, Begin begin);
+    ~KeyAdmission();
+    KeyAdmission(const KeyAdmission&) = delete;
+    KeyAdmission& operator=(const KeyAdmission&) = delete;
+
+    // Does not block. After an error no progress is reported.
+    base::Result<> submit(Submission submission);
+    void stop();
+
+  private:
+    struct Request {
+        Submission submission;
+        base::Digest128 key;
+        bool scheduled = false;         // its execution date is in the future
+        std::size_t interruptions = 0;  // of its claim when it arrived
+    };
+    // The submissions of one key that have no outcome yet.
+    struct Claim {
+        std::optional<events::ProtocolChoice> protocol;  // of the first, which selects the coordinator for all
+        std::size_t requests = 0;
+        std::size_t interruptions = 0;  // how many have ended with an unknown outcome
+    };
+    using Answers = std::map<base::NodeId, runtime::KeyUse>;  // of the nodes that answered
+
+    bool bypasses_group(const std::optional<events::ProtocolChoice>& protocol) const;
+    base::Result<> pass_on(const Request& request);
+    void release(const base::Digest128& key);  // m_mutex
+    void record_outcome(const base::Digest128& key, const events::Payment& payment, const operators::Progress& progress);
+
+    void check_queued();
+    std::vector<Answers> ask(const std::vector<Request>& requests) const;
+    // Returns what was paid under the key, if anything, or why the submission must not reach a coordinator.
+    base::Result<std::optional<ports::Paid>> judge(const Request& request, const Answers& answers) const;
+    base::Result<> check_open_payments(const Request& request, const Answers& answers) const;
+    base::Result<> check_silent_nodes(const Request& request, const Answers& answers) const;
+
+    void plan_loading();  // m_mutex
+    bool load(const Node& node);
+
+    const Members& m_members;
+    const HostClock& m_clock;
+    const Begin m_begin;
+    std::atomic<bool> m_stopping{false};
+
+    mutable std::mutex m_mutex;         // guards what follows
+    storage::KeyFilter m_coordinated;   // keys of payments that a coordinator knows
+    storage::KeyFilter m_unconfirmed;   // keys that perhaps only branches know, alone and combined with each of those banks
+    std::set<base::NodeId> m_unloaded;  // nodes whose keys are not in the filters yet
+    std::map<base::Digest128, Claim> m_claims;
+    std::deque<Request> m_queue;
+    bool m_checking = false, m_loading = false;
+
+    operators::Worker m_checker{"key-admission"}, m_loader{"key-loader"};
+};
+
+}  // namespace indoubt::cluster

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The start's first half: every node's log is opened and read, and what cannot be read is told apart by whom it concerns. A file that is
+// damaged, gone or somebody else's concerns its node, which stays down with the reason while the others serve. What an option or another
+// version of this program would mend concerns the cluster, and so does a directory in which no log can say whose it is.
+#include <algorithm>
+#include <future>
+#include <map>
+
+#include "cluster/control/node_control.h"
+#include "net/security/token.h"
+
+namespace indoubt::cluster {
+
+namespace {
+
+// Side by side: each waits for its own file.
+template <class Step>
+std::vector<base::Result<>> each(const std::vector<Node*>& nodes, const Step& step) {
+    std::vector<std::future<base::Result<>>> running;
+    running.reserve(nodes.size());
+    for (Node* node : nodes) running.push_back(std::async(std::launch::async, [node, &step] { return step(*node); }));
+    std::vector<base::Result<>> results;
+    results.reserve(nodes.size());
+    for (auto& one : running) results.push_back(one.get());
+    return results;
+}
+
+const base::Result<>* first_failure(const std::vector<base::Result<>>& results) {
+    const auto failed = std::find_if(results.begin(), results.end(), [](const auto& result) { return !result.ok(); });
+    return failed == results.end() ? nullptr : &*failed;
+}
+
+}  // namespace
+
+std::vector<Node*> NodeControl::opened() const {
+    std::vector<Node*> nodes;
+    for (const auto& node : m_members)
+        if (node->is_open()) nodes.push_back(node.get());
+    return nodes;
+}
+
+bool NodeControl::accepts_loss(const Node& node) const {
+    return std::find(m_options.accept_loss.begin(), m_options.accept_loss.end(), node.id()) != m_options.accept_loss.end();
+}
+
+base::Result<> NodeControl::open() {
+    const std::vector<Node*> all = m_members.all();
+    const auto read = each(all, [&](Node& node) { return node.open(accepts_loss(node)); });
+    for (std::size_t i = 0; i < all.size(); ++i)
+        if (!read[i] && storage::SqliteLog::is_newer(all[i]->facts().database)) return read[i];
+    const auto known = opened();
+    m_young = std::none_of(known.begin(), known.end(), [](Node* node) { return node->opening().identity().has_value(); });
+    if (const auto* failed = first_failure(read); failed && m_young) {  // nobody can say that this is a cluster of ours
+        if (failed->error().code != base::ErrorCode::data_loss) return *failed;
+        std::string all_of_them;
+        for (const auto& one : read)
+            if (!one.ok()) all_of_them += (all_of_them.empty() ? "" : ". ") + one.error().message;
+        return base::data_loss(all_of_them +
+                               ". To go on without what is lost: indoubtd --accept-loss NODE --reason TEXT, with every such node");
+    }
+    if (auto named = identify(); !named) return named;
+    if (m_options.databases.empty())  // else servers are attached and removed at will
+        for (Node* node : opened())
+            if (auto fits = node->opening().log_shape().fits(m_members.shape(), node->facts().database); !fits) return fits;
+    for (Node* node : opened()) m_lost_records.hear(*node);
+    m_lost_records.tell_copies(opened());
+    for (Node* node : opened()) m_lost_records.tell(*node, accepts_loss(*node) ? &m_options.accept_note : nullptr);
+    const auto begun = each(opened(), [this](Node& node) { return node.begin(m_members.shared_shape()); });
+    const bool any = std::any_of(begun.begin(), begun.end(), [](const auto& result) { return result.ok(); });
+    if (const auto* failed = first_failure(begun); failed && (m_young || !any)) return *failed;
+    for (const auto& node : m_members)
+        if (!node->life()) m_log("node " + node->id().name() + " stays down: " + node->facts().problem, Remark::trouble);
+    tell_searches(all);
+    return base::Ok{};
+}
+
+// Only the first start of a copy, or of an older directory, has such logs.
+void NodeControl::tell_searches(const std::vector<Node*>& started) const {
+    std::string names;
+    for (Node* node : started)
+        if (const auto life = node->life(); life && life->searches_log()) names += (names.empty() ? "" : ", ") + node->id().name();
+    if (!names.empty())
+        m_log("the logs of these nodes are searched for earlier payments, so that none is paid twice: " + names +
+              ". New payments may take longer until that is done");
+}
+
+// Whose the logs are: what most of them say. One that is new takes the name of the others, which is none where they were made before
+// clusters had one; where all are new, so is the cluster.
+base::Result<> NodeControl::identify() {
+    std::map<std::uint64_t, std::vector<Node*>> told;
+    for (Node* node : opened())
+        if (const auto identity = node->opening().identity()) told[*identity].push_back(node);
+    const auto fewer = [](const auto& a, const auto& b) { return a.second.size() < b.second.size(); };
+    const auto most = std::max_element(told.begin(), told.end(), fewer);
+    for (const auto& [identity, nodes] : told) {
+        if (identity == most->first) continue;
+        const base::Error foreign = base::failed_precondition(
+            "the database " + nodes.front()->facts().database +
+            " belongs to another cluster than the others of its directory, whose payments it would mix with its own; "
+            "put back the file that was made here");
+        if (nodes.size() == most->second.size())
+            return base::Error{foreign.code, "node " + nodes.front()->id().name() + ": " + foreign.message};
+        for (Node* node : nodes) node->put_away(foreign);
+    }
+    auto shape = m_members.shape();
+    if (told.empty()) {
+        auto made = security::make_identity();
+        if (!made) return made.error();
+        shape.identity = *made;
+    } else {
+        shape.identity = most->first;
+    }
+    m_members.take_shape(std::make_shared<const events::ClusterShape>(std::move(shape)));
+    return base::Ok{};
+}
+
+}  // namespace indoubt::cluster

@@ -1,0 +1,244 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/history/log_queries.h"
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <functional>
+#include <thread>
+#include <utility>
+
+#include "base/account_number.h"
+
+namespace indoubt::cluster {
+namespace {
+
+constexpr std::int64_t index_wait_ms = 60'000;      // for the indexes: after an upgrade they begin with the first record
+constexpr std::size_t paid_rows_at_a_time = 2'000;  // then others may ask that log
+constexpr std::int64_t settled_ns = 2'000'000'000;
+constexpr std::uint64_t ended_within_records = 512;  // what became of a payment stands so soon behind its booking, as a rule
+
+void into_one_order(std::vector<events::Event>& events) {
+    std::stable_sort(events.begin(), events.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
+}
+
+using OfPayments = base::Result<std::vector<storage::FoundRecords>>;
+
+// Each log is a file of its own, and most of the time goes into unpacking its records: a second thread halves it.
+std::vector<OfPayments> of_each(const std::vector<std::shared_ptr<Life>>& lives, std::span<const base::Xid> xids) {
+    constexpr std::size_t worth_a_thread = 8;  // payments: about a millisecond
+    std::vector<OfPayments> found(lives.size(), base::unavailable("the node is not up"));
+    std::atomic<std::size_t> next = 0;
+    const auto read = [&] {
+        for (std::size_t i = next++; i < lives.size(); i = next++)
+            if (lives[i]) found[i] = lives[i]->log().payments(xids);
+    };
+    std::jthread second;
+    if (xids.size() >= worth_a_thread && lives.size() > 1) second = std::jthread(read);
+    read();
+    if (second.joinable()) second.join();
+    return found;
+}
+
+// What was read is on disk: no sync will come that makes it so.
+template <class Answer>
+void add(operators::Host::Past& past, base::Result<Answer>&& found, bool caught_up) {
+    past.complete = past.complete && caught_up && found.ok() && found->complete;
+    if (!found.ok()) return;
+    for (auto& event : found->events) {
+        event.durable = false;
+        past.events.push_back(std::move(event));
+    }
+}
+
+}  // namespace
+
+operators::Host::Past LogQueries::payment(const base::Xid& xid, bool wait) const {
+    Past past;
+    // All at once: each catches up on its own thread.
+    if (wait)
+        for (const auto& node : m_members)
+            if (auto life = node->reach()) (*life)->log().catch_up(0);
+    const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds(wait ? m_index_wait_ms : 0);
+    for (const auto& node : m_members) {
+        auto life = node->reach();
+        if (!life) {
+            past.complete = false;
+            past.missing.push_back(node->id());
+            continue;
+        }
+        const bool before = std::exchange(past.complete, true);
+        const auto& log = (*life)->log();
+        const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(until - std::chrono::steady_clock::now());
+        const bool caught_up = log.catch_up(std::max<std::int64_t>(left.count(), 0));
+        add(past, log.payment(xid), caught_up);
+        if (!past.complete) past.missing.push_back(node->id());
+        past.complete = past.complete && before;
+    }
+    into_one_order(past.events);
+    return past;
+}
+
+// Payments that are over: their last records are indexed where those are that were written a while after them.
+std::vector<operators::Host::Past> LogQueries::payments(std::span<const base::Xid> xids) const {
+    std::vector<Past> all(xids.size());
+    std::int64_t indexed_hlc = INT64_MAX;
+    std::vector<std::shared_ptr<Life>> lives;
+    std::vector<base::NodeId> ids;
+    for (const auto& node : m_members) {
+        const auto life = node->reach();
+        lives.push_back(life ? *life : nullptr);
+        ids.push_back(node->id());
+        if (!life) continue;
+        const auto stats = (*life)->log().stats();  // before the question: what is indexed meanwhile may not be in its answer
+        if (stats.indexed_lsn < stats.synced_lsn) indexed_hlc = std::min(indexed_hlc, stats.indexed_hlc);
+    }
+    auto answers = of_each(lives, xids);
+    for (std::size_t at = 0; at < lives.size(); ++at) {
+        auto& found = answers[at];
+        for (std::size_t i = 0; i < xids.size(); ++i) {
+            if (found) add(all[i], base::Result<storage::FoundRecords>(std::move((*found)[i])), true);
+            if (found) continue;
+            all[i].complete = false;
+            all[i].missing.push_back(ids[at]);
+        }
+    }
+    for (Past& past : all) {
+        into_one_order(past.events);
+        if (indexed_hlc != INT64_MAX && (past.events.empty() || past.events.back().hlc + settled_ns > indexed_hlc)) past.complete = false;
+    }
+    return all;
+}
+
+// A BEGIN holds the whole payment, and is in the log of the manager that began it alone; where that was lost, the branches tell of it. Each
+// tells its newest first, so the newest of all are among what they tell.
+operators::Host::PastPayments LogQueries::search(const events::SearchTerms& terms, const base::Xid& before, std::size_t most,
+                                                 const std::function<bool()>& stop) const {
+    constexpr std::int64_t asked_again_ms = 10;
+    PastPayments past;
+    const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds(m_index_wait_ms);
+    const auto add = [&past](const base::Result<storage::FoundPayments>& found) {
+        past.complete = past.complete && found && found->complete;
+        past.unread = past.unread || !found || found->unread;
+        if (!found) return;
+        past.xids.insert(past.xids.end(), found->xids.begin(), found->xids.end());
+        past.more_below = std::max(past.more_below, found->more_below);
+        if (found->indexed_hlc != 0)
+            past.indexed_hlc = past.indexed_hlc == 0 ? found->indexed_hlc : std::min(past.indexed_hlc, found->indexed_hlc);
+    };
+    for (const Node* node : m_members.beginners()) {
+        auto life = node->reach();
+        if (!life) {
+            past.complete = false;
+            past.unread = true;
+            continue;
+        }
+        const auto& log = (*life)->log();
+        while (!log.catch_up_search(asked_again_ms) && std::chrono::steady_clock::now() < until && !stop()) {
+        }
+        add(log.search(terms, before, most, stop));
+    }
+    add(m_branch_search.search(terms, before, most, until, stop));
+    // Below where one of them ended, it may have some that are newer than what the others told.
+    std::sort(past.xids.begin(), past.xids.end(), std::greater<>());
+    past.xids.erase(std::unique(past.xids.begin(), past.xids.end()), past.xids.end());
+    if (!past.more_below.empty()) std::erase_if(past.xids, [&](const base::Xid& xid) { return xid < past.more_below; });
+    return past;
+}
+
+operators::Host::Past LogQueries::account(base::NodeId id, const std::string& account, std::size_t most, std::uint64_t below) const {
+    Past past;
+    Node* node = m_members.find(id);
+    auto life = node ? node->reach() : base::Result<std::shared_ptr<Life>>(base::not_found("no such node"));
+    if (!life) return {{}, false, {id}};
+    const auto& log = (*life)->log();
+    // Who turns pages has the indexes brought up for the first one alone: the others are about what they know.
+    const bool old = below != 0 && log.stats().indexed_lsn > below + ended_within_records;
+    const bool caught_up = old || log.catch_up(m_index_wait_ms);
+    const std::uint64_t indexed = log.stats().indexed_lsn;
+    if (!caught_up && (indexed == 0 || indexed + 1 < below)) return {{}, false, {id}};
+    if (!caught_up && below == 0) {
+        const auto last = (*life)->read(indexed, 1);
+        if (!last || last->empty()) return {{}, false, {id}};
+        past.indexed_hlc = last->front().hlc;
+    }
+    auto found = log.account(account, most, below);
+    if (found)
+        past.older_hlc = found->older_hlc;
+    else
+        past.missing.push_back(id);
+    add(past, std::move(found), caught_up);
+    return past;
+}
+
+// In steps, so that other questions to this log come between.
+base::Result<std::vector<std::string>> LogQueries::banks_named(base::NodeId id, const std::string& account) const {
+    constexpr std::size_t records_of_a_step = 2000;
+    auto node = m_members.known(id);
+    if (!node) return node.error();
+    const auto member =
+        std::find_if(m_members.shape().members.begin(), m_members.shape().members.end(), [&](const auto& one) { return one.node == id; });
+    std::vector<std::string> banks;
+    for (std::uint64_t after = 0;;) {
+        auto life = (*node)->reach();
+        if (!life) return life.error();
+        if (after == 0 && !(*life)->log().catch_up(index_wait_ms))
+            return base::unavailable("whose account " + account + " is stands in the log of node " + id.name() +
+                                     ", whose indexes are not ready; try again in a minute");
+        auto named = (*life)->log().banks_named(account, after, records_of_a_step, base::bank_code(member->bic));
+        if (!named) return named.error();
+        for (auto& bank : named->banks)
+            if (std::find(banks.begin(), banks.end(), bank) == banks.end()) banks.push_back(std::move(bank));
+        if (named->complete) return banks;
+        after = named->last_lsn;
+    }
+}
+
+base::Result<std::vector<events::EarlierPayment>> LogQueries::paid_like(base::NodeId payer, std::span<const events::Likeness> rows) const {
+    auto node = m_members.known(payer);
+    if (!node) return node.error();
+    auto life = (*node)->reach();
+    const std::string why = "; until then nobody can tell what its accounts have paid before";
+    if (!life) return base::Error{life.error().code, life.error().message + why};
+    const auto& log = (*life)->log();
+    if (!log.catch_up(index_wait_ms)) {
+        const auto stats = log.stats();
+        return base::unavailable("node " + payer.name() +
+                                 (stats.index_broken ? " cannot read its record " + std::to_string(stats.indexed_lsn + 1)
+                                                     : " has read " + std::to_string(stats.indexed_lsn) + " of its " +
+                                                           std::to_string(stats.synced_lsn) + " records") +
+                                 why);
+    }
+    // Rows of one money stay together: each payment answers for one of them.
+    std::vector<const events::Likeness*> sorted;
+    for (const auto& row : rows) sorted.push_back(&row);
+    std::sort(sorted.begin(), sorted.end(), [](const auto* a, const auto* b) { return a->money < b->money; });
+    std::vector<events::EarlierPayment> paid;
+    const events::Day today = m_clock.today();
+    std::vector<events::Likeness> part;
+    for (std::size_t i = 0; i < sorted.size(); ++i) {
+        part.push_back(*sorted[i]);
+        const bool last = i + 1 == sorted.size();
+        if (!last && (part.size() < paid_rows_at_a_time || sorted[i + 1]->money == sorted[i]->money)) continue;
+        auto found = log.paid_like(part, today);
+        if (!found) return found.error();
+        std::move(found->begin(), found->end(), std::back_inserter(paid));
+        part.clear();
+    }
+    return paid;
+}
+
+base::Result<operators::Host::Records> LogQueries::records(base::NodeId id, std::uint64_t from_lsn, std::size_t most) const {
+    auto node = m_members.known(id);
+    if (!node) return node.error();
+    auto life = (*node)->reach();
+    if (!life) return base::Error{life.error().code, life.error().message + " (nobody reads the file of a node that is not up)"};
+    auto events = (*life)->read(from_lsn, most);
+    if (!events) return events.error();
+    Records records;
+    records.events = std::move(events).value();
+    records.last_lsn = (*life)->figures().log.synced_lsn;
+    return records;
+}
+
+}  // namespace indoubt::cluster

@@ -1,0 +1,395 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/node/life.h"
+
+#include <pthread.h>
+
+#include <algorithm>
+#include <chrono>
+
+#include "base/overloaded.h"
+#include "base/turn.h"
+#include "engine/commit/machine.h"
+#include "events/fetch_ahead.h"
+#include "engine/runtime/amends.h"
+#include "engine/runtime/paid_reader.h"
+
+namespace indoubt::cluster {
+namespace {
+using namespace std::chrono_literals;
+constexpr auto idle_most = 3600s;
+constexpr int stop_streams_ms = 200, stop_streams_most_ms = 5000;
+}  // namespace
+
+Life::Life(LifeSettings settings) : m_settings(std::move(settings)), m_name(m_settings.core.self.name()) {}
+
+base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings) {
+    std::shared_ptr<Life> self(new Life(std::move(settings)));
+    Life* life = self.get();
+    storage::LogOptions options;
+    options.node = life->m_name;
+    options.vfs = life->m_settings.disk;
+    options.accept_loss = life->m_settings.accept_loss;
+    options.searched_for_ns = life->m_settings.searched_for_ns;
+    options.paid_reader = [core = life->m_settings.core] { return runtime::read_paid(core); };
+    options.begins_are_here = life->m_settings.core.is_coordinator() && life->m_settings.core.shape->managers().size() == 1;
+    storage::LogCallbacks callbacks;
+    callbacks.synced = [life](const storage::SyncDone& done) {
+        life->m_mailbox.push_unbounded(Input(runtime::DriverInput(runtime::Synced{done.lsn, done.duration_ns, done.records})));
+    };
+    callbacks.answered = [life](const ports::PaidAnswer& answer) { life->m_mailbox.push_unbounded(Input(runtime::DriverInput(answer))); };
+    callbacks.kept = [life](const ports::PaidList& list) { life->m_mailbox.push_unbounded(Input(runtime::DriverInput(runtime::Kept{list}))); };
+    callbacks.failed = [life](const base::Error& error) {
+        {
+            std::lock_guard lock(life->m_state_mutex);
+            life->m_broken = error.message;
+            life->m_broken_code = error.code;
+            life->m_ending = true;
+        }
+        life->m_state_changed.notify_all();
+        life->m_mailbox.close();
+    };
+    auto opened = storage::SqliteLog::open(life->m_settings.database, std::move(options), std::move(callbacks));
+    if (!opened) return opened.error();
+    life->m_log = std::move(opened->log);
+    life->m_recovered = std::move(opened->recovered);
+    life->m_remarks = std::move(opened->remarks);
+    life->m_searches_log = opened->paid_unread > 0;
+    life->m_remembered = opened->remembered;
+    life->m_copied = opened->copied;
+    life->m_missing = std::move(opened->missing);
+    life->m_last_begun = static_cast<base::Incarnation>(opened->last_incarnation);
+    life->begin_after(life->m_last_begun);
+    const auto first = life->m_log->read(1, 1);
+    life->m_shape = LogShape::of(first && !first->empty() ? &first->front() : nullptr, life->m_recovered);
+    if (const auto writer = life->m_shape.writer; !writer.empty() && writer != life->m_settings.core.self)
+        return base::failed_precondition("the database " + life->m_settings.database + " holds the log of node " + writer.name() + ", not of " + life->m_name +
+                                         ": its money and its votes would count twice; put back the file that was made here");
+    return self;
+}
+
+base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
+    if (identity() && *identity() != shape->identity)
+        return base::failed_precondition("the database " + m_settings.database + " belongs to another cluster than the others of its directory, whose payments it would mix with its own; "
+                                         "put back the file that was made here");
+    if (auto fits = m_shape.fits(*shape, m_settings.database); !fits) return fits;
+    m_settings.core.shape = std::move(shape);
+    if (m_settings.core.shape->manages(m_settings.core.self)) m_log->index_payments();  // others begin none
+    m_settings.clock.start_after(m_recovered.last_hlc);
+    m_settings.sampler.hub().busy();  // until its events are published, which is once its incarnation is durable
+    runtime::Ports ports{*m_log, *this, m_settings.clock, m_settings.sampler, m_settings.faults,
+                         [this](const runtime::OutAnswer& answer) { m_requests.answer(answer); },
+                         [this](const std::string& why) {
+                             std::lock_guard lock(m_state_mutex);
+                             m_why = why;
+                         }};
+    auto driver = runtime::Driver::start(m_settings.core, m_recovered, std::move(ports));
+    if (!driver) {
+        m_settings.sampler.hub().idle();
+        return driver.error();
+    }
+    m_driver = std::move(driver).value();
+    m_incarnation = m_driver->core().incarnation();
+    m_losses = m_driver->core().losses();
+    m_whole_until = runtime::whole_until(m_recovered);
+    for (const auto& lost : m_losses.records())
+        if (!lost->spans.empty()) m_whole_until = std::min(m_whole_until, lost->at_ns);
+    if (auto begun = m_log->begin_incarnation(m_incarnation); !begun) {  // its events wait: nobody has heard of it
+        m_settings.sampler.hub().idle();
+        m_driver.reset();
+        return begun;
+    }
+
+    transport::PeerSettings peer;
+    peer.self = m_settings.core.self;
+    peer.incarnation = m_incarnation;
+    peer.cluster = m_settings.core.shape->name;
+    peer.token = m_settings.token;
+    peer.listen = m_settings.listen;
+    auto network = transport::PeerNetwork::start(std::move(peer), *this);
+    if (!network) {
+        finish("it cannot listen: " + network.error().message, false);
+        return network.error();
+    }
+    m_network = std::move(network).value();
+    return base::Ok{};
+}
+
+void Life::begin_after(base::Incarnation incarnation) { m_settings.core.least_incarnation = std::max(m_settings.core.least_incarnation, incarnation + 1); }
+
+Life::~Life() { finish("the program ends", false); }
+
+void Life::go() {
+    m_recovered = {};
+    m_thread = std::thread([this] {
+        pthread_setname_np(pthread_self(), ("node " + m_name).substr(0, 15).c_str());
+        run();
+    });
+}
+
+// ---- the loop ----
+
+// gRPC's thread has decoded the messages, as a rule on the other core.
+void Life::fetch_messages_ahead(std::span<const Input> rest) {
+    const auto message = [rest](std::size_t steps) {
+        const auto* envelope = steps < rest.size() ? std::get_if<events::Envelope>(std::get_if<runtime::DriverInput>(&rest[steps])) : nullptr;
+        return envelope ? envelope->message.get() : nullptr;
+    };
+    events::fetching::object(message(2));
+    events::fetching::parts(message(1));
+}
+
+void Life::run() {
+    std::vector<Input> batch;
+    std::vector<std::function<void()>> after_batch;
+    bool lives = true;
+    while (lives && !m_ending.load()) {
+        m_driver->forget_cancelled_timers();
+        const auto next = m_driver->next_timer_ns();
+        const auto deadline = next ? HostClock::at_cluster_ns(*next) : std::chrono::steady_clock::now() + idle_most;
+        if (!m_mailbox.take(batch, deadline)) break;
+        if (m_driver->announced()) m_settings.sampler.hub().busy();
+        base::Turn turn;
+        for (auto& input : batch) {
+            fetch_messages_ahead(std::span(&input, batch.data() + batch.size()));
+            if (m_pause_wanted.load(std::memory_order_relaxed)) stand_still(turn);
+            if (m_ending.load(std::memory_order_relaxed)) break;
+            lives = std::visit(base::Overloaded{
+                                   [&](runtime::DriverInput& driven) { return process(std::move(driven)); },
+                                   [&](Wake& wake) {
+                                       if (wake.after_batch) after_batch.push_back(std::move(wake.after_batch));
+                                       return true;
+                                   },
+                               },
+                               input);
+            if (!lives) break;
+        }
+        if (lives && !m_ending.load()) {
+            const auto due = m_driver->next_timer_ns();
+            if (due && *due <= m_settings.clock.cluster_ns()) lives = m_driver->fire_timers();
+            (void)m_settings.sampler.take_submitted();  // of a payment whose day has come: nobody waits for its XID
+        }
+        // What a step released before a fault struck has left the node; what an order or the disk cut off has not.
+        if (!m_ending.load()) m_network->flush();
+        turn.end();  // other nodes are at work while this one answers its clients
+        m_settings.sampler.flush();
+        if (m_driver->announced()) m_settings.sampler.hub().idle();
+        publish_figures();
+        for (const auto& done : after_batch) done();
+        after_batch.clear();
+    }
+    std::string why, broken;
+    {
+        std::lock_guard lock(m_state_mutex);
+        why = m_why;
+        broken = m_broken;
+    }
+    const bool by_itself = !broken.empty() || m_driver->crashed();
+    tell_crash(broken.empty() ? why : "its log failed: " + broken);
+    {
+        std::lock_guard lock(m_state_mutex);
+        m_loop_over = true;
+    }
+    m_state_changed.notify_all();
+    if (by_itself) m_settings.ended(m_incarnation, broken.empty() ? why : broken, !broken.empty());
+}
+
+void Life::tell_crash(const std::string& why) {
+    if (!m_driver->crashed()) {
+        if (m_driver->announced()) m_settings.sampler.hub().busy();
+        m_driver->crash_now(why);
+        m_settings.sampler.flush();
+    }
+    m_settings.sampler.hub().idle();
+}
+
+bool Life::process(runtime::DriverInput&& input) {
+    const auto* submit = std::get_if<runtime::Submit>(&input);
+    const auto* answer = std::get_if<ports::PaidAnswer>(&input);  // for which a payment may have waited
+    if (submit || answer) {
+        const std::uint64_t request = submit ? submit->request : m_driver->request_of(*answer);
+        const bool lives = m_driver->handle(std::move(input));
+        if (auto xid = m_settings.sampler.take_submitted()) m_requests.accepted(request, *xid);
+        return lives;
+    }
+    if (const auto* envelope = std::get_if<events::Envelope>(&input); envelope && envelope->keep_trace)
+        m_settings.sampler.keep(envelope->message->xid);
+    else if (const auto* kept = std::get_if<runtime::KeepTrace>(&input))
+        m_settings.sampler.keep(kept->xid);
+    return m_driver->handle(std::move(input));
+}
+
+void Life::stand_still(base::Turn& turn) {
+    std::string suspended, resumed;
+    {
+        std::lock_guard lock(m_state_mutex);
+        suspended = m_suspend_why;
+    }
+    m_driver->handle(runtime::Suspension{true, std::move(suspended)});
+    turn.end();
+    m_network->flush();
+    m_settings.sampler.flush();
+    m_settings.sampler.hub().idle();
+    {
+        std::unique_lock lock(m_state_mutex);
+        m_paused = true;
+        m_state_changed.notify_all();
+        m_state_changed.wait(lock, [this] { return !m_pause_wanted.load() || m_ending.load(); });
+        m_paused = false;
+        resumed = m_resume_why;
+        m_state_changed.notify_all();
+    }
+    m_settings.sampler.hub().busy();
+    if (!m_ending.load()) m_driver->handle(runtime::Suspension{false, std::move(resumed)});
+}
+
+void Life::publish_figures() {
+    const auto& stats = m_driver->stats();
+    m_forced.store(stats.forced_writes, std::memory_order_relaxed);
+    m_messages.store(stats.messages_sent, std::memory_order_relaxed);
+    const bool group = m_driver->core().instance(base::Xid{}, true) != nullptr;  // of the node itself, and always there
+    m_unbooked.store(m_driver->core().unbooked(), std::memory_order_relaxed);
+    m_instances.store(m_driver->core().instances() - (group ? 1 : 0), std::memory_order_relaxed);
+}
+
+// ---- what comes in ----
+
+void Life::received(std::vector<events::Envelope>&& envelopes) {
+    m_mailbox.push_all(std::move(envelopes));  // what does not fit is lost, as on any network
+}
+
+void Life::connected(base::NodeId node, base::Incarnation incarnation) {
+    m_mailbox.push_unbounded(Input(runtime::DriverInput(runtime::PeerUp{node, incarnation})));
+    if (m_settings.core.shape->manages(node)) m_mailbox.push_unbounded(Input(runtime::DriverInput(runtime::AskNow{node})));
+    m_settings.linked(node);
+}
+
+void Life::rejected(const std::string& why) { m_settings.log_line("node " + m_name + ": " + why); }
+
+void Life::send(const events::Envelope& envelope) {
+    if (envelope.keep_trace) m_settings.sampler.keep(envelope.message->xid);
+    if (m_network) m_network->send(envelope);
+}
+
+std::optional<base::Error> Life::broken() const {
+    std::lock_guard lock(m_state_mutex);
+    return m_broken.empty() ? std::nullopt : std::optional(base::Error{m_broken_code, "node " + m_name + ": " + m_broken});
+}
+
+base::Error Life::gone() const {
+    const auto why = broken();
+    return base::unavailable(why ? why->message : "node " + m_name + " is down; start it first");
+}
+
+bool Life::post(runtime::DriverInput input) { return m_mailbox.push_unbounded(Input(std::move(input))); }
+
+bool Life::after(std::function<void()> done) { return m_mailbox.push_unbounded(Input(Wake{std::move(done)})); }
+
+base::Result<> Life::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress,
+                            std::optional<ports::Paid> paid) {
+    if (m_mailbox.full())
+        return base::Error{base::ErrorCode::resource_exhausted, "node " + m_name + " has " + std::to_string(base::limits::mailbox_inputs_max) + " inputs waiting; try again in a second"};
+    const std::uint64_t request = m_requests.add(std::move(progress));
+    runtime::Submit submit;
+    submit.request = request;
+    submit.payment = std::move(payment);
+    submit.protocol = std::move(protocol);
+    submit.paid = paid;
+    if (m_mailbox.push_quietly(Input(runtime::DriverInput(std::move(submit))))) {
+        base::Turn::at_end(this, [self = shared_from_this()] { self->m_mailbox.wake(); });  // payments that came together begin together
+        return base::Ok{};
+    }
+    m_requests.remove(request);
+    return gone();
+}
+
+base::Result<> Life::order(runtime::OperatorOrder order, operators::AnswerCallback answer) {
+    order.request = m_requests.add(std::move(answer));
+    const std::uint64_t request = order.request;
+    if (post(std::move(order))) return base::Ok{};
+    m_requests.remove(request);
+    return gone();
+}
+
+base::Result<> Life::open_accounts(std::vector<events::AccountLine> lines, std::shared_ptr<const events::OperatorNote> note, operators::AnswerCallback answer) {
+    const std::uint64_t request = m_requests.add(std::move(answer));
+    if (post(runtime::OpenAccounts{request, std::move(lines), std::move(note)})) return base::Ok{};
+    m_requests.remove(request);
+    return gone();
+}
+
+base::Result<> Life::set_account(runtime::SetAccount set, operators::AnswerCallback answer) {
+    const std::uint64_t request = set.request = m_requests.add(std::move(answer));
+    if (post(std::move(set))) return base::Ok{};
+    m_requests.remove(request);
+    return gone();
+}
+
+base::Result<> Life::withdraw(const std::string& idempotency_key, const events::OperatorNote& note, operators::AnswerCallback answer) {
+    const std::uint64_t request = m_requests.add(std::move(answer));
+    if (post(runtime::WithdrawParked{request, idempotency_key, std::make_shared<const events::OperatorNote>(note)})) return base::Ok{};
+    m_requests.remove(request);
+    return gone();
+}
+
+base::Result<> Life::amend(std::vector<events::RecordPtr> records, operators::AnswerCallback answer, bool found) {
+    const std::uint64_t request = m_requests.add(std::move(answer));
+    if (post(runtime::Amends{request, std::move(records), found})) return base::Ok{};
+    m_requests.remove(request);
+    return gone();
+}
+
+base::Result<> Life::audit(std::shared_ptr<const events::OperatorNote> note, operators::AnswerCallback answer, const base::Xid& xid) {
+    const std::uint64_t request = m_requests.add(std::move(answer));
+    if (post(runtime::AuditOrder{request, std::move(note), xid})) return base::Ok{};
+    m_requests.remove(request);
+    return gone();
+}
+
+// ---- orders of the shell ----
+
+bool Life::pause(const std::string& why) {
+    std::unique_lock lock(m_state_mutex);
+    if (m_ending.load()) return false;
+    m_suspend_why = why;
+    m_pause_wanted = true;
+    m_mailbox.push_unbounded(Input(Wake{{}}));
+    // A fault may end the loop at any moment, and whoever orders a pause holds up those who clean up after it.
+    m_state_changed.wait(lock, [this] { return m_paused.load() || m_ending.load() || m_loop_over; });
+    return m_paused.load();
+}
+
+bool Life::resume(const std::string& why) {
+    std::unique_lock lock(m_state_mutex);
+    m_resume_why = why;
+    m_pause_wanted = false;
+    m_state_changed.notify_all();
+    m_state_changed.wait(lock, [this] { return !m_paused.load() || m_ending.load() || m_loop_over; });
+    return !m_ending.load() && !m_loop_over;
+}
+
+LifeFigures Life::figures() const {
+    return {m_incarnation, m_forced.load(std::memory_order_relaxed), m_messages.load(std::memory_order_relaxed), m_instances.load(std::memory_order_relaxed), m_unbooked.load(std::memory_order_relaxed), m_log->stats()};
+}
+
+void Life::finish(const std::string& why, bool gently) {
+    if (m_finished) return;
+    m_finished = true;
+    {
+        std::lock_guard lock(m_state_mutex);
+        if (m_why.empty()) m_why = why;
+        m_ending = true;
+    }
+    m_state_changed.notify_all();
+    m_mailbox.close();
+    if (m_thread.joinable()) m_thread.join();
+    else if (m_driver) tell_crash(why);  // it started and never ran: its restart must not stand alone
+    if (m_network && !m_network->stop(stop_streams_ms)) {  // under load
+        m_settings.log_line("node " + m_name + ": its links take their time to end");
+        m_network->stop(stop_streams_most_ms);
+    }
+    if (m_log && gently) m_log->close();
+    else if (m_log) m_log->abandon();
+    m_requests.fail_all("node " + m_name + " went down before it answered; what became of this shows when it is back");
+}
+
+}  // namespace indoubt::cluster

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One incarnation of a node: everything a crash takes away. Log, driver, peer network, mailbox, the callers that wait, and the
+// loop thread that ties them together. It begins with open() and start(), runs after go(), and ends exactly once.
+//
+// Crash (DESIGN.md, what a crash is): mailbox, held effects, unsent frames and the writer's queue are dropped; streams are torn
+// down; a sync in flight may land, its completion is discarded; the next incarnation opens the file only after this one let go.
+//
+// Threads: open, start, go, and finish on the shell's control thread; post, submit and the rest from any.
+#pragma once
+#include <atomic>
+#include <condition_variable>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <span>
+#include <string>
+#include <thread>
+
+#include "base/turn.h"
+#include "cluster/node/clock.h"
+#include "cluster/config/log_shape.h"
+#include "cluster/node/requests.h"
+#include "cluster/node/sampler.h"
+#include "engine/runtime/driver.h"
+#include "engine/runtime/mailbox.h"
+#include "storage/log/sqlite_log.h"
+#include "net/transport/peer_network.h"
+
+namespace indoubt::cluster {
+
+struct LifeSettings {
+    runtime::CoreConfig core;
+    std::string database, listen, token;
+    std::shared_ptr<storage::VfsShim> disk;                   // null: its own
+    HostClock& clock;
+    Sampler& sampler;
+    runtime::FaultBox& faults;
+    // The incarnation ended by itself: a fault or its disk. On the loop thread, as its last act; must only enqueue.
+    std::function<void(base::Incarnation incarnation, const std::string& why, bool broken)> ended;
+    std::function<void(base::NodeId peer)> linked;          // its link to a peer is up; must only enqueue
+    std::function<void(const std::string&)> log_line;       // for the program's log; any thread
+    bool accept_loss = false;                               // somebody has decided that it goes on although records are gone
+    std::int64_t searched_for_ns = 0;                       // storage::LogOptions
+};
+
+struct LifeFigures {
+    base::Incarnation incarnation = 0;
+    std::uint64_t forced_writes = 0, messages = 0, instances = 0;
+    std::uint64_t unbooked = 0;  // COMMITs that came for payments of which its log knows nothing
+    storage::LogStats log;
+};
+
+class Life : public std::enable_shared_from_this<Life>, private transport::Receiver, private ports::Network {
+  public:
+    // Opens the log and reads it; no record is written. `recovered` stays readable until go(). Errors: the log's; FAILED_PRECONDITION:
+    // it is another node's.
+    static base::Result<std::shared_ptr<Life>> open(LifeSettings settings);
+    ~Life() override;
+    const LogShape& log_shape() const { return m_shape; }
+    // Of the cluster that this log belongs to; nothing: it is new.
+    std::optional<std::uint64_t> identity() const { return m_shape.cluster ? std::optional(m_shape.cluster->identity) : std::nullopt; }
+    void begin_after(base::Incarnation incarnation);
+    // What the file beside the log says of it.
+    bool remembered() const { return m_remembered; }
+    bool copied() const { return m_copied; }  // its files are a copy, made while a node had them open or after it had crashed
+    base::Incarnation last_begun() const { return m_last_begun; }
+    const std::optional<storage::MissingRecords>& missing() const { return m_missing; }
+    // Records are gone: this LOST record is the first thing that the new life writes down.
+    void go_on_without(events::RecordPtr lost) { m_settings.core.lost = std::move(lost); }
+    // Replays the log, begins an incarnation, listens. Errors: the transport's; FAILED_PRECONDITION: it is another cluster's log, or does
+    // not fit this shape.
+    base::Result<> start(std::shared_ptr<const events::ClusterShape> shape);
+
+    transport::PeerNetwork& network() { return *m_network; }  // connect() before go()
+    const ports::Recovered& recovered() const { return m_recovered; }
+    const runtime::Core& core() const { return m_driver->core(); }  // before go() only
+    const std::vector<std::string>& remarks() const { return m_remarks; }
+    bool searches_log() const { return m_searches_log; }  // since its start, for payments of before
+    void go();
+
+    bool full() const { return m_mailbox.full(); }
+    bool post(runtime::DriverInput input);                     // false: it has ended
+    // `done` runs on the loop thread once all that was posted before was processed and handed to the hub. False: it has ended.
+    bool after(std::function<void()> done);
+    base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress,
+                          std::optional<ports::Paid> paid = {});  // `paid`: what another node knows was paid under its key
+    base::Result<> order(runtime::OperatorOrder order, operators::AnswerCallback answer);
+    base::Result<> open_accounts(std::vector<events::AccountLine> lines, std::shared_ptr<const events::OperatorNote> note, operators::AnswerCallback answer);
+    base::Result<> set_account(runtime::SetAccount set, operators::AnswerCallback answer);
+    base::Result<> withdraw(const std::string& idempotency_key, const events::OperatorNote& note, operators::AnswerCallback answer);
+    base::Result<> amend(std::vector<events::RecordPtr> records, operators::AnswerCallback answer, bool found = false);
+    base::Result<> audit(std::shared_ptr<const events::OperatorNote> note, operators::AnswerCallback answer, const base::Xid& xid = {});
+
+    // They return once it processes nothing any more, or goes on. False: it has ended meanwhile.
+    bool pause(const std::string& why);
+    bool resume(const std::string& why);
+    bool paused() const { return m_paused.load(); }
+    base::Incarnation incarnation() const { return m_incarnation; }
+    const events::Losses& losses() const { return m_losses; }   // as this life began
+    std::int64_t whole_until() const { return m_whole_until; }  // engine/runtime/amends.h; from then on others may know what is lost here
+    LifeFigures figures() const;
+    std::optional<base::Error> broken() const;                 // its log has failed, and that ended it
+    const storage::SqliteLog& log() const { return *m_log; }   // its const calls: any thread
+    base::Result<std::vector<events::Event>> read(std::uint64_t from_lsn, std::size_t most) const { return m_log->read(from_lsn, most); }
+
+    // Kills it: the last event is `crash` with `why`. `gently`: what is queued at the log is written first (a stop, not a crash).
+    void finish(const std::string& why, bool gently);
+
+  private:
+    struct Wake { std::function<void()> after_batch; };
+    using Input = std::variant<runtime::DriverInput, Wake>;
+
+    explicit Life(LifeSettings settings);
+    void received(std::vector<events::Envelope>&& envelopes) override;
+    void connected(base::NodeId node, base::Incarnation incarnation) override;
+    void rejected(const std::string& why) override;
+    void send(const events::Envelope& envelope) override;
+
+    void run();
+    static void fetch_messages_ahead(std::span<const Input> rest);
+    bool process(runtime::DriverInput&& input);
+    void tell_crash(const std::string& why);
+    void stand_still(base::Turn& turn);
+    void publish_figures();
+    base::Error gone() const;
+
+    LifeSettings m_settings;
+    const std::string m_name;
+    runtime::Mailbox<Input> m_mailbox;
+    Requests m_requests;
+    ports::Recovered m_recovered;
+    LogShape m_shape;
+    events::Losses m_losses;
+    std::int64_t m_whole_until = 0;
+    bool m_remembered = false, m_copied = false;
+    base::Incarnation m_last_begun = 0;
+    std::optional<storage::MissingRecords> m_missing;
+    std::vector<std::string> m_remarks;
+    bool m_searches_log = false;
+    std::unique_ptr<storage::SqliteLog> m_log;
+    std::unique_ptr<transport::PeerNetwork> m_network;
+    std::unique_ptr<runtime::Driver> m_driver;
+
+    std::atomic<bool> m_ending{false};
+    mutable std::mutex m_state_mutex;
+    std::condition_variable m_state_changed;
+    std::atomic<bool> m_pause_wanted{false}, m_paused{false};
+    bool m_loop_over = false;                                  // m_state_mutex: nobody will pause or resume any more
+    std::string m_why, m_broken, m_suspend_why, m_resume_why;  // m_state_mutex
+    base::ErrorCode m_broken_code = base::ErrorCode::ok;       // m_state_mutex
+    std::atomic<std::uint64_t> m_forced{0}, m_messages{0}, m_instances{0}, m_unbooked{0};
+    base::Incarnation m_incarnation = 0;
+    std::thread m_thread;
+    bool m_finished = false;
+};
+
+}  // namespace indoubt::cluster

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/repair/lost_records.h"
+
+#include <algorithm>
+
+#include "engine/runtime/amends.h"
+
+namespace indoubt::cluster {
+
+std::string LostRecords::what_is_missing(Node& node) const {
+    const Life& life = node.opening();
+    if (life.missing()) return life.missing()->what;
+    const auto& log = life.recovered();
+    if (log.last_lsn == 0) {
+        const bool never_wrote = life.remembered() && life.last_begun() > 0;  // it was ended before its first record was on disk
+        return never_wrote || !m_witnesses.lived() ? "" : "its log is empty, and the others tell of payments, accounts or orders";
+    }
+    if (const auto before = node.last_figures().log.synced_lsn; before > log.last_lsn)
+        return "its log ends at record " + std::to_string(log.last_lsn) + ", and it had written record " + std::to_string(before);
+    if (std::string missed = m_witnesses.missed(node.id(), log, life.remembered() ? life.last_begun() : 0); !missed.empty()) return missed;
+    for (const auto& other : m_members)
+        if (!life.remembered() && other.get() != &node && (other->life() || (other->is_open() && other->opening().remembered())))
+            return "the file beside its log is gone, so nobody knows whether the log is whole";
+    return {};
+}
+
+// The newest XID of this manager that `for_whom` may have known before it went down. A manager that runs gives out more, and those it
+// knows whole; one that begins with this start, or later, begins with another life.
+base::Xid LostRecords::newest_of(base::NodeId manager, const Node& for_whom) {
+    Node* node = m_members.find(manager);
+    const auto life = node ? node->life() : nullptr;
+    base::Xid newest = m_witnesses.newest(manager);
+    if (!life || manager == for_whom.id()) {
+        newest.coordinator = manager;
+        newest.cluster = m_members.shape().tag();
+        newest.incarnation = std::max({newest.incarnation, m_witnesses.last_life(manager), node ? node->last_figures().incarnation : 0,
+                                       node && node->is_open() ? runtime::last_life_in(node->opening().recovered()) : 0});
+        newest.counter = base::xid_counter_max;
+        return newest;
+    }
+    m_hub.catch_up();
+    m_hub.with_view([&](const view::View& view) {
+        for (std::size_t i = view.size(); i-- > 0;)
+            if (const auto& xid = view.at(i).xid; xid.coordinator == manager) {
+                newest = std::max(newest, xid);
+                if (xid.incarnation == life->incarnation()) break;
+            }
+    });
+    return newest;
+}
+
+// A branch's payments are in the log of the coordinator; which keys that has paid with, in those of its branches. Where several managers
+// can decide, none of them knows all that the others did: what was decided is in the logs of all together.
+std::vector<Node*> LostRecords::witnesses_of(const Node& lost) const {
+    std::vector<Node*> witnesses;
+    for (const auto& node : m_members)
+        if (node.get() != &lost && (m_members.shape().managers().size() > 1 || lost.coordinator() || node->coordinator()))
+            witnesses.push_back(node.get());
+    return witnesses;
+}
+
+// A node whose log was lost is not who it was: a coordinator would give out XIDs that the others have known as other payments', a
+// participant take a PREPARE that an earlier life has answered. So it begins a life that nobody can have heard of.
+void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
+    Life& life = node.opening();
+    const base::Incarnation told = std::max(m_witnesses.last_life(node.id()), life.last_begun());
+    life.begin_after(told);
+    const std::string what = what_is_missing(node);
+    if (what.empty()) return;
+    runtime::Loss loss;
+    loss.what = what;
+    loss.durable_lsn = life.missing() ? life.missing()->durable_lsn : 0;
+    loss.last_life = std::max(told, node.last_figures().incarnation);
+    for (const base::NodeId manager : m_members.shape().managers())
+        if (const base::Xid newest = newest_of(manager, node); !newest.empty()) loss.newest.push_back(newest);
+    loss.others_decide = m_members.shape().managers().size() > 1;
+    if (m_members.replicated(m_members.shape().protocol.name)) {
+        std::uint64_t led = m_witnesses.term();
+        m_hub.with_view([&](const view::View& view) {
+            for (const auto& row : view.nodes()) led = std::max(led, row.leads_term);
+        });
+        loss.term = led + 1;  // it may have been asked for its vote in the next
+    }
+    for (const Node* witness : witnesses_of(node)) loss.witnesses.push_back(witness->id());
+    auto order = std::make_shared<events::OperatorNote>();
+    if (accepted)
+        *order = *accepted;
+    else
+        order->actor = "indoubt", order->reason = "its files were removed or exchanged";
+    order->action = "go on without lost records";
+    loss.order = std::move(order);
+    m_log("node " + node.id().name() + " has lost records: " + what, Remark::trouble);
+    life.go_on_without(runtime::record_of(loss, life.recovered()));
+}
+
+// Whoever copies the files of a running cluster one after the other gets logs of different moments.
+void LostRecords::tell_copies(const std::vector<Node*>& opened) const {
+    std::string names;
+    bool fit = true;
+    for (Node* node : opened) {
+        if (node->opening().copied()) names += (names.empty() ? "" : ", ") + node->id().name();
+        fit = fit && what_is_missing(*node).empty();
+    }
+    if (names.empty()) return;
+    const std::string what =
+        "the database files of " + names + " are a copy that was made while their cluster ran, or after it had crashed";
+    if (fit) return m_log(what + "; as far as their logs tell, they are of one moment, and nothing is missing");
+    m_log(
+        what +
+            ". They are of different moments and do not fit each other: a payment can be booked at one node and unknown at another, and "
+            "its money be missing or there twice. "
+            "The next lines say which node misses what; `indoubtctl log verify` reads all of it, and `indoubtctl backup` makes copies that "
+            "fit",
+        Remark::trouble);
+}
+
+}  // namespace indoubt::cluster

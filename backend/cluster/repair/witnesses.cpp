@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/repair/witnesses.h"
+
+#include <algorithm>
+
+#include "engine/runtime/amends.h"
+#include "engine/runtime/finished.h"
+
+namespace indoubt::cluster {
+
+using events::RecordKind;
+
+namespace {
+
+// How the log stands to each of these payments.
+void look_up(const ports::Recovered& log, std::map<base::Xid, runtime::Stands>& payments) {
+    using runtime::Stands;
+    runtime::FinishedXids finished;
+    const auto read = [&](const events::Record& record) {
+        const auto known = payments.find(record.xid);
+        if (known == payments.end()) return;
+        const bool in_doubt = record.kind == RecordKind::prepared || record.kind == RecordKind::pre_committed ||
+                              record.kind == RecordKind::pre_aborted || record.kind == RecordKind::elected;
+        known->second = in_doubt && !record.coordinator ? Stands::in_doubt : Stands::over;
+    };
+    for (const auto& record : log.snapshot) {
+        if (record->kind == RecordKind::finished && !record->coordinator) finished.restore(*record);
+        read(*record);
+    }
+    for (const auto& event : log.tail) {
+        read(*event->record());
+        if (const auto& record = *event->record(); record.kind == RecordKind::prepared)
+            finished.low_water(record.xid.coordinator, record.xid.incarnation, record.low_water);
+    }
+    for (auto& [xid, stands] : payments)
+        if (stands == Stands::unheard && finished.contains(xid)) stands = Stands::over;
+}
+
+}  // namespace
+
+void Witnesses::hear(base::NodeId writer, const ports::Recovered& log) {
+    for (const auto& record : log.snapshot) hear(writer, *record, 0);
+    for (const auto& event : log.tail) hear(writer, *event->record(), event->hlc);
+}
+
+void Witnesses::hear(base::NodeId writer, const events::Record& record, std::int64_t hlc) {
+    m_lived = m_lived || (record.kind != RecordKind::shape && record.kind != RecordKind::incarnation);
+    if (record.agreement && record.xid.empty() &&
+        (record.kind == RecordKind::raft_term || record.kind == RecordKind::raft_entries || record.kind == RecordKind::raft_snapshot))
+        m_term = std::max(m_term, record.agreement->ballot);
+    m_expected.hear(writer, record);
+    if (record.xid.empty()) return;
+    base::Xid& newest = m_newest[record.xid.coordinator];
+    newest = std::max(newest, record.xid);
+    if (runtime::proves_bookings(record)) m_ended.insert(record.xid);
+    if (record.kind != RecordKind::decision || record.outcome != events::Outcome::commit || hlc == 0 || !record.coordinator) return;
+    for (const auto& enrolled : record.enrolled) {  // those who had said YES, and their word was on disk
+        if (enrolled.node == writer) continue;
+        auto& votes = m_votes[enrolled.node];
+        votes.push_back({hlc, record.xid});
+        if (votes.size() > votes_max) votes.pop_front();
+    }
+}
+
+base::Xid Witnesses::newest(base::NodeId manager) const {
+    const auto newest = m_newest.find(manager);
+    return newest == m_newest.end() ? base::Xid{} : newest->second;
+}
+
+std::string Witnesses::missed(base::NodeId node, const ports::Recovered& log, base::Incarnation life) const {
+    if (std::string what = m_expected.lacking(node, log.last_lsn, std::max(life, runtime::last_life_in(log))); !what.empty()) return what;
+    const auto votes = m_votes.find(node);
+    if (votes == m_votes.end()) return {};
+    std::map<base::Xid, runtime::Stands> payments;
+    for (const Vote& vote : votes->second)
+        if (vote.hlc > log.last_hlc || m_ended.contains(vote.xid)) payments[vote.xid] = runtime::Stands::unheard;
+    if (!payments.empty()) look_up(log, payments);
+    for (const Vote& vote : votes->second) {
+        const auto found = payments.find(vote.xid);
+        // What it had heard of before its end may be in no record any more that a start reads.
+        if (found == payments.end() || (found->second == runtime::Stands::unheard && vote.hlc <= log.last_hlc)) continue;
+        if (std::string what = runtime::lacking(vote.xid, found->second, m_ended.contains(vote.xid)); !what.empty()) return what;
+    }
+    return {};
+}
+
+}  // namespace indoubt::cluster

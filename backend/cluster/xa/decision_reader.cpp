@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/xa/decision_reader.h"
+
+#include <pthread.h>
+
+#include <algorithm>
+#include <chrono>
+#include <iterator>
+#include <utility>
+
+#include "xa/databases/attached.h"
+#include "xa/databases/judge.h"
+
+namespace indoubt::cluster {
+
+namespace {
+
+constexpr auto between_readings = std::chrono::seconds(5);
+
+// Transactions without a decision, or with one that no server has carried out and that their manager's log may still correct.
+std::vector<base::Xid> undecided(const operators::Hub& hub) {
+    return hub.with_view([&](const view::View& view) {
+        std::vector<base::Xid> found;
+        for (const auto& xid : view.open_transactions()) {
+            const auto payment = view.find(xid);
+            if (!payment) continue;
+            if (payment->decision == events::Outcome::none ||
+                std::all_of(payment->branches.begin(), payment->branches.end(), [](const auto& branch) { return branch.in_doubt(); }))
+                found.push_back(xid);
+        }
+        return found;
+    });
+}
+
+}  // namespace
+
+DecisionReader::DecisionReader(const Members& members, operators::Hub& hub, ForeignTransactions& transactions)
+    : m_members(members), m_hub(hub), m_transactions(transactions), m_thread([this] { run(); }) {}
+
+DecisionReader::~DecisionReader() {
+    {
+        std::lock_guard lock(m_mutex);
+        m_stopping = true;
+    }
+    m_wake.notify_all();
+    m_thread.join();
+}
+
+void DecisionReader::run() {
+    pthread_setname_np(pthread_self(), "db-decisions");
+    std::unique_lock lock(m_mutex);
+    while (!m_stopping) {
+        lock.unlock();
+        read(undecided(m_hub));
+        lock.lock();
+        m_wake.wait_for(lock, between_readings, [this] { return m_stopping; });
+    }
+}
+
+events::Outcome DecisionReader::read_for(const base::Xid& xid) { return read({xid}); }
+
+events::Outcome DecisionReader::read(const std::vector<base::Xid>& waiting) {
+    events::Outcome decided = events::Outcome::none;
+    const auto manager_of = [](const base::Xid& xid) {
+        for (const auto manager : {databases::Manager::narayana, databases::Manager::atomikos})
+            if (xid.coordinator == base::NodeId::of(databases::node_name(manager))) return manager;
+        return databases::Manager::unknown;
+    };
+    if (std::all_of(waiting.begin(), waiting.end(), [&](const auto& xid) { return manager_of(xid) == databases::Manager::unknown; }))
+        return decided;
+    std::lock_guard lock(m_reading);  // an older reading must not be recorded after a newer one
+    const auto attached = databases::Attached::read(databases::Attached::file());
+    if (!attached) return decided;
+    std::vector<databases::Decisions> logs;
+    for (const auto& directory : attached->decisions()) {
+        if (auto found = databases::Decisions::read(directory))
+            std::move(found->begin(), found->end(), std::back_inserter(logs));
+        else
+            logs.push_back(databases::Decisions::unreadable(directory));
+    }
+    for (const auto& xid : waiting) {
+        const auto manager = manager_of(xid);
+        const auto payment = m_hub.with_view([&](const view::View& view) { return view.find(xid); });
+        if (manager == databases::Manager::unknown || !payment || !payment->payment) continue;
+        // Without a log there is nothing to note, except to withdraw the advice of one that is no longer read.
+        const bool has_log = std::any_of(logs.begin(), logs.end(), [&](const auto& log) { return log.manager() == manager; });
+        if (!has_log && payment->reason.empty()) continue;
+        const auto judgement = databases::judge(databases::maker_of_name(manager, payment->payment->refs.reference), logs);
+        events::OperatorNote by;
+        by.actor = xid.coordinator.name();
+        by.reason = judgement.why;
+        if (judgement.sure == databases::Judgement::Sure::certain) {
+            decided = judgement.way == databases::Way::commit ? events::Outcome::commit : events::Outcome::abort;
+            static_cast<void>(m_transactions.decide(xid, decided, by));
+            continue;
+        }
+        if (payment->decision != events::Outcome::none) continue;
+        if (std::exchange(m_noted[xid], judgement.why) == judgement.why) continue;
+        by.action = events::word(commit::OrderKind::note);
+        if (const auto life = m_members.coordinator().reach())
+            static_cast<void>((*life)->audit(
+                std::make_shared<const events::OperatorNote>(by), [](const auto&) {}, xid));
+    }
+    return decided;
+}
+
+}  // namespace indoubt::cluster

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/xa/for_databases.h"
+
+#include "xa/databases/survey.h"
+#include "xa/databases/terminal_password.h"
+
+namespace indoubt::cluster {
+
+base::Result<> choose_databases(ClusterOptions& options) {
+    const auto attached = databases::Attached::read(databases::Attached::file());
+    if (!attached) return attached.error();
+    for (const auto& server : attached->servers())
+        if (server.environment == options.environment) options.databases.push_back(server);
+    if (!options.databases.empty()) return base::Ok{};
+    return base::not_found(
+        "no database of the environment " + options.environment +
+        " is attached. `indoubtctl database add NAME URI` attaches one, and `indoubtctl database drill` starts two to practise on");
+}
+
+std::vector<std::string> ask_for_passwords(const std::vector<databases::AttachedServer>& servers) {
+    std::vector<std::string> without;  // untranslated: for the daemon's log
+    for (const auto& one : databases::survey(servers, databases::terminal_password))
+        if (!one.look && one.look.error().code == base::ErrorCode::unauthenticated)
+            without.push_back(one.attached.name + ": " + one.look.error().message +
+                              ". Write it into ~/.pgpass or an option file of MariaDB, or start this program at a terminal and type it");
+    return without;
+}
+
+}  // namespace indoubt::cluster

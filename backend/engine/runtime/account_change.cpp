@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/account_change.h"
+
+#include <algorithm>
+
+namespace indoubt::runtime {
+
+// A branch that was forced may turn out to contradict the decision. Then its legs are booked after all, and no closed account moves.
+static bool is_forced_on(const std::vector<events::RecordPtr>& records, const std::string& account) {
+    const bool forced =
+        std::any_of(records.begin(), records.end(), [](const auto& record) { return record->kind == events::RecordKind::heuristic; });
+    return forced && std::any_of(records.begin(), records.end(), [&](const auto& record) {
+               if (!record->payment) return false;
+               const auto& legs = record->payment->legs;
+               return std::any_of(legs.begin(), legs.end(),
+                                  [&](const events::Leg& leg) { return leg.moves_money() && leg.name() == account; });
+           });
+}
+
+base::Result<> can_set(const Core& core, const std::string& account, const events::AccountLine& after) {
+    if (auto may = core.books().may_set(account, after); !may || after.state != events::AccountState::closed) return may;
+    for (const Xid& xid : core.open())
+        if (const auto* records = core.records(xid, false); records && is_forced_on(*records, account))
+            return base::failed_precondition(
+                "payment " + xid.short_text() +
+                " was forced here, and may have to be made good on this account; forget it first, then close the account");
+    return base::Ok{};
+}
+
+}  // namespace indoubt::runtime

@@ -1,0 +1,354 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The core of a node as a VALUE: machines, ledger, held effects, unsynced records. Copyable, comparable, hashable; no clock
+// value, no retry count, no thread, no I/O. Live shell, simulator and explorer step this same core.
+//
+//   step(input)   -> outputs that may leave now; the rest is held FIFO per machine instance behind forced appends
+//   synced(lsn)   -> outputs that this durability releases
+//   recover(...)  -> the core of a new incarnation, exactly the replay of the records, and its first outputs
+#pragma once
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <unordered_map>
+#include <variant>
+#include <vector>
+
+#include "engine/commit/machine.h"
+#include "events/account_settings.h"
+#include "events/losses.h"
+#include "engine/ports/ports.h"
+#include "engine/runtime/books.h"
+#include "engine/runtime/due_payments.h"
+#include "engine/runtime/finished.h"
+#include "engine/runtime/key_use.h"
+#include "engine/runtime/keys.h"
+#include "engine/runtime/parked.h"
+
+namespace indoubt::runtime {
+
+using base::Incarnation;
+using base::NodeId;
+using base::Xid;
+
+struct CoreConfig {
+    NodeId self;
+    std::shared_ptr<const events::ClusterShape> shape;
+    Voter voter = Voter::ledger;
+    // A branch that is told to commit what its log has never heard of has lost its records, and books nothing. Searches turn this off: there
+    // the protocol alone answers, also where disks lie.
+    bool notices_lost_branches = true;
+    // The explorer: nothing is written, sent or held that only people read (words, reasons) or only orders rest on (the lsn of a proof), so
+    // that no two states differ in nothing else.
+    bool wordless = false;
+    bool counter_examples = false;  // lessons: x-* protocols may carry this cluster's payments
+    std::int64_t prepare_timeout_ms = base::limits::prepare_timeout_ms;
+    std::int64_t lock_timeout_ms = base::limits::lock_timeout_ms;
+    std::int64_t inquiry_first_ms = base::limits::inquiry_first_ms;
+    std::int64_t retry_first_ms = base::limits::retry_first_ms;
+    std::uint64_t raft_compact_entries = base::limits::raft_compact_entries;
+    std::uint64_t raft_keep_entries = base::limits::raft_keep_entries;
+    std::size_t paid_list_keys = ports::paid_list_keys;
+    // At least this one: the shell has seen lives whose INCARNATION never reached the disk, and no two lives share a number.
+    Incarnation least_incarnation = 1;
+    events::RecordPtr lost = nullptr;  // the log is found to miss records: this life writes it down first
+    bool is_coordinator() const { return shape && shape->coordinator == self; }
+    bool manages() const { return shape && shape->manages(self); }  // may host the coordinator's half
+    bool participates() const { return shape && shape->participates(self); }
+    bool guards_keys() const;  // a branch here votes NO on a second payment under one key: core_keys.cpp
+};
+
+// ---- inputs ----
+struct Submit {  // coordinator
+    std::uint64_t request = 0;  // who asked; the answer names it
+    events::PaymentPtr payment;
+    std::optional<events::ProtocolChoice> protocol;  // none: the cluster's
+    std::optional<ports::Paid> paid = {};            // under this key, as the index on disk or another node says
+    bool parked = false;                             // its day has come: nobody waits for the answer
+};
+struct PaidPrepare { events::Message message; ports::Paid paid; };  // a PREPARE whose key was used before, as the index on disk says
+struct TimerFired { Xid xid; bool coordinator = false; commit::TimerKind kind; };
+struct OperatorOrder {
+    std::uint64_t request = 0;
+    Xid xid;
+    commit::OrderKind kind;
+    std::shared_ptr<const events::OperatorNote> note;
+    std::uint64_t proof_lsn = 0;
+    NodeId proof_node;
+    std::vector<events::Enrolled> enrolled = {};  // refuse: who takes part, as the payment says
+    events::EventRef proof_event = {};             // that wrote the proving record, where it is known: it happened before the order
+    std::int64_t proof_hlc = 0;
+};
+struct OpenAccounts { std::uint64_t request = 0; std::vector<events::AccountLine> lines; std::shared_ptr<const events::OperatorNote> note = nullptr; };
+// `account` as the books name it (events::account_name). What it is set to is on disk, with who and why, before the answer comes.
+struct SetAccount { std::uint64_t request = 0; std::string account; events::AccountSettings settings; std::shared_ptr<const events::OperatorNote> note = nullptr; };
+// What somebody does to nodes and faults goes around the protocol; the log of one node keeps who and why, in the chain of orders.
+// With an XID it is a remark on that payment: its machines never hear of it.
+struct AuditOrder { std::uint64_t request = 0; std::shared_ptr<const events::OperatorNote> note; Xid xid = {}; };
+// What the other nodes' logs prove of records that are lost here (engine/runtime/amends.h), ready to be written down; what is known is passed over.
+// Or, `found`: branches that a database server of the user's own holds prepared, and decisions that their managers have written down.
+struct Amends { std::uint64_t request = 0; std::vector<events::RecordPtr> records; bool found = false; };
+struct PeerUp { NodeId node; Incarnation incarnation; };  // from the stream handshake
+struct PeerDown { NodeId node; };                           // a failure detector's report
+struct ExternalVote { Xid xid; commit::LocalVote vote; events::PaymentPtr branch = nullptr; };  // branch: what a YES holds, where the ledger knows the accounts
+struct DayBegan { events::Day day = 0; };  // as the driver's clock says. Payments that waited for it begin, and those with a later date wait
+// The payment that waits under this key is not to begin any more.
+struct WithdrawParked { std::uint64_t request = 0; std::string idempotency_key; std::shared_ptr<const events::OperatorNote> note = nullptr; };
+// The settings of an account have changed, so scheduled payments that it could not cover may succeed now.
+struct AccountChanged { NodeId node; std::string account; };
+using CoreInput = std::variant<Submit, events::Message, PaidPrepare, TimerFired, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, Amends, PeerUp, PeerDown, ExternalVote, DayBegan, WithdrawParked, AccountChanged>;
+
+// ---- outputs, in order ----
+struct OutAppend { std::uint64_t lsn; events::RecordPtr record; std::vector<NodeId> quorum; };
+struct OutSend { std::shared_ptr<const events::Message> message; };
+struct OutTimer { Xid xid; bool coordinator; commit::TimerKind kind; std::int64_t delay_ms; bool backoff; };
+struct OutCancelTimer { Xid xid; bool coordinator; commit::TimerKind kind; };
+struct OutAskVote { Xid xid; events::PaymentPtr payment; };  // Voter::outside only
+struct OutObserve { Xid xid; events::EventKind kind; std::shared_ptr<const events::Note> note; std::vector<NodeId> quorum; };
+struct OutAnswer {  // to a client or operator
+    std::uint64_t request = 0;
+    Xid xid;
+    events::Outcome outcome = events::Outcome::none;
+    events::Refusal refusal = events::Refusal::none;
+    base::ErrorCode code = base::ErrorCode::ok;  // an order or payment turned away
+    std::string text;
+    bool duplicate = false;  // the idempotency key was known: first outcome
+    bool applied = false;    // false: decided and durable; true: the last ACK is in
+    std::string parked_until = {};  // it is kept, and begins on this day
+};
+struct OutFinished { Xid xid; bool coordinator; };  // the instance is gone: forget what was kept beside it
+struct OutBegin { events::RecordPtr parked; };      // the day of this payment has come: it is to be submitted like any other
+using OutBody = std::variant<OutAppend, OutSend, OutTimer, OutCancelTimer, OutAskVote, OutObserve, OutAnswer, OutFinished, OutBegin>;
+
+struct Output {
+    OutBody body;
+    std::uint64_t after_lsn = 0;  // the forced record whose durability released it; 0: released at once
+    std::uint64_t token = 0;      // of the input that caused the step; not part of the state's value
+};
+using Outputs = std::vector<Output>;
+
+class Core {
+  public:
+    // A node's first start (empty log) and every restart alike. `incarnation` is more than any that the log has seen, in a record
+    // or in the event that wrote one, and not less than the shell asks for; its forced record is among the first outputs, and
+    // everything else waits behind it. Errors: a log that this program cannot replay.
+    static base::Result<Core> recover(CoreConfig config, const ports::Recovered& log, std::uint64_t token, Outputs& outputs);
+
+    void step(const CoreInput& input, std::uint64_t token, Outputs& outputs);
+    void receive(const events::Message& message, std::uint64_t token, Outputs& outputs) {  // as step(), without a copy of the message
+        m_started ? on_message(message, token, outputs) : step(message, token, outputs);
+    }
+    void synced(std::uint64_t lsn, Outputs& outputs);
+    // What the driver's clocks show. UTC dates idempotency keys, and the host clock paces scheduled payments. No part of the state's value.
+    void tell_time(std::int64_t now_ns, std::int64_t host_ns) { m_now_ns = now_ns, m_host_ns = host_ns; }
+    // The idempotency keys of late: keys.h says how they get into the index on disk. Where branches guard keys, PREPAREs rest on them too.
+    KeyTable& keys() { return m_keys; }
+    const KeyTable& keys() const { return m_keys; }
+    bool guards_keys() const { return m_guards_keys; }
+    // What this node knows of a key. `indexed` is the answer of its index on disk.
+    KeyUse use_of(const base::Digest128& key, const std::optional<ports::Paid>& indexed) const;
+    // The keys that the index on disk may lack: those of recent, open and scheduled payments.
+    std::vector<base::Digest128> keys_in_memory() const;
+
+    // Records whose replay equals the replay of every record appended so far (lsn < next_lsn()). The log writes them behind
+    // those records, so they may be taken at any moment, unsynced records included.
+    std::vector<events::RecordPtr> snapshot() const;
+    // How much a snapshot has to say, roughly.
+    std::size_t snapshot_entries() const { return m_books.accounts() + m_keys.to_hand_over() + m_parked.size(); }
+    const ParkedPayments& parked() const { return m_parked; }
+
+    Incarnation incarnation() const { return m_incarnation; }
+    bool started() const { return m_started; }
+    std::uint64_t start_lsn() const { return m_start_lsn; }  // of the incarnation record
+    std::uint64_t next_lsn() const { return m_next_lsn; }
+    const CoreConfig& config() const { return m_config; }
+    const Books& books() const { return m_books; }
+    std::size_t instances() const { return m_instances.size(); }
+    const commit::Machine* instance(const Xid& xid, bool coordinator) const;
+    const events::Losses& losses() const { return m_losses; }
+    std::uint64_t unbooked() const { return m_unbooked.size(); }  // payments that it was told to commit, and has lost
+    // It has forced a record that is not on disk yet: whatever it is handed now, it says nothing before that.
+    bool writes(const Xid& xid, bool coordinator) const;
+    // Its records so far, oldest first; null: no such instance. For evidence and for the simulation's exact labels.
+    const std::vector<events::RecordPtr>* records(const Xid& xid, bool coordinator) const;
+    // What the Raft group at this node says of itself; none: nobody leads.
+    commit::Leadership leadership() const;
+    bool finished(const Xid& xid) const { return m_finished.contains(xid); }
+    // Every XID with something left to do here, sorted; also those just recovered, which resume once the incarnation is durable.
+    std::vector<Xid> open() const;
+    // Every live instance, sorted by XID.
+    std::vector<std::pair<Xid, std::string>> describe() const;
+
+    friend bool operator==(const Core& a, const Core& b);
+    std::uint64_t hash() const;
+
+  private:
+    struct Key {
+        Xid xid;
+        bool coordinator = false;
+        friend auto operator<=>(const Key&, const Key&) = default;
+    };
+    struct KeyHash {
+        std::size_t operator()(const Key& key) const { return base::hash_value(key.xid) * 2 + (key.coordinator ? 1 : 0); }
+    };
+    struct Held {
+        Held(commit::Effect&& what, std::uint64_t of_step) : effect(std::move(what)), token(of_step) {}  // in place: an effect is large
+        Held(OutAnswer answer, std::uint64_t of_step) : reply(std::move(answer)), token(of_step) {}
+        commit::Effect effect;
+        std::optional<OutAnswer> reply;  // instead of the effect: the answer to an order
+        std::uint64_t lsn = 0;  // an Append already handed out under this lsn
+        std::uint64_t token = 0;
+    };
+    struct Instance {
+        commit::MachineValue machine;
+        std::vector<Held> held;                       // from `head` on; front is what waits
+        std::size_t head = 0;
+        bool releasing = false, finishing = false, remember = true;
+        bool posted = false;                          // a heuristic commit is in the balances already
+        std::uint64_t released_by = 0;                // last forced lsn that let effects through
+        std::uint64_t proof_lsn = 0;                  // the last forced record that binds its outcome; 0: none, or known from a snapshot only
+        std::optional<OutAnswer> answered;            // the decision, once told: a retry joins it
+        events::Outcome outcome = events::Outcome::none;
+        std::vector<events::RecordPtr> records;       // for snapshots and restart
+        std::vector<std::uint64_t> requests;          // clients and operators waiting for its answer
+        std::uint64_t begun_by = 0;                   // the request that made it in this life; whoever else submits the key asks again
+        std::optional<base::Digest128> key;           // of its idempotency key; branch: where branches guard keys
+        std::optional<events::LogEntry> paid;         // by which transaction this key was used, and how that ended: as a branch says, or at a branch as the index does
+        events::PaymentPtr payment;                   // coordinator: what it was submitted with
+        std::uint64_t refused_lsn = 0;                // participant: of its lazy refusal
+    };
+
+    void run(const Key& key, const commit::Input& input, std::uint64_t token, Outputs& outputs);
+    static bool waits(const Instance& instance, const commit::Effect& effect);
+    bool disarmed(const Key& key, commit::TimerKind kind) const;
+    void release(const Key& key, Outputs& outputs);
+    void perform(const Key& key, Instance& instance, Held&& held, Outputs& outputs);
+    void send_answer(const Key& key, Instance& instance, const commit::Answer& answer, std::uint64_t token, Outputs& outputs);
+    void settle(const Key& key, Instance& instance, events::Outcome outcome, std::uint64_t token, Outputs& outputs);
+    void finish(const Key& key, Instance& instance, std::uint64_t token, Outputs& outputs);
+    void remember_key(const Key& key, const Instance& instance, std::int64_t ended_ns);
+    void remember_outcome(const Key& key, const Instance& instance);
+    enum class KeyState : std::uint8_t { unused, under_way, answered };
+    KeyState look_up(const Submit& submit, const base::Digest128& digest, OutAnswer& answer);
+    void inform(const events::Message& asked, events::Message& reply) const;
+    void refuse_prepare(const events::Message& prepare, events::Refusal refusal, std::string text, std::uint64_t token, Outputs& outputs, events::AgreementPtr says = nullptr);
+    void presume(const events::Message& message, std::uint64_t token, Outputs& outputs);
+    // ---- halves at managers other than the one that began, and the Raft group: core_managers.cpp ----
+    void over(const Xid& xid, events::Outcome outcome);
+    bool open_manager(const Key& key, const events::Message& message);
+    void ended_elsewhere(const Xid& xid, std::uint64_t low_water, Outputs* outputs);
+    void tell(const commit::Tell& tell, std::uint64_t token, Outputs& outputs);
+    static void silence(Instance& instance);
+    // ---- branches that guard idempotency keys: core_keys.cpp ----
+    bool guard_key(const Key& key, Instance& instance, std::uint64_t token, Outputs& outputs);
+    void guard_again(const Key& key, Instance& instance, const events::Record& prepared);
+    void unguard(const Key& key, const Instance& instance);
+    void name_payer(const Key& key, const Instance& instance, events::Message& no) const;
+    bool answer_paid(Instance& instance, OutAnswer& out) const;
+    base::Digest128 digest_of(const Instance& instance) const;
+    static events::LogEntry holder_entry(const ports::Paid& paid);
+    // ---- a log that has lost records: core_losses.cpp ----
+    bool outdated(const Key& key, const Instance& instance) const;
+    bool distrusts(const Xid& xid) const;
+    bool may_have_known(const events::Message& message, const Key& key, std::uint64_t token, Outputs& outputs);
+    events::LogEntry holder_of_key(const events::Message& prepare, const ports::Paid* paid) const;
+    void keep_key_of_orphan(const Key& key, const Instance& instance);
+    bool ends_alone(const events::Record& record) const;
+    void book_again(const events::Record& record, std::vector<ledger::Granted>& granted);
+    void open_unknown(const events::Payment& payment, std::uint64_t token, Outputs& outputs);
+    void stand_again(const events::RecordPtr& record, std::uint64_t token, Outputs& outputs);
+    bool settle_again(const events::RecordPtr& decision, std::vector<ledger::Granted>& granted, std::uint64_t token, Outputs& outputs);
+    void open_again(const std::vector<events::AccountLine>& lines);
+    void on_amends(const Amends& amends, std::uint64_t token, Outputs& outputs);
+    const commit::Protocol& protocol_of(const Key& key, const events::ProtocolChoice& choice) const;
+    // ---- payments that wait for their day: core_parked.cpp ----
+    bool may_begin_payments() const;
+    bool park(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs);
+    void on_day(events::Day day, std::uint64_t token, Outputs& outputs);
+    void on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outputs& outputs);
+    void begin_parked(std::uint64_t token, Outputs& outputs);
+    void wait_with_parked(Outputs& outputs);
+    void arm_due_timer(Outputs& outputs);
+    bool answer_retried(const base::Digest128& key, OutAnswer& out) const;
+    void update_due(const Instance& instance, std::uint64_t token, Outputs& outputs);
+    void want_leader(std::uint64_t token, Outputs& outputs);
+    void try_parked_again(std::uint64_t token, Outputs& outputs);
+    void parked_answered(const base::Digest128& key, const OutAnswer& answer, std::uint64_t token, Outputs& outputs);
+    void end_parked(const events::RecordPtr& parked, events::ParkedEnd end, events::Record&& over, std::optional<OutAnswer> answer, std::uint64_t token, Outputs& outputs);
+    void write_parked(std::shared_ptr<events::Record> record, std::optional<OutAnswer> answer, std::uint64_t token, Outputs& outputs);
+    std::uint64_t keep_parked(std::shared_ptr<events::Record> record, std::uint64_t token, Outputs& outputs);
+    void agreed(const commit::Told& told, std::uint64_t token, Outputs& outputs);
+    void not_agreed(const events::RecordPtr& record, std::uint64_t token, Outputs& outputs);
+    void make_group();
+    void learn_key(const events::LogEntry& entry, std::int64_t ended_ns);
+    void on_peer_down(NodeId node, std::uint64_t token, Outputs& outputs);
+    void on_peer_up(const PeerUp& peer, std::uint64_t token, Outputs& outputs);
+    bool order_for_manager(const OperatorOrder& order) const;
+    void send(events::Message&& message, std::uint64_t after, std::uint64_t token, Outputs& outputs);
+    void observe(const Xid& xid, events::EventKind kind, events::Note note, std::uint64_t after, std::uint64_t token, Outputs& outputs, std::vector<NodeId> quorum = {});
+    void observe_wait(const Xid& xid, const ledger::Verdict& verdict, std::uint64_t after, std::uint64_t token, Outputs& outputs);
+    void on_vote(const ExternalVote& vote, std::uint64_t token, Outputs& outputs);
+    void observe_locks(const Xid& xid, const std::vector<ledger::Touch>& touched, std::uint64_t after, std::uint64_t token, Outputs& outputs);
+    base::Result<> accepts(const Submit& submit, const commit::Protocol*& protocol) const;
+    void on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs);
+    void on_message(const events::Message& message, std::uint64_t token, Outputs& outputs, const ports::Paid* paid = nullptr);
+    void on_timer(const TimerFired& timer, std::uint64_t token, Outputs& outputs);
+    void on_order(const OperatorOrder& order, std::uint64_t token, Outputs& outputs);
+    void on_open(const OpenAccounts& open, std::uint64_t token, Outputs& outputs);
+    void on_set(const SetAccount& set, std::uint64_t token, Outputs& outputs);
+    void on_audit(const AuditOrder& audit, std::uint64_t token, Outputs& outputs);
+    void start_participant(const events::Message& prepare, const ports::Paid* paid, std::uint64_t token, Outputs& outputs);
+    void ask_vote(const Key& key, const events::PaymentPtr& payment, std::uint64_t token, Outputs& outputs);
+    void granted(std::vector<ledger::Granted>& list, std::uint64_t after, std::uint64_t token, Outputs& outputs);
+    void chain(events::Record& order);
+    std::uint64_t append(events::RecordPtr record, std::vector<NodeId> quorum, std::uint64_t token, std::uint64_t after, Outputs& outputs);
+    std::uint64_t low_water() const;
+    commit::Context context(NodeId coordinator) const;
+    base::Result<> replay(const events::RecordPtr& record, std::uint64_t lsn);  // 0: from a snapshot
+    void resume_instances(Outputs& outputs);
+
+    CoreConfig m_config;
+    Incarnation m_incarnation = 0;
+    std::uint64_t m_next_lsn = 1;
+    std::uint64_t m_synced_lsn = 0;
+    std::uint64_t m_start_lsn = 0;                    // the incarnation record: nothing leaves before it is durable
+    std::uint64_t m_start_token = 0;
+    bool m_started = false;                           // its incarnation is on disk; until then inputs wait
+    std::int64_t m_now_ns = 0, m_host_ns = 0;
+    std::uint64_t m_next_counter = 1;
+    std::unordered_map<Key, Instance, KeyHash> m_instances;
+    std::map<std::uint64_t, Key> m_waiting;           // unsynced forced lsn -> instance
+    std::set<std::uint64_t> m_open_counters;          // own unfinished XIDs of this incarnation
+    std::map<NodeId, Incarnation> m_peers;            // the latest lives heard of
+    std::map<NodeId, Incarnation> m_linked;           // and those that a link from here has reached
+    FinishedXids m_finished;                          // branches
+    FinishedXids m_ended;                             // coordinator's halves of transactions that another manager began
+    bool m_several_managers = false;                  // of the shape
+    std::set<Xid> m_foreign;                          // of those, the open ones
+    KeyTable m_keys;
+    std::map<std::uint64_t, Xid> m_lazy_refusals;     // unsynced lsn -> whose: until then nobody may build on it
+    std::map<base::Digest128, Key> m_open_keys;
+    bool m_guards_keys = false;                       // of the shape: core_keys.cpp
+    std::map<base::Digest128, Xid> m_guarded;         // by open branches here; follows from the instances
+    std::uint64_t m_order_hash = 0;
+    Books m_books;
+    ParkedPayments m_parked;
+    events::Day m_today = 0;                          // 0: nobody has told. No part of the value, as all that follows
+    int m_parked_tries = 0;
+    bool m_parked_armed = false;
+    bool m_awaits_peers = true;                       // until the first retry: participants may still be connecting
+    DuePayments m_due;
+    std::int64_t m_due_armed_ns = 0;                  // what the timer of m_due is set for; 0: it is not set
+    std::set<NodeId> m_away;                          // reported to be down: what needs them does not begin
+    struct ParkedAsk { events::RecordPtr record; OutAnswer answer; std::uint64_t token; };
+    std::vector<ParkedAsk> m_parked_asks;             // who waits until the group has agreed to a record
+    events::Losses m_losses;
+    std::set<Xid> m_unbooked;                         // told to commit them, and has lost them; no part of the value
+    struct Deferred { CoreInput input; std::uint64_t token; };
+    std::vector<Deferred> m_deferred;                 // inputs that came before the incarnation record was durable
+    struct PendingAnswer { std::uint64_t lsn; OutAnswer answer; std::uint64_t token; };
+    std::vector<PendingAnswer> m_answers;             // answers of node-level records (accounts, orders) behind their lsn
+};
+
+}  // namespace indoubt::runtime

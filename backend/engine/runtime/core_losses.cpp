@@ -1,0 +1,300 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A node whose log has lost records (events/losses.h). That it knows nothing of a transaction of that time proves nothing: as a
+// coordinator it says so instead of presuming, and does not go on with what an old copy shows half done; as a branch it acknowledges
+// nothing that it has not booked, refuses nothing that it may have accepted, and gives no evidence. What the other nodes' logs prove is
+// written down here again, once (engine/runtime/amends.h).
+#include <algorithm>
+
+#include "engine/runtime/core.h"
+#include "engine/runtime/digest.h"
+#include "engine/runtime/lost_branch.h"
+#include "events/compensation.h"
+
+namespace indoubt::runtime {
+
+using events::MessageKind;
+using events::Outcome;
+using events::RecordKind;
+
+namespace {
+
+bool tells_decision(const events::RecordPtr& record) {
+    return record->kind == RecordKind::decision || record->kind == RecordKind::pre_committed;
+}
+
+}  // namespace
+
+// Of an old copy: a coordinator's half that had not decided then may have decided since.
+bool Core::outdated(const Key& key, const Instance& instance) const {
+    return key.coordinator && !key.xid.coordinator.empty() && m_losses.cover(key.xid, m_config.self) &&
+           std::none_of(instance.records.begin(), instance.records.end(), tells_decision);
+}
+
+// Of a branch: that its transaction is over proves no abort, for it may have booked the commit, and lost that. Once all logs are read, what
+// none of them tells was not; but where several decide together, and one of them has lost records, nobody knows.
+bool Core::distrusts(const Xid& xid) const {
+    const bool nobody_knows = m_several_managers && m_losses.unsure();
+    return (m_losses.open() || nobody_knows) && m_losses.cover(xid, m_config.self);
+}
+
+// True: it was about a transaction whose records may be among the lost ones, and is answered as far as it can be.
+bool Core::may_have_known(const events::Message& message, const Key& key, std::uint64_t token, Outputs& outputs) {
+    const bool asks_outcome = key.coordinator && (message.kind == MessageKind::inquiry || message.kind == MessageKind::vote_yes);
+    const bool here = m_losses.cover(message.xid, m_config.self) && !(key.coordinator ? m_ended : m_finished).contains(message.xid);
+    if (!here && !(message.lost && asks_outcome)) {
+        // A whole log remembers every branch that was ready: one that is told to commit what it never heard of has lost it unnoticed.
+        const bool unnoticed =
+            !key.coordinator && message.kind == MessageKind::commit && m_config.notices_lost_branches && !m_finished.contains(message.xid);
+        if (unnoticed) m_unbooked.insert(message.xid);
+        return unnoticed;
+    }
+    if (key.coordinator) {
+        if (!asks_outcome) return true;
+        events::Message answer;
+        answer.kind = MessageKind::undecided;
+        answer.xid = message.xid;
+        answer.from = m_config.self;
+        answer.from_incarnation = m_incarnation;
+        answer.to = message.from;
+        answer.protocol = message.protocol;
+        answer.presumed = true;
+        answer.lost = here;  // else it is the branch that has lost records, and they are being looked for
+        if (const auto known = m_ended.knowledge(message.xid); known == events::Knowledge::committed || known == events::Knowledge::aborted)
+            answer.kind = known == events::Knowledge::committed ? MessageKind::commit : MessageKind::abort;
+        send(std::move(answer), 0, token, outputs);
+        return true;
+    }
+    switch (message.kind) {
+        case MessageKind::commit:
+            m_unbooked.insert(message.xid);
+            return true;
+        case MessageKind::peer_inquiry:
+        case MessageKind::state_request:
+            presume(message, token, outputs);
+            return true;
+        case MessageKind::prepare:
+        case MessageKind::abort:
+            return false;
+        default:
+            return true;
+    }
+}
+
+void Core::refuse_prepare(const events::Message& prepare, events::Refusal refusal, std::string text, std::uint64_t token, Outputs& outputs,
+                          events::AgreementPtr says) {
+    // These two reasons pass, and a copy of this PREPARE may come when they have. It must find a NO: its payment is over by then, and
+    // where COMMIT is presumed, that would be the answer to a YES. Lazy, for a later life refuses it anyway.
+    const bool passes = refusal == events::Refusal::lock_timeout || refusal == events::Refusal::paid_before;
+    if (passes && !m_finished.contains(prepare.xid)) {
+        auto refused = std::make_shared<events::Record>();
+        refused->kind = RecordKind::refused;
+        refused->xid = prepare.xid;
+        refused->protocol = prepare.protocol;
+        refused->refusal = refusal;
+        refused->text = text;
+        m_finished.finish(prepare.xid, events::Knowledge::refused);
+        m_lazy_refusals.emplace(append(std::move(refused), {}, token, 0, outputs), prepare.xid);
+    }
+    events::Message no;
+    no.agreement = std::move(says);
+    no.kind = MessageKind::vote_no;
+    no.xid = prepare.xid;
+    no.from = m_config.self;
+    no.from_incarnation = m_incarnation;
+    no.to = prepare.from;
+    no.protocol = prepare.protocol;
+    no.refusal = refusal;
+    no.text = std::move(text);
+    send(std::move(no), 0, token, outputs);
+}
+
+// A coordinator that has lost records may have had this payment under way already: its branches still hold the key, or keep it since they
+// ended without the coordinator's word. Who has it; empty: nobody here.
+events::LogEntry Core::holder_of_key(const events::Message& prepare, const ports::Paid* paid) const {
+    events::LogEntry holder;
+    if (!prepare.lost || !prepare.payment || prepare.payment->idempotency_key.empty()) return holder;
+    const std::string& wanted = prepare.payment->idempotency_key;
+    if (const auto recent = m_keys.find(key_digest(wanted)))
+        holder = holder_entry({{}, recent->xid, recent->ended_s, recent->payment});
+    else if (paid)
+        holder = holder_entry(*paid);
+    if (!holder.xid.empty()) return holder.xid == prepare.xid ? events::LogEntry{} : holder;
+    for (const auto& [key, instance] : m_instances) {
+        if (key.coordinator || key.xid == prepare.xid || key.xid.incarnation >= prepare.xid.incarnation) continue;
+        for (const auto& record : instance.records)
+            if (record->kind == RecordKind::prepared && record->payment->idempotency_key == wanted &&
+                (holder.xid.empty() || key.xid < holder.xid))
+                holder.xid = key.xid;
+    }
+    return holder;
+}
+
+// A branch that ended without its coordinator's word keeps the key of what it has committed: nobody else may remember that it was used.
+void Core::keep_key_of_orphan(const Key& key, const Instance& instance) {
+    events::RecordPtr prepared, end;
+    for (const auto& record : instance.records) {
+        if (record->kind == RecordKind::prepared) prepared = record;
+        if (ends_alone(*record)) end = record;
+    }
+    if (!prepared || !end || end->outcome != Outcome::commit || prepared->payment->idempotency_key.empty()) return;
+    const auto digest = key_digest(prepared->payment->idempotency_key);
+    if (!m_keys.find(digest)) m_keys.put(digest, {key.xid, end->at_ns / 1'000'000'000, digest_of(instance)});
+}
+
+// By another branch's record, or by a person.
+bool Core::ends_alone(const events::Record& record) const {
+    if (record.coordinator) return false;
+    if (record.kind == RecordKind::heuristic || events::compensates(record)) return true;
+    return record.kind == RecordKind::decision && !record.node.empty() && !m_config.shape->manages(record.node);
+}
+
+// What a branch had booked before, and has lost: its legs are posted as they were, whatever the balance is now.
+void Core::book_again(const events::Record& record, std::vector<ledger::Granted>& granted) {
+    m_books.post(record.xid, record.payment, granted);
+    m_finished.finish(record.xid, events::Knowledge::committed);
+    if (m_guards_keys && !record.payment->idempotency_key.empty())
+        m_keys.put(key_digest(record.payment->idempotency_key), {record.xid, record.at_ns / 1'000'000'000, {}});
+}
+
+// This node had agreed to the payment, so the accounts that its log does not know were opened in the part that is lost: with how much,
+// nobody can tell.
+void Core::open_unknown(const events::Payment& payment, std::uint64_t token, Outputs& outputs) {
+    std::vector<events::AccountLine> lines;
+    for (const auto& leg : payment.legs) {
+        const bool named = std::any_of(lines.begin(), lines.end(), [&](const auto& line) { return line.name() == leg.name(); });
+        if (named || m_books.knows(leg.name())) continue;
+        events::AccountLine line{leg.account, {}, leg.amount.currency, 0, -1, leg.bank};
+        for (const events::Party* party : {&payment.debtor, &payment.creditor})
+            if (party->account == leg.account) line.holder = party->name;
+        lines.push_back(std::move(line));
+    }
+    if (lines.empty()) return;
+    auto openings = std::make_shared<events::Record>();
+    openings->kind = RecordKind::lost;
+    openings->accounts = std::move(lines);
+    openings->text = "their openings are gone";
+    append(openings, {}, token, 0, outputs);
+    (void)replay(openings, 0);
+}
+
+// What somebody says an account was opened with is added to what payments have proved since.
+void Core::open_again(const std::vector<events::AccountLine>& lines) {
+    for (const events::AccountLine& line : lines)
+        if (m_losses.reopened(line.name())) m_books.open_again(line);
+    if (!m_losses.any()) return;
+    for (const auto& [key, instance] : m_instances)  // what they name may be known only now
+        if (const auto lost = key.coordinator ? nullptr : lost_branch(*this, key.xid)) m_books.hold_known_part(key.xid, lost);
+}
+
+const commit::Protocol& Core::protocol_of(const Key& key, const events::ProtocolChoice& choice) const {
+    auto protocol = commit::find_protocol(choice.name);
+    if (!protocol) protocol = commit::find_protocol(m_config.shape->protocol.name);
+    // An old copy may show a branch further back than it was: where branches end a transaction by where they stand, it only listens.
+    if (protocol && !key.coordinator && (*protocol)->declared.termination != commit::Declared::none &&
+        m_losses.cover(key.xid, m_config.self))
+        protocol = commit::find_protocol("2pc-pa");
+    INDOUBT_CHECK(protocol.ok(), "a cluster runs a protocol that is registered");
+    return **protocol;
+}
+
+// A branch whose records are gone is there again, as this one says, and goes on from it as after a restart.
+void Core::stand_again(const events::RecordPtr& record, std::uint64_t token, Outputs& outputs) {
+    const Key key{record->xid, false};
+    if (record->kind == RecordKind::prepared)
+        m_books.hold_known_part(key.xid, record->payment);
+    else
+        open_unknown(*record->payment, token, outputs);
+    Instance& branch = m_instances[key];
+    if (record->kind == RecordKind::prepared) guard_again(key, branch, *record);
+    branch.machine = protocol_of(key, record->protocol).make_participant(context(key.xid.coordinator), key.xid, record->protocol);
+    branch.held.emplace_back(commit::Append{*record, {}}, token);
+    commit::Effects effects;
+    branch.machine->step(commit::Restart{{record}}, effects);
+    for (auto& effect : effects) branch.held.emplace_back(std::move(effect), token);
+    release(key, outputs);
+}
+
+// What was decided of a branch that is lost here, and what it has to book. False: nothing of it was news.
+bool Core::settle_again(const events::RecordPtr& decision, std::vector<ledger::Granted>& list, std::uint64_t token, Outputs& outputs) {
+    const Key key{decision->xid, false};
+    const auto deliver = [&] {
+        const bool commits = decision->outcome == Outcome::commit;
+        const auto kind = commits ? commit::OrderKind::deliver_commit : commit::OrderKind::deliver_abort;
+        const OperatorOrder order{0, decision->xid, kind, decision->order, decision->proof_lsn, decision->node};
+        const auto& branch = m_instances.at(key).machine;
+        if (!can_book(*this, {order.kind, order.note, order.proof_lsn, order.proof_node}, key.xid)) return false;
+        const bool takes = branch->permits({order.kind, order.note, order.proof_lsn, order.proof_node}).ok();
+        const bool news = takes || branch->phase() != commit::Phase::heuristic;  // or its record is on the way to the disk
+        if (takes) on_order(order, token, outputs);
+        return news;
+    };
+    if (m_instances.contains(key)) return m_losses.cover(key.xid, m_config.self) && deliver();  // in doubt, or somebody has forced it since
+    if (decision->outcome != Outcome::commit || m_finished.contains(decision->xid)) return false;
+    open_unknown(*decision->payment, token, outputs);
+    std::string why = decision->text;  // it is not to be booked unseen
+    if (const auto* leg = m_books.in_other_currency(*decision->payment))
+        why = "account " + leg->name() + " was opened again in another currency than " + leg->amount.currency.code();
+    if (why.empty()) {
+        append(decision, {}, token, 0, outputs);
+        book_again(*decision, list);
+        return true;
+    }
+    // So this branch stands against the decision, and is damage that everybody sees and a person puts right.
+    auto stands = std::make_shared<events::Record>(*decision);
+    stands->kind = RecordKind::heuristic;
+    stands->outcome = Outcome::abort;
+    stands->heuristic = events::Heuristic::rollback;
+    stands->proof_lsn = 0;
+    stands->node = {};
+    stands->text.clear();
+    auto note = std::make_shared<events::OperatorNote>(decision->order ? *decision->order : events::OperatorNote{});
+    note->reason = "its records were lost, and " + why;
+    note->action = events::word(commit::OrderKind::force_rollback);
+    stands->order = std::move(note);
+    stand_again(stands, token, outputs);
+    return deliver();
+}
+
+void Core::on_amends(const Amends& amends, std::uint64_t token, Outputs& outputs) {
+    const std::uint64_t before = m_next_lsn;
+    std::uint64_t done = 0;
+    std::vector<ledger::Granted> list;
+    for (const auto& record : amends.records) {
+        if (amends.found && record->coordinator) {  // evidence for people: no machine here speaks for that manager
+            append(record, {}, token, 0, outputs);
+            ++done;
+            continue;
+        }
+        if (record->kind == RecordKind::decision) {
+            done += settle_again(record, list, token, outputs) ? 1 : 0;
+            continue;
+        }
+        if (record->kind == RecordKind::prepared) {
+            if (m_instances.contains({record->xid, false}) || m_finished.contains(record->xid)) continue;
+            if (!amends.found && !m_losses.cover(record->xid, m_config.self)) continue;
+            if (m_books.in_other_currency(*record->payment)) continue;  // this node had said NO
+            stand_again(record, token, outputs);
+            ++done;
+            continue;
+        }
+        if (record->kind == RecordKind::keys) {
+            const auto& entries = record->agreement->entries;
+            const auto known = [&](const events::LogEntry& entry) {
+                const auto key_of = digest_from(entry.idempotency_key);
+                return !key_of || m_keys.find(*key_of);
+            };
+            if (std::all_of(entries.begin(), entries.end(), known)) continue;
+        }
+        (void)replay(record, append(record, {}, token, 0, outputs));
+    }
+    granted(list, 0, token, outputs);
+    OutAnswer answer;
+    answer.request = amends.request;
+    answer.text = std::to_string(done);
+    if (m_next_lsn == before)
+        outputs.push_back({std::move(answer), 0, token});
+    else
+        m_answers.push_back({m_next_lsn - 1, std::move(answer), token});
+}
+
+}  // namespace indoubt::runtime

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/digest.h"
+
+#include <openssl/evp.h>
+
+#include <algorithm>
+#include <charconv>
+#include <cstdio>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "base/limits.h"
+#include "base/utf8.h"
+#include "events/clearing_leg.h"
+#include "events/order_record.h"
+#include "events/references.h"
+
+namespace indoubt::runtime {
+
+namespace {
+
+base::Digest128 sha256(std::string_view text) {
+    static const EVP_MD* const algorithm = EVP_MD_fetch(nullptr, "SHA256", nullptr);  // a fetch at each call costs more than the digest
+    unsigned char bytes[EVP_MAX_MD_SIZE];
+    INDOUBT_CHECK(algorithm && EVP_Digest(text.data(), text.size(), bytes, nullptr, algorithm, nullptr) == 1, "OpenSSL offers SHA-256");
+    base::Digest128 digest;
+    for (int i = 0; i < 8; ++i) {
+        digest.high = digest.high << 8 | bytes[i];
+        digest.low = digest.low << 8 | bytes[8 + i];
+    }
+    return digest;
+}
+
+// Lengths and fixed widths keep the parts apart: no two payments have one text.
+class Text {
+  public:
+    Text() { m_text.reserve(512); }
+    Text& add(std::string_view part) {
+        add(static_cast<std::uint64_t>(part.size()));
+        m_text.append(part);
+        return *this;
+    }
+    Text& add(std::uint64_t number) {
+        char bytes[8];
+        for (int i = 0; i < 8; ++i) bytes[i] = static_cast<char>(number >> (8 * i) & 0xff);
+        m_text.append(bytes, sizeof bytes);
+        return *this;
+    }
+    Text& add(const events::Amount& amount) { return add(static_cast<std::uint64_t>(amount.minor)).add(amount.currency.packed()); }
+    const std::string& text() const { return m_text; }
+
+  private:
+    std::string m_text;
+};
+
+Text without_legs(const events::Payment& payment) {
+    Text text;
+    text.add(payment.amount).add(payment.debtor.account).add(payment.creditor.account);
+    for (const events::ReferenceKind& kind : events::reference_kinds)
+        if (kind.identifies) text.add(payment.refs.*kind.text);
+    return text;
+}
+
+void add_leg(Text& text, const events::Leg& leg) {
+    if (events::keeps_position(leg)) return;  // the service adds it, from some day on
+    text.add(leg.node.packed()).add(static_cast<std::uint64_t>(leg.kind)).add(leg.account).add(leg.amount);
+}
+
+base::Digest128 dated_digest(const events::Payment& payment, std::string_view execution_date) {
+    std::vector<const events::Leg*> legs;
+    legs.reserve(payment.legs.size() + payment.elsewhere.size());
+    for (const auto* list : {&payment.legs, &payment.elsewhere})
+        for (const events::Leg& leg : *list) legs.push_back(&leg);
+    const auto order = [](const events::Leg* leg) {
+        return std::tuple(leg->node.packed(), leg->kind, std::string_view(leg->account), leg->amount.minor, leg->amount.currency.packed());
+    };
+    std::sort(legs.begin(), legs.end(), [&](const events::Leg* a, const events::Leg* b) { return order(a) < order(b); });
+    Text text = without_legs(payment);
+    for (const events::Leg* leg : legs) add_leg(text, *leg);
+    return sha256(text.add(execution_date).text());  // An empty date adds its length, so this never equals legacy_digest().
+}
+
+// The form that earlier versions stored: the legs in their submitted order, and no execution date.
+base::Digest128 legacy_digest(const events::Payment& payment) {
+    Text text = without_legs(payment);
+    for (const events::Leg& leg : payment.legs) add_leg(text, leg);
+    return sha256(text.text());
+}
+
+}  // namespace
+
+base::Digest128 key_digest(std::string_view idempotency_key) { return sha256(idempotency_key); }
+
+base::Digest128 payment_digest(const events::Payment& payment) { return dated_digest(payment, payment.execution_date); }
+
+base::Digest128 prepared_digest(const events::Record& prepared) {
+    if (!prepared.payment || prepared.low_water == 0) return {};  // Only a record that was restored has no low-water mark.
+    if (prepared.payment->elsewhere.empty() && prepared.enrolled.size() > 1) return {};
+    return payment_digest(*prepared.payment);
+}
+
+bool is_payment(const base::Digest128& paid, const events::Payment& payment, std::int64_t paid_s) {
+    const auto day = paid_s != 0 && events::made_by_hand(payment) ? events::day_of(payment.execution_date) : std::nullopt;
+    const bool later = day && *day > events::day_of_ns(paid_s * 1'000'000'000);
+    if (paid == base::Digest128{}) return !later;
+    const auto matches = [&](const events::Payment& asked) {
+        if (paid == payment_digest(asked)) return true;
+        return !later && (paid == legacy_digest(asked) || (day && paid == dated_digest(asked, {})));
+    };
+    if (matches(payment)) return true;
+    events::Payment bare = payment;
+    bare.refs.reference = base::beginning(payment.refs.reference, base::limits::text_bytes_max);
+    if (matches(bare)) return true;
+    bare.refs.reference.clear();
+    return matches(bare);
+}
+
+base::Error key_used_by(const std::string& idempotency_key, const base::Xid& other) {
+    return base::invalid_argument("idempotency_key: \"" + idempotency_key + "\" was used for another payment, " + other.short_text() +
+                                  "; nothing was paid now. Use a new key, or send the payment as it was");
+}
+
+base::Error key_scheduled_for(const std::string& idempotency_key, const std::string& due) {
+    return base::invalid_argument("idempotency_key: \"" + idempotency_key + "\" belongs to another payment, which waits until " + due +
+                                  "; nothing was taken now. Use a new key, or send the payment as it was");
+}
+
+std::string digest_text(const base::Digest128& digest) {
+    char text[33];
+    std::snprintf(text, sizeof text, "%016llx%016llx", static_cast<unsigned long long>(digest.high), static_cast<unsigned long long>(digest.low));
+    return text;
+}
+
+std::optional<base::Digest128> digest_from(std::string_view text) {
+    base::Digest128 digest;
+    if (text.size() != 32) return std::nullopt;
+    const auto half = [&](std::size_t from, std::uint64_t& value) {
+        const auto [end, error] = std::from_chars(text.data() + from, text.data() + from + 16, value, 16);
+        return error == std::errc{} && end == text.data() + from + 16;
+    };
+    if (!half(0, digest.high) || !half(16, digest.low)) return std::nullopt;
+    return digest;
+}
+
+}  // namespace indoubt::runtime

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/paid_reader.h"
+
+#include <algorithm>
+
+#include "engine/runtime/digest.h"
+#include "events/compensation.h"
+
+namespace indoubt::runtime {
+
+namespace {
+
+using events::Outcome;
+using events::Record;
+using events::RecordKind;
+using ports::Paid;
+
+constexpr std::int64_t second_ns = 1'000'000'000;
+
+class Reader {
+  public:
+    explicit Reader(const CoreConfig& config) : m_shape(config.shape), m_guards_keys(config.guards_keys()) {}
+
+    void read(const events::Event& event, std::vector<Paid>& found) {
+        const Record* record = event.record();
+        if (record == nullptr) return;
+        const std::int64_t at_s = (record->at_ns != 0 ? record->at_ns : event.at_ns) / second_ns;
+        if (record->agreement) replica(*record, at_s, found);
+        if (record->coordinator)
+            coordinator(*record, at_s, found);
+        else if (!record->xid.empty())
+            branch(*record, at_s, found);
+    }
+
+  private:
+    // A decision names its key; what was paid stands in the BEGIN before it.
+    void coordinator(const Record& record, std::int64_t at_s, std::vector<Paid>& found) {
+        if (record.kind == RecordKind::begin && record.payment) m_begun[record.xid] = payment_digest(*record.payment);
+        if (record.kind != RecordKind::decision) return;
+        const auto begun = m_begun.find(record.xid);
+        if (record.outcome == Outcome::commit && !record.idempotency_key.empty())
+            found.push_back(
+                {key_digest(record.idempotency_key), record.xid, at_s, begun == m_begun.end() ? base::Digest128{} : begun->second});
+        if (begun != m_begun.end()) m_begun.erase(begun);
+    }
+
+    // Of a replicated decision log, what is committed for sure: what was summed up, and keys that another replica has sent.
+    static void replica(const Record& record, std::int64_t at_s, std::vector<Paid>& found) {
+        const auto& entries = record.agreement->entries;
+        if (record.kind == RecordKind::raft_snapshot) {
+            for (std::size_t i = 0; i < std::min<std::size_t>(record.agreement->committed, entries.size()); ++i)
+                if (!entries[i].idempotency_key.empty())
+                    found.push_back(
+                        {key_digest(entries[i].idempotency_key), entries[i].xid, at_s, {entries[i].payment_high, entries[i].payment_low}});
+        } else if (record.kind == RecordKind::keys) {
+            for (const auto& entry : entries)
+                if (const auto key = digest_from(entry.idempotency_key))
+                    found.push_back({*key, entry.xid, static_cast<std::int64_t>(entry.term), {entry.payment_high, entry.payment_low}});
+        }
+    }
+
+    // As Core::unguard: a branch keeps its key once it is over and has committed, by decision or by force, unless that was taken back.
+    // Where branches guard no keys, only if the commit was not its coordinator's word.
+    void branch(const Record& record, std::int64_t at_s, std::vector<Paid>& found) {
+        if (record.kind == RecordKind::prepared) {
+            if (record.payment && !record.payment->idempotency_key.empty())
+                m_branches[record.xid] = {
+                    {key_digest(record.payment->idempotency_key), record.xid, 0, prepared_digest(record)}, false, false};
+            return;
+        }
+        const auto at = m_branches.find(record.xid);
+        if (at == m_branches.end()) {
+            if (m_guards_keys && events::books_again(record) && !record.payment->idempotency_key.empty())
+                found.push_back({key_digest(record.payment->idempotency_key), record.xid, at_s, {}});
+            return;
+        }
+        Branch& branch = at->second;
+        const bool decides = record.kind == RecordKind::decision,
+                   taken_back = events::compensates(record) && record.outcome == Outcome::abort;
+        if (record.kind == RecordKind::heuristic) branch.forced = true;
+        if ((decides || record.kind == RecordKind::heuristic || record.kind == RecordKind::damage) && record.outcome == Outcome::commit &&
+            branch.paid.ended_s == 0)
+            branch.paid.ended_s = at_s;
+        if (alone(record)) branch.paid_alone = record.outcome == Outcome::commit;
+        const bool over = record.kind == RecordKind::forget || (decides && (!branch.forced || events::compensates(record)));
+        if (!over) return;
+        if (branch.paid.ended_s != 0 && !taken_back && (m_guards_keys || branch.paid_alone)) found.push_back(branch.paid);
+        m_branches.erase(at);
+    }
+
+    struct Branch {
+        Paid paid;  // ended_s = 0: it has not committed
+        bool forced = false, paid_alone = false;
+    };
+    // As Core::ends_alone.
+    bool alone(const Record& record) const {
+        if (record.kind == RecordKind::heuristic || events::compensates(record)) return true;
+        return record.kind == RecordKind::decision && !record.node.empty() && !m_shape->manages(record.node);
+    }
+
+    const std::shared_ptr<const events::ClusterShape> m_shape;
+    const bool m_guards_keys;
+    std::unordered_map<Xid, base::Digest128, base::IdHash> m_begun;
+    std::unordered_map<Xid, Branch, base::IdHash> m_branches;
+};
+
+}  // namespace
+
+ports::PaidReader read_paid(const CoreConfig& config) {
+    return
+        [reader = std::make_shared<Reader>(config)](const events::Event& event, std::vector<Paid>& found) { reader->read(event, found); };
+}
+
+}  // namespace indoubt::runtime

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "net/security/address.h"
+
+#include <cctype>
+#include <charconv>
+
+namespace indoubt::security {
+namespace {
+
+constexpr std::string_view scheme = "unix:";
+
+std::string decoded(std::string_view text) {
+    std::string plain;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        unsigned char byte = 0;
+        const char *first = text.data() + i + 1, *last = first + 2;
+        if (text[i] == '%' && i + 2 < text.size() && std::from_chars(first, last, byte, 16).ptr == last) {
+            plain += static_cast<char>(byte);
+            i += 2;
+        } else {
+            plain += text[i];
+        }
+    }
+    return plain;
+}
+
+bool has_directory(const std::string& socket) {
+    std::error_code code;
+    const auto directory = std::filesystem::path(socket).parent_path();
+    return directory.empty() || std::filesystem::is_directory(directory, code);
+}
+
+}  // namespace
+
+std::string socket_address(const std::filesystem::path& socket) { return std::string(scheme) + socket.string(); }
+
+std::optional<std::string> socket_of(std::string_view address) {
+    if (!address.starts_with(scheme)) return std::nullopt;
+    return std::string(address.substr(scheme.size()));
+}
+
+std::string uri_of(std::string_view address) {
+    const auto socket = socket_of(address);
+    if (!socket) return std::string(address);
+    constexpr std::string_view digits = "0123456789ABCDEF", plain = "/-._~";
+    std::string uri(scheme);
+    // "//" would begin the name of a host.
+    for (const char c : std::string_view(*socket).substr(socket->starts_with("//") ? socket->find_first_not_of('/') - 1 : 0)) {
+        const auto byte = static_cast<unsigned char>(c);
+        if (byte < 0x80 && (std::isalnum(byte) != 0 || plain.find(c) != std::string_view::npos))
+            uri += c;
+        else
+            uri.append({'%', digits[byte >> 4], digits[byte & 15]});
+    }
+    return uri;
+}
+
+std::string address_given(const std::string& address) {
+    if (address.starts_with('/')) return address_given(socket_address(address));  // neither a host nor a URI begins so
+    const auto socket = socket_of(address);
+    if (!socket || has_directory(*socket)) return address;
+    const std::string plain = decoded(*socket);
+    return has_directory(plain) ? socket_address(plain) : address;
+}
+
+bool same_address(const std::string& one, const std::string& other) {
+    if (one == other) return true;
+    const auto a = socket_of(one), b = socket_of(other);
+    std::error_code code;
+    return a && b && std::filesystem::equivalent(*a, *b, code) && !code;
+}
+
+}  // namespace indoubt::security

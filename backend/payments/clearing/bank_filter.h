@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a filter of positions asks of a bank: `amount:` is what it owes or is owed, `is:open` that there is such an amount, and `is:stuck`
+// that it cannot pay what is due. For the service and the console alike.
+#pragma once
+#include "payments/clearing/standing.h"
+#include "view/filter/row_filter.h"
+
+namespace indoubt::clearing {
+
+inline bool bank_fits(const view::RowFilter& filter, const BankStanding& bank, Currency currency, const view::View& view) {
+    const auto* node = view.node(bank.bank);
+    return filter.matches({.node = bank.bank,
+                           .party = node ? std::string_view(node->title) : std::string_view(),
+                           .currency = currency,
+                           .amount_minor = std::abs(bank.owes_minor),
+                           .open = bank.owes_minor != 0 || bank.due_minor != 0,
+                           .stuck = bank.lacks_minor() > 0});
+}
+
+}  // namespace indoubt::clearing

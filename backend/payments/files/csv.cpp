@@ -1,0 +1,444 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Payments as CSV, as banks, spreadsheets and people write them. Each part of the job has its file: letters and their encoding (charset.h),
+// rows and quotes (csv_rows.h), where the table begins and what its columns are (csv_header.h, csv_names.h), dates and amounts
+// (csv_dates.h, csv_amounts.h), and what only all rows together tell (csv_settle.h). Here a row becomes a payment.
+//
+// Without a message_id column the message id is the digest of the content: the same text is the same file, whatever it is called. Where
+// rows have no ids of their own, it is the digest of what they say, so that the list stays the same message when a program saves it anew.
+#include <algorithm>
+#include <cstdio>
+#include <iterator>
+#include <optional>
+#include <set>
+
+#include "base/limits.h"
+#include "base/utf8.h"
+#include "payments/files/charset.h"
+#include "payments/files/csv_kinds.h"
+#include "payments/files/csv_marks.h"
+#include "payments/files/csv_settle.h"
+#include "payments/files/currency_words.h"
+#include "payments/files/execution_time.h"
+#include "payments/files/letters.h"
+#include "payments/files/payment_file.h"
+#include "payments/files/text.h"
+
+namespace indoubt::workload {
+
+namespace {
+
+namespace limits = base::limits;
+
+constexpr std::size_t kAccountLeast = 4, kAccountMost = 42, kIdCharacters = 35, kNameCharacters = 140,
+                      kReferenceCharacters = limits::reference_bytes_max / 4;
+constexpr std::size_t kExactDigits = 15;           // of a number in a spreadsheet
+constexpr std::string_view kNoId = "NOTPROVIDED";  // what ISO 20022 writes where there is none
+
+std::string message_id_of(std::string_view content) {
+    const base::Digest128 digest = base::digest128(content);
+    char id[36];
+    std::snprintf(id, sizeof id, "csv-%016llx%08llx", static_cast<unsigned long long>(digest.high),
+                  static_cast<unsigned long long>(digest.low >> 32));
+    return id;
+}
+
+bool has_control_character(std::string_view text) {
+    return std::any_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20; });
+}
+
+// "6,222,020" and "12345678.0": an account number that a spreadsheet shows as an amount. Points alone part groups of some account numbers.
+bool is_shown_as_amount(const std::string& account) {
+    if (account.find_first_not_of("0123456789,.'") != std::string::npos) return false;
+    const std::size_t mark = account.find_last_of(".,");
+    const bool decimals = mark != std::string::npos && account.size() - mark <= 3 &&
+                          account.find_first_not_of('0', mark + 1) == std::string::npos && account.find_first_of(".,") == mark;
+    return decimals || account.find_first_of(",'") != std::string::npos;
+}
+
+// What databases and programs write where there is nothing.
+bool stands_for_nothing(std::string_view text) {
+    constexpr std::string_view words[] = {"-", "--", "n/a", "N/A", "NULL", "null", "\\N", "nan", "NaN", "NaT", "none", "None", "0"};
+    return std::find(std::begin(words), std::end(words), text) != std::end(words);
+}
+
+// 100, 100.0 and 100,00.
+bool is_same(const AmountReadings& a, const AmountReadings& b) {
+    const auto plain = [](std::string decimal) {
+        if (decimal.find('.') == decimal.npos) return decimal;
+        decimal.erase(decimal.find_last_not_of('0') + 1);
+        if (decimal.ends_with('.')) decimal.pop_back();
+        return decimal;
+    };
+    for (const std::string* one : {&a.point, &a.comma})
+        for (const std::string* other : {&b.point, &b.comma})
+            if (!one->empty() && plain(*one) == plain(*other)) return true;
+    return false;
+}
+
+class CsvReader {
+  public:
+    CsvReader(CsvTable table, PaymentFile& file, FileRefusal& refusal)
+        : m_header(std::move(table.header)), m_table(table.rows), m_file(file), m_refusal(refusal) {}
+
+    Result<> read(const Readings& readings) {
+        while (!m_table.done()) {
+            auto row = m_table.next();
+            if (!row) return row.error();
+            if (auto taken = take(*row); !taken) return taken;
+        }
+        if (m_file.orders.empty()) return CsvRows::error(m_header.line + 1, "the file holds no payment below its header");
+        if (auto settled = settle_open_cells(m_header, m_rows, readings, m_file, m_refusal); !settled) return settled;
+        name_message();
+        tell_unused();
+        return base::Ok{};
+    }
+
+  private:
+    Result<> take(CsvRow& row) {
+        if (is_empty(row)) {
+            m_gap = true;
+            return base::Ok{};
+        }
+        const std::size_t width = m_header.written.size(), fields = row.fields.size();
+        const auto behind = row.fields.begin() + static_cast<std::ptrdiff_t>(std::min(width, fields));
+        if (const std::string split = split_amount(row); !split.empty())
+            return CsvRows::error(row.line, "the amount " + split + " has a comma in it, and needs quotes around it");
+        if (std::any_of(behind, row.fields.end(), [](const std::string& field) { return !collapse(field).empty(); }))
+            return CsvRows::error(
+                row.line, counted(fields) + (m_table.separator() == ',' ? "; a field with a comma in it needs quotes around it" : ""));
+        row.fields.resize(width);
+        if (is_header_again(row)) return base::Ok{};
+        const bool account = names_account(row), empty = cell(row, amount).empty();
+        const bool surely = account && !empty && cell(row, creditor_account).size() >= kAccountLeast;  // "Total;2;370.00"
+        if (!surely && take_footer(row)) return base::Ok{};
+        if (!account && empty) {
+            if (is_remark_below(row)) return base::Ok{};
+            if (fields < width) return CsvRows::error(row.line, counted(fields));
+            return CsvRows::error(row.line, "has neither an account nor an amount; delete it if it is no payment");
+        }
+        if (const std::string text = cell(row, creditor_account); !account && !text.empty())
+            return CsvRows::error(row.line, m_header.name_of(creditor_account) + ": \"" + fitted(text, 40) + "\" is not an account");
+        if (m_file.orders.size() == static_cast<std::size_t>(limits::import_payments_max))
+            return CsvRows::error(row.line,
+                                  "a file may hold at most " + std::to_string(limits::import_payments_max) + " payments; split it");
+        PaymentOrder order;
+        OpenCells open;
+        if (!read_order(row, order, open)) return *m_error;
+        m_file.orders.push_back(std::move(order));
+        m_rows.cells.push_back(std::move(open));
+        return base::Ok{};
+    }
+
+    // Below a list the first column, whatever it is, has words such as "Summe" or "Created on 18.12.2026".
+    bool names_account(const CsvRow& row) const {
+        const std::string text = cell(row, creditor_account);
+        const auto digits = std::count_if(text.begin(), text.end(), [](char c) { return c >= '0' && c <= '9'; });
+        if (digits * 2 >= static_cast<std::ptrdiff_t>(text.size())) return !text.empty();
+        const bool sentence = text.find(' ') != std::string::npos && !base::begins_like_iban(base::account_number(text));
+        return !is_footer_text(text) && !(sentence && cell(row, amount).empty());
+    }
+
+    std::string counted(std::size_t fields) const {
+        return "has " + std::to_string(fields) + (fields == 1 ? " field" : " fields") + ", the header has " +
+               std::to_string(m_header.written.size());
+    }
+
+    // 12,50 without quotes is two fields: then one too many is there, or one that no name stands above.
+    std::string split_amount(const CsvRow& row) const {
+        const std::size_t at = m_header.at[amount].front(), width = m_header.written.size();
+        const auto digits = [&](std::size_t i) {
+            return !row.fields[i].empty() && row.fields[i].find_first_not_of("0123456789") == std::string::npos;
+        };
+        if (m_table.separator() != ',' || at + 1 >= row.fields.size() || row.fields[at + 1].size() != 2 || !digits(at) || !digits(at + 1))
+            return {};
+        bool misplaced = row.fields.size() > width;
+        for (std::size_t i = at + 1; i < std::min(width, row.fields.size()); ++i)
+            misplaced = misplaced || (m_header.written[i].empty() && !collapse(row.fields[i]).empty());
+        return misplaced ? row.fields[at] + "," + row.fields[at + 1] : std::string();
+    }
+
+    // Printed lists repeat it on each page.
+    bool is_header_again(const CsvRow& row) const {
+        for (std::size_t i = 0; i < row.fields.size(); ++i)
+            if (tidy(row.fields[i]) != m_header.written[i]) return false;
+        return true;
+    }
+
+    // What is a sum, and right, needs no word.
+    bool take_footer(const CsvRow& row) {
+        const auto footer = read_footer(row, m_header.at[amount].front(), m_header.chinese);
+        if (!footer) return false;
+        for (const Claim& claim : footer->claims) m_rows.claims.push_back({row.line, m_file.orders.size(), footer->written, claim});
+        const bool is_sum = footer->about == FooterWords::total && !footer->claims.empty() && footer->claims[0].surely;
+        if (!is_sum && !footer->written.empty()) tell_left_out(row.line, footer->written);
+        m_gap = true;
+        return true;
+    }
+
+    // Whatever it says: set off from the payments by an empty row or their sum.
+    bool is_remark_below(const CsvRow& row) {
+        const std::string first =
+            tidy(*std::find_if(row.fields.begin(), row.fields.end(), [](const std::string& field) { return !collapse(field).empty(); }));
+        if (first.starts_with("```")) return true;  // copied from a chat
+        const auto filled =
+            std::count_if(row.fields.begin(), row.fields.end(), [](const std::string& field) { return !collapse(field).empty(); });
+        if (!m_gap || filled > 2) return false;
+        tell_left_out(row.line, first);
+        return true;
+    }
+
+    void tell_left_out(std::size_t line, const std::string& written) {
+        m_file.remarks.push_back("no payment: line " + std::to_string(line) + ", \"" + fitted(written, 60) + "\"");
+    }
+
+    std::string cell(const CsvRow& row, CsvColumn column) const {
+        return m_header.has(column) ? collapse(row.fields[m_header.at[column].front()]) : std::string();
+    }
+
+    bool fail(const CsvRow& row, CsvColumn column, const std::string& what, const char* code = "FF01") {
+        m_refusal.code = code;
+        m_error = CsvRows::error(row.line, m_header.name_of(column) + ": " + what);
+        return false;
+    }
+
+    bool is_within(const CsvRow& row, CsvColumn column, const std::string& text, std::size_t characters_most) {
+        if (has_control_character(text)) return fail(row, column, "holds a control character");
+        const std::size_t characters = utf8_length(text);
+        return characters <= characters_most ||
+               fail(row, column,
+                    "has " + std::to_string(characters) + " characters, at most " + std::to_string(characters_most) + " are allowed");
+    }
+
+    bool get(const CsvRow& row, CsvColumn column, std::string& out, std::size_t characters_most) {
+        out = cell(row, column);
+        return is_within(row, column, out, characters_most);
+    }
+
+    // Several columns that mean the same are one text: "Verwendungszweck 1" and "2".
+    bool get_text(const CsvRow& row, CsvColumn column, std::string& out, std::size_t characters_most) {
+        for (const std::size_t at : m_header.at[column])
+            if (const std::string part = tidy(typed_in_cell(row.fields[at])); !part.empty() && out != part)
+                out += (out.empty() ? "" : " ") + part;
+        return is_within(row, column, out, characters_most);
+    }
+
+    bool get_name(const CsvRow& row, CsvColumn column, std::string& out) {
+        if (!get_text(row, column, out, kNameCharacters)) return false;
+        if (out.size() > limits::text_bytes_max) out = base::beginning(out, limits::text_bytes_max);  // as many bytes as a party's name has
+        return true;
+    }
+
+    bool get_account(const CsvRow& row, CsvColumn column, std::string& out, std::string& written) {
+        std::string text;
+        if (!get(row, column, text, kNameCharacters)) return false;
+        out = base::account_number(text);
+        if (const std::string before = compact_account(text); before != out) written = before;
+        if (out.empty()) return column == debtor_account || fail(row, column, "is empty");
+        if (out.front() == '#')
+            return fail(row, column, "\"" + fitted(out, 40) + "\" is what a spreadsheet writes where a cell has an error or is too narrow",
+                        "AC01");
+        if (base::shortened(out))
+            return fail(row, column,
+                        out + " is a number that a spreadsheet has shortened; make the column text there, and export the file again",
+                        "AC01");
+        if (is_shown_as_amount(out))
+            return fail(row, column,
+                        out + " is a number that a spreadsheet shows as an amount; make the column text there, and export the file again",
+                        "AC01");
+        if (out.size() > kExactDigits + 1 && out.find_first_not_of("0123456789") == out.npos &&
+            out.find_first_not_of('0', kExactDigits) == out.npos)
+            m_rounded.push_back(row.line);
+        const std::size_t most = out.find_first_of(":@") == out.npos ? kAccountMost : limits::text_bytes_max;  // an alias may be longer
+        return out.size() <= most ||
+               fail(row, column, "has " + std::to_string(out.size()) + " bytes, at most " + std::to_string(most) + " are allowed");
+    }
+
+    // `branch`: the column with a national bank code, which tells apart accounts of one number that are no IBANs.
+    bool get_bank(const CsvRow& row, CsvColumn column, CsvColumn branch, std::string_view system, events::Party& party) {
+        if (!get(row, column, party.bic, kNameCharacters)) return false;
+        if (stands_for_nothing(party.bic)) party.bic.clear();
+        if (!party.bic.empty() && !base::looks_like_bank(party.bic))
+            return fail(row, column, "\"" + fitted(party.bic, 40) + "\" does not have the form of a BIC (8 or 11 characters)");
+        std::string code = base::bank_code(cell(row, branch));
+        if (party.bic.empty() && !code.empty() && !base::looks_like_iban(party.account))
+            party.bic = (code.starts_with(system) ? "" : std::string(system)) + code;
+        return true;
+    }
+
+    bool get_currency(const CsvRow& row, base::Currency& out) {
+        const std::string written = cell(row, currency);
+        out = currency_named(written, m_header.chinese);
+        if (!out.empty() || written.empty()) return true;
+        return fail(row, currency, base::Currency::parse(written).error().message, "AM11");
+    }
+
+    bool get_references(const CsvRow& row, events::References& refs) {
+        for (std::size_t i = 0; i < own_names.size(); ++i) {
+            const auto column = static_cast<CsvColumn>(i);
+            const auto text = own_names[i].reference;
+            if (text == nullptr) continue;
+            if (column == reference ? !get_text(row, column, refs.*text, kReferenceCharacters)
+                                    : !get(row, column, refs.*text, column == uetr ? 36 : kIdCharacters))
+                return false;
+        }
+        return true;
+    }
+
+    bool read_order(const CsvRow& row, PaymentOrder& order, OpenCells& open) {
+        events::References& refs = order.refs;
+        if (!get_references(row, refs) || !get_name(row, debtor_name, order.debtor.name) ||
+            !get_name(row, first_name, order.creditor.name) || !get_name(row, creditor_name, order.creditor.name) ||
+            !get_name(row, last_name, order.creditor.name) ||
+            !get_account(row, debtor_account, order.debtor.account, order.debtor_written) ||
+            !get_account(row, creditor_account, order.creditor.account, order.creditor_written) ||
+            !get_bank(row, debtor_bic, debtor_branch, m_header.debtor_clearing, order.debtor) ||
+            !get_bank(row, creditor_bic, creditor_branch, m_header.creditor_clearing, order.creditor) ||
+            !get_currency(row, open.currency) || !get(row, amount, open.amount_written, 60) ||
+            !get(row, execution_date, open.date_written, 60) || !get(row, charge_bearer, order.charge_bearer, 4))
+            return false;
+        if (refs.end_to_end_id.empty()) {
+            if (m_header.own_ids) return fail(row, end_to_end_id, "is empty");
+            refs.end_to_end_id = kNoId;
+        }
+        if (open.amount_written.empty()) return fail(row, amount, "is empty", "AM12");
+        open.amount = read_amount(open.amount_written, m_header.chinese);
+        if (!open.amount.fault.empty()) return fail(row, amount, open.amount.fault, "AM12");
+        for (const std::size_t at : m_header.rival_amounts)
+            if (const AmountReadings other = read_amount(row.fields[at], m_header.chinese);
+                other.fault.empty() && !is_same(open.amount, other))
+                return fail(row, amount,
+                            "is " + open.amount_written + ", and \"" + fitted(m_header.written[at], 60) + "\" is " +
+                                fitted(collapse(row.fields[at]), 40) + "; delete the column that is not to be paid",
+                            "AM12");
+        if (open.date_written.empty() || stands_for_nothing(open.date_written)) open.date_written = m_header.execution_date.text;
+        if (!open.date_written.empty()) open.date = read_date(open.date_written);
+        order.execution_time = time_in(open.date_written);
+        if (m_header.time && !open.date_written.empty() && is_start_of_day(order.execution_time))
+            if (const std::string time = collapse(row.fields[*m_header.time]); !stands_for_nothing(time))
+                order.execution_time = fitted(time, 60);
+        open.line = row.line;
+        refs.file = fitted(m_file.name, limits::text_bytes_max);
+        order.position = static_cast<std::uint32_t>(m_file.orders.size() + 1);
+        order.where = "line " + std::to_string(row.line);
+        if (const auto column = marked_in(m_header, row)) {
+            order.withheld = "the column \"" + fitted(m_header.written[*column], 60) + "\" says \"" +
+                             fitted(tidy(row.fields[*column]), 40) + "\"; delete that if it is to be paid";
+            m_marking.insert(*column);
+        } else if (const auto type = other_type_in(m_header, row)) {
+            order.withheld = "the column \"" + fitted(m_header.written[*type], 60) + "\" says \"" + fitted(tidy(row.fields[*type]), 40) +
+                             "\", and an import only makes credit transfers; if this is one, write \"transfer\" there";
+            m_marking.insert(*type);
+        }
+        return true;
+    }
+
+    // "ID" 1, 2, 3 is a place in the list and names no payment: next month's list begins with 1 again, and is to be paid too.
+    bool has_ids() const {
+        return m_header.own_ids || std::any_of(m_file.orders.begin(), m_file.orders.end(), [](const PaymentOrder& order) {
+                   const std::string& id = order.refs.end_to_end_id;
+                   return id != kNoId && id.substr(std::min(id.find_first_not_of('0'), id.size())) != std::to_string(order.position);
+               });
+    }
+
+    // Where no date of the file tells which of two readings is meant, the answer is no part of what it says: with the other answer it is
+    // still the same file. Which two digits are the year depends on today, and is no part of it either.
+    void name_message() {
+        if (!has_ids()) {
+            for (PaymentOrder& order : m_file.orders) order.refs.end_to_end_id = kNoId;
+            const auto tells = [](const OpenCells& cells) { return cells.date.day_first.empty() != cells.date.month_first.empty(); };
+            const bool told = std::any_of(m_rows.cells.begin(), m_rows.cells.end(), tells);
+            std::string said;
+            for (std::size_t i = 0; i < m_file.orders.size(); ++i) {
+                const PaymentOrder& order = m_file.orders[i];
+                const DateReadings& date = m_rows.cells[i].date;
+                for (const std::string& part :
+                     {order.debtor.account, order.creditor.account, order.creditor.name, base::text(order.amount),
+                      date.is_open() && (!told || !date.year_first.empty()) ? date.day_first : order.execution_date, order.refs.reference})
+                    (said += std::to_string(part.size()) += ':') += part;
+            }
+            m_file.message_id = message_id_of(said);
+        }
+        for (PaymentOrder& order : m_file.orders)
+            if (order.refs.message_id.empty()) order.refs.message_id = m_file.message_id;
+        m_file.message_id = m_refusal.message_id = m_file.orders.front().refs.message_id;
+        m_file.batches.push_back({});
+        m_file.batches[0].id = m_file.orders.front().refs.payment_information_id;
+        m_file.batches[0].payments = static_cast<std::uint32_t>(m_file.orders.size());
+    }
+
+    void tell_unused() {
+        m_marking.insert(m_header.types.begin(), m_header.types.end());
+        if (m_header.time) m_marking.insert(*m_header.time);
+        std::string names;
+        std::size_t unused = 0;
+        for (const std::size_t i : m_header.unused) {
+            if (m_marking.contains(i)) continue;
+            names += (names.empty() ? "\"" : ", \"") + fitted(m_header.written[i], 60) + "\"";
+            ++unused;
+        }
+        if (!names.empty()) m_file.remarks.push_back((unused == 1 ? "a column was not used: " : "columns were not used: ") + names);
+        if (!m_rounded.empty())
+            m_file.remarks.push_back("line " + std::to_string(m_rounded.front()) +
+                                     ": an account number has only zeros from its 16th digit on; a spreadsheet may have rounded it");
+    }
+
+    const CsvHeader m_header;
+    CsvRows m_table;
+    PaymentFile& m_file;
+    FileRefusal& m_refusal;
+    CsvRowsRead m_rows;
+    std::optional<base::Error> m_error;
+    std::vector<std::size_t> m_rounded;  // lines
+    std::set<std::size_t> m_marking;     // columns that decide whether or when a row is paid
+    bool m_gap = false;                  // an empty row or a sum was seen
+};
+
+Result<PaymentFile> read_text(std::string_view text, PaymentFile file, FileRefusal& why, const Readings& readings) {
+    auto table = find_table(text);
+    if (!table) return table.error();
+    if (auto read = CsvReader(std::move(*table), file, why).read(readings); !read) return read.error();
+    return file;
+}
+
+// What a Chinese keyboard types for , and ; and | where a person parts fields by hand. Within quotes they are letters.
+std::string with_plain_separators(std::string_view text) {
+    std::string out;
+    bool quoted = false;
+    for (std::size_t at = 0; at < text.size();) {
+        const std::string_view sign = text.substr(at, 3);
+        const char plain = quoted ? '\0' : sign == "，" ? ',' : sign == "；" ? ';' : sign == "｜" ? '|' : '\0';
+        quoted = quoted != (text[at] == '"');
+        out += plain != '\0' ? plain : text[at];
+        at += plain != '\0' ? sign.size() : 1;
+    }
+    return out;
+}
+
+}  // namespace
+
+Result<PaymentFile> read_csv(std::string_view bytes, const std::string& name, FileRefusal* refusal, const Readings& readings) {
+    FileRefusal unwanted;
+    FileRefusal& why = refusal ? *refusal : unwanted;
+    const auto text = decode_guessed(bytes);
+    if (!text) return text.error();
+    std::string_view content = text->utf8;
+    if (content.ends_with('\x1a')) content.remove_suffix(1);  // DOS programs end a file so
+    PaymentFile file;
+    file.format = Format::csv;
+    file.name = name;
+    file.message_id = why.message_id = message_id_of(text->utf8);
+    if (!text->guessed_by.empty())
+        file.remarks.push_back("the file does not say how its letters are written; read as " + text->encoding + ", as in \"" +
+                               text->guessed_by + "\"");
+    FileRefusal before = why;
+    auto read = read_text(content, file, why, readings);
+    if (read || why.question) return read;
+    const std::string plain = with_plain_separators(content);
+    if (plain == content) return read;
+    auto again = read_text(plain, std::move(file), before, readings);
+    if (!again && !before.question && find_table(content)) return read;  // its fields were found, and something else is wrong
+    why = std::move(before);
+    return again;
+}
+
+}  // namespace indoubt::workload

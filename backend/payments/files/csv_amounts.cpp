@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "payments/files/csv_amounts.h"
+
+#include <algorithm>
+
+#include "base/account_number.h"
+#include "base/plain_text.h"
+#include "base/written_amount.h"
+#include "payments/files/currency_words.h"
+#include "payments/files/text.h"
+
+namespace indoubt::workload {
+
+namespace {
+
+bool is_digit(char c) { return c >= '0' && c <= '9'; }
+bool all_digits(std::string_view text) { return std::all_of(text.begin(), text.end(), is_digit); }
+
+// "1.23456E+03" with all its cents, as programs write numbers; spreadsheets leave digits away. Nothing if it is not such a number.
+std::string without_exponent(std::string_view text) {
+    const std::size_t e = text.find_first_of("Ee");
+    if (e == text.npos || e < 3 || !is_digit(text[0]) || (text[1] != '.' && text[1] != ',')) return {};
+    const std::string_view decimals = text.substr(2, e - 2), power = text.substr(e + (text.substr(e + 1).starts_with('+') ? 2 : 1));
+    if (!all_digits(decimals) || !all_digits(power) || power.empty() || power.size() > 2) return {};
+    const auto moved = static_cast<std::size_t>(std::stoi(std::string(power)));
+    if (decimals.size() < moved + 2) return {};
+    return text[0] + std::string(decimals.substr(0, moved)) + "." + std::string(decimals.substr(moved));
+}
+
+AmountReadings refused(std::string_view written, const std::string& why) {
+    AmountReadings out;
+    out.fault = "\"" + fitted(collapse(written), 40) + "\" " + why;
+    return out;
+}
+
+std::string trimmed_of(std::string text, std::string_view signs) {
+    std::erase_if(text, [signs](char c) { return signs.find(c) != signs.npos; });
+    return collapse(text);
+}
+
+}  // namespace
+
+AmountReadings read_amount(std::string_view written, bool chinese) {
+    const std::string plain = base::plain_text(written);
+    const std::string_view text = base::unguarded(plain);
+    if (text.starts_with('#'))
+        return refused(written,
+                       "is what a spreadsheet writes where a cell has an error or is too narrow; mend it there, and export the file again");
+    if (const std::string exact = without_exponent(text); !exact.empty()) return {exact, exact, {}, ""};
+    if (base::shortened(text))
+        return refused(written, "is a number that a spreadsheet has shortened; show all its digits there, and export the file again");
+    auto first = std::find_if(text.begin(), text.end(), is_digit);
+    if (first == text.end()) return refused(written, "is not an amount such as 120.00");
+    if (first != text.begin() && (first[-1] == '.' || first[-1] == ',')) {
+        const char before_mark = first - text.begin() > 1 ? first[-2] : ' ';
+        if ((before_mark >= 'A' && before_mark <= 'Z') || (before_mark >= 'a' && before_mark <= 'z'))
+            return refused(written,
+                           "may have a decimal mark or an abbreviation in front; write a blank between the currency and the amount");
+        --first;  // .50
+    }
+    const auto last = std::find_if(text.rbegin(), text.rend(), is_digit).base();
+    const std::string_view number(&*first, static_cast<std::size_t>(last - first));
+    const std::string before(text.begin(), first);
+    std::string behind(last, text.end());
+    const bool whole_before_comma = behind.starts_with(",-");  // 1.234,- can only be a thousand and more
+    // "120,-" and "120.--" have no cents.
+    if (behind.starts_with(",-") || behind.starts_with(".-")) behind.erase(0, std::min(behind.find_first_not_of('-', 1), behind.size()));
+    if (behind == "." || behind == ",") behind.clear();
+    if (before.find('-') != before.npos || behind.find('-') != behind.npos ||
+        (before.find('(') != before.npos && behind.find(')') != behind.npos))
+        return refused(written, "is negative. A list of what was booked on an account is not a list of payments to make");
+    AmountReadings out;
+    for (const std::string& beside : {trimmed_of(before, "+"), trimmed_of(behind, "")}) {
+        if (beside.empty()) continue;
+        const base::Currency one = currency_named(beside, chinese);
+        if (one.empty() || (!out.currency.empty() && out.currency != one))
+            return refused(written, "is not an amount such as 120.00: \"" + fitted(beside, 20) + "\" beside it is not one currency");
+        out.currency = one;
+    }
+    const auto [point, comma] = base::decimal_readings(number);
+    out.point = point;
+    out.comma = comma;
+    if (whole_before_comma && !out.comma.empty()) out.point.clear();
+    if (out.point.empty() && out.comma.empty()) return refused(written, "is not an amount such as 120.00");
+    return out;
+}
+
+}  // namespace indoubt::workload

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "payments/files/csv_footers.h"
+
+#include <algorithm>
+
+#include "base/account_number.h"
+#include "base/plain_text.h"
+#include "payments/files/csv_dates.h"
+#include "payments/files/currency_words.h"
+#include "payments/files/letters.h"
+#include "payments/files/text.h"
+
+namespace indoubt::workload {
+
+namespace {
+
+constexpr std::string_view only_digits = "0123456789", digits_and_marks = "0123456789.,' ";
+
+// "Summe Dezember 2026" is a sum whatever the month.
+std::string without_months(std::string_view words) {
+    std::string out;
+    for (std::size_t from = 0, end = 0; from < words.size(); from = end + 1) {
+        end = std::min(words.find(' ', from), words.size());
+        const std::string word(words.substr(from, end - from));
+        if (read_date("1 " + word + " 2000").either().empty()) out += (out.empty() ? "" : " ") + word;
+    }
+    return out;
+}
+
+FooterWords said_below(const std::string& text) {
+    std::string words = text;
+    for (char& c : words)
+        if (only_digits.find(c) != only_digits.npos) c = ' ';
+    const bool counts = words != text && (words.starts_with(' ') || text.find(':') != text.npos);  // not "Zahlung 2"
+    const FooterWords found = footer_words(words, counts);
+    return found == FooterWords::none ? footer_words(without_months(folded(words)), counts) : found;
+}
+
+// "Signature: Anna Schmidt", "Created by Anna Schmidt", "合计大写：壹万元整", "* with the bonus of December", "Subtotal workshop".
+FooterWords begun_below(const std::string& text) {
+    if (text.starts_with('*')) return FooterWords::note;
+    if (const std::size_t colon = text.find(':'); colon != text.npos) return said_below(text.substr(0, colon));
+    const std::string word = text.substr(0, text.find(' '));
+    const FooterWords first = said_below(word);
+    const bool is_sum = first == FooterWords::total && folded(word) != "total";  // Total Energies is a company
+    return first == FooterWords::note || is_sum ? first : FooterWords::none;
+}
+
+// "Total: 24.00 EUR", "2 payments".
+std::optional<AmountReadings> number_in(const std::string& text, FooterWords words, bool chinese) {
+    const std::size_t first = text.find_first_of(only_digits);
+    if (first == text.npos) return std::nullopt;
+    const std::size_t colon = text.rfind(':');
+    const std::string behind = text.substr(words == FooterWords::total && colon != text.npos ? colon + 1 : first);
+    AmountReadings number = read_amount(
+        words == FooterWords::total ? behind : text.substr(first, text.find_first_not_of(digits_and_marks, first) - first), chinese);
+    return number.fault.empty() ? std::optional(std::move(number)) : std::nullopt;
+}
+
+}  // namespace
+
+std::optional<Footer> read_footer(const CsvRow& row, std::size_t amount_at, bool chinese) {
+    const bool has_amount = !collapse(row.fields[amount_at]).empty();
+    Footer out;
+    bool worded = false, others = false, surely = true;
+    FooterWords of_next = FooterWords::total;  // "Anzahl;;2"
+    for (const std::string& field : row.fields) {
+        const std::string text = base::plain_text(field);
+        if (folded(text).empty()) continue;
+        out.written += (out.written.empty() ? "" : " ") + tidy(field);
+        if (AmountReadings number = read_amount(text, chinese); number.fault.empty()) {
+            if (of_next != FooterWords::note) out.claims.push_back({of_next, std::move(number)});
+            of_next = FooterWords::total;
+            continue;
+        }
+        if (!currency_named(text, chinese).empty()) continue;
+        const bool is_account = base::is_iban(base::account_number(text));
+        if (is_account && !has_amount) return std::nullopt;  // somebody is to be paid, and nobody knows what
+        if (is_account || !read_date(text).either().empty()) {
+            others = true;
+            continue;
+        }
+        FooterWords here = said_below(text);
+        const bool whole = here != FooterWords::none;
+        if (!whole) here = begun_below(text);
+        if (here == FooterWords::none) {
+            if (!worded || (has_amount && of_next != FooterWords::note)) return std::nullopt;
+            of_next = FooterWords::total;  // behind "Signature"
+            continue;
+        }
+        if (!worded) {
+            out.about = here;
+            surely = whole || !has_amount;
+        }
+        worded = true;
+        of_next = here;
+        if (here == FooterWords::note || (here == FooterWords::total && has_amount)) continue;
+        if (auto number = number_in(text, here, chinese)) {
+            out.claims.push_back({here, std::move(*number)});
+            of_next = FooterWords::total;
+        }
+    }
+    if (!worded) {
+        if (others || out.claims.size() > (has_amount ? 1 : 0)) return std::nullopt;
+        if (out.claims.empty()) out.written.clear();  // units below the header, or a currency that was filled down too far
+        return out;
+    }
+    if (has_amount && (out.about == FooterWords::note || out.claims.empty())) return std::nullopt;
+    if (out.about == FooterWords::note) out.claims.clear();
+    for (Claim& claim : out.claims) claim.surely = surely;
+    return out;
+}
+
+bool is_footer_text(std::string_view written) {
+    const std::string text = base::plain_text(written);
+    return said_below(text) != FooterWords::none || begun_below(text) != FooterWords::none;
+}
+
+}  // namespace indoubt::workload

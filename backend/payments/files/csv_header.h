@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Where the table of a CSV file begins, what separates its fields, and which column says what. Above the table there may be titles, also
+// such as "Debit account: DE24..." that hold for every row. Pure functions; any thread.
+#pragma once
+#include <array>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "payments/files/csv_names.h"
+#include "payments/files/csv_rows.h"
+
+namespace indoubt::workload {
+
+// Said once for all rows, and on which line.
+struct SaidAbove {
+    std::string text;
+    std::size_t line = 0;
+};
+
+struct CsvHeader {
+    std::size_t line = 0;
+    std::vector<std::string> written;                      // the names, tidy
+    std::array<std::vector<std::size_t>, csv_columns> at;  // where a column is; several are read as one text, in their order
+    std::vector<std::size_t> unused;                       // columns that say nothing about a payment, or less surely than another one
+    std::vector<std::size_t> types;                        // columns that name the type or method of a payment
+    std::optional<std::size_t> time;                       // a column with the time of day of the execution date
+    std::string_view debtor_clearing, creditor_clearing;   // "DEBLZ": whose numbers the columns of branches hold
+    SaidAbove debtor_account, execution_date;
+    bool several_currencies = false;  // in the titles: then none of them counts
+    base::Currency currency;          // in a title, or in the name of the amounts
+    Readings::Dates dates = Readings::Dates::unsaid;
+    std::vector<std::size_t> rival_amounts;  // columns that may be what is paid too: they have to say the same
+    bool own_ids = false;                    // a column end_to_end_id of our own: each payment has one
+    bool chinese = false;
+
+    bool has(CsvColumn column) const { return !at[column].empty(); }
+    // As an error message calls it: what stands in the file.
+    std::string name_of(CsvColumn column) const;
+};
+
+// `rows` then stands behind the header.
+struct CsvTable {
+    CsvHeader header;
+    CsvRows rows;
+};
+base::Result<CsvTable> find_table(std::string_view text);
+
+}  // namespace indoubt::workload

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "payments/files/csv_marks.h"
+
+#include <algorithm>
+#include <iterator>
+#include <string>
+#include <string_view>
+
+#include "payments/files/letters.h"
+
+namespace indoubt::workload {
+
+namespace {
+
+// As folded() gives them, in eight languages.
+constexpr std::string_view words_cancelled =
+    " cancelled canceled void voided revoked withdrawn storniert annulliert widerrufen zuruckgezogen ungultig geloscht annule annulee "
+    "revoque supprime anulado anulada cancelado cancelada revocado eliminado annullato annullata cancellato revocato eliminato "
+    "geannuleerd vervallen ingetrokken verwijderd eliminada 作废 已作废 取消 已取消 撤销 已撤销 已撤回 无效 已删除 ";
+// Only where the column says nothing else of the payment: "Storno" is also what a refund is for.
+constexpr std::string_view words_not_to_pay =
+    " storno stornierung cancel deleted invalid rejected declined refused onhold blocked stopped abgelehnt zuruckgewiesen gesperrt "
+    "angehalten gestoppt refuse refusee rejete bloque suspendu rechazado bloqueado suspendido rifiutato respinto bloccato sospeso "
+    "afgewezen geweigerd geblokkeerd rejeitado recusado suspenso 拒绝 已拒绝 驳回 已驳回 冻结 已冻结 暂停 paid alreadypaid bezahlt "
+    "bereitsbezahlt gezahlt beglichen erledigt uberwiesen paye payee dejapaye regle pagado pagada pagato pagata saldato betaald "
+    "voldaan liquidado 已付 已支付 已付款 已打款 已转账 已发放 ";
+constexpr std::string_view names_of_marks =
+    " storno paid bezahlt erledigt betaald pagato 已付 已支付 已付款 ";  // of columns, beside the first
+// Wherever they stand, and whatever else is said: "cancelled by Anna, do not pay".
+constexpr std::string_view phrases[] = {" do not pay ",   " don t pay ", " nicht zahlen ", " nicht bezahlen ", " nicht uberweisen ",
+                                        " ne pas payer ", " no pagar ",  " non pagare ",   " niet betalen ",   " nao pagar ",
+                                        "不要付",         "勿付",        "不付款"};
+constexpr std::string_view words_for_no = " no nein non nee nao n false falsch faux falso onwaar none null na 否 不 无 未 ";
+
+bool is_among(std::string_view words, const std::string& word) { return !word.empty() && words.find(" " + word + " ") != words.npos; }
+
+// Without its numbers and blanks: "storniert 12.12.2026", "on hold".
+std::string mark_in(std::string_view cell) {
+    std::string word = folded(cell);
+    std::erase_if(word, [](char c) { return c == ' ' || (c >= '0' && c <= '9'); });
+    return word;
+}
+
+bool forbids(std::string_view cell) {
+    const std::string text = " " + folded(cell) + " ";
+    return std::any_of(std::begin(phrases), std::end(phrases), [&text](std::string_view one) { return text.find(one) != text.npos; });
+}
+
+// "storniert am 12.12.2026", "paid in cash", "已取消（退货）", "on hold until January".
+bool begins_with_mark(std::string_view cell) {
+    const std::string text = folded(cell), first = text.substr(0, text.find(' '));
+    return is_among(words_cancelled, first) || is_among(words_not_to_pay, first) || text.starts_with("on hold ");
+}
+
+}  // namespace
+
+std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row) {
+    for (const std::size_t i : header.at[reference])
+        if (is_among(words_cancelled, mark_in(row.fields[i])) || forbids(row.fields[i])) return i;
+    for (const std::size_t i : header.unused) {
+        const std::string word = mark_in(row.fields[i]), name = mark_in(header.written[i]);
+        if (is_among(words_cancelled, word) || is_among(words_not_to_pay, word)) return i;
+        if (begins_with_mark(row.fields[i]) || forbids(row.fields[i])) return i;
+        // "Cancelled": "x", "yes", a day.
+        const bool marked = row.fields[i].find_first_not_of(" 0.,-") != std::string::npos && !is_among(words_for_no, word);
+        if (marked && (is_among(words_cancelled, name) || is_among(names_of_marks, name))) return i;
+    }
+    return std::nullopt;
+}
+
+}  // namespace indoubt::workload

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "payments/files/csv_rows.h"
+
+#include <algorithm>
+
+#include "payments/files/text.h"
+
+namespace indoubt::workload {
+
+namespace {
+
+constexpr std::size_t fields_most = 10'000;  // more than anybody has columns; a broken file must not fill the memory
+
+}  // namespace
+
+bool is_empty(const CsvRow& row) {
+    return std::all_of(row.fields.begin(), row.fields.end(),
+                       [](const std::string& field) { return field.find_first_not_of(" \t\r\n-=_+:") == field.npos; });
+}
+
+base::Error CsvRows::error(std::size_t line, const std::string& what) {
+    return base::invalid_argument("line " + std::to_string(line) + ": " + what);
+}
+
+base::Result<CsvRow> CsvRows::next() {
+    CsvRow row{m_line, {}};
+    const char stops[] = {m_separator, '\n', '\r'};
+    const auto skip_blanks = [this] { return std::min(m_text.find_first_not_of(' ', m_at), m_text.size()); };
+    bool quoted = false;
+    for (;;) {
+        std::string field;
+        const std::string_view rest = m_text.substr(skip_blanks());
+        quoted = rest.starts_with('"') || rest.starts_with("=\"");
+        if (quoted) {
+            m_at = m_text.size() - rest.size() + (rest.front() == '=' ? 1 : 0);
+            if (auto read = read_quoted(field); !read) return read.error();
+            m_at = skip_blanks();
+            if (!done() && !at_line_end() && m_text[m_at] != m_separator) return error(m_line, "text behind a closing quote");
+        } else {
+            const std::size_t end = std::min(m_text.find_first_of(std::string_view(stops, sizeof stops), m_at), m_text.size());
+            field = m_text.substr(m_at, end - m_at);
+            m_at = end;
+        }
+        row.fields.push_back(std::move(field));
+        if (done() || m_text[m_at] != m_separator) break;
+        if (row.fields.size() == fields_most)
+            return error(row.line, "has more than " + std::to_string(fields_most) + " fields, and is no row of payments");
+        ++m_at;
+    }
+    take_line_end();
+    if (quoted && row.fields.size() == 1) read_again(row);
+    return row;
+}
+
+void CsvRows::take_line_end() {
+    if (done()) return;
+    m_at += m_text.substr(m_at).starts_with("\r\n") ? 2 : 1;
+    ++m_line;
+}
+
+base::Result<> CsvRows::read_quoted(std::string& field) {
+    const std::size_t opened = m_line;
+    for (++m_at; !done(); ++m_at) {
+        const char c = m_text[m_at];
+        const char behind = m_at + 1 < m_text.size() ? m_text[m_at + 1] : '\0';
+        if (c == '"' && behind == '"') {
+            field += '"', ++m_at;
+        } else if (c == '"') {
+            ++m_at;
+            return base::Ok{};
+        } else {
+            m_line += c == '\n' || (c == '\r' && behind != '\n');
+            field += c;
+        }
+    }
+    return error(opened, "a quoted field that starts here is never closed");
+}
+
+void CsvRows::read_again(CsvRow& row) const {
+    if (row.fields[0].find(m_separator) == std::string::npos) return;
+    CsvRows inner(row.fields[0], m_separator, row.line);
+    auto again = inner.next();
+    if (again && inner.done()) row.fields = std::move(again->fields);
+}
+
+}  // namespace indoubt::workload

@@ -1,0 +1,268 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "payments/files/csv_settle.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <set>
+
+#include "base/account_number.h"
+#include "payments/files/currency_words.h"
+#include "payments/files/text.h"
+
+namespace indoubt::workload {
+
+namespace {
+
+using base::Currency;
+using base::Ok;
+using base::Result;
+using Dates = Readings::Dates;
+using Decimal = Readings::Decimal;
+
+std::string amount_text(const std::string& decimal, Currency currency) {
+    const auto parsed = base::parse_amount(decimal, currency);
+    return parsed ? base::text(*parsed) : decimal + " " + currency.code();
+}
+
+struct Tally {
+    std::int64_t sum = 0;
+    bool has_sum = true;  // they are in one currency
+    std::size_t payments = 0;
+    std::set<std::string> payees;
+
+    void add(const PaymentOrder& order, Currency iso) {
+        has_sum = has_sum && order.amount.currency == iso && base::add_minor(sum, order.amount.minor);
+        ++payments;
+        payees.insert(order.creditor.account);
+    }
+    bool agrees(const Claim& claim, Currency iso) const {
+        const auto any = [&claim](const auto& is) { return is(claim.number.point) || is(claim.number.comma); };
+        const auto is_sum = [&](const std::string& decimal) {
+            const auto parsed = decimal.empty() ? Result<events::Amount>(base::invalid_argument("")) : base::parse_amount(decimal, iso);
+            return parsed && parsed->minor == sum;
+        };
+        if (!claim.surely) return payments > 1 && has_sum && any(is_sum);
+        if (any([this](const std::string& decimal) { return decimal == std::to_string(payments); })) return true;
+        if (claim.about == FooterWords::payees)
+            return any([this](const std::string& decimal) { return decimal == std::to_string(payees.size()); });
+        return claim.about == FooterWords::total && (!has_sum || any(is_sum));
+    }
+};
+
+// The payments above a line. Whoever marked some as cancelled may have counted them or not.
+struct Above {
+    Tally listed, paid;
+
+    void add(const PaymentOrder& order, Currency iso) {
+        listed.add(order, iso);
+        if (order.withheld.empty()) paid.add(order, iso);
+    }
+    bool agrees(const Claim& claim, Currency iso) const { return listed.agrees(claim, iso) || paid.agrees(claim, iso); }
+};
+
+class Settling {
+  public:
+    Settling(const CsvHeader& header, const CsvRowsRead& rows, const Readings& readings, PaymentFile& file, FileRefusal& refusal)
+        : m_header(header), m_rows(rows), m_readings(readings), m_file(file), m_refusal(refusal) {}
+
+    Result<> run() {
+        if (auto paid_by = settle_payer(); !paid_by) return paid_by;
+        count_votes();
+        for (std::size_t i = 0; i < m_file.orders.size(); ++i)
+            if (auto settled = settle_row(m_rows.cells[i], m_file.orders[i]); !settled) return settled;
+        return check_claims();
+    }
+
+  private:
+    base::Error fail(std::size_t line, CsvColumn column, const std::string& what, const char* code) {
+        m_refusal.code = code;
+        return CsvRows::error(line, m_header.name_of(column) + ": " + what);
+    }
+
+    // By the file's rows, else by its titles, else by whoever imports it.
+    Result<> settle_payer() {
+        const SaidAbove& title = m_header.debtor_account;
+        const std::string& said = title.text.empty() ? m_readings.from : title.text;
+        const base::AccountName from = base::parts_of(base::account_number(said));
+        bool used = false;
+        for (std::size_t i = 0; i < m_file.orders.size(); ++i) {
+            events::Party& debtor = m_file.orders[i].debtor;
+            if (!debtor.account.empty()) continue;
+            if (from.number.empty()) return ask_who_pays(m_rows.cells[i].line);
+            debtor.account = from.number;
+            if (debtor.bic.empty()) debtor.bic = from.bank;
+            used = true;
+        }
+        if (used && !title.text.empty())
+            m_file.remarks.push_back("paid from " + from.number + ", as line " + std::to_string(title.line) + " says");
+        const std::string given = base::parts_of(base::account_number(m_readings.from)).number;
+        const std::string& first = m_file.orders.front().debtor.account;
+        if (!given.empty() && given != first && (!used || !title.text.empty()))
+            return CsvRows::error(used ? title.line : m_rows.cells.front().line, "the file itself says that " + first + " pays, and not " +
+                                                                                     given + "; leave --from out, or correct the file");
+        return Ok{};
+    }
+
+    base::Error ask_who_pays(std::size_t line) {
+        m_refusal.question = Question{Question::About::payer, "", "", "", ""};
+        if (m_header.has(debtor_account))
+            return fail(line, debtor_account, "is empty; give the account that pays with --from, or write it there", "FF01");
+        return CsvRows::error(m_header.line, "no column says whose account pays (debtor_account); give that account with --from");
+    }
+
+    // Cells that can be read in one way only tell how the others are meant.
+    void count_votes() {
+        const auto decimal = [this](const AmountReadings& amount) {
+            m_points += amount.comma.empty() && !amount.point.empty();
+            m_commas += amount.point.empty() && !amount.comma.empty();
+        };
+        for (const OpenCells& cells : m_rows.cells) {
+            decimal(cells.amount);
+            std::erase_if(m_orders, [&date = cells.date](Dates order) { return !date.either().empty() && date.in(order).empty(); });
+            if (const Currency one = cells.amount.currency; !one.empty()) {
+                m_several_signs = m_several_signs || (!m_sign.empty() && m_sign != one);
+                m_sign = one;
+            }
+        }
+        for (const ClaimBelow& below : m_rows.claims) decimal(below.claim.number);
+    }
+
+    Result<> settle_row(const OpenCells& cells, PaymentOrder& order) {
+        const Currency beside = cells.amount.currency;
+        if (!beside.empty() && !cells.currency.empty() && beside != cells.currency)
+            return fail(cells.line, amount,
+                        "\"" + cells.amount_written + "\" is in " + beside.code() + ", and the column " + m_header.name_of(currency) +
+                            " says " + cells.currency.code(),
+                        "AM11");
+        if (m_header.has(currency) && cells.currency.empty() && beside.empty() && m_header.currency.empty())
+            return fail(cells.line, currency, "is empty", "AM11");
+        const Currency iso = !cells.currency.empty() ? cells.currency : !beside.empty() ? beside : common_currency();
+        if (iso.empty())
+            return fail(cells.line, amount,
+                        "no currency is named; write it into the header, as in \"Amount (EUR)\", or add a column \"currency\"", "AM11");
+        const std::string* decimal = &cells.amount.either();
+        if (cells.amount.is_open()) {
+            const Decimal mark = decimal_mark(cells, iso);
+            if (mark == Decimal::unsaid) return ask_for_decimal(cells, iso);
+            decimal = mark == Decimal::point ? &cells.amount.point : &cells.amount.comma;
+        }
+        const auto parsed = base::parse_amount(*decimal, iso);
+        if (!parsed) return fail(cells.line, amount, parsed.error().message, "AM12");
+        if (parsed->minor == 0) return fail(cells.line, amount, "the amount is zero", "AM01");
+        order.amount = *parsed;
+        return settle_date(cells, order);
+    }
+
+    Decimal decimal_mark(const OpenCells& cells, Currency iso) const {
+        if (m_readings.decimal != Decimal::unsaid) return m_readings.decimal;
+        if ((m_points > 0) != (m_commas > 0)) return m_points > 0 ? Decimal::point : Decimal::comma;
+        // Under our own name an amount is a plain decimal, "812.450" KWD, wherever it can be one.
+        const bool plain = m_commas == 0 && m_header.name_of(amount) == own_name(amount) && cells.amount_written == cells.amount.point;
+        return plain && base::parse_amount(cells.amount.point, iso).ok() ? Decimal::point : Decimal::unsaid;
+    }
+
+    base::Error ask_for_decimal(const OpenCells& cells, Currency iso) {
+        const std::string first = amount_text(cells.amount.point, iso), second = amount_text(cells.amount.comma, iso);
+        m_refusal.question = Question{Question::About::decimal, m_header.name_of(amount), cells.amount_written, first, second};
+        return fail(cells.line, amount,
+                    "\"" + cells.amount_written + "\" is " + first + " or " + second +
+                        ", and the other rows do not tell which; say it with --decimal point or --decimal comma",
+                    "AM12");
+    }
+
+    // By whoever imports the file, by the name of the column, else by what all its rows can be.
+    Result<> settle_date(const OpenCells& cells, PaymentOrder& order) {
+        if (cells.date_written.empty()) return Ok{};
+        order.execution_date = cells.date.either();
+        if (order.execution_date.empty()) return fail(cells.line, execution_date, not_a_date(cells.date_written), "DT01");
+        for (const Dates meant : {m_readings.dates, m_header.dates, m_orders.size() == 1 ? m_orders.front() : Dates::unsaid})
+            if (meant != Dates::unsaid && !cells.date.in(meant).empty()) {
+                order.execution_date = cells.date.in(meant);
+                return Ok{};
+            }
+        if (without_distant_year(cells.date, m_readings.today).is_open()) return ask_for_dates(cells, cells.date);
+        return Ok{};
+    }
+
+    base::Error ask_for_dates(const OpenCells& cells, const DateReadings& date) {
+        const auto order_of = [&date](const std::string& day) {
+            return day == date.day_first ? Dates::day_first : day == date.month_first ? Dates::month_first : Dates::year_first;
+        };
+        const Dates first = order_of(date.either()), second = order_of(date.other());
+        m_refusal.question = Question{
+            Question::About::dates, m_header.name_of(execution_date), cells.date_written, date.either(), date.other(), first, second};
+        return fail(cells.line, execution_date,
+                    "\"" + cells.date_written + "\" is " + date.either() + " or " + date.other() +
+                        ", and the other rows do not tell which; say it with --dates " + std::string(word(first)) + " or --dates " +
+                        std::string(word(second)),
+                    "DT01");
+    }
+
+    // Of rows that name none.
+    Currency common_currency() {
+        if (m_common) return *m_common;
+        m_common = !m_header.currency.empty() ? m_header.currency : !m_several_signs ? m_sign : Currency();
+        if (!m_common->empty() || m_several_signs) return *m_common;
+        std::string why;
+        const std::string& payer = m_file.orders.front().debtor.account;
+        if (const Currency home = currency_of_iban(payer);
+            !home.empty() && std::all_of(m_file.orders.begin(), m_file.orders.end(),
+                                         [home](const PaymentOrder& order) { return currency_of_iban(order.debtor.account) == home; })) {
+            m_common = home;
+            why = "that of the country whose account pays";
+        } else if (m_header.chinese && !base::looks_like_iban(payer)) {
+            m_common = Currency::of("CNY");
+            why = "as its columns are named in Chinese";
+        }
+        if (!m_common->empty()) m_file.remarks.push_back("the file names no currency; " + m_common->code() + " is taken, " + why);
+        return *m_common;
+    }
+
+    // A row is missing, or a number was misread: then its sum is another.
+    Result<> check_claims() {
+        const Currency iso = m_file.orders.front().amount.currency;
+        Above all, since_last;
+        std::size_t i = 0;
+        for (const ClaimBelow& below : m_rows.claims) {
+            if (i < below.orders) since_last = {};
+            for (; i < below.orders; ++i) {
+                all.add(m_file.orders[i], iso);
+                since_last.add(m_file.orders[i], iso);
+            }
+            if (all.agrees(below.claim, iso) || since_last.agrees(below.claim, iso)) continue;
+            if (!below.claim.surely) return fail(below.line, creditor_account, "is empty", "FF01");
+            const std::string correct = "; correct the list, or delete this line";
+            if (below.claim.about == FooterWords::total)
+                return fail(below.line, amount,
+                            "the total is " + amount_text(below.claim.number.either(), iso) + ", and the payments above it make " +
+                                base::text({all.listed.sum, iso}) + correct,
+                            "AM10");
+            m_refusal.code = "AM18";
+            return CsvRows::error(below.line, "\"" + fitted(below.written, 60) + "\" does not agree with the " +
+                                                  std::to_string(all.listed.payments) +
+                                                  (all.listed.payments == 1 ? " payment" : " payments") + " above it" + correct);
+        }
+        return Ok{};
+    }
+
+    const CsvHeader& m_header;
+    const CsvRowsRead& m_rows;
+    const Readings& m_readings;
+    PaymentFile& m_file;
+    FileRefusal& m_refusal;
+    std::size_t m_points = 0, m_commas = 0;
+    std::vector<Dates> m_orders{Dates::day_first, Dates::month_first, Dates::year_first};  // in which every date can be read
+    Currency m_sign;                                                                       // beside amounts
+    bool m_several_signs = false;
+    std::optional<Currency> m_common;
+};
+
+}  // namespace
+
+Result<> settle_open_cells(const CsvHeader& header, const CsvRowsRead& rows, const Readings& readings, PaymentFile& file,
+                           FileRefusal& refusal) {
+    return Settling(header, rows, readings, file, refusal).run();
+}
+
+}  // namespace indoubt::workload

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the rows of a CSV file only say together: who pays where no column does, in which currency, and whether 1.234 and 03/04/2026 are
+// meant one way or the other. Where the file does not tell and nobody said it beside the file, that is the question of the refusal.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "payments/files/csv_amounts.h"
+#include "payments/files/csv_dates.h"
+#include "payments/files/csv_footers.h"
+#include "payments/files/csv_header.h"
+
+namespace indoubt::workload {
+
+// Of one payment, beside PaymentFile::orders.
+struct OpenCells {
+    std::size_t line = 0;
+    std::string amount_written, date_written;
+    AmountReadings amount;
+    DateReadings date;
+    base::Currency currency;  // in a column of its own
+};
+
+// What a row below them says of the payments above it: of all, or of those since the last such row.
+struct ClaimBelow {
+    std::size_t line = 0, orders = 0;  // that stand above it
+    std::string written;
+    Claim claim;
+};
+
+struct CsvRowsRead {
+    std::vector<OpenCells> cells;
+    std::vector<ClaimBelow> claims;
+};
+
+// Fills what is missing in the orders of `file`.
+base::Result<> settle_open_cells(const CsvHeader& header, const CsvRowsRead& rows, const Readings& readings, PaymentFile& file,
+                                 FileRefusal& refusal);
+
+}  // namespace indoubt::workload

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "payments/files/currency_words.h"
+
+#include <algorithm>
+#include <iterator>
+#include <string>
+
+#include "base/account_number.h"
+#include "base/plain_text.h"
+
+namespace indoubt::workload {
+
+namespace {
+
+using base::Currency;
+
+struct CurrencyWord {
+    std::string_view word, code;
+};
+// As base::plain_text() leaves them, in capitals.
+constexpr CurrencyWord currency_words[] = {
+    {"€", "EUR"},    {"EURO", "EUR"},   {"EUROS", "EUR"},    {"欧元", "EUR"}, {"$", "USD"},    {"US$", "USD"},  {"USD$", "USD"},
+    {"美元", "USD"}, {"£", "GBP"},      {"英镑", "GBP"},     {"SFR", "CHF"},  {"FR", "CHF"},   {"RMB", "CNY"},  {"CN¥", "CNY"},
+    {"元", "CNY"},   {"人民币", "CNY"}, {"人民币元", "CNY"}, {"YUAN", "CNY"}, {"円", "JPY"},   {"日元", "JPY"}, {"YEN", "JPY"},
+    {"JP¥", "JPY"},  {"R$", "BRL"},     {"₹", "INR"},        {"₩", "KRW"},    {"₽", "RUB"},  {"₺", "TRY"},    {"₴", "UAH"},
+    {"zł", "PLN"},   {"ZŁ", "PLN"},     {"HK$", "HKD"},      {"港币", "HKD"}, {"港幣", "HKD"}, {"歐元", "EUR"}, {"美金", "USD"},
+    {"A$", "AUD"},   {"C$", "CAD"},     {"NZ$", "NZD"},      {"S$", "SGD"},
+};
+
+// Codes that are no words of a heading in any of the languages.
+constexpr std::string_view in_headings =
+    "EUR USD GBP CHF CNY JPY SEK NOK DKK ISK PLN CZK HUF RON BRL MXN AUD NZD HKD SGD INR KRW ZAR AED SAR";
+
+constexpr std::string_view small_words = " Euro Euros euro euros eur usd gbp chf cny rmb ";
+
+struct Home {
+    std::string_view countries, code;
+};
+constexpr Home homes[] = {
+    {"AD AT BE BG CY DE EE ES FI FR GR HR IE IT LT LU LV MC ME MT NL PT SI SK SM VA XK", "EUR"},
+    {"CH LI", "CHF"},
+    {"GB", "GBP"},
+    {"DK FO GL", "DKK"},
+    {"NO", "NOK"},
+    {"SE", "SEK"},
+    {"IS", "ISK"},
+    {"PL", "PLN"},
+    {"CZ", "CZK"},
+    {"HU", "HUF"},
+    {"RO", "RON"},
+    {"BR", "BRL"},
+};
+
+}  // namespace
+
+Currency currency_named(std::string_view written, bool chinese) {
+    std::string word = base::plain_text(written);
+    for (char& c : word)
+        if (c >= 'a' && c <= 'z') c = static_cast<char>(c - 'a' + 'A');
+    if (word.size() > 1 && word.ends_with('.')) word.pop_back();
+    if (const auto code = Currency::parse(word)) return *code;
+    if (chinese && (word == "¥" || word == "￥")) return Currency::of("CNY");
+    const auto found =
+        std::find_if(std::begin(currency_words), std::end(currency_words), [&](const CurrencyWord& one) { return one.word == word; });
+    return found == std::end(currency_words) ? Currency() : Currency::of(found->code);
+}
+
+Currency currency_in_heading(std::string_view text, bool chinese) {
+    const std::string plain = base::plain_text(text);
+    Currency found;
+    for (std::size_t from = 0, end = 0; from < plain.size(); from = end + 1) {
+        end = std::min(plain.find_first_of(" ,;:()[]/", from), plain.size());
+        const std::string word = plain.substr(from, end - from);
+        const bool code = word.size() == 3 && word[0] >= 'A' && word[0] <= 'Z';
+        if (word.empty() || (code && word != "RMB" && in_headings.find(word) == in_headings.npos)) continue;
+        const bool sign = code || (word[0] & 0x80) != 0 || word.ends_with('$') || small_words.find(" " + word + " ") != small_words.npos;
+        const Currency one = sign ? currency_named(word, chinese) : Currency();
+        if (one.empty()) continue;
+        if (!found.empty() && found != one) return {};
+        found = one;
+    }
+    return found;
+}
+
+Currency currency_of_iban(std::string_view number) {
+    if (!base::looks_like_iban(number)) return {};
+    const auto home = std::find_if(std::begin(homes), std::end(homes),
+                                   [&](const Home& one) { return one.countries.find(number.substr(0, 2)) != one.countries.npos; });
+    return home == std::end(homes) ? Currency() : Currency::of(home->code);
+}
+
+}  // namespace indoubt::workload

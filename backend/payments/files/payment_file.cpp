@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "payments/files/payment_file.h"
+
+#include <chrono>
+#include <filesystem>
+
+#include "base/bounded_read.h"
+#include "base/limits.h"
+#include "base/utf8.h"
+#include "payments/files/text.h"
+
+namespace indoubt::workload {
+
+namespace {
+
+// What people give instead of an export: the file that their program works with.
+std::string kind_of_program_file(std::string_view bytes) {
+    if (bytes.starts_with("PK\x03\x04")) return "a workbook (xlsx, ods, numbers) or another zip file";
+    if (bytes.starts_with("\xd0\xcf\x11\xe0")) return "an Excel workbook (xls)";
+    // Saved as "XML spreadsheet", or as a web page.
+    if (bytes.substr(0, 1000).find("urn:schemas-microsoft-com:office:") != bytes.npos) return "an Excel workbook (xls)";
+    if (bytes.starts_with("%PDF")) return "a PDF document";
+    return bytes.starts_with("{\\rtf") ? "a text document (rtf)" : "";
+}
+
+// Behind a mark and blanks. In UTF-16 a letter of ASCII has a zero byte beside it, and half of a Chinese one may look like '<'.
+bool is_xml(std::string_view bytes) {
+    const std::size_t first = bytes.find_first_not_of(std::string_view("\xef\xbb\xbf\xff\xfe \t\r\n\0", 10));
+    if (first == bytes.npos || bytes[first] != '<') return false;
+    if (bytes.starts_with("\xff\xfe")) return bytes.substr(first + 1).starts_with('\0');
+    return !bytes.starts_with("\xfe\xff") || bytes[first - 1] == '\0';
+}
+
+// A pain.001 file always names who pays. Whoever names another account beside it means another file.
+Result<PaymentFile> with_payer(Result<PaymentFile> file, const std::string& from) {
+    const std::string given = base::parts_of(base::account_number(from)).number;
+    if (!file || given.empty()) return file;
+    for (const PaymentOrder& order : file->orders)
+        if (order.debtor.account != given)
+            return base::invalid_argument(order.where + ": the file itself says that " + order.debtor.account + " pays, and not " + given +
+                                          "; leave --from out, or correct the file");
+    return file;
+}
+
+}  // namespace
+
+std::string_view word(Readings::Dates order) {
+    switch (order) {
+        case Readings::Dates::day_first:
+            return "day-first";
+        case Readings::Dates::month_first:
+            return "month-first";
+        case Readings::Dates::year_first:
+            return "year-first";
+        case Readings::Dates::unsaid:
+            break;
+    }
+    return {};
+}
+
+Result<PaymentFile> read_payment_file(const std::string& path, FileRefusal* refusal, const Readings& readings) {
+    const auto content = base::read_file(path, base::limits::import_file_bytes_max);
+    if (!content) return content.error();
+    const std::string& bytes = *content;
+    std::string name = std::filesystem::path(path).filename().string();
+    if (!base::valid_utf8(name)) name = "payments";
+    if (bytes.find_first_not_of("\xef\xbb\xbf \t\r\n") == bytes.npos) return base::invalid_argument("line 1: the file is empty");
+    if (const std::string what = kind_of_program_file(bytes); !what.empty())
+        return base::invalid_argument("line 1: the file is " + what + ", not text; save it as CSV in the program that made it, and import that");
+    if (is_xml(bytes)) return with_payer(read_pain001(bytes, name, refusal), readings.from);
+    Readings here = readings;
+    if (here.today.empty()) here.today = date_of_ns(std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count());
+    return read_csv(bytes, name, refusal, here);
+}
+
+}  // namespace indoubt::workload

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "payments/files/xml.h"
+
+#include <algorithm>
+#include <charconv>
+#include <cstdint>
+
+#include "base/utf8.h"
+#include "payments/files/charset.h"
+#include "payments/files/text.h"
+
+namespace indoubt::workload {
+
+namespace {
+
+using base::invalid_argument;
+using base::Ok;
+using base::Result;
+
+// The encoding named in <?xml ... encoding="..."?>; empty if none is.
+std::string declared_encoding(std::string_view bytes) {
+    bytes.remove_prefix(std::min(bytes.find_first_not_of(" \t\r\n"), bytes.size()));
+    if (!bytes.starts_with("<?xml")) return {};
+    const std::string_view head = bytes.substr(0, std::min(bytes.find("?>"), std::size_t{200}));
+    const std::size_t at = head.find("encoding");
+    if (at == head.npos) return {};
+    const std::size_t open = head.find_first_of("\"'", at);
+    if (open == head.npos) return {};
+    const std::size_t close = head.find(head[open], open + 1);
+    return std::string(head.substr(open + 1, close == head.npos ? 0 : close - open - 1));
+}
+
+// Bytes that are UTF-8, whatever the first line says: editors save a file anew and leave that line as it was, and some programs declare the
+// encoding that they use in memory. Letters of one byte each make no well-formed UTF-8 by chance. Chinese and Japanese ones of two bytes may,
+// for a word or two, but hardly as sequences of three.
+bool is_utf8_for_certain(std::string_view bytes, std::string declared) {
+    constexpr std::string_view others[] = {"gb", "big5", "shift", "sjis", "euc", "ks", "cp9", "windows-31", "hz", "utf-7"};
+    if (!base::valid_utf8(bytes)) return false;
+    std::transform(declared.begin(), declared.end(), declared.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; });
+    if (std::none_of(std::begin(others), std::end(others), [&](std::string_view name) { return declared.starts_with(name); })) return true;
+    const auto has = [&](int bits, int mask) { return std::any_of(bytes.begin(), bytes.end(), [=](char c) { return (c & mask) == bits; }); };
+    return has(0xe0, 0xf0) && !has(0xc0, 0xe0);
+}
+
+// Between elements and blanks.
+std::string first_word(std::string_view text) {
+    constexpr std::string_view ends = "<> \t\r\n\"'";
+    const auto letter = std::find_if(text.begin(), text.end(), [](char c) { return (c & 0x80) != 0; });
+    const auto at = static_cast<std::size_t>(letter - text.begin());
+    const std::size_t before = text.find_last_of(ends, at), from = before == text.npos ? 0 : before + 1;
+    return fitted(text.substr(from, text.find_first_of(ends, at) - from), 60);
+}
+
+Result<std::string> decoded(std::string_view bytes) {
+    const std::string declared = declared_encoding(bytes);
+    auto text = decode_declared(bytes, is_utf8_for_certain(bytes, declared) ? "" : declared);
+    if (text) return std::move(text->utf8);
+    // Not what it says, or says nothing and is no UTF-8. Names of people depend on what it is instead, so nobody guesses; a hint helps.
+    const auto likely = decode_guessed(bytes);
+    if (!likely || likely->guessed_by.empty()) return text.error();
+    return invalid_argument(text.error().message + ". It was probably saved as " + likely->encoding + ", and has the word \"" + first_word(likely->utf8) +
+                            "\" then: save it as UTF-8, or name that encoding in its first line");
+}
+
+// "#233", "#xe9": a character that XML allows. pugixml decodes any number, also halves of surrogate pairs and zero, and what it
+// made of them would be no text.
+bool character_reference(std::string_view name) {
+    const bool hexadecimal = name.starts_with("#x");
+    const std::string_view digits = name.substr(hexadecimal ? 2 : 1);
+    std::uint32_t code = 0;
+    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), code, hexadecimal ? 16 : 10);
+    if (error != std::errc() || end != digits.data() + digits.size()) return false;
+    return code == 0x9 || code == 0xa || code == 0xd || (code >= 0x20 && code <= 0xd7ff) || (code >= 0xe000 && code <= 0xfffd) ||
+           (code >= 0x10000 && code <= 0x10ffff);
+}
+
+}  // namespace
+
+Result<> Xml::load(std::string_view bytes) {
+    auto text = decoded(bytes);
+    if (!text) return text.error();
+    m_bytes = std::move(*text);
+    m_line_starts.assign(1, 0);
+    for (std::size_t i = 0; i < m_bytes.size(); ++i)
+        if (m_bytes[i] == '\n' || (m_bytes[i] == '\r' && !(i + 1 < m_bytes.size() && m_bytes[i + 1] == '\n'))) m_line_starts.push_back(i + 1);
+    const auto parsed =
+        m_document.load_buffer(m_bytes.data(), m_bytes.size(), pugi::parse_default | pugi::parse_doctype, pugi::encoding_utf8);
+    // First of all, and even in a file that is broken later on: a document type is where entity bombs and outside references live.
+    for (const pugi::xml_node& node : m_document.children())
+        if (node.type() == pugi::node_doctype)
+            return invalid_argument("line " + std::to_string(line(node)) +
+                                    ": the file has a DOCTYPE; payment files have none, and entities of a file's own are refused");
+    if (!parsed) {
+        return invalid_argument("line " + std::to_string(line_at(static_cast<std::size_t>(std::max<std::ptrdiff_t>(parsed.offset, 0)))) +
+                                ": broken XML: " + parsed.description());
+    }
+    int roots = 0;
+    for (const pugi::xml_node& node : m_document.children()) roots += node.type() == pugi::node_element;
+    if (roots != 1) return invalid_argument("line 1: broken XML: " + std::to_string(roots) + " root elements instead of one");
+    return refuse_unknown_entities();
+}
+
+// pugixml leaves an undeclared entity in the text as it stands; XML calls that an error, and so do we.
+Result<> Xml::refuse_unknown_entities() const {
+    const std::string_view bytes = m_bytes;
+    for (std::size_t i = 0; i < bytes.size(); ++i) {
+        if (bytes[i] == '<') {
+            const std::string_view rest = bytes.substr(i);
+            const std::string_view close = rest.starts_with("<!--")        ? "-->"
+                                           : rest.starts_with("<![CDATA[") ? "]]>"
+                                           : rest.starts_with("<?")        ? "?>"
+                                                                           : "";
+            if (!close.empty()) i = std::min(bytes.find(close, i), bytes.size() - 1);
+            continue;
+        }
+        if (bytes[i] != '&') continue;
+        const std::string_view name = bytes.substr(i + 1, std::min(bytes.find(';', i), i + 32) - i - 1);
+        if (name.starts_with('#') && !character_reference(name))
+            return invalid_argument(std::string("line ").append(std::to_string(line_at(i))).append(": broken XML: \"&").append(fitted(name, 20)).append(";\" is no character"));
+        const bool known = name == "amp" || name == "lt" || name == "gt" || name == "quot" || name == "apos" || name.starts_with('#');
+        if (!known)
+            return invalid_argument("line " + std::to_string(line_at(i)) + ": broken XML: unknown entity \"&" +
+                                    fitted(name, 20) + "\"");
+    }
+    return Ok{};
+}
+
+std::size_t Xml::line_at(std::size_t offset) const {
+    return static_cast<std::size_t>(std::upper_bound(m_line_starts.begin(), m_line_starts.end(), offset) - m_line_starts.begin());
+}
+
+std::size_t Xml::line(const pugi::xml_node& node) const {
+    const std::ptrdiff_t offset = node.offset_debug();
+    return offset < 0 ? 1 : line_at(static_cast<std::size_t>(offset));
+}
+
+std::string_view Xml::local_name(const pugi::xml_node& node) {
+    const std::string_view name = node.name();
+    const std::size_t colon = name.find(':');
+    return colon == name.npos ? name : name.substr(colon + 1);
+}
+
+std::string_view Xml::namespace_of(const pugi::xml_node& element) {
+    const std::string_view name = element.name();
+    const std::size_t colon = name.find(':');
+    const std::string declaration = colon == name.npos ? "xmlns" : "xmlns:" + std::string(name.substr(0, colon));
+    for (pugi::xml_node node = element; node; node = node.parent())
+        if (const pugi::xml_attribute attribute = node.attribute(declaration.c_str())) return attribute.value();
+    return {};
+}
+
+namespace {
+std::string character_data(const pugi::xml_node& element) {
+    std::string all;
+    for (const pugi::xml_node& node : element.children())
+        if (node.type() == pugi::node_pcdata || node.type() == pugi::node_cdata) all += node.value();
+    return all;
+}
+}  // namespace
+
+std::string Xml::text(const pugi::xml_node& element) { return collapse(character_data(element)); }
+
+std::string Xml::letters(const pugi::xml_node& element) {
+    std::string all = character_data(element);
+    // A program that indents a file puts line breaks around a text.
+    const std::size_t first = all.find_first_not_of(" \t\n"), last = all.find_last_not_of(" \t\n");
+    if (first == all.npos) return {};
+    if (all.find('\n', last + 1) != all.npos) all.resize(last + 1);
+    if (all.find('\n') < first) all.erase(0, first);
+    return all;
+}
+
+pugi::xml_node Xml::child(const pugi::xml_node& parent, std::string_view name) {
+    for (const pugi::xml_node& node : parent.children())
+        if (node.type() == pugi::node_element && local_name(node) == name && namespace_of(node) == namespace_of(parent)) return node;
+    return {};
+}
+
+std::vector<pugi::xml_node> Xml::children(const pugi::xml_node& parent, std::string_view name) {
+    std::vector<pugi::xml_node> found;
+    for (const pugi::xml_node& node : parent.children())
+        if (node.type() == pugi::node_element && local_name(node) == name && namespace_of(node) == namespace_of(parent))
+            found.push_back(node);
+    return found;
+}
+
+pugi::xml_node Xml::path(pugi::xml_node parent, std::initializer_list<std::string_view> names) {
+    for (std::string_view name : names) {
+        if (!parent) break;
+        parent = child(parent, name);
+    }
+    return parent;
+}
+
+}  // namespace indoubt::workload

@@ -1,0 +1,299 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "payments/types/file.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <utility>
+
+#include "base/limits.h"
+#include "base/nearest.h"
+#include "base/shown_text.h"
+#include "base/spelling.h"
+#include "base/utf8.h"
+#include "base/written_amount.h"
+#include "payments/types/bank_books.h"
+
+namespace indoubt::types {  // untranslated: the command line reads the file, and says this
+
+namespace {
+
+using base::invalid_argument;
+using events::LegKind;
+using Of = Place::Of;
+using Is = Share::Is;
+
+constexpr int part_digits = 4;  // of a percentage
+constexpr std::size_t name_bytes_max = 35;
+constexpr std::array<std::pair<std::string_view, Of>, 4> people{
+    {{"payer", Of::payer}, {"payee", Of::payee}, {"payer.bank", Of::payer_bank}, {"payee.bank", Of::payee_bank}}};
+constexpr std::array<std::pair<std::string_view, Is>, 3> shares{{{"amount", Is::amount}, {"left", Is::left}, {"rest", Is::rest}}};
+
+// Signs that editors, web pages and Chinese keyboards write for those of the file.
+constexpr std::array<std::pair<std::string_view, char>, 11> other_signs{{{"\ufeff", ' '},
+                                                                         {"\u00a0", ' '},
+                                                                         {"\u2009", ' '},
+                                                                         {"\u202f", ' '},
+                                                                         {"\u3000", ' '},
+                                                                         {"\u2028", '\n'},
+                                                                         {"\uff1b", ';'},
+                                                                         {"\uff1a", ':'},
+                                                                         {"\uff05", '%'},
+                                                                         {"\uff0c", ','},
+                                                                         {"\uff03", '#'}}};
+
+std::string plain_signs(std::string_view text) {
+    std::string plain;
+    plain.reserve(text.size());
+    while (!text.empty()) {
+        const auto* other =
+            std::find_if(other_signs.begin(), other_signs.end(), [&](const auto& one) { return text.starts_with(one.first); });
+        if (other != other_signs.end()) {
+            plain += other->second;
+            text.remove_prefix(other->first.size());
+            continue;
+        }
+        if (text.starts_with("\r\n")) text.remove_prefix(1);
+        plain += text.front() == '\r' ? '\n' : text.front() == '\t' ? ' ' : text.front();
+        text.remove_prefix(1);
+    }
+    return plain;
+}
+
+std::vector<std::string> split(std::string_view text, std::string_view signs, bool keeps_empty = false) {
+    std::vector<std::string> parts;
+    for (std::size_t from = 0; from <= text.size();) {
+        const std::size_t to = std::min(text.find_first_of(signs, from), text.size());
+        if (to > from || keeps_empty) parts.emplace_back(text.substr(from, to - from));
+        from = to + 1;
+    }
+    return parts;
+}
+
+std::string quoted(std::string_view text) { return "\"" + std::string(text) + "\""; }
+
+bool is_name(std::string_view text) {  // in any script
+    const auto letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || (c & 0x80) != 0; };
+    return !text.empty() && text.size() <= name_bytes_max && text.front() != '-' && std::all_of(text.begin(), text.end(), letter) &&
+           !base::steers_screen(text);
+}
+
+base::Result<LegKind> read_kind(const std::string& word) {
+    std::vector<std::string> known;
+    for (int number = 1; number <= events::leg_kinds; ++number) {
+        const auto kind = static_cast<LegKind>(number);
+        if (events::word(kind) == base::spelled(word)) return kind;
+        known.emplace_back(events::word(kind));
+    }
+    const std::string near = base::nearest(base::spelled(word), known);
+    return invalid_argument(quoted(word) + " is no kind of leg" + (near.empty() ? "" : ", but " + near + " is") +
+                            "; there are debit, credit, fee, check, own-out and own-in");
+}
+
+base::Result<Place> read_place(const std::string& word) {
+    const std::size_t slash = word.find('/');
+    const std::string whose = word.substr(0, slash), spelled = base::spelled(whose);
+    const auto* person = std::find_if(people.begin(), people.end(), [&](const auto& one) { return one.first == spelled; });
+    const bool at_bank = person != people.end() && (person->second == Of::payer_bank || person->second == Of::payee_bank);
+    if (slash == word.npos) {
+        if (person != people.end() && !at_bank) return Place{person->second, {}, {}};
+        return invalid_argument(quoted(word) +
+                                " is no account: write payer, payee, or an account of a bank such as payer.bank/fees or C/fees");
+    }
+    const std::string own = word.substr(slash + 1);
+    if (own.empty() || own.find('/') != own.npos || own.size() > name_bytes_max)
+        return invalid_argument(quoted(word) + " names no account of a bank; write one such as payer.bank/fees");
+    if (is_for_settlement(own))
+        return invalid_argument(quoted(word) + " is an account that only settlement books on; write one such as payer.bank/fees");
+    if (at_bank) return Place{person->second, {}, own};
+    if (person != people.end())
+        return invalid_argument(quoted(word) + " has an account, and no accounts of its own: write " + whose + ".bank/" + own);
+    const auto node = base::NodeId::parse(whose);
+    if (!node) return invalid_argument(quoted(word) + ": " + node.error().message);
+    return Place{Of::named, *node, own};
+}
+
+// "0.2" and "0,2": more than a hundred percent it cannot be, so a comma is never one of thousands.
+base::Result<Share> read_part(const std::string& number, const std::string& written) {
+    std::int64_t value = 0;
+    int decimals = -1;
+    for (const char c : number) {
+        if ((c == '.' || c == ',') && decimals < 0) {
+            decimals = 0;
+            continue;
+        }
+        if (c < '0' || c > '9' || value > whole_part || decimals == part_digits)
+            return invalid_argument(quoted(written) + " is no share; write one such as 0.2%, with at most 4 decimals");
+        value = value * 10 + (c - '0');
+        if (decimals >= 0) ++decimals;
+    }
+    for (int i = std::max(decimals, 0); i < part_digits; ++i) value *= 10;
+    if (number.empty() || value <= 0 || value > whole_part) return invalid_argument(quoted(written) + " is no share between 0 and 100 %");
+    return Share{Is::part, value, {}};
+}
+
+base::Result<Share> read_share(const std::string& written) {
+    const std::string spelled = base::spelled(written);
+    for (const auto& [word, is] : shares)
+        if (word == spelled) return Share{is, 0, {}};
+    if (written.ends_with('%')) return read_part(written.substr(0, written.size() - 1), written);
+    const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); };
+    const auto from = std::find_if(written.begin(), written.end(), is_letter);
+    const auto to = std::find_if_not(from, written.end(), is_letter);
+    if (to - from == 3 && (from == written.begin() || to == written.end()) && written.size() > 3) {
+        std::string code(from, to);
+        for (char& c : code) c = c >= 'a' ? static_cast<char>(c - 'a' + 'A') : c;
+        const auto currency = base::Currency::parse(code);
+        if (!currency) return currency.error();
+        const auto amount =
+            base::typed_amount(from == written.begin() ? std::string(to, written.end()) : std::string(written.begin(), from), *currency);
+        if (!amount) return amount.error();
+        if (amount->minor <= 0) return invalid_argument(quoted(written) + " moves nothing");
+        return Share{Is::fixed, amount->minor, *currency};
+    }
+    return invalid_argument(quoted(written) + " is no amount; write amount, left, rest, a share such as 0.2% or a sum such as 0.25EUR");
+}
+
+base::Result<LegRule> read_leg(const std::string& text) {
+    const auto words = split(text, " ");
+    if (words.size() < 3) {
+        const std::string leg = words.empty() ? std::string("a leg") : quoted(text.substr(text.find_first_not_of(' ')));
+        return invalid_argument(leg + " is not whole: a leg is a kind, an account and an amount, such as \"debit payer amount\"");
+    }
+    auto kind = read_kind(words[0]);
+    if (!kind) return kind.error();
+    auto place = read_place(words[1]);
+    if (!place) return place.error();
+    std::string rest;  // "0.25 EUR" is one amount
+    for (std::size_t i = 2; i < words.size(); ++i) rest += words[i];
+    auto share = read_share(rest);
+    if (!share) return share.error();
+    return LegRule{*kind, std::move(place).value(), *share};
+}
+
+// Whether the legs sum to zero whatever the amount is.
+base::Result<> balances(const Type& type) {
+    using Part = std::pair<Is, std::uint32_t>;  // with the currency of a fixed sum
+    std::map<Part, std::int64_t> sums;
+    int rests = 0;
+    bool takes = false, gives = false, checks = false;
+    for (const LegRule& leg : type.legs) {
+        if (leg.share.is == Is::left && type.begins())
+            return invalid_argument("\"left\" is of the payment that is continued, and this type continues none; begin with \"after\"");
+        takes = takes || leg.kind == LegKind::debit;
+        gives = gives || events::gives(leg.kind);
+        checks = checks || leg.kind == LegKind::check;
+        if (leg.kind == LegKind::check) continue;
+        if (leg.share.is == Is::rest) ++rests;
+        const std::int64_t weight = leg.share.is == Is::part || leg.share.is == Is::fixed ? leg.share.value : 1;
+        sums[{leg.share.is, leg.share.currency.packed()}] += events::takes(leg.kind) ? -weight : weight;
+    }
+    if (!takes)
+        return invalid_argument(checks && !gives ? "a type moves money: it needs a debit and a credit"
+                                                 : "nobody pays: a type needs a debit");
+    if (!gives) return invalid_argument("nobody is paid: a type needs a credit or a fee");
+    if (rests > 1) return invalid_argument("only one leg can take the rest");
+    const bool zero = std::all_of(sums.begin(), sums.end(), [](const auto& one) { return one.second == 0; });
+    if (rests == 0 && !zero) return invalid_argument("the legs do not sum to zero; let one of them take the \"rest\"");
+    return base::Ok{};
+}
+
+// "card-capture after card-authorise: debit ..." without what follows a #.
+base::Result<Type> read_type(const std::string& line) {
+    Type type;
+    const std::size_t name_from = line.find_first_not_of(' '), name_to = std::min(line.find_first_of(" :", name_from), line.size());
+    const std::string name = line.substr(name_from, name_to - name_from);
+    type.name = type_name(name);
+    if (!is_name(type.name) || type.name == any_type || type.name == "after")
+        return invalid_argument(quoted(name) + " is no name for a type; use letters, digits and hyphens, at most 35 bytes");
+    if (is_settlement_type(type.name))
+        return invalid_argument(quoted(name) + " is a type of settlement between banks; choose another name");
+    std::string legs = line.substr(name_to);
+    const auto first = split(legs, " :");
+    if (!first.empty() && base::spelled(first.front()) == "after") {
+        const std::size_t colon = legs.find(':');
+        if (colon == legs.npos) return invalid_argument("a colon is missing behind the types that \"after\" names");
+        const auto before = split(std::string_view(legs).substr(0, colon), " ,");
+        for (std::size_t i = 1; i < before.size(); ++i) type.after.push_back(type_name(before[i]));
+        if (type.after.empty()) return invalid_argument("\"after\" names no type; write one such as \"after card-authorise:\"");
+        legs.erase(0, colon + 1);
+    } else if (const std::size_t colon = legs.find_first_not_of(' '); colon != legs.npos && legs[colon] == ':') {
+        legs.erase(0, colon + 1);
+    }
+    for (const std::string& text : split(legs, ";")) {
+        if (text.find_first_not_of(' ') == text.npos) continue;  // behind the last one
+        auto leg = read_leg(text);
+        if (!leg) return leg.error();
+        type.legs.push_back(std::move(leg).value());
+    }
+    if (type.legs.size() > static_cast<std::size_t>(base::limits::legs_max))
+        return invalid_argument("a payment has at most " + std::to_string(base::limits::legs_max) + " legs");
+    if (auto sum = balances(type); !sum) return sum.error();
+    return type;
+}
+
+std::string text_of(const Place& place) {
+    if (place.of == Of::named) return place.node.name() + "/" + place.own;
+    const auto* person = std::find_if(people.begin(), people.end(), [&](const auto& one) { return one.second == place.of; });
+    return std::string(person->first) + (place.own.empty() ? "" : "/" + place.own);
+}
+
+std::string text_of(const Share& share) {
+    if (share.is == Is::fixed) return base::decimal_text(share.value, share.currency.minor_digits()) + share.currency.code();
+    if (share.is != Is::part)
+        return std::string(std::find_if(shares.begin(), shares.end(), [&](const auto& one) { return one.second == share.is; })->first);
+    std::string number = base::decimal_text(share.value, part_digits);
+    number.erase(number.find_last_not_of('0') + 1);
+    if (number.ends_with('.')) number.pop_back();
+    return number + "%";
+}
+
+}  // namespace
+
+base::Result<Book> read_types(std::string_view text, const Book& known) {
+    if (text.size() > file_bytes_max)
+        return invalid_argument("a file of types has at most 64 KiB, this one has " + std::to_string(text.size() / 1024));
+    if (!base::valid_utf8(text)) return invalid_argument("the file is no text in UTF-8; save it so");
+    Book book;
+    std::vector<std::size_t> lines;
+    const auto at = [](std::size_t line, const std::string& why) { return invalid_argument("line " + std::to_string(line) + ": " + why); };
+    std::size_t number = 0;
+    for (const std::string& whole : split(plain_signs(text), "\n", true)) {
+        ++number;
+        const std::string line = whole.substr(0, whole.find('#'));
+        if (line.find_first_not_of(' ') == line.npos) continue;
+        auto type = read_type(line);
+        if (!type) return at(number, type.error().message);
+        if (book.find(type->name)) return at(number, "there is a type " + quoted(type->name) + " already, further up");
+        if (book.types.size() == types_max) return at(number, "there are more than " + std::to_string(types_max) + " types");
+        book.types.push_back(std::move(type).value());
+        lines.push_back(number);
+    }
+    if (book.types.empty()) return invalid_argument("there is no type in the file; `indoubtctl type list` shows how they are written");
+    for (std::size_t i = 0; i < book.types.size(); ++i)
+        for (const std::string& before : book.types[i].after) {
+            if (before == any_type || book.find(before) || known.find(before)) continue;
+            std::vector<std::string> names;
+            for (const Book* one : {&std::as_const(book), &known})
+                for (const Type& type : one->types) names.push_back(type.name);
+            const std::string near = base::nearest(before, names);
+            return at(lines[i],
+                      "there is no type " + quoted(before) + " to continue" + (near.empty() ? "" : "; did you mean " + near + "?"));
+        }
+    return book;
+}
+
+std::string written(const Type& type) {
+    std::string line = type.name;
+    if (!type.after.empty()) {
+        line += " after";
+        for (const std::string& before : type.after) line += " " + before;
+        line += ":";
+    }
+    for (const LegRule& leg : type.legs)
+        line += (&leg == type.legs.data() ? " " : "; ") + std::string(events::word(leg.kind)) + " " + text_of(leg.place) + " " +
+                text_of(leg.share);
+    return line;
+}
+
+}  // namespace indoubt::types

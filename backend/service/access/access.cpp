@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/access/access.h"
+
+#include <grpc/grpc.h>
+
+#include <cstring>
+
+#include "service/access/rights.h"
+#include "net/security/token.h"
+
+namespace indoubt::operators {
+
+Admission Gate::admit(const grpc::ServerContextBase& context) const {
+    const auto& metadata = context.client_metadata();
+    const auto found = metadata.find(grpc::string_ref(security::token_header.data(), security::token_header.size()));
+    const auto turn_away = [](const char* why) { return Admission{{grpc::StatusCode::UNAUTHENTICATED, why}, {}}; };
+    if (found == metadata.end())
+        return turn_away("this call carries no token; send metadata 'authorization: Bearer TOKEN' with the content of the cluster's token file");
+    const std::string_view given(found->second.data(), found->second.size());
+    if (!given.starts_with(security::token_scheme))
+        return turn_away("the metadata 'authorization' does not begin with 'Bearer '; send 'authorization: Bearer TOKEN' with the content of the cluster's token file");
+    const std::string_view token = given.substr(security::token_scheme.size());
+    if (security::same_token(token, m_token)) return {grpc::Status::OK, People::owner()};
+    if (auto person = m_people.with_token(token)) return {grpc::Status::OK, std::move(*person)};
+    return turn_away("the token is not this cluster's; it is written anew at each start: read the token file again. If it is a person's own, they were removed or have a new one");
+}
+
+Admission Gate::admit(const grpc::ServerContextBase& context, const google::protobuf::Message& request) const {
+    Admission admission = admit(context);
+    const unsigned right = right_for(request);
+    if (!admission.status.ok() || has(admission.caller.person, right)) return admission;
+    const std::string& name = admission.caller.person.name;
+    const std::string others = m_people.who_may(right);
+    const std::string why = "this needs the right to " + words_of(right) + ", which " + name + " does not have; " + (others.empty() ? "" : others + " and ") +
+                            "the owner of the cluster may do it";
+    admission.status = {grpc::StatusCode::PERMISSION_DENIED, why};
+    m_refusals.write(request, name, false, why);
+    return admission;
+}
+
+namespace {
+
+class Guard : public grpc::experimental::Interceptor {
+  public:
+    Guard(grpc::experimental::ServerRpcInfo* info, const Gate& gate, LastingCalls& calls) : m_info(info), m_gate(gate), m_calls(calls) {}
+    ~Guard() override {
+        if (m_call) m_calls.over(m_call);
+    }
+    void Intercept(grpc::experimental::InterceptorBatchMethods* methods) override {
+        if (methods->QueryInterceptionHookPoint(grpc::experimental::InterceptionHookPoints::POST_RECV_INITIAL_METADATA)) {
+            const Admission admitted = m_gate.admit(*m_info->server_context());
+            grpc_call* call = m_info->server_context()->c_call();
+            // What TryCancel does, with a status that says why.
+            if (!admitted.status.ok())
+                grpc_call_cancel_with_status(call, static_cast<grpc_status_code>(admitted.status.error_code()), admitted.status.error_message().c_str(), nullptr);
+            else
+                m_calls.began(m_call = call, admitted.caller);
+        }
+        methods->Proceed();
+    }
+
+  private:
+    grpc::experimental::ServerRpcInfo* m_info;
+    const Gate& m_gate;
+    LastingCalls& m_calls;
+    grpc_call* m_call = nullptr;
+};
+
+class GuardFactory : public grpc::experimental::ServerInterceptorFactoryInterface {
+  public:
+    GuardFactory(const Gate& gate, LastingCalls& calls) : m_gate(gate), m_calls(calls) {}
+    grpc::experimental::Interceptor* CreateServerInterceptor(grpc::experimental::ServerRpcInfo* info) override {
+        // Our own check for themselves, and those with one answer are soon over: they pass at no cost.
+        const char* own = "/indoubt.v1.";
+        if (std::strncmp(info->method(), own, std::strlen(own)) == 0 && info->type() == grpc::experimental::ServerRpcInfo::Type::UNARY) return nullptr;
+        return new Guard(info, m_gate, m_calls);
+    }
+
+  private:
+    const Gate& m_gate;
+    LastingCalls& m_calls;
+};
+
+}  // namespace
+
+std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface> make_guard(const Gate& gate, LastingCalls& calls) {
+    return std::make_unique<GuardFactory>(gate, calls);
+}
+
+}  // namespace indoubt::operators

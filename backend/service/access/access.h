@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Whose token a call carries, and whether they may make it: asked on every call. Without a token our own methods answer UNAUTHENTICATED, and
+// so does an interceptor for reflection and health, whose handlers are the library's. It also knows which calls last. Internal to operator.
+#pragma once
+#include <google/protobuf/message.h>
+#include <grpcpp/server_context.h>
+#include <grpcpp/support/server_interceptor.h>
+#include <grpcpp/support/status.h>
+
+#include <memory>
+#include <string>
+
+#include "service/access/lasting_calls.h"
+#include "service/access/people.h"
+#include "service/access/refusals.h"
+
+namespace indoubt::operators {
+
+struct Admission {
+    grpc::Status status;  // OK, or UNAUTHENTICATED or PERMISSION_DENIED with what to do
+    Caller caller;
+};
+
+class Gate {
+  public:
+    // `token`: the cluster's own.
+    Gate(People& people, Refusals& refusals, std::string token) : m_people(people), m_refusals(refusals), m_token(std::move(token)) {}
+    Admission admit(const grpc::ServerContextBase& context) const;  // with any token
+    // With the right that this request needs. Who lacks it is told who has it, and that is written down.
+    Admission admit(const grpc::ServerContextBase& context, const google::protobuf::Message& request) const;
+
+  private:
+    People& m_people;
+    Refusals& m_refusals;
+    const std::string m_token;
+};
+
+// Both outlive the server.
+std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface> make_guard(const Gate& gate, LastingCalls& calls);
+
+}  // namespace indoubt::operators

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/access/refusals.h"
+
+#include <algorithm>
+#include <bit>
+
+#include "base/utf8.h"
+#include "events/second_person.h"
+#include "indoubt/v1/operator.pb.h"
+#include "service/access/rights.h"
+#include "service/history/past.h"
+#include "service/host/written_down.h"
+#include "view/audit/presses.h"
+
+namespace indoubt::operators {
+
+namespace {
+
+constexpr std::int64_t lately_ns = 3'600'000'000'000;
+constexpr std::uint64_t all_up_to = 100, written_most = 1000;
+constexpr std::size_t people_counted_max = 1000, presses_counted_max = 1000;
+constexpr int waits_doubled_most = 6;  // about a minute
+
+// What was refused may be no text at all.
+std::string as_text(const std::string& given, std::size_t most) {
+    return base::valid_utf8(given) ? std::string(base::beginning(given, most)) : std::string();
+}
+
+// The key of the order, so that those of one press are found together (view/audit/presses.h). With a word before it: whoever repeats the
+// order with its key asks whether it was carried out.
+std::string key_of(const google::protobuf::Message& request) {
+    if (request.GetDescriptor() != v1::OrderRequest::descriptor()) return {};
+    const std::string& given = static_cast<const v1::OrderRequest&>(request).idempotency_key();
+    const std::string key = "refused/" + given;
+    return !given.empty() && key.size() <= base::limits::text_bytes_max && base::valid_utf8(key) ? key : std::string();
+}
+
+// What the keys of all orders of one press begin with; empty: it stands for itself.
+std::string press_of(const events::OperatorNote& note, const Xid& xid) {
+    const std::string end = "/" + xid.text();
+    const bool one_of_many = !xid.empty() && note.idempotency_key.ends_with(end);
+    return one_of_many ? note.idempotency_key.substr(0, note.idempotency_key.size() - end.size()) : std::string();
+}
+
+}  // namespace
+
+bool Refusals::more_fits() {
+    const std::int64_t now = m_host.now_ns();
+    if (now - m_written.since_ns > lately_ns) m_written = {now, 0};
+    return ++m_written.count <= written_most;
+}
+
+std::uint64_t Refusals::number_of(const std::string& actor) {
+    const std::lock_guard lock(m_mutex);
+    const std::int64_t now = m_host.now_ns();
+    const auto one_more = [now](Lately& lately) {
+        if (now - lately.since_ns > lately_ns) lately = {now, 0};
+        return ++lately.count;
+    };
+    if (m_lately.size() >= people_counted_max)
+        std::erase_if(m_lately, [&](const auto& one) { return now - one.second.since_ns > lately_ns; });
+    // Names that somebody makes up anew each time count as one.
+    const std::uint64_t count =
+        one_more(m_lately[m_lately.size() < people_counted_max || m_lately.contains(actor) ? actor : std::string()]);
+    if (count > all_up_to && !std::has_single_bit(count)) return 0;
+    return more_fits() ? count : 0;
+}
+
+void Refusals::write(const google::protobuf::Message& request, const std::string& actor, bool owner, const std::string& why) {
+    events::OperatorNote note;
+    note.actor = as_text(actor, base::limits::text_bytes_max);
+    if (note.actor.empty()) note.actor = "somebody";
+    note.owner = owner;
+    const std::uint64_t count = number_of(note.actor);
+    const Xid xid = payment_of(request);
+    note.idempotency_key = key_of(request);
+    const std::string press = press_of(note, xid);
+    if (count == 0 && press.empty()) return;
+    note.action = as_text(events::refused_action(what_is_asked(request)), base::limits::text_bytes_max);
+    note.reason = as_text(why, base::limits::reason_bytes_max);
+    if (press.empty()) {
+        if (count > all_up_to)
+            note.reason = as_text("number " + std::to_string(count) + " within an hour, of which not all are written down: " + why,
+                                  base::limits::reason_bytes_max);
+        return put(xid, std::move(note));
+    }
+    std::unique_lock lock(m_mutex);
+    const auto now = std::chrono::steady_clock::now();
+    if (m_presses.size() >= presses_counted_max)
+        std::erase_if(m_presses, [&](const auto& one) { return !one.second.last && now - one.second.at > m_press_over_after; });
+    Press& its = m_presses[press];
+    its.at = now;
+    ++its.count;
+    if (count == 0 || count > all_up_to || view::number_in_press(why) != 0)  // what somebody has typed may begin as such a number does
+        note.reason =
+            as_text("number " + std::to_string(its.count) + " of one order for many payments, of which not all are written down: " + why,
+                    base::limits::reason_bytes_max);
+    if (count != 0) {
+        its.last.reset();
+        lock.unlock();
+        return put(xid, std::move(note));
+    }
+    its.last = {xid, std::move(note)};
+    if (!std::exchange(m_awaits_ends, true)) m_ends.run([this] { write_ends(); });
+}
+
+void Refusals::put(const Xid& xid, events::OperatorNote note) {
+    m_writer.run([this, xid, note = std::move(note)]() mutable { write_down(xid, std::move(note)); });
+}
+
+void Refusals::write_ends() {
+    std::unique_lock lock(m_mutex);
+    while (m_awaits_ends) {
+        m_stops.wait_for(lock, m_press_over_after, [this] { return m_stopping; });
+        m_awaits_ends = false;
+        for (auto& [key, press] : m_presses) {
+            if (!press.last) continue;
+            const auto over_after = m_press_over_after * (1 << std::min(press.ends, waits_doubled_most));
+            if (!m_stopping && std::chrono::steady_clock::now() - press.at < over_after) {
+                m_awaits_ends = true;
+                continue;
+            }
+            ++press.ends;
+            if (more_fits()) put(press.last->first, std::move(press.last->second));
+            press.last.reset();
+        }
+    }
+}
+
+void Refusals::stop() {
+    {
+        const std::lock_guard lock(m_mutex);
+        m_stopping = true;
+    }
+    m_stops.notify_all();
+    m_ends.stop();
+    m_writer.stop();
+}
+
+void Refusals::write_down(const Xid& xid, events::OperatorNote note) {
+    // Of a payment that nobody knows it would be the first word, and make a payment of it.
+    const bool known = !xid.empty() && (m_host.hub().with_view([&](const view::View& view) { return view.find(xid) != nullptr; }) ||
+                                        past_transaction(m_host, xid, false).transaction);
+    if (const auto node = writer_of(m_host, nullptr))
+        static_cast<void>(m_host.remark(*node, known ? xid : Xid(), std::make_shared<events::OperatorNote>(std::move(note)),
+                                        [](const runtime::OutAnswer&) {}));
+}
+
+}  // namespace indoubt::operators

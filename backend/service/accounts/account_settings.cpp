@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/accounts/account_settings.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "base/account_number.h"
+#include "base/card_number.h"
+#include "base/limits.h"
+#include "base/utf8.h"
+#include "payments/types/bank_books.h"
+#include "service/accounts/chain.h"
+#include "service/accounts/client_legs.h"
+#include "view/fold/account_choice.h"
+#include "view/fold/account_line.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr std::int64_t bound_most = std::int64_t{1} << 60;
+constexpr std::size_t authorisations_named = 10;
+
+// `changes`: the settings that the account is to get, without those that stay as they are.
+Result<> kind_allows(events::AccountKind kind, NodeId node, const std::string& name, const events::AccountSettings& changes) {
+    if (is_of_bank(kind) && !changes.aliases.value_or("").empty())
+        return base::failed_precondition("aliases: " + name + " is the bank's own account, and has no other name");
+    if (kind == events::AccountKind::wallet && changes.floor_minor.value_or(0) < 0)
+        return base::failed_precondition("floor_minor: " + name + " is a wallet, and has no credit line; a current account can have one");
+    if (!is_of_bank(kind)) return base::Ok{};
+    // Other customers' payments pass through these accounts. The two exceptions are what `settle credit` and `settle cap` set.
+    const bool may_have_floor = kind == events::AccountKind::settlement;
+    const bool may_have_ceiling = types::purpose_of(node, name).starts_with("clearing");
+    if (changes.state.value_or(events::AccountState::open) != events::AccountState::open)
+        return base::failed_precondition("state: " + name + " is the bank's own account and cannot be frozen");
+    if (changes.floor_minor.value_or(0) != 0 && !may_have_floor)
+        return base::failed_precondition("floor_minor: " + name +
+                                         " is the bank's own account and cannot have an overdraft or a minimum balance");
+    if (changes.ceiling_minor.value_or(0) != 0 && !may_have_ceiling)
+        return base::failed_precondition("ceiling_minor: " + name + " is the bank's own account and cannot have a maximum balance");
+    if (changes.day_limit_minor.value_or(0) != 0)
+        return base::failed_precondition("day_limit_minor: " + name + " is the bank's own account and cannot have a daily limit");
+    return base::Ok{};
+}
+
+// The message does not repeat the number, because rejected requests are written to the audit log.
+Result<> names_no_card(const std::string& aliases) {
+    if (!base::holds_card_number(aliases)) return base::Ok{};
+    return base::invalid_argument("aliases: a full card number must not be stored; use a token or the last four digits, such as card:4471");
+}
+
+}  // namespace
+
+Result<events::AccountSettings> settings_from(const v1::SetAccountRequest& request) {
+    events::AccountSettings settings;
+    if (request.has_alone()) settings.alone = request.alone();
+    if (request.has_bank()) {
+        if (!base::looks_like_bank(request.bank()))
+            return base::invalid_argument("bank: \"" + request.bank().substr(0, 40) +
+                                          "\" does not have the form of a BIC (8 or 11 characters)");
+        settings.bank = base::bank_code(request.bank());
+    }
+    if (request.has_state()) {
+        if (!v1::AccountState_IsValid(request.state()))
+            return base::invalid_argument("state: one of open, no payments out, frozen, closing, closed");
+        settings.state = static_cast<events::AccountState>(request.state());
+    }
+    if (request.has_floor_minor()) settings.floor_minor = request.floor_minor();
+    if (request.has_ceiling_minor()) settings.ceiling_minor = request.ceiling_minor();
+    if (request.has_day_limit_minor()) settings.day_limit_minor = request.day_limit_minor();
+    if (request.has_aliases()) settings.aliases = request.aliases();
+    if (settings == events::AccountSettings{})
+        return base::invalid_argument("alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, aliases: name what to set");
+    if (settings.needs_reason() && request.reason().empty())
+        return base::invalid_argument("reason: say why; whoever asks about this account later is told");
+    return settings;
+}
+
+std::string action_of(const events::AccountSettings& settings) {
+    using events::AccountState;
+    if (!settings.state) return "set account";
+    switch (*settings.state) {
+        case AccountState::open:
+            return "reopen account";
+        case AccountState::no_payments_out:
+            return "stop payments out of account";
+        case AccountState::frozen:
+            return "freeze account";
+        case AccountState::closing:
+            return "begin to close account";
+        case AccountState::closed:
+            return "close account";
+    }
+    return "set account";
+}
+
+Result<> fit_together(const events::AccountLine& line) {
+    if (std::abs(line.floor_minor / 2) > bound_most / 2)
+        return base::invalid_argument("floor_minor: is further from zero than any balance");
+    if (line.ceiling_minor < 0 || line.ceiling_minor > bound_most)
+        return base::invalid_argument("ceiling_minor: the most that may lie there, or 0 for any amount");
+    if (line.day_limit_minor < 0 || line.day_limit_minor > bound_most)
+        return base::invalid_argument("day_limit_minor: the most that may go out on one day, or 0 for any amount");
+    if (line.ceiling_minor != 0 && line.floor_minor > line.ceiling_minor)
+        return base::invalid_argument("floor_minor: " + base::text({line.floor_minor, line.currency}) + " have to be left, and at most " +
+                                      base::text({line.ceiling_minor, line.currency}) + " may lie there");
+    if (line.aliases.size() > base::limits::text_bytes_max)
+        return base::invalid_argument("aliases: have at most " + std::to_string(base::limits::text_bytes_max) + " bytes together");
+    if (!base::valid_utf8(line.aliases)) return base::invalid_argument("aliases: are not valid UTF-8");
+    for (const auto alias : view::aliases_of(line.aliases))
+        if (base::looks_like_iban(alias))
+            return base::invalid_argument("aliases: " + std::string(alias) + " looks like an IBAN, and would be taken for that account");
+    return base::Ok{};
+}
+
+Result<> fits_its_kind(NodeId node, const events::AccountLine& line) {
+    if (is_of_bank(line.kind) && types::purpose_of(node, line.account).empty())
+        return base::invalid_argument("kind: it is one of a bank's own accounts, whose names begin with " + node.name() + "/");
+    if (auto none = names_no_card(line.aliases); !none) return none;
+    if (is_of_bank(line.kind) && line.limit_minor >= 0)
+        return base::failed_precondition("limit_minor: " + line.account + " is the bank's own account and cannot have a payment limit");
+    return kind_allows(line.kind, node, line.account,
+                       {.state = line.state,
+                        .floor_minor = line.floor_minor,
+                        .ceiling_minor = line.ceiling_minor,
+                        .day_limit_minor = line.day_limit_minor,
+                        .aliases = line.aliases});
+}
+
+Result<> fits_its_kind(const view::AccountRow& row, const events::AccountSettings& settings) {
+    if (is_of_bank(row.kind) && closes(settings))
+        return base::failed_precondition(row.account + " is the bank's own account, and is never closed: payments and settlement need it");
+    if (row.state == events::AccountState::closed && (settings.floor_minor || settings.ceiling_minor || settings.day_limit_minor))
+        return base::failed_precondition("account " + view::full_name(row) + " is closed, so its limits cannot be changed");
+    if (auto none = names_no_card(settings.aliases.value_or("")); !none) return none;
+    return kind_allows(row.kind, row.node, row.account, settings);
+}
+
+Result<> has_nothing_authorised(Host& host, const view::AccountRow& row, std::int64_t from_ns) {
+    const auto open = open_authorisations(host, row, from_ns);
+    if (!open) return open.error();
+    if (open->empty()) return base::Ok{};
+    std::string all;
+    for (std::size_t i = 0; i < std::min(open->size(), authorisations_named); ++i) {
+        const types::Remainder& left = (*open)[i].left;
+        if (i > 0) all += ", ";
+        all += events::best_reference(*left.payment) + " (" + base::text({left.left_minor, row.currency}, true) + ")";
+    }
+    if (open->size() > authorisations_named) all += ", ...";
+    if (row.state == events::AccountState::closing)
+        return base::failed_precondition("account " + view::full_name(row) + " has open authorisations: " + all +
+                                         "; unfreeze it, capture or release them, then close it");
+    return base::failed_precondition("account " + view::full_name(row) + " has open authorisations: " + all +
+                                     "; capture or release them, then close it");
+}
+
+Result<> are_free(const view::View& view, NodeId node, const std::string& name, const std::string& aliases) {
+    for (const auto alias : view::aliases_of(aliases))
+        for (const auto& row : view.accounts_by_alias(alias))
+            if (row.node != node || row.account != name)
+                return base::failed_precondition("aliases: " + std::string(alias) + " is another name of account " + view::full_name(row) +
+                                                 " at " + row.node.name() + " already");
+    return base::Ok{};
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Settings of accounts as requests name them: what is wrong with them is said here, before a node hears of it. Internal to operator.
+#pragma once
+#include "events/account_settings.h"
+#include "indoubt/v1/operator.pb.h"
+#include "service/host/host.h"
+
+namespace indoubt::operators {
+
+Result<events::AccountSettings> settings_from(const v1::SetAccountRequest& request);
+// What the audit calls that: "freeze account".
+std::string action_of(const events::AccountSettings& settings);
+// The bounds of a line that is to be opened, or of an account as it would be afterwards. Errors begin with the field's name.
+Result<> fit_together(const events::AccountLine& line);
+// What its kind does not allow, of an account that is to be opened and of one that is to be changed.
+Result<> fits_its_kind(NodeId node, const events::AccountLine& line);
+Result<> fits_its_kind(const view::AccountRow& row, const events::AccountSettings& settings);
+// Money that a bank keeps for an authorisation could never go back to a closed account. On a worker; `from_ns`: when this process began.
+Result<> has_nothing_authorised(Host& host, const view::AccountRow& row, std::int64_t from_ns);
+constexpr bool closes(const events::AccountSettings& settings) {
+    return settings.state == events::AccountState::closing || settings.state == events::AccountState::closed;
+}
+// An alias is one account's: money for it would else reach whoever comes first. `name`, `node`: of the account that is to have them.
+Result<> are_free(const view::View& view, NodeId node, const std::string& name, const std::string& aliases);
+
+}  // namespace indoubt::operators

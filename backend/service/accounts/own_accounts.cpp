@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/accounts/own_accounts.h"
+
+#include "service/accounts/client_legs.h"
+#include "service/host/act_parts.h"
+
+namespace indoubt::operators {
+
+Result<std::string> own_account(Host& host, NodeId node, const std::string& purpose, base::Currency currency) {
+    const auto known = [&] {
+        return host.hub().with_view([&](const view::View& view) { return view::own_account(view, node, purpose, currency); });
+    };
+    if (std::string name = known(); !name.empty()) return name;
+    events::OperatorNote note;
+    note.actor = "indoubtd";
+    note.action = "open accounts";
+    note.reason = "an account of the bank itself, for the first payment that needs it";
+    base::Error refused;
+    for (const bool further : {false, true}) {  // the participant refuses a name that it keeps in another currency
+        const std::string wanted = view::own_line(node, purpose, currency, further).account;
+        host.hub().catch_up();
+        if (const auto row = host.hub().with_view([&](const view::View& view) { return view.account(node, wanted); });
+            row && !is_of_bank(row->kind)) {
+            refused = base::failed_precondition("the bank needs the name " + wanted + " for itself, and a customer's account has it");
+            continue;
+        }
+        auto first = first_answer();
+        if (auto sent = host.open_accounts(node, {view::own_line(node, purpose, currency, further)}, note, std::move(first.callback));
+            !sent)
+            return sent.error();
+        if (first.future.wait_for(order_answer_most) != std::future_status::ready)
+            return base::unavailable("node " + node.name() + " has not yet opened its account " + node.name() + "/" + purpose +
+                                     "; try again");
+        const auto answer = first.future.get();
+        host.hub().catch_up();
+        if (std::string name = known(); !name.empty()) return name;
+        if (answer.code == base::ErrorCode::ok) return wanted;  // the view is late
+        refused = {answer.code, answer.text};
+        if (refused.code != base::ErrorCode::failed_precondition) break;
+    }
+    return refused;
+}
+
+}  // namespace indoubt::operators

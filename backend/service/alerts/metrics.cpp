@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/alerts/metrics.h"
+
+#include <string_view>
+
+#include "events/alert.h"
+
+namespace indoubt::operators {  // untranslated: Prometheus reads this
+namespace {
+
+// "0.005" of 5: a decimal that no locale turns into another.
+std::string seconds_text(std::int64_t ms) {
+    std::string text = base::decimal_text(ms, 3);
+    while (text.ends_with('0')) text.pop_back();
+    if (text.ends_with('.')) text.pop_back();
+    return text;
+}
+
+std::string label(std::string_view name, std::string_view value) {
+    std::string text = std::string(name) + "=\"";
+    for (const char c : value) {
+        if (c == '\\' || c == '"') text += '\\';
+        if (c == '\n')
+            text += "\\n";
+        else
+            text += c;
+    }
+    return text + '"';
+}
+
+class Page {
+  public:
+    void metric(std::string_view name, std::string_view type, std::string_view help) {
+        m_name = name;
+        m_text += "# HELP " + m_name + " " + std::string(help) + "\n# TYPE " + m_name + " " + std::string(type) + "\n";
+    }
+    void value(const std::string& labels, const std::string& value, std::string_view part = {}) {
+        m_text += m_name + std::string(part) + (labels.empty() ? "" : "{" + labels + "}") + " " + value + "\n";
+    }
+    void value(const std::string& labels, std::uint64_t count, std::string_view part = {}) { value(labels, std::to_string(count), part); }
+    void gauge(std::string_view name, std::string_view help, std::uint64_t count) {
+        metric(name, "gauge", help);
+        value({}, count);
+    }
+    std::string take() { return std::move(m_text); }
+
+  private:
+    std::string m_name, m_text;
+};
+
+void tell_payments(Page& page, const rules::Totals& totals) {
+    page.metric("indoubt_payments_total", "counter",
+                "Payments that are over, by how they ended. Refused ones include those that were turned away before they began.");
+    page.value(label("outcome", "committed"), totals.committed);
+    page.value(label("outcome", "refused"), totals.refused);
+    page.metric("indoubt_refusals_total", "counter",
+                "Payments that were refused, by why. Those turned away never began: no coordinator took them.");
+    for (const auto& [refusal, count] : totals.refusals)
+        page.value(label("reason", refusal == events::Refusal::none ? "other" : events::word(refusal)), count);
+    if (totals.turned_away != 0) page.value(label("reason", "turned away"), totals.turned_away);
+    page.metric("indoubt_payment_seconds", "histogram",
+                "What committed payments took, from their begin until all branches had it on disk.");
+    std::uint64_t up_to = 0;
+    for (std::size_t i = 0; i < totals.took.size(); ++i) {
+        up_to += totals.took[i];
+        page.value(label("le", i < totals.steps_ms.size() ? seconds_text(totals.steps_ms[i]) : "+Inf"), up_to, "_bucket");
+    }
+    page.value({}, seconds_text(totals.took_ns / 1'000'000), "_sum");
+    page.value({}, up_to, "_count");
+}
+
+}  // namespace
+
+std::string metrics_text(Host& host, const rules::Totals& totals) {
+    Hub& hub = host.hub();
+    hub.catch_up();
+    const std::int64_t now = hub.told_until();
+    view::Counters counters;
+    std::vector<view::NodeRow> rows;
+    std::vector<std::string> alerts;
+    hub.with_view([&](const view::View& view) {
+        counters = view.counters(now);
+        rows = view.nodes();
+        for (const auto& row : view.alerts()) alerts.push_back(events::alert_of(*row.record->order)->rule);
+    });
+    Page page;
+    tell_payments(page, totals);
+    page.gauge("indoubt_payments_open", "Payments that are not over.", counters.open);
+    page.gauge("indoubt_payments_in_doubt", "Payments of which a branch has said YES and knows no outcome.", counters.in_doubt);
+    page.gauge("indoubt_payments_stuck", "Payments that have been in doubt for more than two seconds.", counters.stuck);
+    page.gauge("indoubt_payments_blocked", "Payments in doubt of which nobody in reach knows the outcome.", counters.blocked);
+    page.gauge("indoubt_payments_damaged", "Payments with a forced outcome that contradicts the decision.", counters.damage);
+    page.metric("indoubt_node_up", "gauge", "1 for a node that is up, else 0.");
+    for (const auto& node : host.nodes()) page.value(label("node", node.node.name()), node.state == "up" ? 1U : 0U);
+    page.metric("indoubt_log_syncs_total", "counter", "Times that a node's log was forced to disk.");
+    for (const auto& row : rows) page.value(label("node", row.node.name()), row.syncs);
+    page.metric("indoubt_alert", "gauge", "1 for each alert rule that rings.");
+    for (const auto& name : alerts) page.value(label("rule", name), 1U);
+    page.gauge("indoubt_alerts", "Alert rules that ring.", alerts.size());
+    return page.take();
+}
+
+}  // namespace indoubt::operators

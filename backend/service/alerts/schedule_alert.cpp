@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/alerts/schedule_alert.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <vector>
+
+#include "base/utf8.h"
+#include "events/schedule_alert_rule.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr std::chrono::seconds schedule_read_every{2};  // Listing the scheduled payments of a large payroll takes a while.
+constexpr std::size_t failures_in_filter_most = 10, failure_reference_bytes_most = 60;
+
+// A record that is restated from a snapshot has no hlc, and at_ns alone goes back when the clock is set back.
+std::int64_t failed_ns(const view::ParkedRow& row) { return std::max(row.over->at_ns, row.over_hlc); }
+
+std::string failures_text(const view::ParkedRow& latest, std::size_t count) {
+    const events::Refusal refusal = latest.over->refusal;
+    const std::string reason(refusal == events::Refusal::none ? events::word(latest.end()) : events::word(refusal));
+    const std::string reference(base::beginning(events::best_reference(*latest.payment()), failure_reference_bytes_most));
+    if (count == 1) return reference + ", scheduled for " + latest.due() + ", was not paid (" + reason + ")";
+    return std::to_string(count) + " payments were not paid, most recently " + reference + ", scheduled for " + latest.due() + " (" +
+           reason + ")";
+}
+
+// Selects the last attempts of the most recent failures. A payment that expired has none.
+std::string failures_filter(const std::vector<view::ParkedRow>& failures) {
+    std::string xids;
+    std::size_t count = 0;
+    for (auto row = failures.rbegin(); row != failures.rend() && count < failures_in_filter_most; ++row)
+        if (!row->xid().empty()) xids += (count++ == 0 ? "" : ",") + row->xid().text();
+    return xids.empty() ? "state:aborted" : "xid:" + xids;
+}
+
+}  // namespace
+
+ScheduleAlert::ScheduleAlert(const events::Alert& last, std::int64_t hlc)
+    : m_since_ns(last.rings ? last.since_ns : 0),
+      m_acknowledged_ns(last.rings ? last.since_ns - 1 : hlc),
+      m_reported_ns(hlc),
+      m_text(last.rings ? last.text : std::string()) {}
+
+std::optional<events::Alert> ScheduleAlert::update(const view::View& view) {
+    const auto now = std::chrono::steady_clock::now();
+    if (view.parked_version() == m_version || now < m_next_update) return std::nullopt;
+    m_version = view.parked_version();
+    m_next_update = now + schedule_read_every;
+
+    std::vector<view::ParkedRow> failures = view.parked();
+    std::erase_if(failures, [this](const view::ParkedRow& row) {
+        const bool failed = row.end() == events::ParkedEnd::refused || row.end() == events::ParkedEnd::expired;
+        return !failed || failed_ns(row) <= m_acknowledged_ns;
+    });
+    if (failures.empty()) return std::nullopt;
+    std::stable_sort(failures.begin(), failures.end(), [](const auto& a, const auto& b) { return a.over->at_ns < b.over->at_ns; });
+    if (m_since_ns == 0) m_since_ns = std::max(failures.front().over->at_ns, m_acknowledged_ns + 1);
+    for (const view::ParkedRow& row : failures) m_reported_ns = std::max(m_reported_ns, failed_ns(row));
+    const std::string text = failures_text(failures.back(), failures.size());
+    if (text == m_text) return std::nullopt;
+    m_text = text;
+    return events::Alert{events::schedule_alert_rule, m_since_ns, true, text, failures_filter(failures)};
+}
+
+void ScheduleAlert::acknowledge() {
+    m_acknowledged_ns = m_reported_ns;
+    m_since_ns = 0;
+    m_text.clear();
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/convert/convert.h"
+
+#include "base/account_number.h"
+#include "base/utf8.h"
+#include "events/likeness.h"
+#include "service/accounts/account_settings.h"
+#include "view/export/fields.h"
+#include "wire/by_fields.h"
+#include "wire/codec.h"
+
+namespace indoubt::operators {
+
+grpc::Status to_status(const base::Error& error) { return {static_cast<grpc::StatusCode>(error.code), error.message}; }
+
+void to_message(const Xid& xid, v1::Xid& out) {
+    out.set_coordinator(xid.coordinator.name());
+    out.set_incarnation(xid.incarnation);
+    out.set_counter(xid.counter);
+    out.set_cluster(xid.cluster);
+}
+
+Result<Xid> from_message(const v1::Xid& xid) {
+    auto node = base::NodeId::parse(xid.coordinator());
+    if (!node) return base::invalid_argument("xid.coordinator: " + node.error().message);
+    if (xid.counter() == 0 || xid.counter() > base::xid_counter_max) return base::invalid_argument("xid.counter: out of range");
+    return Xid{*node, xid.incarnation(), xid.counter(), xid.cluster()};
+}
+
+base::Error of_another_cluster(const Xid& xid, const events::ClusterShape& here) {
+    const std::string own = here.tag() == 0 ? "have 32 digits" : "begin with " + Xid{here.coordinator, 1, 1, here.tag()}.text().substr(0, 8);
+    return base::invalid_argument("this XID belongs to another cluster: " + xid.text() + "; those of this one " + own + "; name the cluster that issued it with --connect");
+}
+
+Result<Xid> own_xid(const Host& host, const v1::Xid& message) {
+    auto xid = from_message(message);
+    if (xid && xid->cluster != host.facts().shape.tag()) return of_another_cluster(*xid, host.facts().shape);
+    return xid;
+}
+
+Result<NodeId> node_named(const std::string& name, const char* field) {
+    auto node = base::NodeId::parse(name);
+    if (!node) return base::invalid_argument(std::string(field) + ": " + node.error().message);
+    return *node;
+}
+
+// Both ends cast from one to the other.
+static_assert(static_cast<int>(events::OrderKind::abort) == v1::ORDER_ACTION_ABORT && static_cast<int>(events::OrderKind::force_commit) == v1::ORDER_ACTION_RESOLVE_COMMIT &&
+              static_cast<int>(events::OrderKind::force_rollback) == v1::ORDER_ACTION_RESOLVE_ROLLBACK && static_cast<int>(events::OrderKind::forget) == v1::ORDER_ACTION_FORGET &&
+              static_cast<int>(events::OrderKind::retry) == v1::ORDER_ACTION_RETRY && static_cast<int>(events::OrderKind::refuse) == v1::ORDER_ACTION_REFUSE &&
+              static_cast<int>(events::OrderKind::deliver) == v1::ORDER_ACTION_DELIVER && static_cast<int>(events::OrderKind::note) == v1::ORDER_ACTION_NOTE &&
+              static_cast<int>(events::OrderKind::claim) == v1::ORDER_ACTION_CLAIM && static_cast<int>(events::OrderKind::unmask) == v1::ORDER_ACTION_UNMASK &&
+              static_cast<int>(events::OrderKind::release_claim) == v1::ORDER_ACTION_RELEASE && static_cast<int>(events::OrderKind::approve_request) == v1::ORDER_ACTION_APPROVE &&
+              static_cast<int>(events::OrderKind::decline_request) == v1::ORDER_ACTION_DECLINE && static_cast<int>(events::OrderKind::compensate) == v1::ORDER_ACTION_COMPENSATE &&
+              v1::OrderAction_MAX == v1::ORDER_ACTION_COMPENSATE);
+static_assert(static_cast<int>(NodeAction::start) == v1::NODE_ACTION_START && static_cast<int>(NodeAction::stop) == v1::NODE_ACTION_STOP &&
+              static_cast<int>(NodeAction::crash) == v1::NODE_ACTION_CRASH && static_cast<int>(NodeAction::restart) == v1::NODE_ACTION_RESTART &&
+              static_cast<int>(NodeAction::pause) == v1::NODE_ACTION_PAUSE && static_cast<int>(NodeAction::resume) == v1::NODE_ACTION_RESUME &&
+              static_cast<int>(NodeAction::accept_loss) == v1::NODE_ACTION_ACCEPT_LOSS);
+
+void to_message(const view::Transaction& transaction, v1::Transaction& out) { wire::to_generated(transaction, out); }
+void to_message(const NodeFacts& facts, v1::NodeStatus& out) { wire::to_generated(facts, out); }
+void to_message(const ClusterFacts& facts, v1::ClusterInfo& out) { wire::to_generated(facts, out); }
+void to_message(const FaultFacts& facts, v1::Fault& out) { wire::to_generated(facts, out); }
+void to_message(const view::Posting& posting, v1::Posting& out) { wire::to_generated(posting, out); }
+void to_message(const view::ParkedPayment& payment, v1::ParkedPayment& out) { wire::to_generated(payment, out); }
+void to_message(const view::GivenOrder& order, v1::GivenOrder& out) { wire::to_generated(order, out); }
+void to_message(const view::People& people, v1::ListPeopleReply& out) { wire::to_generated(people, out); }
+
+void to_message(const view::Person& person, v1::Person& out) { wire::to_generated(person, out); }
+
+view::Person from_message(const v1::Person& message) {
+    view::Person person;
+    wire::Failure none;  // it has passed the generated class
+    wire::from_generated(message, person, none);
+    return person;
+}
+
+void to_message(const view::AccountRow& row, v1::AccountRow& out) {
+    wire::to_generated(row, out);
+    out.set_account(base::parts_of(row.account).number);
+}
+
+Result<events::PaymentPtr> payment_from(const v1::Payment& payment) {
+    auto decoded = wire::decode_payment(payment.SerializeAsString());
+    if (!decoded) return decoded.error();  // names the field from "payment." on
+    if (decoded->idempotency_key.empty())
+        return base::invalid_argument("payment.idempotency_key: empty; choose one per payment, so that a retry cannot pay twice");
+    const bool wants_legs = decoded->legs.empty() && !decoded->type.empty();  // the service makes them: service/payments/type_desk.h
+    if (!decoded->follows.empty() && !wants_legs)
+        return base::invalid_argument("payment.follows: name the type, and leave out the legs; they are made of what is left of the other payment");
+    if (wants_legs && payment.has_amount() && decoded->amount.minor <= 0)
+        return base::invalid_argument("payment.amount: must be more than zero; a follow-up without an amount takes all that is left");
+    if (decoded->expires_at_ns != 0 && !wants_legs)
+        return base::invalid_argument("payment.expires_at_ns: only an authorisation that can be released may have an expiry");
+    for (const events::Leg& leg : decoded->legs)
+        if (leg.exempt) return base::invalid_argument("payment.legs: only the service may mark a leg as exempt");
+    if (auto valid = wants_legs ? Result<>(base::Ok{}) : events::validate(*decoded); !valid) return valid.error();
+    if (const std::string& date = decoded->execution_date; !date.empty() && !events::day_of(date))  // else it would be paid at once
+        return base::invalid_argument("payment.execution_date: \"" + date + "\" is no day; write it as YYYY-MM-DD, such as 2026-12-31");
+    return events::PaymentPtr(std::make_shared<events::Payment>(std::move(*decoded)));
+}
+
+Result<> pays_no_account_of_its_own(const events::Payment& payment) {
+    for (const auto& from : payment.legs)
+        for (const auto& to : payment.legs) {
+            if (from.kind != events::LegKind::debit || from.node != to.node || from.account != to.account || from.bank != to.bank) continue;
+            const std::string account = "payment.legs: account " + from.name() + " at " + from.node.name();
+            if (to.kind == events::LegKind::credit) return base::invalid_argument(account + " would pay itself; name another creditor");
+            if (to.kind == events::LegKind::fee) return base::invalid_argument(account + " would pay the fee to itself; name another account for the fee");
+        }
+    return base::Ok{};
+}
+
+std::optional<events::ProtocolChoice> protocol_from(bool given, const v1::ProtocolChoice& protocol) {
+    if (!given || protocol.name().empty()) return std::nullopt;
+    return events::ProtocolChoice{protocol.name(), protocol.cooperative()};
+}
+
+Result<std::vector<events::AccountLine>> lines_from(const google::protobuf::RepeatedPtrField<v1::AccountLine>& lines) {
+    std::vector<events::AccountLine> result;
+    result.reserve(static_cast<std::size_t>(lines.size()));
+    for (const auto& line : lines) {
+        const std::string where = "lines[" + std::to_string(result.size()) + "].";
+        auto currency = base::Currency::parse_any(line.currency());
+        if (!currency) return base::invalid_argument(where + "currency: " + currency.error().message);
+        if (line.account().empty() || line.account().size() > base::limits::text_bytes_max)
+            return base::invalid_argument(where + "account: needs 1 to " + std::to_string(base::limits::text_bytes_max) + " bytes");
+        if (line.holder().size() > base::limits::text_bytes_max)
+            return base::invalid_argument(where + "holder: has at most " + std::to_string(base::limits::text_bytes_max) + " bytes");
+        if (!base::valid_utf8(line.account()) || !base::valid_utf8(line.holder()))
+            return base::invalid_argument(where + (base::valid_utf8(line.account()) ? "holder" : "account") + ": is not valid UTF-8");
+        if (line.posted_minor() < 0) return base::invalid_argument(where + "posted_minor: an opening balance is not negative");
+        const std::string bank = base::bank_code(line.bank());
+        if (!line.bank().empty() && bank.empty()) return base::invalid_argument(where + "bank: \"" + line.bank().substr(0, 40) + "\" does not have the form of a BIC (8 or 11 characters)");
+        result.push_back({line.account(), line.holder(), *currency, line.posted_minor(), line.limit_minor(), bank});
+        events::AccountLine& opened = result.back();
+        opened.alone = line.alone();
+        if (!v1::AccountKind_IsValid(line.kind())) return base::invalid_argument(where + "kind: is none of this version");
+        opened.kind = static_cast<events::AccountKind>(line.kind());
+        opened.floor_minor = line.floor_minor();
+        opened.ceiling_minor = line.ceiling_minor();
+        opened.day_limit_minor = line.day_limit_minor();
+        opened.aliases = line.aliases();
+        if (auto fits = fit_together(opened); !fits) return base::Error{fits.error().code, where + fits.error().message};
+        if (opened.ceiling_minor != 0 && opened.posted_minor > opened.ceiling_minor) return base::invalid_argument(where + "posted_minor: is more than may lie there");
+    }
+    return result;
+}
+
+}  // namespace indoubt::operators

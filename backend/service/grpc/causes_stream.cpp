@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/grpc/causes_stream.h"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <string_view>
+#include <unordered_set>
+
+#include "service/convert/convert.h"
+#include "service/host/answer_stream.h"
+#include "service/host/coverage.h"
+#include "service/hub/hub.h"
+#include "view/fold/turned_away.h"
+#include "wire/codec.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr std::size_t evidence_bytes = 1u << 20;  // of one reply: gRPC's receive cap is 4 MiB
+constexpr int payments_in_part = 20'000;
+constexpr auto told_most = std::chrono::seconds(30);
+
+// How a node or a fault stands, and what a group of managers keeps together: the advice asks for it.
+bool tells_of_nodes(const events::Event& event) {
+    if (only_told_once(event)) return true;
+    const events::Record* record = event.kind == events::EventKind::append ? event.record() : nullptr;
+    if (!record) return false;
+    switch (record->kind) {
+        case events::RecordKind::shape:
+        case events::RecordKind::incarnation:
+        case events::RecordKind::lost:
+        case events::RecordKind::raft_entries:
+        case events::RecordKind::raft_snapshot:
+            return true;
+        default:
+            return false;
+    }
+}
+
+void describe(const view::View& view, const view::Cause& cause, v1::Cause& out) {
+    out.set_id(cause.id());
+    out.set_kind(std::string(view::word(cause.kind)));
+    out.set_text(view::text_at_the_door(view, cause));
+    out.set_node(cause.node.name());
+    out.set_peer(cause.peer.name());
+    out.set_both_ways(cause.both_ways);
+    out.set_late(cause.late);
+    out.set_since_hlc(cause.since_hlc);
+    out.set_mended_hlc(cause.mended_hlc);
+    out.set_leaves_hlc(cause.leaves_hlc);
+    out.set_in_time(cause.in_time);
+    for (const auto& [currency, minor] : cause.held_minor) {
+        v1::Amount& held = *out.add_held();
+        held.set_minor(minor);
+        held.set_currency(currency.code());
+    }
+    out.set_first_due_ns(cause.first_due_ns);
+    out.set_rule(cause.rule);
+    out.set_said(cause.said);
+    out.set_filter(cause.filter);
+}
+
+class CausesStream : public AnswerStream<v1::ListCausesReply> {
+  public:
+    CausesStream(Host& host, Worker& worker, const v1::ListCausesRequest& request) : m_host(host), m_evidence(request.evidence()) {
+        answer_on(worker, [this] { answer(); });
+    }
+
+  private:
+    void answer() {
+        Hub& hub = m_host.hub();
+        // From a part of what has happened, payments look as if nobody had ended them; a busy cluster tells late.
+        const auto until = std::chrono::steady_clock::now() + told_most;
+        while (!m_gone && !hub.catch_up() && hub.told_until() < m_asked_hlc)
+            if (std::chrono::steady_clock::now() >= until)
+                return Finish({grpc::StatusCode::UNAVAILABLE, "the cluster has not told all of its state"});
+        if (m_gone) return Finish(grpc::Status::CANCELLED);
+        const std::int64_t told_hlc = hub.told_until();  // before the view is taken: it has at least that
+        const view::View view = hub.with_view([](const view::View& now) { return now; });
+        const auto causes = view.causes(std::max(told_hlc, view.last_hlc()));
+        for (const view::Cause& cause : causes) {
+            v1::Cause* part = nullptr;
+            for (const base::Xid& xid : cause.payments) {
+                if (part && part->payments_size() >= payments_in_part) part = nullptr;
+                if (!part) describe(view, cause, *(part = m_replies.emplace_back().add_causes()));
+                to_message(xid, *part->add_payments());
+            }
+            if (!part) describe(view, cause, *m_replies.emplace_back().add_causes());
+        }
+        if (m_evidence) (void)hub.catch_up();  // events reach the history after the view
+        if (m_evidence)
+            tell_evidence(hub.history(), view, causes,
+                          [this](std::string&& batch) { m_replies.emplace_back().mutable_events()->set_packed(std::move(batch)); });
+        v1::ListCausesReply& last = m_replies.emplace_back();
+        last.set_complete(true);
+        cover(m_host, *last.mutable_coverage());
+        send();
+    }
+
+    Host& m_host;
+    const std::int64_t m_asked_hlc = m_host.now_ns();
+    const bool m_evidence;
+};
+
+}  // namespace
+
+void tell_evidence(const History& history, const view::View& view, const std::vector<view::Cause>& causes,
+                   const std::function<void(std::string&&)>& take) {
+    Folded::Xids payments;
+    for (const view::Cause& cause : causes) payments.insert(cause.payments.begin(), cause.payments.end());
+    std::unordered_set<std::uint64_t> tags;
+    for (const base::Xid& xid : payments) tags.insert(base::hash_value(xid));
+    std::string batch;
+    const auto told = [&] {
+        if (batch.size() >= evidence_bytes) take(std::exchange(batch, {}));
+    };
+    history.folded().restate(payments, [&](events::Event&& event) {
+        wire::add_event_to_batch(batch, event);
+        told();
+    });
+    // Most events need no look at what they say. A record counts from the sync that covers it: of those the first behind each is enough.
+    const std::uint64_t nobody = base::hash_value(base::Xid{});
+    std::uint64_t chosen = 0;
+    std::map<base::NodeId, std::uint64_t> synced;
+    for (BatchPtr part = history.at(history.first()); part; part = history.at(part->last())) {
+        for (std::size_t i = 0; i < part->size(); ++i) {
+            const bool of_payment = tags.contains(part->xid_tags[i]);
+            if (!of_payment && part->xid_tags[i] != nobody) continue;
+            const std::size_t begin = i == 0 ? 0 : part->ends[i - 1];
+            const std::string_view encoded = std::string_view(part->encoded).substr(begin, part->ends[i] - begin);
+            if (!of_payment) {
+                const auto events = wire::decode_events(encoded, wire::Origin::own);
+                if (!events || events->size() != 1) continue;
+                const events::Event& event = events->front();
+                const bool sync = event.kind == events::EventKind::sync || event.kind == events::EventKind::durable;
+                if (sync ? std::exchange(synced[event.node], chosen) == chosen : !tells_of_nodes(event)) continue;
+                if (!sync) ++chosen;
+            } else {
+                ++chosen;
+            }
+            batch += encoded;
+            told();
+        }
+    }
+    for (const view::NodeRow& node : view.nodes()) {
+        if (node.synced_lsn == 0) continue;
+        events::Event sync;
+        sync.node = node.node;
+        sync.incarnation = node.incarnation;
+        sync.seq = 1;
+        sync.lsn = node.synced_lsn;
+        sync.hlc = sync.at_ns = node.last_hlc;
+        sync.kind = events::EventKind::sync;
+        wire::add_event_to_batch(batch, sync);
+    }
+    if (!batch.empty()) take(std::move(batch));
+}
+
+grpc::ServerWriteReactor<v1::ListCausesReply>* make_causes_stream(Host& host, Worker& worker, const v1::ListCausesRequest& request) {
+    return new CausesStream(host, worker, request);
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/grpc/given_orders.h"
+
+#include <algorithm>
+#include <chrono>
+#include <iterator>
+#include <limits>
+#include <map>
+#include <utility>
+
+#include "service/convert/convert.h"
+#include "service/history/past.h"
+#include "service/host/page_token.h"
+#include "view/audit/order_result.h"
+#include "view/filter/archive_query.h"
+#include "view/filter/order_filter.h"
+#include "view/fold/damage.h"
+#include "view/fold/written_time.h"
+
+namespace indoubt::operators {
+namespace {
+
+using grpc::Status;
+
+constexpr std::size_t orders_default = 1000, orders_most = 100'000, orders_step = 200;
+constexpr std::size_t orders_bytes_max = 3u << 20;                  // gRPC's receive cap is 4 MiB
+constexpr auto orders_page_most = std::chrono::milliseconds(1500);  // then the page is told, and the asker goes on
+
+std::string minute_text(std::int64_t hlc) {
+    const std::string text = view::utc_text(hlc);  // 2026-11-20T08:15:30.000000000Z
+    return text.substr(0, 10) + " " + text.substr(11, 5) + " UTC";
+}
+
+std::string missing_words(const Host::Orders& orders) {
+    std::string words;
+    const auto add = [&](const std::string& sentence) { words += (words.empty() ? "" : "; ") + sentence; };
+    if (!orders.unasked.empty())
+        add("orders in the log of " + names_of(orders.unasked) + " are missing: nobody reads it while the node is not up");
+    for (const auto& behind : orders.behind)
+        add("the log of " + behind.node.name() + " is still being read: its orders are known up to " + minute_text(behind.known_hlc));
+    if (!orders.damaged.empty()) add("a record of " + names_of(orders.damaged) + " cannot be read, and may have been an order");
+    return words;
+}
+
+// The payments of the orders of one page: each is looked for once.
+class Payments {
+  public:
+    explicit Payments(Host& host) : m_host(host) {}
+    view::TransactionPtr of(const Xid& xid) {
+        if (xid.empty()) return nullptr;
+        const auto [at, fresh] = m_known.try_emplace(xid);
+        if (!fresh) return at->second;
+        at->second = m_host.hub().with_view([&](const view::View& view) { return view.find(xid); });
+        // Somebody may have written a note on a payment that is long over: then the view knows the note alone.
+        if (!at->second || !at->second->payment) {
+            if (auto past = past_transaction(m_host, xid, false).transaction) at->second = std::move(past);
+        }
+        return at->second;
+    }
+    // One by one: what was told here, and what the logs know beside it.
+    std::vector<events::Event> events_of(const Xid& xid) const {
+        auto events = m_host.hub().events_of(xid);
+        auto past = m_host.past_payment(xid, false).events;
+        events.insert(events.end(), std::make_move_iterator(past.begin()), std::make_move_iterator(past.end()));
+        return events;
+    }
+
+  private:
+    Host& m_host;
+    std::map<Xid, view::TransactionPtr> m_known;
+};
+
+// For all rows of a payment file one order stands, and it names the file alone. Whoever quotes something of a row is told of that order:
+// the newest of that person and file name before the row. An older one handed in another file.
+class FileRows {
+  public:
+    // `page`: older orders are asked about.
+    FileRows(Host& host, Payments& payments, const std::string& filter, const view::FilterContext& context, const events::Position& page)
+        : m_host(host), m_payments(payments), m_context(context), m_page(page) {
+        if (const auto parsed = view::Filter::parse(filter)) m_terms = view::archive_query(*parsed, context).terms;
+    }
+    // From the newest order on.
+    bool fit(const view::GivenOrder& order, const view::OrderFilter& filter) {
+        if (order.action != pays_file) return false;
+        look();
+        const auto rows = take_rows_of(order);
+        return std::any_of(rows.begin(), rows.end(), [&](const view::TransactionPtr& row) {
+            return filter.matches(
+                order, [&row] { return row; }, m_context);
+        });
+    }
+
+  private:
+    static constexpr std::string_view pays_file = "pay file";
+    static bool quotes(const events::SearchTerms& terms) {
+        return terms.op == events::SearchTerms::Op::text || std::any_of(terms.parts.begin(), terms.parts.end(), quotes);
+    }
+    void look() {
+        constexpr std::size_t rows_most = 64;
+        if (std::exchange(m_looked, true) || !quotes(m_terms)) return;
+        const auto until = std::chrono::steady_clock::now() + orders_page_most / 2;
+        const auto found = m_host.search_past(m_terms, {}, rows_most, [until] { return std::chrono::steady_clock::now() > until; });
+        for (const Xid& xid : found.xids)
+            if (auto row = m_payments.of(xid); row && row->payment && !row->payment->refs.file.empty()) m_rows.push_back(std::move(row));
+        leave_out_newer();
+    }
+    // Rows whose order stands on a page before this one.
+    void leave_out_newer() {
+        std::int64_t newest = 0;
+        for (const auto& row : m_rows) newest = std::max(newest, row->begun_hlc);
+        bool more = newest >= m_page.hlc;
+        for (events::Position before{newest + 1, {}, 0, 0}; more && !m_rows.empty();) {
+            const Host::Orders found = m_host.orders(before, m_page.hlc, orders_step);
+            for (const auto& event : found.events) {
+                before = {event.hlc, event.node, 0, 0};
+                if (const auto order = view::given_order(event); order && order->action == pays_file) take_rows_of(*order);
+            }
+            more = found.more;
+        }
+    }
+    std::vector<view::TransactionPtr> take_rows_of(const view::GivenOrder& order) {
+        const auto first = std::stable_partition(m_rows.begin(), m_rows.end(), [&order](const view::TransactionPtr& row) {
+            const events::Payment& payment = *row->payment;
+            return payment.refs.file != order.reason || payment.by != order.actor || order.hlc > row->begun_hlc;
+        });
+        std::vector<view::TransactionPtr> rows(first, m_rows.end());
+        m_rows.erase(first, m_rows.end());
+        return rows;
+    }
+
+    Host& m_host;
+    Payments& m_payments;
+    const view::FilterContext& m_context;
+    const events::Position m_page;
+    events::SearchTerms m_terms;
+    std::vector<view::TransactionPtr> m_rows;
+    bool m_looked = false;
+};
+
+// What was withdrawn before it began has no XID: its key names it.
+void name_parked(Host& host, view::GivenOrder& order) {
+    const auto parked = host.hub().with_view([&](const view::View& view) { return view.parked(order.payment); });
+    if (parked && parked->payment()) order.payment = events::best_reference(*parked->payment());
+}
+
+void tell_payment(const view::Transaction& transaction, view::GivenOrder& order) {
+    if (transaction.payment) {
+        order.payment = events::best_reference(*transaction.payment);
+        order.amount = transaction.payment->amount;
+    }
+    order.outcome = view::word(transaction.state);
+    if (transaction.damage) order.outcome += view::compensated(transaction) ? ", damage compensated" : ", with damage";
+}
+
+}  // namespace
+
+Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrdersReply& reply) {
+    const auto filter = view::OrderFilter::parse(request.filter());
+    if (!filter) return to_status(filter.error());
+    events::Position before{request.until_hlc() != 0 ? request.until_hlc() : std::numeric_limits<std::int64_t>::max(), {}, 0, 0};
+    if (!request.page_token().empty()) {
+        const auto told = PageToken(request.page_token()).position();
+        if (!told) return to_status(base::invalid_argument("page_token: give the next_page_token of the page before, as it was"));
+        before = *told;
+    }
+    const std::size_t limit =
+        request.limit() == 0 ? orders_default : static_cast<std::size_t>(std::min<std::uint64_t>(request.limit(), orders_most));
+    view::FilterContext context;
+    context.now_hlc = host.now_ns();
+    context.zone = view::local_zone;  // our client names the zone of whoever asks
+    Payments payments(host);
+    FileRows rows(host, payments, request.filter(), context, before);
+    const auto until = std::chrono::steady_clock::now() + orders_page_most;
+    std::size_t told = 0, bytes = 0;
+    bool moved = false;  // a page that comes no further would be asked for again and again
+    for (;;) {
+        const Host::Orders found = host.orders(before, request.from_hlc(), std::min(orders_step, limit - told));
+        reply.set_missing(missing_words(found));
+        for (const auto& event : found.events) {
+            const bool full = told == limit || bytes >= orders_bytes_max || (moved && std::chrono::steady_clock::now() > until);
+            if (full) {
+                reply.set_next_page_token(PageToken::of(before));
+                return Status::OK;
+            }
+            before = {event.hlc, event.node, 0, 0};
+            moved = true;
+            auto order = view::given_order(event);
+            if (!order) continue;
+            const auto payment = [&] { return payments.of(order->xid); };
+            if (event.record()->kind == events::RecordKind::parked_over) name_parked(host, *order);
+            if (!filter->matches(*order, payment, context) && !rows.fit(*order, *filter)) continue;
+            const auto transaction = payment();
+            order->result = view::result_of(*order, transaction, [&] { return payments.events_of(order->xid); });
+            if (transaction) tell_payment(*transaction, *order);
+            auto* added = reply.add_orders();
+            to_message(*order, *added);
+            bytes += added->ByteSizeLong();
+            ++told;
+        }
+        if (!found.more) return Status::OK;
+        if (told == limit) {
+            reply.set_next_page_token(PageToken::of(before));
+            return Status::OK;
+        }
+    }
+}
+
+}  // namespace indoubt::operators

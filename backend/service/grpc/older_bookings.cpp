@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/grpc/older_bookings.h"
+
+#include <algorithm>
+#include <iterator>
+#include <numeric>
+#include <unordered_set>
+
+#include "service/convert/convert.h"
+#include "service/history/log_cursor.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr std::size_t payments_of_a_page = 500;  // a megabyte at most
+constexpr std::size_t payments_told_at_once = 10'000;
+
+// Its opening is in the log's first records; without the account the fold would pass over what was booked on it.
+events::Event open(const view::AccountRow& row) {
+    events::Record record;
+    record.kind = events::RecordKind::account;
+    record.accounts.push_back({.account = row.account, .holder = row.holder, .currency = row.currency});
+    events::Event event;
+    event.node = row.node;
+    event.kind = events::EventKind::balance;
+    event.payload = std::make_shared<const events::Record>(std::move(record));
+    return event;
+}
+
+// One that cannot be read has no place, and must not be taken for one that ends here.
+bool reads(const LogPlaces& places, NodeId node) {
+    return std::any_of(places.begin(), places.end(), [node](const LogPlace& place) { return place.node == node; });
+}
+
+// Its opening may be lost. Or it was written anew, behind bookings that the node took again from other logs.
+bool booked_before_its_opening(const view::AccountRow& row, const Host::Past& past) {
+    for (const auto& event : past.events) {
+        if (!event.xid.empty()) return true;
+        const auto* record = event.record();
+        if (record && record->kind == events::RecordKind::account &&
+            std::any_of(record->accounts.begin(), record->accounts.end(), [&](const auto& line) { return line.account == row.account; }))
+            return false;
+    }
+    return true;
+}
+
+view::View fold(const view::AccountRow& row, const Host::Past& past) {
+    view::View alone;
+    if (past.older_hlc != 0 || booked_before_its_opening(row, past)) alone.fold(open(row));
+    for (const auto& event : past.events) alone.fold(event);
+    return alone;
+}
+
+bool earlier(const view::Posting& a, const view::Posting& b) { return a.hlc != b.hlc ? a.hlc < b.hlc : a.xid < b.xid; }
+
+}  // namespace
+
+grpc::Status older_bookings(Host& host, const view::AccountRow& row, std::int64_t before_hlc, v1::GetAccountHistoryReply& reply) {
+    if (const auto up = host.records(row.node, 1, 0); !up) return to_status(up.error());
+    LogCursor cursor(host);
+    cursor.go_behind(before_hlc - 1);
+    const LogPlaces places = cursor.places();
+    if (!reads(places, row.node)) return to_status(base::unavailable("the log of node " + row.node.name() + " cannot be read now"));
+    const auto past = host.past_account(row.node, row.account, payments_of_a_page, lsn_at(places, row.node));
+    if (!past.missing.empty())
+        return to_status(base::unavailable("the log of node " + row.node.name() +
+                                           " cannot be searched now; if it is still being indexed, try again in a few seconds"));
+    const view::View alone = fold(row, past);
+    std::unordered_set<Xid, base::IdHash> told;
+    for (const auto& posting : alone.postings(row.node, row.account)) {
+        if (posting.hlc < past.older_hlc || posting.hlc >= before_hlc) continue;  // of another page
+        to_message(posting, *reply.add_postings());
+        if (!told.insert(posting.xid).second) continue;
+        if (const auto payment = alone.find(posting.xid)) to_message(*payment, *reply.add_transactions());
+    }
+    to_message(row, *reply.mutable_account());
+    reply.set_older_hlc(past.older_hlc);
+    reply.set_complete(past.older_hlc == 0);
+    return grpc::Status::OK;
+}
+
+void complete_history(Host& host, view::AccountRow& row, std::vector<view::Posting>& postings) {
+    // Payments that were open at the start were told again, with what they had booked long ago. What others have booked since was not.
+    if (row.known_hlc != 0) std::erase_if(postings, [&](const auto& posting) { return posting.hlc < row.known_hlc; });
+    const auto past = host.past_account(row.node, row.account, payments_told_at_once, 0);
+    // Between what the index knows and what the view has seen there may be others: then nobody knows what was before the view.
+    const bool joined = past.indexed_hlc == 0 || (row.known_hlc != 0 && past.indexed_hlc >= row.known_hlc);
+    if (!past.missing.empty() || !joined) return;
+    const view::View alone = fold(row, past);
+    const auto known = alone.account(row.node, row.account);
+    auto told = alone.postings(row.node, row.account);
+    // The view has heard of later ones than the log had on disk, or of earlier ones than are told at once; the log may be ahead of it, too.
+    std::erase_if(
+        told, [&](const auto& posting) { return posting.hlc < past.older_hlc || (row.known_hlc != 0 && posting.hlc > row.changed_hlc); });
+    const std::int64_t last = told.empty() ? 0 : told.back().hlc;
+    if (row.known_hlc == 0) std::erase_if(postings, [&](const auto& posting) { return posting.hlc <= last; });
+    for (auto* some : {&postings, &told}) std::stable_sort(some->begin(), some->end(), earlier);
+    std::vector<view::Posting> all;
+    std::set_union(postings.begin(), postings.end(), told.begin(), told.end(), std::back_inserter(all), earlier);
+    const auto add = [](std::int64_t sum, const view::Posting& posting) { return sum + posting.amount_minor; };
+    std::int64_t balance = row.posted_minor - std::accumulate(all.begin(), all.end(), std::int64_t{0}, add);
+    const bool whole = past.complete && past.older_hlc == 0 && known && known->opened && known->opening_minor == balance;
+    row.opening_minor = row.known_minor = balance;
+    row.known_hlc = whole ? known->known_hlc : all.empty() ? 0 : all.front().hlc;
+    row.opened = whole;
+    for (auto& posting : all) posting.balance_minor = balance += posting.amount_minor;
+    postings = std::move(all);
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,324 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Payments in: one call, or many in flight on one stream. Answers are put into the reply that goes out when the last write is
+// done, so a busy stream sends few large replies and an idle one answers at once.
+#include <chrono>
+#include <functional>
+#include <memory>
+#include <mutex>
+
+#include "base/turn.h"
+#include "service/convert/convert.h"
+#include "service/grpc/reactors.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr std::size_t results_bytes_max = 1u << 20;  // far from the 4 MiB that a caller takes
+constexpr std::size_t request_block_bytes = 128u << 10;  // some hundred payments; a larger request gets more
+
+using Clock = std::chrono::steady_clock;
+
+std::int64_t micros_since(Clock::time_point start) { return std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - start).count(); }
+
+void fill(const events::EarlierPayment& earlier, v1::EarlierPayment& out) {
+    to_message(earlier.xid, *out.mutable_xid());
+    if (earlier.over) {
+        out.set_withdrawn_on(events::date_text(events::day_of_ns(earlier.over->at_ns)));
+        out.set_withdrawn_by(earlier.over->order ? earlier.over->order->actor : std::string());
+        out.set_withdrawn_reason(earlier.over->text);
+    } else {
+        out.set_paid_on(events::date_text(earlier.paid));
+    }
+    if (earlier.like.date) out.set_execution_date(events::date_text(*earlier.like.date));
+    out.set_end_to_end_id(earlier.like.end_to_end_id);
+    out.set_reference(earlier.like.reference);
+    out.set_file(earlier.file);
+    if (earlier.parked) out.set_parked_until(events::date_text(earlier.paid));
+}
+
+void fill(const Progress& progress, v1::SubmitReply& reply) {
+    if (!progress.xid.empty()) to_message(progress.xid, *reply.mutable_xid());
+    reply.set_outcome(static_cast<v1::Outcome>(progress.outcome));
+    reply.set_refusal(static_cast<v1::Refusal>(progress.refusal));
+    reply.set_text(progress.text);
+    reply.set_duplicate(progress.duplicate);
+    reply.set_applied(progress.stage == Progress::Stage::applied);
+    reply.set_parked_until(progress.parked_until);
+    if (progress.earlier) fill(*progress.earlier, *reply.mutable_earlier());
+}
+
+bool last_answer(const Progress& progress, v1::Wait wait) {
+    switch (progress.stage) {
+        case Progress::Stage::accepted: return wait == v1::WAIT_NONE;
+        case Progress::Stage::decided: return wait != v1::WAIT_APPLIED;
+        case Progress::Stage::applied:
+        case Progress::Stage::failed: return true;
+    }
+    return true;
+}
+
+bool wanted(const Progress& progress, v1::Wait wait) {
+    switch (progress.stage) {
+        case Progress::Stage::accepted: return wait == v1::WAIT_NONE;
+        case Progress::Stage::decided: return wait != v1::WAIT_NONE;
+        default: return true;
+    }
+}
+
+// Whoever has a token of their own pays under their name, whatever the payment says.
+Result<events::PaymentPtr> payment_by(const Caller& caller, const v1::Payment& given) {
+    auto payment = payment_from(given);
+    if (!payment || caller.owner || (*payment)->by == caller.person.name) return payment;
+    auto signed_by = std::make_shared<events::Payment>(**payment);
+    signed_by->by = caller.person.name;
+    return events::PaymentPtr(std::move(signed_by));
+}
+
+// One submit call. The reactor may be gone (cancelled) before the coordinator answers: both meet in this state.
+class SubmitCall : public grpc::ServerUnaryReactor {
+  public:
+    SubmitCall(AccountDesk& accounts, TypeDesk& types, FileDesk& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) : m_shared(std::make_shared<Shared>()) {
+        m_shared->reactor = this;
+        m_shared->reply = &reply;
+        m_shared->wait = request.wait();
+        auto payment = payment_by(caller, request.payment());
+        if (!payment) {
+            m_shared->finish(to_status(payment.error()));
+            return;
+        }
+        const auto protocol = protocol_from(request.has_protocol(), request.protocol());
+        const auto told = [shared = m_shared](const Progress& progress) { shared->progress(progress); };
+        if (events::comes_from_file(**payment)) {
+            std::vector<FileRow> rows{file_row(std::move(*payment), protocol, request.allow_duplicate(), told)};
+            files.pay(files.begin(), std::move(rows));
+            return;
+        }
+        if (const auto withdrawn = files.withdrawn_before(**payment)) {
+            told(*withdrawn);
+            return;
+        }
+        if (TypeDesk::wants_legs(**payment)) {
+            types.submit(**payment, protocol, told);
+            return;
+        }
+        const auto accepted = accounts.submit(std::move(payment).value(), protocol, told);
+        if (!accepted) m_shared->finish(to_status(accepted.error()));
+    }
+    void OnCancel() override { m_shared->finish({grpc::StatusCode::CANCELLED, "the caller gave up; the payment goes its way"}); }
+    void OnDone() override { delete this; }
+
+  private:
+    struct Shared {
+        std::mutex mutex;
+        SubmitCall* reactor = nullptr;  // null: finished
+        v1::SubmitReply* reply = nullptr;
+        v1::Wait wait = v1::WAIT_DECIDED;
+        Clock::time_point start = Clock::now();
+        std::int64_t decided_us = 0;
+
+        void progress(const Progress& progress) {
+            {
+                std::lock_guard lock(mutex);
+                if (!reactor) return;
+                if (progress.stage == Progress::Stage::decided) decided_us = micros_since(start);
+                if (!last_answer(progress, wait)) return;
+                if (progress.stage != Progress::Stage::failed || !progress.xid.empty()) {
+                    fill(progress, *reply);
+                    reply->set_decided_us(decided_us);
+                    if (progress.stage == Progress::Stage::applied) reply->set_applied_us(micros_since(start));
+                }
+            }
+            // An interrupted payment that has an XID is an answer (outcome unknown as yet), not an error.
+            const bool failed = progress.stage == Progress::Stage::failed && progress.xid.empty();
+            finish(failed ? to_status({progress.code, progress.text}) : grpc::Status::OK);
+        }
+        void finish(const grpc::Status& status) {
+            SubmitCall* call = nullptr;
+            {
+                std::lock_guard lock(mutex);
+                std::swap(call, reactor);
+            }
+            if (call) call->Finish(status);
+        }
+    };
+    std::shared_ptr<Shared> m_shared;
+};
+
+class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
+  public:
+    PayStream(AccountDesk& accounts, TypeDesk& types, FileDesk& files, std::function<Admission()> admit)
+        : m_accounts(accounts), m_types(types), m_files(files), m_admit(std::move(admit)), m_shared(std::make_shared<Shared>()) {
+        m_shared->reactor = this;
+        read_next();
+    }
+    void OnReadDone(bool ok) override {
+        if (!ok) return m_shared->half_closed();
+        Admission admitted = m_admit();
+        if (!admitted.status.ok()) return m_shared->finish(admitted.status);
+        m_caller = std::move(admitted.caller);
+        for (const auto& item : m_request->compare())
+            if (auto payment = take(item)) m_file.push_back(file_row(payment, {}, false, answer_to(item)));
+        if (m_request->compare_ends()) m_files.compare(import(), std::exchange(m_file, {}));
+        std::vector<FileRow> rows;
+        base::Turn turn;
+        for (const auto& item : m_request->items()) {
+            auto payment = take(item);
+            if (!payment) continue;
+            auto protocol = protocol_from(item.has_protocol(), item.protocol());
+            auto answer = answer_to(item);
+            if (events::comes_from_file(*payment)) rows.push_back(file_row(payment, std::move(protocol), m_request->allow_duplicates(), std::move(answer)));
+            else if (const auto withdrawn = m_files.withdrawn_before(*payment)) answer(*withdrawn);
+            else if (TypeDesk::wants_legs(*payment)) m_types.submit(*payment, std::move(protocol), answer);
+            else if (auto accepted = m_accounts.submit(std::move(payment), std::move(protocol), std::move(answer)); !accepted) refuse(item.id(), accepted.error());
+        }
+        turn.end();
+        if (!rows.empty()) m_files.pay(import(), std::move(rows));
+        read_next();
+    }
+    void OnWriteDone(bool ok) override { m_shared->written(ok); }
+    void OnCancel() override { m_shared->finish(grpc::Status::CANCELLED); }
+    void OnDone() override {
+        if (m_import) m_files.leave(m_import);
+        delete this;
+    }
+
+  private:
+    struct Shared : std::enable_shared_from_this<Shared> {
+        std::mutex mutex;
+        PayStream* reactor = nullptr;  // null: finished
+        v1::PayReply queued, writing;
+        bool busy = false, closing = false;
+        std::size_t open = 0;
+        int starting = 0;              // threads that are starting a write
+        std::function<void()> finishes;  // by the last of them, if the stream has ended meanwhile
+
+        void answer(v1::PayResult&& result, bool last) {
+            {
+                std::lock_guard lock(mutex);
+                if (last) --open;
+                if (!reactor) return;
+                *queued.add_results() = std::move(result);
+            }
+            base::Turn::at_end(this, [self = shared_from_this()] {  // the answers of one turn of the node leave in one reply
+                std::unique_lock lock(self->mutex);
+                if (self->reactor) self->write(lock);
+            });
+        }
+        void written(bool ok) {
+            std::unique_lock lock(mutex);
+            busy = false;
+            if (!reactor) return;
+            if (!ok) return finish_locked(grpc::Status::CANCELLED);
+            write(lock);
+        }
+        void half_closed() {
+            std::unique_lock lock(mutex);
+            closing = true;
+            if (reactor) write(lock);
+        }
+        void write(std::unique_lock<std::mutex>& lock) {
+            if (busy) return;
+            if (queued.results_size() == 0) {
+                if (closing && open == 0) finish_locked(grpc::Status::OK);
+                return;
+            }
+            // A caller who reads slowly lets them pile up: in parts, or a message would pass the cap of what he can receive.
+            int count = 0;
+            for (std::size_t bytes = 0; count < queued.results_size() && bytes < results_bytes_max; ++count) bytes += queued.results(count).ByteSizeLong();
+            writing.Clear();
+            if (count == queued.results_size()) {
+                writing.Swap(&queued);
+            } else {
+                for (int i = 0; i < count; ++i) writing.add_results()->Swap(queued.mutable_results(i));
+                queued.mutable_results()->DeleteSubrange(0, count);
+            }
+            busy = true;
+            PayStream* stream = reactor;
+            ++starting;
+            lock.unlock();  // else gRPC's thread, which this wakes at once, would wait for it to say that the write is done
+            stream->StartWrite(&writing);
+            lock.lock();
+            if (--starting == 0 && finishes) std::exchange(finishes, nullptr)();
+        }
+        void finish(const grpc::Status& status) {
+            std::lock_guard lock(mutex);
+            finish_locked(status);
+        }
+        void finish_locked(const grpc::Status& status) {
+            PayStream* stream = nullptr;
+            std::swap(stream, reactor);
+            if (stream && starting > 0) finishes = [stream, status] { stream->Finish(status); };
+            else if (stream) stream->Finish(status);
+        }
+    };
+
+    // A payment has a dozen parts in a request. On an arena they take far fewer allocations, and go all at once.
+    void read_next() {
+        m_arena.Reset();
+        m_request = google::protobuf::Arena::CreateMessage<v1::PayRequest>(&m_arena);
+        StartRead(m_request);
+    }
+    // Null: it was refused.
+    events::PaymentPtr take(const v1::PayItem& item) {
+        {
+            std::lock_guard lock(m_shared->mutex);
+            ++m_shared->open;
+        }
+        auto payment = payment_by(m_caller, item.payment());
+        if (payment) return std::move(payment).value();
+        refuse(item.id(), payment.error());
+        return nullptr;
+    }
+    void refuse(std::uint64_t id, const base::Error& error) {
+        v1::PayResult result;
+        result.set_id(id);
+        result.set_code(static_cast<std::uint32_t>(error.code));
+        result.set_error(error.message);
+        m_shared->answer(std::move(result), true);
+    }
+    ProgressCallback answer_to(const v1::PayItem& item) {
+        return [shared = m_shared, id = item.id(), wait = item.wait(), start = Clock::now(), decided_us = std::int64_t{0}, done = false](const Progress& progress) mutable {
+            if (done || !wanted(progress, wait)) return;
+            if (progress.stage == Progress::Stage::decided) decided_us = micros_since(start);
+            done = last_answer(progress, wait);
+            v1::PayResult result;
+            result.set_id(id);
+            fill(progress, *result.mutable_reply());
+            result.mutable_reply()->set_decided_us(decided_us);
+            if (progress.stage == Progress::Stage::applied) result.mutable_reply()->set_applied_us(micros_since(start));
+            if (progress.stage == Progress::Stage::failed) {
+                result.set_code(static_cast<std::uint32_t>(progress.code));
+                result.set_error(progress.text);
+            }
+            shared->answer(std::move(result), done);
+        };
+    }
+    const std::shared_ptr<FileDesk::Import>& import() {
+        if (!m_import) m_import = m_files.begin();
+        return m_import;
+    }
+
+    AccountDesk& m_accounts;
+    TypeDesk& m_types;
+    FileDesk& m_files;
+    const std::function<Admission()> m_admit;
+    Caller m_caller;  // of the message at hand
+    std::shared_ptr<Shared> m_shared;
+    std::shared_ptr<FileDesk::Import> m_import;  // of rows of payment files
+    std::vector<FileRow> m_file;                 // to be compared, once all have come
+    std::vector<char> m_first_block = std::vector<char>(request_block_bytes);
+    google::protobuf::Arena m_arena{m_first_block.data(), m_first_block.size()};
+    v1::PayRequest* m_request = nullptr;  // on the arena
+};
+
+}  // namespace
+
+grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(AccountDesk& accounts, TypeDesk& types, FileDesk& files, std::function<Admission()> admit) {
+    return new PayStream(accounts, types, files, std::move(admit));
+}
+
+grpc::ServerUnaryReactor* make_submit(AccountDesk& accounts, TypeDesk& types, FileDesk& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) {
+    return new SubmitCall(accounts, types, files, request, caller, reply);
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,343 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/grpc/queries.h"
+
+#include <algorithm>
+#include <chrono>
+#include <map>
+#include <utility>
+
+#include "base/account_number.h"
+#include "service/convert/convert.h"
+#include "service/grpc/older_bookings.h"
+#include "service/host/page_token.h"
+#include "service/history/past.h"
+#include "view/fold/account_choice.h"
+#include "view/filter/account_words.h"
+#include "view/filter/filter.h"
+#include "wire/codec.h"
+
+namespace indoubt::operators {
+namespace {
+
+using grpc::Status;
+
+constexpr std::size_t list_default = 1000;
+constexpr std::size_t list_most = 100000;
+constexpr std::size_t records_most = 20000;
+constexpr auto search_most = std::chrono::milliseconds(3000);  // then the page is what was found so far
+constexpr auto probe_most = std::chrono::milliseconds(300);     // to find out whether the logs add to a total
+constexpr int numbers_most = 10000;
+constexpr std::size_t reply_bytes_max = 3u << 20;  // gRPC's receive cap is 4 MiB
+
+std::size_t bounded(std::uint64_t wanted, std::size_t most) { return wanted == 0 ? std::min(list_default, most) : static_cast<std::size_t>(std::min<std::uint64_t>(wanted, most)); }
+
+base::Error bad_token() { return base::invalid_argument("page_token: give the next_page_token of the page before, as it was"); }
+
+// As many as fit in one answer, from `first` on. Returns the number of the next one.
+std::size_t put_events(const std::vector<events::Event>& events, std::size_t first, bool packed, v1::EventBatch& batch) {
+    std::string encoded;
+    std::size_t next = first;
+    for (; next < events.size() && encoded.size() < reply_bytes_max; ++next) wire::add_event_to_batch(encoded, events[next]);
+    if (packed) batch.set_packed(std::move(encoded));
+    else batch.ParseFromString(encoded);
+    return next;
+}
+
+// Long scans read a copy: it costs nothing, and the nodes' events go on being folded meanwhile.
+view::View copy_of_view(Host& host) {
+    return host.hub().with_view([](const view::View& view) { return view; });
+}
+
+// Where a list of payments goes on: below the one that was told last, or, if that has left, below its time.
+std::optional<std::size_t> place_below(const view::View& view, const std::string& token) {
+    if (token.empty()) return view.size();
+    PageToken reader(token);
+    const auto xid = Xid::parse(reader.word());
+    const auto begun = reader.number<std::int64_t>();
+    if (!xid || !begun) return std::nullopt;
+    if (const std::size_t at = view.index_of(*xid); at != view::View::npos) return at;
+    std::size_t place = view.size();
+    while (place > 0 && view.at(place - 1).begun_hlc >= *begun) --place;
+    return place;
+}
+
+// Of a payment that is long over, the hub may have nothing but a note that somebody wrote on it today.
+bool tells_beginning(const std::vector<events::Event>& events) {
+    return std::any_of(events.begin(), events.end(), [](const events::Event& event) {
+        const events::Record* record = event.record();
+        return record ? record->kind == events::RecordKind::begin : !event.note();  // messages are told of payments that are traced from their beginning
+    });
+}
+
+void add_past(Host& host, const Xid& xid, std::vector<events::Event>& events) {
+    std::map<events::Position, events::Event> all;
+    for (auto& event : host.past_payment(xid, true).events) all.emplace(events::position(event), std::move(event));
+    for (auto& event : events) all.insert_or_assign(events::position(event), std::move(event));
+    events.clear();
+    for (auto& [position, event] : all) events.push_back(std::move(event));
+}
+
+std::string place_of(const view::Transaction& transaction) { return transaction.xid.text() + " " + std::to_string(transaction.begun_hlc); }
+
+// Where a list begins that goes on below a payment somebody has: in the view, if that one is there, else below its number.
+std::size_t place_before(const view::View& view, const Xid& below) {
+    if (const std::size_t at = view.index_of(below); at != view::View::npos) return at;
+    std::size_t place = view.size();
+    while (place > 0 && !(view.at(place - 1).xid < below)) --place;
+    return place;
+}
+
+constexpr std::string_view past_word = "past";
+
+// Where the logs go on, if the page before ended among them.
+std::vector<Xid> past_places_of(const std::string& token) {
+    PageToken reader(token);
+    std::vector<Xid> places;
+    if (reader.word() != past_word) return places;
+    while (!reader.rest().empty())
+        if (const auto xid = Xid::parse(reader.word())) places.push_back(*xid);
+    return places;
+}
+
+// False only if the logs were searched to their end and have no match that `view` lacks.
+bool logs_may_match(Host& host, const view::View& view, const view::Filter& filter, const Patience& patience) {
+    if (patience.hurried) return true;
+    const auto past = past_matches(host, view, filter, 1, {}, {std::chrono::steady_clock::now() + probe_most, patience.given_up, true});
+    return !past.complete || !past.found.empty() || !past.left.empty();
+}
+
+}  // namespace
+
+Status list_transactions(Host& host, const v1::ListTransactionsRequest& request, v1::ListTransactionsReply& reply, const GivenUp& given_up) {
+    auto filter = view::Filter::parse(request.filter());
+    if (!filter) return to_status(filter.error());
+    const std::size_t limit = bounded(request.limit(), list_most);
+    const bool hurried = request.within_ms() != 0;
+    const Patience patience{std::chrono::steady_clock::now() + (hurried ? std::chrono::milliseconds(request.within_ms()) : search_most), given_up, hurried};
+    const std::int64_t told_hlc = host.hub().told_until();  // before the view is taken: it has at least that
+    const view::View view = copy_of_view(host);
+    view::FilterContext context;
+    context.view = &view;
+    context.now_hlc = told_hlc;
+    context.zone = view::local_zone;  // our client names the zone of whoever asks
+    std::vector<Xid> past_from = past_places_of(request.page_token());
+    auto place = !past_from.empty() ? std::optional<std::size_t>(0) : place_below(view, request.page_token());
+    if (!place) return to_status(bad_token());
+    Xid below;
+    if (request.has_below()) {
+        const auto named = from_message(request.below());
+        if (!named) return to_status(named.error());
+        below = *named;
+        if (request.page_token().empty()) place = place_before(view, below);
+        if (past_from.empty()) past_from = past_places(host.facts().shape, below);
+    }
+    const bool first_page = request.page_token().empty() && below.empty();
+    std::uint64_t matched = 0;
+    std::size_t bytes = 0, told = 0;
+    const view::Transaction* last = nullptr;
+    for (std::size_t i = *place; i > 0; --i) {
+        constexpr std::size_t looked_at_between = 1024;
+        const view::Transaction& transaction = view.at(i - 1);
+        if (i % looked_at_between == 0 && i != *place && (hurried || given_up) && patience.over()) {
+            if (given_up && given_up()) return {grpc::StatusCode::CANCELLED, "the caller gave up"};
+            if (hurried && reply.next_page_token().empty()) reply.set_next_page_token(place_of(view.at(i)));
+            if (hurried) break;
+        }
+        if (!filter->empty() && !filter->matches(transaction, context)) continue;
+        ++matched;
+        if (told < limit && bytes < reply_bytes_max) {
+            auto* added = reply.add_transactions();
+            to_message(transaction, *added);
+            bytes += added->ByteSizeLong();
+            ++told;
+            last = &transaction;
+            continue;
+        }
+        if (reply.next_page_token().empty() && last) reply.set_next_page_token(place_of(*last));
+        if (!first_page || filter->empty()) break;  // nobody wants to know how many more
+    }
+    if (filter->empty()) matched = view.size();
+    // Below what the view holds comes what only the logs still know.
+    if (reply.next_page_token().empty() && told < limit) {
+        auto past = past_matches(host, view, *filter, limit - told, past_from, patience);
+        if (given_up && given_up()) return {grpc::StatusCode::CANCELLED, "the caller gave up"};
+        reply.set_looked_back_hlc(past.looked_back_hlc);
+        reply.set_indexed_hlc(past.indexed_hlc);
+        const auto nodes = host.nodes();
+        const bool all_up = std::all_of(nodes.begin(), nodes.end(), [](const NodeFacts& node) { return node.state == "up"; });
+        // Under load an index is always a little behind: indexed_hlc says so, and no log is missing for that.
+        if (!past.complete && (past.indexed_hlc == 0 || past.unread || !all_up)) reply.set_missing(whose_log_is_missing(host));
+        reply.set_incomplete(!past.complete || (!past.left.empty() && told + past.found.size() < limit));
+        for (std::size_t i = 0; i < past.found.size(); ++i) {
+            if (bytes >= reply_bytes_max) {
+                past.keep(i);
+                break;
+            }
+            auto* added = reply.add_transactions();
+            to_message(*past.found[i], *added);
+            bytes += added->ByteSizeLong();
+            ++matched;
+        }
+        if (first_page && !past.left.empty() && std::cmp_equal(reply.transactions_size(), limit)) reply.set_incomplete(true);
+        if (!past.left.empty()) reply.set_next_page_token(std::string(past_word));
+        for (const Xid& xid : past.left) *reply.mutable_next_page_token() += " " + xid.text();
+    }
+    // A first page that ends within the view has not counted the logs. If they may add to it, `matched` is a lower bound.
+    if (first_page && (told >= limit || (hurried && !reply.next_page_token().empty())))
+        reply.set_incomplete(logs_may_match(host, view, *filter, patience));
+    // Full, and nothing more in the view: the logs are the next page.
+    if (reply.next_page_token().empty() && told >= limit && last) reply.set_next_page_token(place_of(*last));
+    reply.set_matched(matched);
+    reply.set_now_hlc(context.now_hlc);
+    return Status::OK;
+}
+
+Status get_transaction(Host& host, const v1::GetTransactionRequest& request, v1::GetTransactionReply& reply) {
+    auto xid = own_xid(host, request.xid());
+    if (!xid) return to_status(xid.error());
+    auto transaction = host.hub().with_view([&](const view::View& view) { return view.find(*xid); });
+    if (!transaction) {
+        auto past = past_transaction(host, *xid);
+        if (!past.transaction && !past.complete) return to_status(not_all_asked(host));
+        transaction = std::move(past.transaction);
+        for (const NodeId node : past.missing) {
+            auto* entry = reply.add_coverage();
+            entry->set_node(node.name());
+            entry->set_reached(false);
+        }
+    }
+    if (!transaction) return to_status(base::not_found("no payment " + xid->short_text() + " is known here"));
+    to_message(*transaction, *reply.mutable_transaction());
+    return Status::OK;
+}
+
+Status get_timeline(Host& host, const v1::GetTimelineRequest& request, v1::GetTimelineReply& reply) {
+    auto xid = own_xid(host, request.xid());
+    if (!xid) return to_status(xid.error());
+    host.keep_trace(*xid);  // whoever looks at a payment wants its messages: what the rings still hold is promoted
+    host.hub().catch_up();
+    auto events = host.hub().events_of(*xid);
+    if (!tells_beginning(events)) add_past(host, *xid, events);
+    if (events.empty()) return to_status(base::not_found("no event of payment " + xid->short_text() + " is kept here"));
+    std::size_t first = 0;
+    if (!request.page_token().empty()) {
+        const auto after = PageToken(request.page_token()).position();
+        if (!after) return to_status(bad_token());
+        while (first < events.size() && events::position(events[first]) <= *after) ++first;
+    }
+    const std::size_t next = put_events(events, first, request.packed(), *reply.mutable_batch());
+    if (next < events.size()) reply.set_next_page_token(PageToken::of(events::position(events[next - 1])));
+    return Status::OK;
+}
+
+static Status list_accounts_of(Host& host, const v1::ListAccountsRequest& request, v1::ListAccountsReply& reply) {
+    if (request.numbers_size() > numbers_most) return to_status(base::invalid_argument("numbers: at most " + std::to_string(numbers_most)));
+    const view::View view = copy_of_view(host);
+    for (const auto& number : request.numbers())
+        for (const auto& row : view::accounts_of(view, {}, number)) to_message(row, *reply.add_accounts());
+    reply.set_matched(static_cast<std::uint64_t>(reply.accounts_size()));
+    return Status::OK;
+}
+
+Status list_accounts(Host& host, const v1::ListAccountsRequest& request, v1::ListAccountsReply& reply) {
+    if (request.numbers_size() > 0) return list_accounts_of(host, request, reply);
+    const std::size_t limit = bounded(request.limit(), list_most);
+    const view::AccountWords words(request.filter());
+    if (!words.problem().empty()) return to_status(base::invalid_argument(words.problem()));
+    PageToken token(request.page_token());
+    NodeId node;
+    if (!request.page_token().empty()) {
+        auto named = NodeId::parse(token.word());
+        if (!named || token.rest().empty()) return to_status(bad_token());
+        node = *named;
+    }
+    const bool first_page = node.empty(), all = request.filter().empty();
+    const view::View view = copy_of_view(host);
+    std::uint64_t matched = 0;
+    std::size_t bytes = 0, told = 0;
+    std::string last;
+    view.visit_accounts(node, token.rest(), [&](const view::AccountRow& row) {
+        if (!words.fit(row)) return true;
+        ++matched;
+        if (told < limit && bytes < reply_bytes_max) {
+            auto* added = reply.add_accounts();
+            to_message(row, *added);
+            if (request.at_hlc() != 0)
+                if (const auto then = view.balance_at(row.node, row.account, request.at_hlc())) added->set_at_minor(*then);
+            bytes += added->ByteSizeLong();
+            ++told;
+            last = row.node.name() + " " + row.account;
+            return true;
+        }
+        if (reply.next_page_token().empty()) reply.set_next_page_token(last);
+        return first_page && !all;  // else nobody wants to know how many more
+    });
+    reply.set_matched(all ? view.account_count() : matched);
+    return Status::OK;
+}
+
+Result<view::AccountRow> account_named(const view::View& view, const std::string& account, const std::string& node) {
+    std::vector<view::AccountRow> found;
+    for (const auto& known : view.nodes())
+        if (node.empty() || known.node.name() == node)
+            if (auto row = view.account(known.node, account)) found.push_back(std::move(*row));
+    if (found.empty()) {  // its number, perhaps with the bank that it was given since
+        const auto [number, bank] = base::parts_of(base::account_number(account));
+        auto rows = view::accounts_of(view, {}, number);
+        std::erase_if(rows, [&](const view::AccountRow& row) { return !node.empty() && row.node.name() != node; });
+        auto chosen = view::choose_account(rows, bank);
+        if (!chosen.unclear.empty()) return base::invalid_argument("account: " + chosen.unclear + ", as in " + view::full_name(rows.front()));
+        if (chosen.row && (bank.empty() || !view::banks_of(*chosen.row).empty())) return std::move(*chosen.row);
+    }
+    if (found.empty()) return base::not_found("no account '" + account + "' is known here");
+    if (found.size() > 1) return base::invalid_argument("node: '" + account + "' exists at " + found.front().node.name() + " and " + found.back().node.name() + "; name one");
+    return std::move(found.front());
+}
+
+Status get_account_history(Host& host, const v1::GetAccountHistoryRequest& request, v1::GetAccountHistoryReply& reply) {
+    std::vector<view::Posting> postings;
+    auto row = host.hub().with_view([&](const view::View& view) {
+        auto found = account_named(view, request.account(), request.node());
+        if (found) postings = view.postings(found->node, found->account);
+        return found;
+    });
+    if (!row) return to_status(row.error());
+    if (request.before_hlc() != 0) return older_bookings(host, *row, request.before_hlc(), reply);
+    const auto whole = [&] {
+        std::int64_t sum = row->opening_minor;
+        for (const auto& posting : postings) sum += posting.amount_minor;
+        return row->opened && sum == row->posted_minor;
+    };
+    if (!whole()) complete_history(host, *row, postings);  // the view began after the account did
+    to_message(*row, *reply.mutable_account());
+    std::size_t first = 0;
+    if (!request.page_token().empty()) {
+        PageToken token(request.page_token());
+        const std::string xid(token.word());
+        const auto hlc = token.number<std::int64_t>();
+        if (!hlc) return to_status(bad_token());
+        const auto told = std::find_if(postings.begin(), postings.end(), [&](const view::Posting& posting) { return posting.hlc == *hlc && posting.xid.text() == xid; });
+        if (told != postings.end()) first = static_cast<std::size_t>(told - postings.begin()) + 1;  // else it left with all before it
+    }
+    std::size_t bytes = 0, next = first;
+    for (; next < postings.size() && bytes < reply_bytes_max; ++next) {
+        auto* added = reply.add_postings();
+        to_message(postings[next], *added);
+        bytes += added->ByteSizeLong();
+    }
+    if (next < postings.size()) reply.set_next_page_token(postings[next - 1].xid.text() + " " + std::to_string(postings[next - 1].hlc));
+    reply.set_complete(whole());
+    return Status::OK;
+}
+
+Status read_records(Host& host, const v1::ReadRecordsRequest& request, v1::ReadRecordsReply& reply) {
+    auto node = node_named(request.node(), "node");
+    if (!node) return to_status(node.error());
+    auto records = host.records(*node, std::max<std::uint64_t>(1, request.from_lsn()), bounded(request.most(), records_most));
+    if (!records) return to_status(records.error());
+    put_events(records->events, 0, request.packed(), *reply.mutable_batch());
+    reply.set_last_lsn(records->last_lsn);
+    return Status::OK;
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The streams of OperatorService. Each reactor owns itself. Internal to operator.
+#pragma once
+#include <grpcpp/support/server_callback.h>
+
+#include "indoubt/v1/operator.pb.h"
+#include "service/access/access.h"
+#include "service/payments/account_desk.h"
+#include "service/payments/file_desk.h"
+#include "service/payments/type_desk.h"
+
+namespace indoubt::operators {
+
+// Sends what the hub keeps, then what comes. It reads from the hub's own store: a slow reader costs no memory and no stall,
+// and when it has fallen behind what is kept it gets a gap event and the state anew.
+grpc::ServerWriteReactor<v1::WatchReply>* make_watcher(Hub& hub, const v1::WatchRequest& request);
+// `admit` is asked again for each message: whoever loses the right to pay, loses it at once.
+grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(AccountDesk& accounts, TypeDesk& types, FileDesk& files, std::function<Admission()> admit);
+// The history around a time: moment.h.
+class Keyframes;
+class LastFold;
+class Worker;
+grpc::ServerWriteReactor<v1::ReadMomentReply>* make_moment_stream(Host& host, const Keyframes& keyframes, LastFold& last, Worker& worker, const v1::ReadMomentRequest& request);
+grpc::Status get_history_span(Host& host, const Keyframes& keyframes, const v1::GetHistorySpanRequest& request, v1::GetHistorySpanReply& reply);
+grpc::ServerUnaryReactor* make_submit(AccountDesk& accounts, TypeDesk& types, FileDesk& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply);
+
+// A stream or call that only says no.
+template <class Reactor>
+class Refused : public Reactor {
+  public:
+    explicit Refused(const grpc::Status& status) { this->Finish(status); }
+    void OnDone() override { delete this; }
+};
+
+}  // namespace indoubt::operators

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Which payment is meant by an XID, whole or short, or by a reference.
+#include <algorithm>
+#include <cctype>
+#include <chrono>
+#include <set>
+
+#include "base/spelling.h"
+#include "events/references.h"
+#include "events/xid_reference.h"
+#include "service/accounts/chain.h"
+#include "service/convert/convert.h"
+#include "service/grpc/queries.h"
+#include "service/history/past.h"
+#include "view/fold/written_time.h"
+
+namespace indoubt::operators {
+namespace {
+
+using grpc::Status;
+
+constexpr std::size_t named_most = 8, looked_at_most = 100, exact_matches_max = 1000;
+constexpr auto exact_search_max = std::chrono::seconds(3);
+
+// "7f3a..91c2": a beginning and an end. Among millions of payments many may have both.
+std::optional<XidEnds> ends_of(std::string_view text) {
+    constexpr std::string_view dots = "..";
+    const std::size_t at = text.find(dots);
+    if (at == text.npos) return std::nullopt;
+    XidEnds ends{std::string(text.substr(0, at)), std::string(text.substr(at + dots.size()))};
+    for (std::string* one : {&ends.head, &ends.tail}) {
+        if (one->empty() || !std::all_of(one->begin(), one->end(), [](unsigned char c) { return std::isxdigit(c) != 0; }))
+            return std::nullopt;
+        std::transform(one->begin(), one->end(), one->begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+    }
+    return ends;
+}
+
+std::string begun_text(Host& host, const Xid& xid) {  // untranslated: the console shows them all, and lets a person choose
+    auto transaction = host.hub().with_view([&](const view::View& view) { return view.find(xid); });
+    if (!transaction) transaction = past_transaction(host, xid, false).transaction;
+    if (!transaction || transaction->begun_hlc == 0) return {};
+    const std::string text = view::utc_text(transaction->begun_hlc);  // 2026-11-20T08:15:30.000000000Z
+    return " (begun " + text.substr(0, 10) + " " + text.substr(11, 8) + " UTC)";
+}
+
+// Short forms do not tell them apart for certain.
+Status several_fit(Host& host, const std::string& text, const std::vector<Xid>& found) {
+    std::string several;
+    for (const Xid& xid : found) several += (several.empty() ? "" : ", ") + xid.text() + begun_text(host, xid);
+    return to_status(
+        base::failed_precondition("'" + text + "' fits more than one payment: " + several + (found.size() >= named_most ? " ..." : "")));
+}
+
+Status only_one(Host& host, const std::string& text, const std::vector<Xid>& found, v1::ResolveReferenceReply& reply) {
+    if (found.empty()) return to_status(base::not_found("no payment fits '" + text + "'"));
+    if (found.size() > 1) return several_fit(host, text, found);
+    to_message(found.front(), *reply.mutable_xid());
+    return Status::OK;
+}
+
+// Two that fit are enough to know that it is not clear. While a log cannot be asked, the only one that is known has to do.
+Status resolve_ends(Host& host, const std::string& text, const XidEnds& ends, v1::ResolveReferenceReply& reply, const GivenUp& given_up) {
+    constexpr std::size_t enough = 2;
+    auto found = host.hub().with_view([&](const view::View& view) { return view.search(text, named_most); });
+    // The search also finds payments that only quote the short XID in a remark.
+    std::erase_if(found, [&](const Xid& xid) { return !xid.text().starts_with(ends.head) || !xid.text().ends_with(ends.tail); });
+    if (found.size() < enough) {
+        const auto past = past_with_ends(host, ends, found, enough - found.size(), given_up);
+        found.insert(found.end(), past.xids.begin(), past.xids.end());
+        if (found.empty() && !past.complete) return to_status(not_all_asked(host));
+    }
+    return only_one(host, text, found, reply);
+}
+
+// A capture and its refunds bear the reference of the authorisation that they continue: whoever quotes it means the first of them.
+void keep_first_of_chains(const view::View& view, std::vector<Xid>& found) {
+    std::set<std::string> keys;
+    for (const Xid& xid : found)
+        if (const auto one = view.find(xid); one->payment) keys.insert(one->payment->idempotency_key);
+    std::erase_if(found, [&](const Xid& xid) {
+        const auto one = view.find(xid);
+        return one->payment && !one->payment->follows.empty() && keys.contains(one->payment->follows);
+    });
+}
+
+bool equal_but_for_case(std::string_view a, std::string_view b) {
+    return std::equal(a.begin(), a.end(), b.begin(), b.end(), [](char x, char y) { return base::spelled(x) == base::spelled(y); });
+}
+
+// A key is compared byte for byte, and a reference with `equal`.
+template <class Equal>
+bool has_name(const events::Payment& payment, std::string_view text, const Equal& equal) {
+    return payment.idempotency_key == text ||
+           std::any_of(events::reference_kinds.begin(), events::reference_kinds.end(),
+                       [&](const events::ReferenceKind& kind) { return kind.of_one && equal(payment.refs.*kind.text, text); });
+}
+
+struct ExactMatches {
+    std::vector<view::TransactionPtr> payments;  // newest first
+    bool complete = true;
+    bool timed_out = false;
+    bool in_memory = false;  // a match is in memory, so every newer one is too
+};
+
+// The payments whose whole key or reference is `text`. The letter case of a reference counts only where it tells payments apart. The logs
+// are searched if `all` is set or memory has no match.
+ExactMatches exact_matches(Host& host, const std::string& text, bool all, const GivenUp& given_up) {
+    ExactMatches found;
+    auto& payments = found.payments;
+    const auto fits = [&](const view::Transaction& one) { return one.payment && has_name(*one.payment, text, equal_but_for_case); };
+    const auto same_case = [&](const view::TransactionPtr& one) { return has_name(*one->payment, text, std::equal_to<>()); };
+    const view::View seen = host.hub().with_view([](const view::View& now) { return now; });
+    for (std::size_t i = seen.size(); i-- > 0;)
+        if (const auto& one = seen.at(i); (payments.size() < exact_matches_max || one.open() || one.forced_open()) && fits(one))
+            payments.push_back(seen.find(one.xid));
+    found.in_memory = !payments.empty();
+    if (all || std::none_of(payments.begin(), payments.end(), same_case)) {
+        const Patience patience{std::chrono::steady_clock::now() + exact_search_max, given_up};
+        const auto enough = [&] { return payments.size() >= exact_matches_max || patience.over(); };
+        found.complete = each_logged_payment(host, seen, whole_text(text), 0, enough, [&](view::TransactionPtr one) {
+            if (fits(*one)) payments.push_back(std::move(one));
+        });
+        found.timed_out = !found.complete && patience.over();
+    }
+    const auto keep_if_any = [&](const auto& wanted) {
+        if (std::any_of(payments.begin(), payments.end(), wanted)) std::erase_if(payments, [&](const auto& one) { return !wanted(one); });
+    };
+    keep_if_any(same_case);
+    keep_if_any([](const view::TransactionPtr& one) { return !one->repeats_another(); });
+    std::stable_sort(payments.begin(), payments.end(), [](const auto& a, const auto& b) { return a->begun_hlc > b->begun_hlc; });
+    return found;
+}
+
+Status list_exact(Host& host, const std::string& text, v1::ResolveReferenceReply& reply, const GivenUp& given_up) {
+    host.hub().catch_up();
+    const ExactMatches found = exact_matches(host, text, true, given_up);
+    if (found.payments.empty() && found.complete)
+        return to_status(base::not_found("no payment has exactly the XID, key or reference '" + text + "'"));
+    if (found.payments.empty())
+        return to_status(
+            base::unavailable("no known payment has exactly the XID, key or reference '" + text + "', and " + whose_log_is_missing(host)));
+    // An open payment can be resolved whatever the logs hold. Otherwise a match that was missed could be the one that is meant.
+    const bool has_open =
+        std::any_of(found.payments.begin(), found.payments.end(), [](const auto& one) { return one->open() || one->forced_open(); });
+    if (found.timed_out && !has_open)
+        return to_status(base::unavailable("the search for other payments called '" + text + "' took too long; try again, or use the XID"));
+    if (!found.complete && !found.in_memory) return to_status(not_all_asked(host));
+    for (const auto& one : found.payments) to_message(one->xid, *reply.add_matches());
+    *reply.mutable_xid() = reply.matches(0);
+    return Status::OK;
+}
+
+// The exact matches that continue no other one of them.
+std::vector<Xid> first_of_exact(Host& host, const std::string& text, const GivenUp& given_up) {
+    const ExactMatches found = exact_matches(host, text, false, given_up);
+    std::set<std::string_view> keys;
+    for (const auto& one : found.payments) keys.insert(one->payment->idempotency_key);
+    std::vector<Xid> first;
+    for (const auto& one : found.payments)
+        if (first.size() < named_most && (one->payment->follows.empty() || !keys.contains(one->payment->follows)))
+            first.push_back(one->xid);
+    return first;
+}
+
+// A short XID as lists print it has four digits on each side.
+bool is_whole_short_xid(const XidEnds& ends) { return ends.head.size() >= 4 && ends.tail.size() >= 4; }
+
+}  // namespace
+
+Status resolve_reference(Host& host, const v1::ResolveReferenceRequest& request, v1::ResolveReferenceReply& reply,
+                         const GivenUp& given_up) {
+    const std::string& text = request.text();
+    if (text.empty())
+        return to_status(base::invalid_argument(
+            "text: name a payment by its XID, whole or short (7f3a..91c2), or by a reference that fits one payment"));
+    const auto only_match = [&](const Status& status) {
+        if (status.ok() && request.exact()) *reply.add_matches() = reply.xid();
+        return status;
+    };
+    if (const auto named = events::xid_named(text, host.facts().shape)) {
+        to_message(*named, *reply.mutable_xid());
+        return only_match(Status::OK);
+    }
+    if (const auto ends = ends_of(text); ends && (!request.exact() || is_whole_short_xid(*ends)))
+        return only_match(resolve_ends(host, text, *ends, reply, given_up));
+    const auto whole = Xid::parse(text);
+    if (request.exact()) {
+        const Status status = list_exact(host, text, reply, given_up);
+        return !status.ok() && whole ? to_status(of_another_cluster(*whole, host.facts().shape)) : status;
+    }
+    if (const auto exact = first_of_exact(host, text, given_up); !exact.empty()) return only_one(host, text, exact, reply);
+    std::vector<Xid> repetitions;
+    auto found = host.hub().with_view([&](const view::View& view) {
+        auto all = view.search(text, looked_at_most);
+        keep_first_of_chains(view, all);
+        if (all.size() > named_most) all.resize(named_most);
+        const auto paid = std::stable_partition(all.begin(), all.end(), [&](const Xid& xid) { return !view.find(xid)->repeats_another(); });
+        repetitions.assign(paid, all.end());
+        all.erase(paid, all.end());
+        return all;
+    });
+    if (found.empty()) {
+        auto past = past_named(host, text, named_most, given_up);
+        if (past.xids.empty() && repetitions.empty() && !past.complete && !whole) return to_status(not_all_asked(host));
+        found = std::move(past.xids);
+    }
+    if (found.empty()) found = std::move(repetitions);
+    if (found.empty() && whole) return to_status(of_another_cluster(*whole, host.facts().shape));
+    return only_one(host, text, found, reply);
+}
+
+}  // namespace indoubt::operators

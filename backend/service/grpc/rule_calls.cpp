@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/grpc/rule_calls.h"
+
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <deque>
+
+#include "alerts/rules/codec.h"
+#include "service/alerts/rule_trial.h"
+#include "service/convert/convert.h"
+#include "service/host/act_parts.h"
+#include "service/host/coverage.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr int trial_behind = 10;  // commits and searches have the processors first
+
+// Tells how far the search is, then what it found. The worker hands over replies, and gRPC takes one at a time.
+class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
+  public:
+    TrialStream(Host& host, const Keyframes& keyframes, Worker& worker, const v1::TryRuleRequest& request)
+        : m_host(host), m_keyframes(keyframes), m_request(request) {
+        if (!worker.run([this] { answer(); })) Finish({grpc::StatusCode::UNAVAILABLE, "the cluster is stopping"});
+    }
+    void OnWriteDone(bool ok) override {
+        std::unique_lock lock(m_mutex);
+        if (!ok) m_gone = true;
+        if (!m_replies.empty()) m_replies.pop_front();
+        go_on(lock);
+    }
+    void OnCancel() override { m_gone = true; }
+    void OnDone() override { delete this; }
+
+  private:
+    void answer() {
+        (void)::setpriority(PRIO_PROCESS, static_cast<id_t>(::gettid()), trial_behind);  // of this thread alone, which does nothing else
+        const grpc::Status status = m_gone ? grpc::Status::CANCELLED : search();
+        std::unique_lock lock(m_mutex);
+        m_end = status;
+        if (m_replies.empty()) go_on(lock);
+    }
+    grpc::Status search() {
+        auto given = wire::from_message(m_request.rule());
+        if (!given) return to_status(given.error());
+        if (given->name.empty()) given->name = "trial";
+        const auto rule = rules::valid(std::move(given).value());
+        if (!rule) return to_status(rule.error());
+        TrialLimits limits;
+        limits.from_ns = m_request.from_hlc();
+        if (m_request.records_most() != 0) limits.records = m_request.records_most();
+        const auto trial = try_rule(
+            m_host, m_keyframes, *rule, limits,
+            [this](double done) {
+                v1::TryRuleReply reply;
+                reply.set_done(done);
+                send(std::move(reply));
+            },
+            m_gone);
+        if (!trial) return to_status(trial.error());
+        v1::TryRuleReply reply;
+        reply.set_done(1);
+        reply.set_complete(true);
+        for (const auto& alert : trial->alerts) {
+            auto& out = *reply.add_alerts();
+            out.set_from_hlc(alert.from_ns);
+            out.set_until_hlc(alert.until_ns);
+            out.set_text(alert.text);
+        }
+        reply.set_count(trial->count);
+        reply.set_from_hlc(trial->from_ns);
+        reply.set_until_hlc(trial->until_ns);
+        reply.set_payments(trial->payments);
+        reply.set_missing(trial->missing);
+        cover(m_host, *reply.mutable_coverage());
+        send(std::move(reply));
+        return grpc::Status::OK;
+    }
+    void send(v1::TryRuleReply&& reply) {
+        std::unique_lock lock(m_mutex);
+        m_replies.push_back(std::move(reply));
+        if (m_replies.size() == 1) go_on(lock);
+    }
+    // Finish() may end this object on another thread, so it comes last and without the lock.
+    void go_on(std::unique_lock<std::mutex>& lock) {
+        if (!m_replies.empty() && !m_gone) {
+            const v1::TryRuleReply* next = &m_replies.front();
+            lock.unlock();
+            return StartWrite(next);
+        }
+        if (!m_end) return m_replies.clear();  // gone: the worker ends it
+        const grpc::Status end = m_gone ? grpc::Status::CANCELLED : *m_end;
+        lock.unlock();
+        Finish(end);
+    }
+
+    Host& m_host;
+    const Keyframes& m_keyframes;
+    const v1::TryRuleRequest m_request;
+    std::atomic<bool> m_gone{false};
+    std::mutex m_mutex;
+    std::deque<v1::TryRuleReply> m_replies;  // the first is under way
+    std::optional<grpc::Status> m_end;
+};
+
+}  // namespace
+
+grpc::Status list_rules(Host& host, RuleDesk& desk, const Caller& caller, v1::ListRulesReply& reply) {
+    const auto list = desk.list();
+    if (!list) return to_status(list.error());
+    for (const auto& one : list->rules) {
+        auto& out = *reply.add_rules();
+        wire::to_message(one.rule, *out.mutable_rule());
+        out.set_rings(one.since_ns != 0);
+        out.set_since_hlc(one.since_ns);
+        out.set_says(one.reading);
+    }
+    rules::WaySettings ways = list->ways;
+    if (!has(caller.person, Right::act)) ways.webhook = rules::server_of(ways.webhook);
+    wire::to_message(ways, *reply.mutable_ways());
+    reply.set_trouble(list->trouble);
+    cover(host, *reply.mutable_coverage());
+    return grpc::Status::OK;
+}
+
+grpc::Status set_rule(Host& host, RuleDesk& desk, const v1::SetRuleRequest& request, v1::SetRuleReply& reply) {
+    const auto by = note_of(request, {});
+    if (!by) return to_status(by.error());
+    if (!request.has_rule() && !request.has_ways()) return {grpc::StatusCode::INVALID_ARGUMENT, "rule: name a rule, or ways, to be set"};
+    if (request.has_rule()) {
+        auto given = wire::from_message(request.rule());
+        if (!given) return to_status(given.error());
+        const auto rule = desk.set(std::move(given).value(), *by);
+        if (!rule) return to_status(rule.error());
+        wire::to_message(*rule, *reply.mutable_rule());
+    }
+    if (request.has_ways()) {
+        const auto change = wire::ways_change(request);
+        if (!change) return to_status(change.error());
+        const auto ways = desk.set(*change, *by);
+        if (!ways) return to_status(ways.error());
+        wire::to_message(*ways, *reply.mutable_ways());
+    }
+    cover(host, *reply.mutable_coverage());
+    return grpc::Status::OK;
+}
+
+grpc::Status remove_rule(Host& host, RuleDesk& desk, const v1::RemoveRuleRequest& request, v1::RemoveRuleReply& reply) {
+    const auto by = note_of(request, {});
+    if (!by) return to_status(by.error());
+    if (const auto gone = desk.remove(request.name(), *by); !gone) return to_status(gone.error());
+    cover(host, *reply.mutable_coverage());
+    return grpc::Status::OK;
+}
+
+grpc::Status test_way(Host& host, RuleDesk& desk, const v1::TestWayRequest& request, v1::TestWayReply& reply) {
+    const auto by = note_of(request, {});
+    if (!by) return to_status(by.error());
+    const auto way = rules::way_of(request.way());
+    if (!way) return to_status(base::invalid_argument("way: " + way.error().message));
+    const auto done = desk.test(*way, by->actor);
+    if (!done) return to_status(done.error());
+    reply.set_text(*done);
+    cover(host, *reply.mutable_coverage());
+    return grpc::Status::OK;
+}
+
+grpc::ServerWriteReactor<v1::TryRuleReply>* make_trial_stream(Host& host, const Keyframes& keyframes, Worker& worker,
+                                                              const v1::TryRuleRequest& request) {
+    return new TrialStream(host, keyframes, worker, request);
+}
+
+}  // namespace indoubt::operators

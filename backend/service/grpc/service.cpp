@@ -1,0 +1,391 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/grpc/service.h"
+
+#include <grpcpp/ext/proto_server_reflection_plugin.h>
+#include <grpcpp/health_check_service_interface.h>
+#include <grpcpp/server.h>
+
+#include "indoubt/v1/operator_service.grpc.pb.h"
+#include "service/access/access.h"
+#include "service/grpc/acts.h"
+#include "service/grpc/causes_stream.h"
+#include "service/convert/convert.h"
+#include "service/host/coverage.h"
+#include "service/grpc/given_orders.h"
+#include "service/history/keyframes.h"
+#include "service/history/last_fold.h"
+#include "service/alerts/metrics.h"
+#include "service/host/once.h"
+#include "service/actions/order_call.h"
+#include "service/grpc/parked.h"
+#include "service/grpc/people_calls.h"
+#include "service/grpc/queries.h"
+#include "service/grpc/reactors.h"
+#include "service/grpc/rule_calls.h"
+#include "service/settlement/settle_desk.h"
+#include "service/grpc/type_calls.h"
+#include "service/host/worker.h"
+
+namespace indoubt::operators {
+namespace {
+
+using grpc::CallbackServerContext;
+using grpc::ServerUnaryReactor;
+using grpc::Status;
+
+constexpr int search_threads = 2;   // what somebody types does not wait for another's long list
+constexpr int payment_threads = 2;  // one payment or account, perhaps out of the logs, whose indexes may be behind
+constexpr int order_threads = 4;  // an emergency does not wait for an order whose node is slow
+
+// A host without a directory has its history in a file that SQLite removes again.
+std::string history_path(const Host& host) {
+    const std::string& directory = host.facts().data_directory;
+    return directory.empty() ? directory : directory + "/" + storage::history_file;
+}
+
+// A call whose work is done on a worker: gRPC's threads never wait.
+class WorkerCall : public ServerUnaryReactor {
+  public:
+    void OnDone() override { delete this; }
+};
+
+}  // namespace
+
+class OperatorService final : public v1::OperatorService::CallbackService {
+  public:
+    OperatorService(Host& host, std::string token)
+        : m_host(host), m_token(std::move(token)), m_people(host.facts().data_directory, host.facts().shape.environment), m_gate(m_people, m_refusals, m_token) {}
+
+    Result<> load() { return m_people.load(); }
+    std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface> guard() { return make_guard(m_gate, m_lasting); }
+
+    Result<std::string> serve_metrics(const std::string& listen) {
+        auto server = channels::MetricsServer::start(listen, m_token, [this] { return metrics_text(m_host, m_rules.totals()); });
+        if (!server) return server.error();
+        m_metrics = std::move(server).value();
+        return m_metrics->address();
+    }
+    std::string rules_unreadable() { return m_rules.unreadable(); }
+
+    void stop() {
+        m_metrics.reset();
+        m_rules.stop();
+        m_settlement.stop();
+        m_files.stop();
+        m_types.stop();
+        m_accounts_desk.stop();
+        for (Worker* worker : {&m_clock, &m_queries, &m_payments, &m_searches, &m_records, &m_past, &m_causes, &m_trials,
+                               &m_rule_calls, &m_settling, &m_audit, &m_accounts, &m_orders, &m_control})
+            worker->stop();
+        m_refusals.stop();  // those have told it what they refused
+        m_keyframes.stop();
+    }
+
+    // ---- streams and payments: no worker, they only enqueue ----
+    grpc::ServerWriteReactor<v1::WatchReply>* Watch(CallbackServerContext* context, const v1::WatchRequest* request) override {
+        if (auto admitted = m_gate.admit(*context, *request); !admitted.status.ok()) return new Refused<grpc::ServerWriteReactor<v1::WatchReply>>(admitted.status);
+        return make_watcher(m_host.hub(), *request);
+    }
+    // On a thread of its own: whoever asks how late it is does not want to wait for others.
+    ServerUnaryReactor* GetClock(CallbackServerContext* context, const v1::GetClockRequest* request, v1::GetClockReply* reply) override {
+        return on(m_clock, context, request, [this, reply] {
+            Hub& hub = m_host.hub();
+            hub.catch_up();
+            reply->set_told_hlc(hub.told_until());  // before the newest event is looked up: that one may only be behind it
+            reply->set_newest_hlc(hub.with_view([](const view::View& view) { return view.last_hlc(); }));
+            reply->set_now_hlc(m_host.now_ns());
+            return Status::OK;
+        });
+    }
+    grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* Pay(CallbackServerContext* context) override {
+        const auto admit = [this, context] { return m_gate.admit(*context, v1::PayRequest::default_instance()); };
+        if (auto admitted = admit(); !admitted.status.ok()) return new Refused<grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>>(admitted.status);
+        return make_pay_stream(m_accounts_desk, m_types, m_files, admit);
+    }
+    ServerUnaryReactor* Submit(CallbackServerContext* context, const v1::SubmitRequest* request, v1::SubmitReply* reply) override {
+        const auto admitted = m_gate.admit(*context, *request);
+        if (!admitted.status.ok()) return new Refused<ServerUnaryReactor>(admitted.status);
+        return make_submit(m_accounts_desk, m_types, m_files, *request, admitted.caller, *reply);
+    }
+
+    // ---- questions ----
+    ServerUnaryReactor* GetInfo(CallbackServerContext* context, const v1::GetInfoRequest* request, v1::ClusterInfo* reply) override {
+        return on(m_queries, context, request, [this, reply] {
+            to_message(m_host.facts(), *reply);
+            reply->set_compares_files(true);
+            reply->set_keeps_dated(true);
+            reply->set_reminds(true);
+            for (const auto& node : m_host.nodes()) to_message(node, *reply->add_nodes());
+            cover(m_host, *reply->mutable_coverage());
+            return Status::OK;
+        });
+    }
+    ServerUnaryReactor* ListTransactions(CallbackServerContext* context, const v1::ListTransactionsRequest* request, v1::ListTransactionsReply* reply) override {
+        const auto given_up = [context] { return context->IsCancelled(); };
+        return query(m_searches, context, request, [this, request, reply, given_up] { return list_transactions(m_host, *request, *reply, given_up); }, *reply->mutable_coverage());
+    }
+    ServerUnaryReactor* ListParked(CallbackServerContext* context, const v1::ListParkedRequest* request, v1::ListParkedReply* reply) override {
+        return query(m_queries, context, request, [this, request, reply] { return list_parked(m_host, *request, *reply); }, *reply->mutable_coverage());
+    }
+    ServerUnaryReactor* ResolveReference(CallbackServerContext* context, const v1::ResolveReferenceRequest* request, v1::ResolveReferenceReply* reply) override {
+        const auto given_up = [context] { return context->IsCancelled(); };
+        return query(m_payments, context, request, [this, request, reply, given_up] { return resolve_reference(m_host, *request, *reply, given_up); }, *reply->mutable_coverage());
+    }
+    ServerUnaryReactor* GetTransaction(CallbackServerContext* context, const v1::GetTransactionRequest* request, v1::GetTransactionReply* reply) override {
+        return query(m_payments, context, request, [this, request, reply] { return get_transaction(m_host, *request, *reply); }, *reply->mutable_coverage());
+    }
+    ServerUnaryReactor* GetTimeline(CallbackServerContext* context, const v1::GetTimelineRequest* request, v1::GetTimelineReply* reply) override {
+        return query(m_payments, context, request, [this, request, reply] { return get_timeline(m_host, *request, *reply); }, *reply->mutable_coverage());
+    }
+    ServerUnaryReactor* ListAccounts(CallbackServerContext* context, const v1::ListAccountsRequest* request, v1::ListAccountsReply* reply) override {
+        return query(m_queries, context, request, [this, request, reply] { return list_accounts(m_host, *request, *reply); }, *reply->mutable_coverage());
+    }
+    ServerUnaryReactor* GetAccountHistory(CallbackServerContext* context, const v1::GetAccountHistoryRequest* request, v1::GetAccountHistoryReply* reply) override {
+        return on(m_payments, context, request, [this, request, reply] {
+            m_host.hub().catch_up();
+            Status status = get_account_history(m_host, *request, *reply);
+            if (auto node = NodeId::parse(reply->account().node())) cover(m_host, *node, *reply->mutable_coverage());
+            return status;
+        });
+    }
+    ServerUnaryReactor* ReadRecords(CallbackServerContext* context, const v1::ReadRecordsRequest* request, v1::ReadRecordsReply* reply) override {
+        return on(m_records, context, request, [this, request, reply] {
+            Status status = read_records(m_host, *request, *reply);
+            if (auto node = NodeId::parse(request->node())) cover(m_host, *node, *reply->mutable_coverage());
+            return status;
+        });
+    }
+    ServerUnaryReactor* CutLogs(CallbackServerContext* context, const v1::CutLogsRequest* request, v1::CutLogsReply* reply) override {
+        return on(m_records, context, request, [this, reply] {
+            const auto moment = m_host.cut_logs();
+            if (!moment) return to_status(moment.error());
+            reply->set_hlc(*moment);
+            cover(m_host, *reply->mutable_coverage());
+            return Status::OK;
+        });
+    }
+    grpc::ServerWriteReactor<v1::ReadMomentReply>* ReadMoment(CallbackServerContext* context, const v1::ReadMomentRequest* request) override {
+        if (auto admitted = m_gate.admit(*context, *request); !admitted.status.ok()) return new Refused<grpc::ServerWriteReactor<v1::ReadMomentReply>>(admitted.status);
+        return make_moment_stream(m_host, m_keyframes, m_last_fold, m_past, *request);
+    }
+    ServerUnaryReactor* GetHistorySpan(CallbackServerContext* context, const v1::GetHistorySpanRequest* request, v1::GetHistorySpanReply* reply) override {
+        return on(m_past, context, request, [this, request, reply] { return get_history_span(m_host, m_keyframes, *request, *reply); });
+    }
+    ServerUnaryReactor* ListFaults(CallbackServerContext* context, const v1::ListFaultsRequest* request, v1::ListFaultsReply* reply) override {
+        return on(m_queries, context, request, [this, reply] {
+            for (const auto& fault : m_host.faults()) to_message(fault, *reply->add_faults());
+            cover(m_host, *reply->mutable_coverage());
+            return Status::OK;
+        });
+    }
+    ServerUnaryReactor* ListOrders(CallbackServerContext* context, const v1::ListOrdersRequest* request, v1::ListOrdersReply* reply) override {
+        return on(m_audit, context, request, [this, request, reply] {
+            m_host.hub().catch_up();
+            Status status = list_orders(m_host, *request, *reply);
+            cover(m_host, *reply->mutable_coverage());
+            return status;
+        });
+    }
+    ServerUnaryReactor* KeepTrace(CallbackServerContext* context, const v1::KeepTraceRequest* request, v1::KeepTraceReply* reply) override {
+        return on(m_queries, context, request, [this, request, reply] {
+            auto xid = own_xid(m_host, request->xid());
+            if (!xid) return to_status(xid.error());
+            m_host.keep_trace(*xid);
+            cover(m_host, *reply->mutable_coverage());
+            return Status::OK;
+        });
+    }
+
+    grpc::ServerWriteReactor<v1::ListCausesReply>* ListCauses(CallbackServerContext* context, const v1::ListCausesRequest* request) override {
+        if (auto admitted = m_gate.admit(*context, *request); !admitted.status.ok()) return new Refused<grpc::ServerWriteReactor<v1::ListCausesReply>>(admitted.status);
+        return make_causes_stream(m_host, m_causes, *request);
+    }
+    ServerUnaryReactor* ListRules(CallbackServerContext* context, const v1::ListRulesRequest* request, v1::ListRulesReply* reply) override {
+        return on(m_queries, context, request, [this, reply](const Caller& caller) { return list_rules(m_host, m_rules, caller, *reply); });
+    }
+    grpc::ServerWriteReactor<v1::TryRuleReply>* TryRule(CallbackServerContext* context, const v1::TryRuleRequest* request) override {
+        if (auto admitted = m_gate.admit(*context, *request); !admitted.status.ok()) return new Refused<grpc::ServerWriteReactor<v1::TryRuleReply>>(admitted.status);
+        return make_trial_stream(m_host, m_keyframes, m_trials, *request);
+    }
+
+    ServerUnaryReactor* GetPositions(CallbackServerContext* context, const v1::GetPositionsRequest* request, v1::GetPositionsReply* reply) override {
+        return on(m_queries, context, request, [this, request, reply] { return m_settlement.positions(*request, *reply); });
+    }
+    ServerUnaryReactor* ListTypes(CallbackServerContext* context, const v1::ListTypesRequest* request, v1::ListTypesReply* reply) override {
+        return on(m_queries, context, request, [this, request, reply] { return list_types(m_host, m_types, *request, *reply); });
+    }
+    ServerUnaryReactor* GetFollowUps(CallbackServerContext* context, const v1::GetFollowUpsRequest* request, v1::GetFollowUpsReply* reply) override {
+        return on(m_payments, context, request, [this, request, reply] { return get_follow_ups(m_host, m_types, *request, *reply); });
+    }
+
+    // ---- acts ----
+    ServerUnaryReactor* Settle(CallbackServerContext* context, const v1::SettleRequest* request, v1::SettleReply* reply) override {
+        return once(m_settling, "settle", context, request, reply, [this](Host&, const auto& asked, auto& answer) { return m_settlement.order(asked, answer); });
+    }
+    ServerUnaryReactor* LoadTypes(CallbackServerContext* context, const v1::LoadTypesRequest* request, v1::LoadTypesReply* reply) override {
+        return once(m_orders, "types", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return load_types(host, m_types, asked, answer); });
+    }
+    ServerUnaryReactor* SetRule(CallbackServerContext* context, const v1::SetRuleRequest* request, v1::SetRuleReply* reply) override {
+        return once(m_rule_calls, "rule", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return set_rule(host, m_rules, asked, answer); });
+    }
+    ServerUnaryReactor* RemoveRule(CallbackServerContext* context, const v1::RemoveRuleRequest* request, v1::RemoveRuleReply* reply) override {
+        return once(m_rule_calls, "remove-rule", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return remove_rule(host, m_rules, asked, answer); });
+    }
+    ServerUnaryReactor* TestWay(CallbackServerContext* context, const v1::TestWayRequest* request, v1::TestWayReply* reply) override {
+        return once(m_rule_calls, "way", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return test_way(host, m_rules, asked, answer); });
+    }
+    ServerUnaryReactor* OpenAccounts(CallbackServerContext* context, const v1::OpenAccountsRequest* request, v1::OpenAccountsReply* reply) override {
+        return once(m_accounts, "accounts", context, request, reply, open_accounts);
+    }
+    ServerUnaryReactor* SetAccount(CallbackServerContext* context, const v1::SetAccountRequest* request, v1::SetAccountReply* reply) override {
+        return once(m_orders, "account", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return set_account(host, asked, answer, m_types.started_ns()); });
+    }
+    ServerUnaryReactor* Order(CallbackServerContext* context, const v1::OrderRequest* request, v1::OrderReply* reply) override {
+        return once(m_orders, "order", context, request, reply, order);
+    }
+    ServerUnaryReactor* WithdrawParked(CallbackServerContext* context, const v1::WithdrawParkedRequest* request, v1::WithdrawParkedReply* reply) override {
+        return once(m_orders, "withdraw", context, request, reply, withdraw_parked);
+    }
+    ServerUnaryReactor* ControlNode(CallbackServerContext* context, const v1::ControlNodeRequest* request, v1::ControlNodeReply* reply) override {
+        return once(m_control, "control", context, request, reply, control_node);
+    }
+    ServerUnaryReactor* AddFault(CallbackServerContext* context, const v1::AddFaultRequest* request, v1::AddFaultReply* reply) override {
+        return once(m_control, "fault", context, request, reply, add_fault);
+    }
+    ServerUnaryReactor* ClearFaults(CallbackServerContext* context, const v1::ClearFaultsRequest* request, v1::ClearFaultsReply* reply) override {
+        return once(m_control, "clear", context, request, reply, clear_faults);
+    }
+
+    // ---- people ----
+    ServerUnaryReactor* ListPeople(CallbackServerContext* context, const v1::ListPeopleRequest* request, v1::ListPeopleReply* reply) override {
+        return on(m_queries, context, request, [this, reply](const Caller& caller) { return list_people(m_office, caller, *reply); });
+    }
+    ServerUnaryReactor* ChangePeople(CallbackServerContext* context, const v1::ChangePeopleRequest* request, v1::ChangePeopleReply* reply) override {
+        return once(m_orders, "people", context, request, reply, [this](const Office& office, const Caller& caller, const v1::ChangePeopleRequest& asked, v1::ChangePeopleReply& answer) {
+            const Status status = change_people(office, caller, asked, answer);
+            m_lasting.end_of_who_is_gone();
+            return status;
+        });
+    }
+
+  private:
+    // `work` may ask who calls.
+    template <class Request, class Work>
+    ServerUnaryReactor* on(Worker& worker, CallbackServerContext* context, const Request* request, Work work) {
+        auto admitted = m_gate.admit(*context, *request);
+        if (!admitted.status.ok()) return new Refused<ServerUnaryReactor>(admitted.status);
+        auto* call = new WorkerCall;
+        const bool queued = worker.run([this, call, context, caller = std::move(admitted.caller), work = std::move(work)]() mutable {
+            // Nobody waits any more: a question is not worth answering, and an act not yet begun is not begun.
+            if (context->IsCancelled()) call->Finish(Status(grpc::StatusCode::CANCELLED, "the caller gave up before the call began"));
+            else if (const std::string gone = m_people.why_gone(caller); !gone.empty()) call->Finish(Status(grpc::StatusCode::UNAUTHENTICATED, gone));
+            else if constexpr (std::is_invocable_v<Work, const Caller&>) call->Finish(work(caller));
+            else call->Finish(work());
+        });
+        if (!queued) call->Finish({grpc::StatusCode::UNAVAILABLE, "the cluster is stopping"});
+        return call;
+    }
+    template <class Request, class Work>
+    ServerUnaryReactor* query(Worker& worker, CallbackServerContext* context, const Request* request, Work work, CoverageList& coverage) {
+        return on(worker, context, request, [this, &coverage, work = std::move(work)]() mutable {
+            m_host.hub().catch_up();  // an answer knows whatever its asker was told before
+            Status status = work();
+            cover(m_host, coverage);
+            return status;
+        });
+    }
+    // A mutating call: the same idempotency key again gets the first answer. Whoever has a token of their own acts under their name, whatever
+    // the request says.
+    template <class Request, class Reply, class Act>
+    ServerUnaryReactor* once(Worker& worker, const char* method, CallbackServerContext* context, const Request* request, Reply* reply, Act act) {
+        return on(worker, context, request, [this, method, request, reply, act](const Caller& caller) {
+            Request signed_by = *request;
+            if (!caller.owner) signed_by.set_actor(caller.person.name);
+            const std::string key = request->idempotency_key().empty() ? std::string() : std::string(method) + "/" + request->idempotency_key();
+            const auto answer = m_once.run(key, key.empty() ? std::string() : signed_by.SerializeAsString(), [&] {
+                Status status;
+                if constexpr (std::is_invocable_v<Act, const Office&, const Caller&, const Request&, Reply&>) status = act(m_office, caller, signed_by, *reply);
+                else status = act(m_host, signed_by, *reply);
+                return OnceTable::Answer{status, status.ok() ? reply->SerializeAsString() : std::string()};
+            });
+            reply->ParseFromString(answer.reply);
+            if (answer.refused) m_refusals.write(signed_by, signed_by.actor(), caller.owner, answer.status.error_message());
+            return answer.status;
+        });
+    }
+
+    Host& m_host;
+    const std::string m_token;  // the cluster's own
+    People m_people;
+    Refusals m_refusals{m_host};
+    const Gate m_gate;
+    LastingCalls m_lasting{m_people};
+    PaymentDesk m_payment_desk;
+    const Office m_office{m_host, m_people, m_payment_desk};
+    OnceTable m_once;
+    Keyframes m_keyframes{m_host, history_path(m_host)};
+    LastFold m_last_fold;  // of m_past's thread
+    // By what they wait for: a slow disk or a large account file holds up no order, and no order another one.
+    AccountDesk m_accounts_desk{m_host};
+    TypeDesk m_types{m_host, m_accounts_desk};
+    FileDesk m_files{m_host, m_accounts_desk};
+    SettleDesk m_settlement{m_host, m_accounts_desk};
+    Worker m_clock{"operator-clock"};
+    Worker m_queries{"operator-query"};
+    Worker m_payments{"operator-payment", payment_threads};
+    Worker m_searches{"operator-search", search_threads};
+    Worker m_records{"operator-log"};
+    Worker m_past{"operator-past"};
+    Worker m_causes{"operator-why"};      // waits for what is told late, and looks for evidence in all that is in memory
+    Worker m_trials{"operator-trial"};    // of a rule on the past: perhaps minutes
+    Worker m_rule_calls{"operator-rule"};  // a webhook may take its time to answer a test
+    Worker m_settling{"operator-settle"};  // waits for payments
+    Worker m_audit{"operator-audit"};
+    Worker m_accounts{"operator-open"};
+    Worker m_orders{"operator-order", order_threads};
+    Worker m_control{"operator-node"};
+    RuleDesk m_rules{m_host};
+    std::unique_ptr<channels::MetricsServer> m_metrics;
+};
+
+struct OperatorServer::Parts {
+    Parts(Host& host, std::string token) : service(host, std::move(token)) {}
+    OperatorService service;
+    std::unique_ptr<grpc::Server> server;
+};
+
+OperatorServer::OperatorServer() = default;
+
+Result<std::unique_ptr<OperatorServer>> OperatorServer::start(Host& host, grpc::ServerBuilder& builder, const std::string& where, const std::string& token) {
+    std::unique_ptr<OperatorServer> self(new OperatorServer);
+    self->m_parts = std::make_unique<Parts>(host, token);
+    if (auto loaded = self->m_parts->service.load(); !loaded) return loaded.error();
+    builder.RegisterService(&self->m_parts->service);
+    std::vector<std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface>> guards;
+    guards.push_back(self->m_parts->service.guard());
+    builder.experimental().SetInterceptorCreators(std::move(guards));
+    // Reflection adds itself to every server once its library is loaded, which needs a call (linkers drop what nobody calls);
+    // transport keeps it out of the nodes' servers.
+    grpc::reflection::InitProtoReflectionServerBuilderPlugin();
+    // The library's switch is global, but only this server shall have it: nodes' servers are none of a health checker's business.
+    grpc::EnableDefaultHealthCheckService(true);
+    self->m_parts->server = builder.BuildAndStart();
+    grpc::EnableDefaultHealthCheckService(false);
+    if (!self->m_parts->server) return base::unavailable("the operator service cannot listen on " + where);
+    self->m_parts->server->GetHealthCheckService()->SetServingStatus(v1::OperatorService::service_full_name(), true);
+    return self;
+}
+
+Result<std::string> OperatorServer::serve_metrics(const std::string& listen) { return m_parts->service.serve_metrics(listen); }
+std::string OperatorServer::rules_unreadable() { return m_parts->service.rules_unreadable(); }
+
+void OperatorServer::stop(int deadline_ms) {
+    if (!m_parts || !m_parts->server) return;
+    m_parts->server->Shutdown(std::chrono::system_clock::now() + std::chrono::milliseconds(deadline_ms));
+    m_parts->service.stop();
+    m_parts->server.reset();
+}
+
+OperatorServer::~OperatorServer() { stop(); }
+
+}  // namespace indoubt::operators

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/grpc/type_calls.h"
+
+#include "payments/types/asked_for.h"
+#include "service/convert/convert.h"
+#include "service/host/act_parts.h"
+#include "service/host/coverage.h"
+#include "service/payments/type_checks.h"
+#include "view/filter/row_filter.h"
+#include "wire/codec.h"
+
+namespace indoubt::operators {
+
+namespace {
+
+bool type_fits(const view::RowFilter& filter, const types::Type& type) {
+    const std::string legs = types::written({"", {}, type.legs});
+    return filter.matches({.type = type.name, .accounts = {legs}, .follows = {type.after.begin(), type.after.end()}});
+}
+
+template <class Reply>
+grpc::Status tell_types(Host& host, TypeDesk& desk, Reply& reply, const view::RowFilter& filter = {}) {
+    const auto book = desk.book();
+    if (!book) return to_status(book.error());
+    for (const types::Type& type : book->types) {
+        if (!type_fits(filter, type)) continue;
+        auto& out = *reply.add_types();
+        out.set_name(type.name);
+        out.set_line(types::written(type));
+        for (const std::string& before : type.after) out.add_after(before);
+        out.set_asks_payer(type.asks_payer());
+        out.set_asks_payee(type.asks_payee());
+        out.set_asks_amount(type.asks_amount());
+        out.set_loaded(desk.is_loaded(type.name));
+    }
+    cover(host, *reply.mutable_coverage());
+    return grpc::Status::OK;
+}
+
+}  // namespace
+
+grpc::Status list_types(Host& host, TypeDesk& desk, const v1::ListTypesRequest& request, v1::ListTypesReply& reply) {
+    const auto filter = view::RowFilter::parse(request.filter(), view::RowsOf::types);
+    return filter ? tell_types(host, desk, reply, *filter) : to_status(filter.error());
+}
+
+grpc::Status load_types(Host& host, TypeDesk& desk, const v1::LoadTypesRequest& request, v1::LoadTypesReply& reply) {
+    auto by = note_of(request, {});
+    if (!by) return to_status(by.error());
+    if (by->reason.empty()) return to_status(base::invalid_argument("reason: say why the types change; the audit keeps it"));
+    const auto book = types::read_types(request.text(), types::built_in());
+    if (!book) return to_status(book.error());
+    host.hub().catch_up();
+    const view::View view = host.hub().with_view([](const view::View& now) { return now; });
+    if (auto checked = check_type_accounts(*book, host.facts().shape, view); !checked) return to_status(checked.error());
+    if (auto loaded = desk.load(request.text(), std::move(by).value()); !loaded) return to_status(loaded.error());
+    return tell_types(host, desk, reply);
+}
+
+grpc::Status get_follow_ups(Host& host, TypeDesk& desk, const v1::GetFollowUpsRequest& request, v1::GetFollowUpsReply& reply) {
+    const auto xid = own_xid(host, request.xid());
+    if (!xid) return to_status(xid.error());
+    const auto book = desk.book();
+    if (!book) return to_status(book.error());
+    const auto chain = chain_of(host, *xid, desk.started_ns());
+    if (!chain) return to_status(chain.error());
+    for (const ChainLink& link : *chain) {
+        const events::Payment& payment = *link.transaction->payment;
+        if (payment.idempotency_key.empty()) continue;  // another program's, at a database: nothing here continues it
+        const events::Outcome outcome = outcome_of(*link.transaction);
+        auto& out = *reply.add_payments();
+        to_message(link.transaction->xid, *out.mutable_xid());
+        out.mutable_payment()->ParseFromString(wire::encode_payment(payment));
+        out.set_outcome(static_cast<v1::Outcome>(outcome));
+        out.set_left_minor(outcome == events::Outcome::abort ? 0 : link.left.left_minor);
+        out.set_next_key(link.left.next_key());
+        if (outcome != events::Outcome::commit || link.left.left_minor <= 0) continue;
+        for (const types::Type& type : book->types)
+            if (may_continue(type, *link.transaction, host.now_ns()) && types::left_for(type, link.left) > 0) out.add_types(type.name);
+    }
+    cover(host, *reply.mutable_coverage());
+    return grpc::Status::OK;
+}
+
+}  // namespace indoubt::operators

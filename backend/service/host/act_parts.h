@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the mutating calls have in common: who orders it and why, within the bounds of a log, and the wait for a node's answer. Internal to
+// operator.
+#pragma once
+#include <atomic>
+#include <chrono>
+#include <future>
+#include <iterator>
+#include <memory>
+
+#include "base/spelling.h"
+#include "base/utf8.h"
+#include "events/hand_over.h"
+#include "events/second_person.h"
+#include "service/host/host.h"
+
+namespace indoubt::operators {
+
+inline constexpr auto order_answer_most = std::chrono::seconds(5);
+
+inline Result<> fits(const char* field, const std::string& text, std::size_t most) {
+    if (text.size() > most)
+        return base::invalid_argument(std::string(field) + ": has " + std::to_string(text.size()) + " bytes, at most " +
+                                      std::to_string(most) + " are allowed");
+    if (!base::valid_utf8(text)) return base::invalid_argument(std::string(field) + ": is not valid UTF-8");
+    return base::Ok{};
+}
+
+// The program itself begins reasons with "approved by" or "taken over from" and a name. Typed words that read like these are marked, so
+// that nobody takes them for an approval.
+inline std::string as_typed(const std::string& reason) {
+    const std::string read = base::spelled(reason);
+    const bool like_ours = !events::approved_of(read).by.empty() || !events::take_over_of(read).from.empty();
+    return like_ours ? "typed: " + reason : reason;
+}
+
+// What is written into a log stays there and is read by every viewer, within these bounds: what is beyond them is refused here, never cut.
+template <class Request>
+Result<events::OperatorNote> note_of(const Request& request, std::string action) {
+    events::OperatorNote note;
+    note.actor = request.actor().empty() ? "somebody" : request.actor();
+    note.action = std::move(action);
+    note.idempotency_key = request.idempotency_key();
+    if (auto actor = fits("actor", note.actor, base::limits::text_bytes_max); !actor) return actor.error();
+    if constexpr (requires { request.reason(); }) {
+        note.reason = request.reason();
+        if (auto reason = fits("reason", note.reason, base::limits::reason_bytes_max); !reason) return reason.error();
+        note.reason = as_typed(note.reason);
+    }
+    if constexpr (requires { request.ticket(); }) {
+        note.ticket = request.ticket();
+        if (auto ticket = fits("ticket", note.ticket, base::limits::text_bytes_max); !ticket) return ticket.error();
+    }
+    if (auto key = fits("idempotency_key", note.idempotency_key, base::limits::text_bytes_max); !key) return key.error();
+    return note;
+}
+
+inline std::string word_of(NodeAction action) {
+    static constexpr const char* words[] = {"none", "start", "stop", "crash", "restart", "pause", "resume", "accept loss"};
+    return words[static_cast<std::size_t>(action) < std::size(words) ? static_cast<std::size_t>(action) : 0];
+}
+
+// A callback that may come twice (the answer, then the end of the node's life) and the future of its first call.
+struct FirstAnswer {
+    std::future<runtime::OutAnswer> future;
+    AnswerCallback callback;
+};
+inline FirstAnswer first_answer() {
+    auto promise = std::make_shared<std::promise<runtime::OutAnswer>>();
+    FirstAnswer made{promise->get_future(), {}};
+    made.callback = [promise, told = std::make_shared<std::atomic<bool>>(false)](const runtime::OutAnswer& answer) {
+        if (!told->exchange(true)) promise->set_value(answer);
+    };
+    return made;
+}
+
+}  // namespace indoubt::operators

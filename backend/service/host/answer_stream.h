@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A call whose whole answer is put together on a worker, and then sent message by message.
+#pragma once
+#include <grpcpp/grpcpp.h>
+
+#include <atomic>
+#include <deque>
+#include <functional>
+#include <utility>
+
+#include "service/host/worker.h"
+
+namespace indoubt::operators {
+
+template <class Reply>
+class AnswerStream : public grpc::ServerWriteReactor<Reply> {
+  public:
+    void OnWriteDone(bool ok) override {
+        if (!ok)
+            this->Finish(grpc::Status::CANCELLED);
+        else
+            send();
+    }
+    void OnCancel() override { m_gone = true; }
+    void OnDone() override { delete this; }
+
+  protected:
+    // As the last step of a constructor: `answer` may run at once. It fills m_replies and ends with send(), or with Finish().
+    void answer_on(Worker& worker, std::function<void()> answer) {
+        if (!worker.run(std::move(answer))) this->Finish({grpc::StatusCode::UNAVAILABLE, "the cluster is stopping"});
+    }
+    void send() {
+        if (m_replies.empty()) return this->Finish(grpc::Status::OK);
+        m_sent = std::move(m_replies.front());
+        m_replies.pop_front();
+        this->StartWrite(&m_sent);
+    }
+
+    std::atomic<bool> m_gone{false};  // nobody waits for the answer any more
+    std::deque<Reply> m_replies;
+
+  private:
+    Reply m_sent;
+};
+
+}  // namespace indoubt::operators

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the operator service needs from the process that hosts the nodes. cluster/ implements it; tests may too.
+//
+// Threads: "quick" calls come from any thread and never block; the others may wait (for a disk, for a node's start) and are
+// called on the service's workers only. Callbacks run on a node's loop thread: they must only enqueue.
+#pragma once
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "events/likeness.h"
+#include "events/search_terms.h"
+#include "service/hub/hub.h"
+#include "engine/runtime/core.h"
+#include "view/fold/facts.h"
+
+namespace indoubt::operators {
+
+using base::NodeId;
+using base::Result;
+using base::Xid;
+
+using view::ClusterFacts;
+using view::FaultFacts;
+using view::NodeAction;
+using view::NodeFacts;
+
+// How far a payment is. `accepted` (it has an XID) comes once, then `decided` and `applied`, or `failed` at any point.
+struct Progress {
+    enum class Stage : std::uint8_t { accepted, decided, applied, failed } stage = Stage::accepted;
+    Xid xid;
+    events::Outcome outcome = events::Outcome::none;
+    events::Refusal refusal = events::Refusal::none;
+    base::ErrorCode code = base::ErrorCode::ok;  // failed
+    std::string text;
+    bool duplicate = false;
+    std::shared_ptr<const events::EarlierPayment> earlier = nullptr;  // that a row of a file repeats
+    std::string parked_until = {};  // applied, without an outcome: it is kept, and begins on this day
+};
+using ProgressCallback = std::function<void(const Progress&)>;
+using AnswerCallback = std::function<void(const runtime::OutAnswer&)>;
+
+// What to say of an XID that another cluster has issued; `here`: this one.
+base::Error of_another_cluster(const Xid& xid, const events::ClusterShape& here);
+
+class Host {
+  public:
+    virtual ~Host() = default;
+
+    virtual const ClusterFacts& facts() const = 0;                        // quick
+    virtual std::vector<NodeFacts> nodes() const = 0;                     // quick
+    virtual Hub& hub() = 0;
+    virtual std::int64_t now_ns() const = 0;                              // quick; UTC, as hlc: how old things are
+    virtual events::Day today() const { return events::day_of_ns(now_ns()); }  // quick; of the computer's clock and zone, as people set them
+
+    // Quick. An error: turned away, no callback will come. UNAVAILABLE names the node, RESOURCE_EXHAUSTED says when to try again.
+    virtual Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) = 0;
+    virtual Result<> order(NodeId node, runtime::OperatorOrder order, AnswerCallback answer) = 0;
+    virtual Result<> open_accounts(NodeId node, std::vector<events::AccountLine> lines, const events::OperatorNote& note, AnswerCallback answer) = 0;
+    virtual Result<> set_account(NodeId node, const std::string& account, const events::AccountSettings& settings, const events::OperatorNote& note, AnswerCallback answer) = 0;
+
+    // Asked before an order for all branches of a transaction is sent to `nodes`. After an error it is sent to none of them.
+    virtual Result<> check_order(const Xid& /*xid*/, events::OrderKind /*kind*/, const std::vector<NodeId>& /*nodes*/) { return base::Ok{}; }
+
+    // Quick. The payment that waits under this key is not to begin any more. The answer comes once that is on disk; `duplicate`: it was withdrawn before.
+    virtual Result<> withdraw_parked(const std::string& idempotency_key, const events::OperatorNote& note, AnswerCallback answer) = 0;
+
+    // The banks that payments have named for an account that was opened without one (storage/tables/account_banks.h). Waits for the indexes.
+    virtual Result<std::vector<std::string>> banks_named(NodeId node, const std::string& account) = 0;
+
+    // Written down in that node's log, nothing else; `xid`: the payment it is about, or none.
+    virtual Result<> remark(NodeId node, const Xid& xid, std::shared_ptr<const events::OperatorNote> note, AnswerCallback answer) = 0;
+
+    virtual void keep_trace(const Xid& xid) = 0;                          // returns once every node that is up has promoted it, or after 100 ms
+    // What is done to nodes and faults is first written into a node's log, under the note's name.
+    // `seen`: a restart is meant for no later life than this one.
+    virtual Result<NodeFacts> control(NodeId node, NodeAction action, const events::OperatorNote& note, std::optional<base::Incarnation> seen) = 0;
+    virtual Result<FaultFacts> add_fault(const std::string& rule, const events::OperatorNote& note) = 0;
+    virtual std::vector<FaultFacts> faults() const = 0;                   // quick
+    virtual Result<std::size_t> clear_faults(std::optional<std::uint64_t> id, const events::OperatorNote& note) = 0;
+    // What only the logs of the nodes that are up still know: payments that were over before this process began, or have left the view
+    // since. Records in the one order, to be folded. `complete` false: a node is not up, or its log holds more.
+    struct Past {
+        std::vector<events::Event> events;
+        bool complete = true;
+        std::vector<NodeId> missing;  // whose log was not, or not wholly, asked
+        std::int64_t older_hlc = 0;   // of an account: all that was booked from here on is told; 0: there was nothing before
+        std::int64_t indexed_hlc = 0;  // of an account: what was booked later may be missing; 0: nothing is
+    };
+    struct PastPayments {
+        std::vector<Xid> xids;         // newest first
+        Xid more_below;                // not empty: the search ended here, and goes on below this one
+        bool complete = true;
+        bool unread = false;           // and indexed_hlc does not say what is missing: a log could not be asked, or not be read to its end
+        std::int64_t indexed_hlc = 0;  // payments that began later cannot be found yet; 0: all can
+    };
+    // `wait`: for indexes that are behind, at most a few seconds; past_account does.
+    virtual Past past_payment(const Xid& xid, bool wait) = 0;
+    // The same of several, in their order; it does not wait.
+    virtual std::vector<Past> past_payments(std::span<const Xid> xids) = 0;
+    // Payments that may fit the terms, below `before` (empty: from the newest on). `stop` is asked again and again, and ends it.
+    virtual PastPayments search_past(const events::SearchTerms& terms, const Xid& before, std::size_t most, const std::function<bool()>& stop) = 0;
+    // Every record of the payments that it booked last before the record `below` of its log (0: of all), about `most`, and openings among
+    // them. Of some that were booked elsewhere in time, too.
+    virtual Past past_account(NodeId node, const std::string& account, std::size_t most, std::uint64_t below) = 0;
+    // Payments from accounts of that participant that one of the rows of a file could repeat, complete up to now: it waits for the index,
+    // after an upgrade perhaps a minute. Errors: UNAVAILABLE says why nobody can tell.
+    virtual Result<std::vector<events::EarlierPayment>> paid_like(NodeId payer, std::span<const events::Likeness> rows) = 0;
+
+    // What people have ordered, as the logs of the nodes that are up keep it: records (events/order_record.h), newest first, all of them
+    // before `before` and none older than `from_hlc`.
+    struct Orders {
+        std::vector<events::Event> events;
+        bool more = false;  // there are older ones
+        std::vector<NodeId> unasked, damaged;  // not up; a record could not be read, perhaps an order
+        struct Behind { NodeId node; std::int64_t known_hlc = 0; };
+        std::vector<Behind> behind;  // its log is long, and its orders are known up to then
+    };
+    virtual Orders orders(const events::Position& before, std::int64_t from_hlc, std::size_t most) = 0;
+
+    struct Records {
+        std::vector<events::Event> events;
+        std::uint64_t last_lsn = 0;
+    };
+    // From the durable log. A node that is down or suspended is not read: UNAVAILABLE.
+    virtual Result<Records> records(NodeId node, std::uint64_t from_lsn, std::size_t most) = 0;
+    // A moment (hlc) up to which every node's log is on disk, and no record comes any more.
+    virtual Result<std::int64_t> cut_logs() = 0;
+};
+
+}  // namespace indoubt::operators

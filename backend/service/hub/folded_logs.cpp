@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/hub/folded_logs.h"
+
+#include <algorithm>
+
+#include "view/fold/told_flow.h"
+#include "view/fold/untold.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr std::uint64_t sync_every = 1024;  // records
+constexpr std::int64_t second_ns = 1'000'000'000;
+
+bool begins_payment(const events::Event& event) {
+    return event.kind == events::EventKind::append && event.record() && event.record()->kind == events::RecordKind::begin;
+}
+
+events::Event synced(const events::Event& last) {
+    events::Event event;
+    event.node = last.node;
+    event.incarnation = last.incarnation;
+    event.hlc = event.at_ns = last.hlc;
+    event.lsn = last.lsn;
+    event.kind = events::EventKind::sync;
+    return event;
+}
+
+}  // namespace
+
+std::optional<events::Event> ToldLives::untold_behind(const events::Event& event) {
+    if (event.kind == events::EventKind::restart) m_last[event.node] = event.incarnation;
+    const events::Record* record = event.kind == events::EventKind::append ? event.record() : nullptr;
+    if (!record || record->kind != events::RecordKind::incarnation) return std::nullopt;
+    const auto last = m_last.find(event.node);
+    if (last != m_last.end() && last->second == event.incarnation) return std::nullopt;
+    return view::untold_from(event.node, event.hlc + 1);
+}
+
+FoldedLogs::FoldedLogs(std::vector<events::Event>&& state) {
+    for (auto& event : state) {
+        if (event.kind == events::EventKind::sync) m_synced[event.node] = event;
+        m_begun += begins_payment(event) ? 1 : 0;
+        if (m_flow_since == 0 && view::tells_flow(event)) m_begun += view::bucket_of(event).begun_before;
+        if (m_flow_since == 0 && view::tells_flow(event)) m_flow_since = event.hlc / second_ns;
+        take(std::move(event));
+    }
+}
+
+void FoldedLogs::fold(events::Event&& event) {
+    if (m_flow_since == 0) m_flow_since = std::max<std::int64_t>(event.hlc / second_ns, 1);
+    m_begun += begins_payment(event) ? 1 : 0;
+    if (event.kind != events::EventKind::append) return take(std::move(event));
+    auto& last = m_synced[event.node] = synced(event);
+    take(std::move(event));
+    if (last.lsn % sync_every == 0) m_folded.fold(events::Event(last));
+}
+
+void FoldedLogs::take(events::Event&& event) {
+    auto untold = m_lives.untold_behind(event);
+    m_folded.fold(std::move(event));
+    if (untold) m_folded.fold(std::move(*untold));
+}
+
+std::vector<events::Event> FoldedLogs::restate(const Lsns& until) {
+    std::vector<events::Event> state;
+    restate([&state](events::Event&& event) { state.push_back(std::move(event)); }, until);
+    return state;
+}
+
+void FoldedLogs::restate(const Folded::Take& take, const Lsns& until) {
+    for (const auto& [node, last] : m_synced) m_folded.fold(events::Event(last));
+    std::uint64_t open = 0;
+    m_folded.restate_open([&open](events::Event&& event) { open += begins_payment(event) ? 1 : 0; });
+    for (auto& event : view::told_flow(m_folded.over(), m_flow_since, m_begun - open))
+        take(std::move(event));  // first: whatever follows comes later
+    m_folded.restate(take);
+    for (const auto& [node, last] : m_synced) {
+        events::Event sync = last;
+        if (const auto known = until.find(node); known != until.end()) sync.lsn = std::max(last.lsn, known->second);
+        take(std::move(sync));
+    }
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,380 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/hub/hub.h"
+
+#include <pthread.h>
+
+#include <algorithm>
+#include <chrono>
+#include <limits>
+#include <optional>
+
+#include "base/give_way.h"
+#include "base/prng.h"
+#include "events/fetch_ahead.h"
+#include "view/fold/turned_away.h"
+
+namespace indoubt::operators {
+namespace {
+using namespace std::chrono_literals;
+constexpr auto coalesce = 3ms;          // events of so long make one batch: no person sees it, and the nodes keep their cores
+constexpr auto coalesce_busy = 10ms;    // while one batch follows the other: still less than a frame of the screen
+constexpr auto edge_retry = 1ms;        // a node is in the middle of a batch
+constexpr auto catch_up_most = 500ms;
+constexpr std::uint64_t inbox_events_max = 49'152;  // a kilobyte or two each, with what they hold; those that wait for the edge count, too
+constexpr std::size_t slice_bytes_max = 1u << 20;
+constexpr std::size_t node_events_max = 65536;
+constexpr std::size_t untaken_max = 20'000;  // payments; they are taken twice a second
+constexpr std::size_t patient_events_max = 2048;  // in one cycle
+constexpr std::size_t quiet_events_max = 64;  // in one cycle: there is time to fold old ones away
+
+// What is before the edge may be told; the rest waits for it.
+void split(std::vector<events::Event>&& events, std::int64_t edge, std::vector<events::Event>& ready, std::vector<events::Event>& later) {
+    if (ready.empty() && std::all_of(events.begin(), events.end(), [edge](const events::Event& event) { return event.hlc < edge; })) {
+        ready = std::move(events);
+        return;
+    }
+    for (auto& event : events) (event.hlc < edge ? ready : later).push_back(std::move(event));
+}
+
+events::Event overrun_gap(const events::Event& at, std::uint64_t count) {
+    auto note = std::make_shared<events::Note>();
+    note->count = count;
+    note->text = "the view fell behind: " + std::to_string(count) + " trace events were left out";
+    events::Event gap;
+    gap.node = at.node;
+    gap.incarnation = at.incarnation;
+    gap.hlc = gap.at_ns = at.hlc;
+    gap.kind = events::EventKind::gap;
+    gap.payload = std::shared_ptr<const events::Note>(std::move(note));
+    return gap;
+}
+
+}  // namespace
+
+void HubSource::busy() {
+    // Two stores: the hub must never believe "idle" with a clock reading that is later than this batch's begin.
+    m_edge.store(unknown_edge, std::memory_order_seq_cst);
+    m_edge.store(m_hub.m_host_ns(), std::memory_order_seq_cst);
+}
+
+void HubSource::idle() { m_edge.store(idle_edge, std::memory_order_seq_cst); }
+
+void HubSource::push(std::vector<events::Event>&& events) {
+    if (events.empty()) return;
+    bool wake = false;
+    {
+        std::lock_guard lock(m_hub.m_inbox_mutex);
+        if (m_hub.m_inbox_events > inbox_events_max) {
+            // The hub is far behind: trace goes, records stay, and the gap is marked.
+            const auto before = events.size();
+            std::erase_if(events, [](const events::Event& event) { return events::is_trace(event); });
+            m_hub.m_overrun += before - events.size();
+            if (events.empty()) return;
+        }
+        m_hub.m_inbox_events += events.size();
+        m_hub.m_inbox.push_back(std::move(events));
+        wake = m_hub.m_sleeping;
+        m_hub.m_sleeping = false;
+    }
+    if (wake) m_hub.m_wakeup.notify_one();
+}
+
+Hub::Hub(std::function<std::int64_t()> host_ns, HubLimits limits)
+    : m_host_ns(std::move(host_ns)), m_epoch(base::mix64(static_cast<std::uint64_t>(m_host_ns()) ^ reinterpret_cast<std::uintptr_t>(this)) | 1), m_history(limits.events, limits.bytes) {
+    m_view.set_retained_max(limits.payments);
+}
+
+void Hub::limit(const HubLimits& limits) {
+    {
+        std::lock_guard lock(m_view_mutex);
+        m_view.set_retained_max(limits.payments);
+    }
+    std::lock_guard lock(m_history_mutex);
+    m_history.limit(limits.events, limits.bytes);
+}
+
+Hub::~Hub() { stop(); }
+
+HubSource& Hub::add_source() {
+    m_sources.push_back(std::unique_ptr<HubSource>(new HubSource(*this)));
+    return *m_sources.back();
+}
+
+void Hub::start() {
+    // What is here already was read from the logs, which tell of no crash and no fault: moments of that time are not this stream's to tell.
+    {
+        std::lock_guard lock(m_inbox_mutex);
+        if (m_told_from == 0 && !m_inbox.empty()) m_told_from = m_host_ns();
+    }
+    m_thread = std::thread([this] {
+        pthread_setname_np(pthread_self(), "hub");
+        base::give_way();
+        run();
+    });
+}
+
+void Hub::stop() {
+    if (!m_thread.joinable()) return;
+    {
+        std::lock_guard lock(m_inbox_mutex);
+        m_stopping = true;
+    }
+    m_wakeup.notify_all();
+    m_thread.join();
+}
+
+void Hub::run() {
+    using Clock = std::chrono::steady_clock;
+    for (Clock::time_point last_fold;;) {
+        bool stopping = false;
+        {
+            std::unique_lock lock(m_inbox_mutex);
+            if (m_inbox.empty() && !m_stopping && m_hurried == 0) {
+                m_sleeping = true;
+                const auto asked = [this] { return m_end_asked > m_edge_done; };
+                if (m_pending.empty() && !asked()) m_wakeup.wait(lock, [&] { return !m_inbox.empty() || m_stopping || m_hurried > 0 || asked(); });
+                else m_wakeup.wait_for(lock, edge_retry);
+                m_sleeping = false;
+            }
+            if (!m_stopping && m_hurried == 0) m_wakeup.wait_until(lock, std::max(Clock::now() + coalesce, last_fold + coalesce_busy), [this] { return m_stopping || m_hurried > 0; });
+            stopping = m_stopping;
+        }
+        const auto began = Clock::now();
+        const bool folded = cycle();
+        if (folded) last_fold = began;
+        if (!folded && !stopping) {
+            std::unique_lock lock(m_inbox_mutex);
+            if (m_hurried > 0) m_wakeup.wait_for(lock, 50us);
+        }
+        if (stopping) break;
+    }
+    {
+        std::lock_guard lock(m_history_mutex);
+        m_ended = true;
+    }
+    wake_listeners();
+}
+
+void Hub::wake_listeners() {
+    std::lock_guard lock(m_listener_mutex);
+    for (const auto& listener : m_listeners) listener.wake();
+}
+
+std::int64_t Hub::edge_now(std::int64_t now) {
+    std::int64_t edge = now;
+    for (auto& source : m_sources) {
+        const std::int64_t seen = source->m_edge.load(std::memory_order_seq_cst);
+        if (seen == HubSource::idle_edge) source->m_last_edge = now;
+        else if (seen != HubSource::unknown_edge) source->m_last_edge = std::min(seen, now);
+        edge = std::min(edge, source->m_last_edge);
+    }
+    return edge;
+}
+
+bool Hub::cycle() {
+    // The order of these three matters: clock, edges, inbox (see busy()).
+    const std::int64_t now = m_host_ns();
+    bool stopping = false;
+    std::int64_t edge = edge_now(now);
+    std::vector<std::vector<events::Event>> inbox;
+    std::uint64_t overrun = 0, taken = 0;
+    {
+        std::lock_guard lock(m_inbox_mutex);
+        inbox.swap(m_inbox);
+        taken = m_inbox_events;
+        overrun = std::exchange(m_overrun, 0);
+        stopping = m_stopping;
+    }
+    if (stopping) edge = std::numeric_limits<std::int64_t>::max();
+    std::vector<events::Event> ready, later;
+    if (edge > m_pending_from) split(std::move(m_pending), edge, ready, later);
+    else later = std::move(m_pending);
+    m_pending_from = edge;
+    for (auto& events : inbox) split(std::move(events), edge, ready, later);
+    m_pending = std::move(later);
+    if (overrun > 0 && !ready.empty()) ready.push_back(overrun_gap(ready.front(), overrun));
+    const bool any = !ready.empty(), quiet = ready.size() < quiet_events_max;
+    if (any) publish(ready, stopping ? now : edge);
+    bool answered = false;
+    {
+        std::lock_guard lock(m_inbox_mutex);
+        const bool asked = m_end_asked > m_edge_done;
+        m_edge_done = std::min(edge, now);
+        m_inbox_events += m_pending.size();  // until now what was taken has counted
+        m_inbox_events -= taken;
+        if (!any) m_overrun += overrun;  // it is told with the next that can be told
+        answered = asked && m_end_asked <= m_edge_done;
+    }
+    m_caught_up.notify_all();
+    if (answered) wake_listeners();
+    std::lock_guard lock(m_history_mutex);
+    m_history.make_room(quiet);
+    return any;
+}
+
+// With m_view_mutex.
+void Hub::fold(const events::Event& event) {
+    m_view.fold(event);
+    const bool away = view::turned_away(event) != 0;
+    if ((away || only_told_once(event)) && m_node_events.size() < node_events_max) m_node_events.push_back(event);
+    if (away && m_turned_away.size() < node_events_max) m_turned_away.push_back(event);
+    m_other_names.store(m_view.has_other_account_names(), std::memory_order_release);
+}
+
+void Hub::publish(const std::vector<events::Event>& ready, std::int64_t edge) {
+    // Events are large: their order is sorted, not they.
+    std::vector<const events::Event*> order;
+    order.reserve(ready.size());
+    for (const auto& event : ready) order.push_back(&event);
+    std::sort(order.begin(), order.end(), [](const events::Event* a, const events::Event* b) { return events::position(*a) < events::position(*b); });
+    // Nodes go first, unless somebody waits for the view or it falls behind.
+    const auto patient = [&] { return order.size() >= quiet_events_max && order.size() < patient_events_max && m_hurried == 0; };
+    std::unique_lock view_lock(m_view_mutex);
+    for (std::size_t i = 0; i < order.size(); ++i) {
+        events::fetch_ahead(order, i);
+        fold(*order[i]);
+        // Between two new events the view is a cut like any other. What is told late, with its old times, appears all at once.
+        if (!patient() || order[i]->hlc < m_live_hlc) continue;
+        view_lock.unlock();
+        base::let_others_pass();
+        view_lock.lock();
+    }
+    view_lock.unlock();
+    std::vector<BatchPtr> batches = make_batches(next_index(), order, patient());
+    {
+        std::lock_guard lock(m_history_mutex);
+        for (auto& batch : batches) m_history.append(std::move(batch));
+        m_live_hlc = edge;
+    }
+    wake_listeners();
+}
+
+std::int64_t Hub::ask_for_end() {
+    const std::int64_t now = m_host_ns();
+    {
+        std::lock_guard lock(m_inbox_mutex);
+        m_end_asked = std::max(m_end_asked, now);
+    }
+    m_wakeup.notify_all();
+    return now;
+}
+
+bool Hub::catch_up() {
+    const std::int64_t wanted = m_host_ns();
+    std::unique_lock lock(m_inbox_mutex);
+    if (m_stopping) return true;
+    ++m_hurried;
+    m_wakeup.notify_all();
+    const bool done = m_caught_up.wait_for(lock, catch_up_most, [&] { return m_edge_done >= wanted || m_stopping; });
+    --m_hurried;
+    return done;
+}
+
+std::vector<events::Event> Hub::take_node_events() {
+    std::lock_guard lock(m_view_mutex);
+    return std::exchange(m_node_events, {});
+}
+
+std::vector<events::Event> Hub::take_turned_away() {
+    std::lock_guard lock(m_view_mutex);
+    return std::exchange(m_turned_away, {});
+}
+
+void Hub::turn_away(view::TransactionPtr payment) {
+    std::lock_guard lock(m_door_mutex);
+    if (m_at_the_door.size() < untaken_max) m_at_the_door.push_back(std::move(payment));
+}
+
+std::vector<view::TransactionPtr> Hub::take_payments_turned_away() {
+    std::lock_guard lock(m_door_mutex);
+    return std::exchange(m_at_the_door, {});
+}
+
+std::vector<view::TransactionPtr> Hub::take_changed_payments() {
+    std::vector<view::TransactionPtr> payments;
+    std::lock_guard lock(m_view_mutex);
+    for (const auto& xid : m_view.take_changed())
+        if (auto payment = m_view.find(xid)) payments.push_back(std::move(payment));
+    return payments;
+}
+
+std::vector<events::Event> Hub::events_of(const base::Xid& xid) const {
+    std::vector<events::Event> events;
+    {
+        std::lock_guard lock(m_history_mutex);
+        events = m_history.of(xid);
+    }
+    std::stable_sort(events.begin(), events.end(), [](const events::Event& a, const events::Event& b) { return events::position(a) < events::position(b); });
+    const auto same = [](const events::Event& a, const events::Event& b) { return events::position(a) == events::position(b); };
+    events.erase(std::unique(events.begin(), events.end(), same), events.end());  // a late claim brings all records of its payment
+    return events;
+}
+
+History Hub::history() const {
+    std::lock_guard lock(m_history_mutex);
+    return m_history;
+}
+
+Hub::Slice Hub::read(std::uint64_t cursor) const {
+    Slice slice;
+    std::optional<Folded> before;
+    slice.end_hlc = m_edge_done;  // before the end is read: it may only be behind it
+    {
+        std::lock_guard lock(m_history_mutex);
+        slice.end = m_history.next();
+        slice.live_hlc = m_live_hlc;
+        slice.next = cursor;
+        if (cursor < m_history.first()) {
+            slice.lost = m_history.first() - cursor;
+            slice.next = m_history.first();
+            slice.lost_until_hlc = m_history.first_hlc() != 0 ? m_history.first_hlc() : m_live_hlc;
+            before = m_history.folded();  // a copy: thousands of open payments take a while to tell
+        } else {
+            while (slice.events < base::limits::batch_events_max && slice.encoded.size() < slice_bytes_max) {
+                BatchPtr batch = m_history.at(slice.next);
+                if (!batch) break;
+                if (slice.events > 0 && (slice.events + batch->size() > base::limits::batch_events_max || slice.encoded.size() + batch->encoded.size() > slice_bytes_max)) break;
+                slice.encoded += batch->encoded;
+                slice.events += batch->size();
+                slice.next = batch->last();
+            }
+            slice.ended = m_ended && slice.events == 0;
+        }
+    }
+    if (!before) return slice;
+    const auto restated = before->restate();
+    std::vector<const events::Event*> pointers;
+    for (const auto& event : restated) pointers.push_back(&event);
+    for (const auto& batch : make_batches(0, pointers)) slice.restated.push_back(batch->encoded);
+    return slice;
+}
+
+std::uint64_t Hub::next_index() const {
+    std::lock_guard lock(m_history_mutex);
+    return m_history.next();
+}
+
+std::int64_t Hub::told_from() const {
+    std::lock_guard lock(m_history_mutex);
+    return m_history.first() == 0 ? m_told_from : std::max(m_told_from, m_history.first_hlc());
+}
+
+std::uint64_t Hub::cursor_of_tail(std::uint64_t tail) const {
+    std::lock_guard lock(m_history_mutex);
+    const std::uint64_t kept = m_history.next() - m_history.first();
+    if (tail == 0 || tail >= kept) return tail == 0 ? 0 : m_history.first();
+    return m_history.next() - tail;
+}
+
+std::uint64_t Hub::add_listener(std::function<void()> wake) {
+    std::lock_guard lock(m_listener_mutex);
+    m_listeners.push_back({m_next_listener, std::move(wake)});
+    return m_next_listener++;
+}
+
+void Hub::remove_listener(std::uint64_t id) {
+    std::lock_guard lock(m_listener_mutex);
+    std::erase_if(m_listeners, [id](const Listener& listener) { return listener.id == id; });
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The hub: merges the events of all nodes of this host into the one order (hlc, node, incarnation, seq), folds the view once,
+// keeps what late subscribers need, and wakes them. One thread. It never holds up a node: a node only hands over a vector.
+//
+// Live edge: the least hlc before which no node that is up can still bring an event. A node in the middle of a batch holds the
+// edge at that batch's begin; an idle or dead one does not hold it, for whatever it does later is later on the host's clock.
+#pragma once
+#include <atomic>
+#include <condition_variable>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <thread>
+#include <vector>
+
+#include "service/hub/history.h"
+
+namespace indoubt::operators {
+
+class Hub;
+
+// A node's end of the hub; all calls on one thread at a time (its loop thread, or the one that starts it).
+class HubSource {
+  public:
+    void busy();                                        // a batch of inputs begins
+    void push(std::vector<events::Event>&& events);     // in seq order; late ones of a kept trace may be older
+    void idle();                                        // the batch is over: everything made so far was pushed
+
+  private:
+    friend class Hub;
+    explicit HubSource(Hub& hub) : m_hub(hub) {}
+    static constexpr std::int64_t idle_edge = INT64_MAX;
+    static constexpr std::int64_t unknown_edge = -1;    // between two states: the hub uses the last edge it knew
+    Hub& m_hub;
+    std::atomic<std::int64_t> m_edge{idle_edge};
+    std::int64_t m_last_edge = 0;                       // hub thread
+};
+
+struct HubLimits {
+    std::size_t events = base::limits::hub_events_max;  // kept for late subscribers...
+    std::size_t bytes = history_bytes_max;              // ...and no more than so many
+    std::size_t payments = 200'000;                     // that are over, in the view
+};
+
+class Hub {
+  public:
+    // `host_ns`: the clock that events' hlc never run behind.
+    explicit Hub(std::function<std::int64_t()> host_ns, HubLimits limits = {});
+    ~Hub();
+    Hub(const Hub&) = delete;
+    Hub& operator=(const Hub&) = delete;
+
+    void limit(const HubLimits& limits);                // any thread: what is too much goes little by little
+    HubSource& add_source();                            // before start()
+    void start();
+    void stop();                                        // folds what is left, then wakes subscribers a last time
+
+    // Any thread, not the hub's own. Everything pushed before the call is folded when it returns (or `false` after 500 ms).
+    bool catch_up();
+    // What was made before this hlc is in the view, as of the last fold: after catch_up() that is now, or the hub is late. Ages are judged as of
+    // then, for what would end them may be on its way.
+    std::int64_t told_until() const { return m_edge_done; }
+    bool has_other_account_names() const { return m_other_names; }  // as the view says, without waiting for a fold
+    // Reads the view as of the last fold. `read` must be quick and must not call the hub.
+    template <class Read>
+    auto with_view(Read&& read) const {
+        std::lock_guard lock(m_view_mutex);
+        return read(m_view);
+    }
+    std::vector<events::Event> events_of(const base::Xid& xid) const;
+    // All that late subscribers are told from, as of now. It shares the batches.
+    History history() const;
+
+    // What happened to nodes since the last call, in the order of the stream: no log tells it again.
+    std::vector<events::Event> take_node_events();
+
+    // Those that tell of payments which were turned away, since the last call. One reader.
+    std::vector<events::Event> take_turned_away();
+    // They themselves: their events say only how many there were. Any thread, quick; taken by one reader.
+    void turn_away(view::TransactionPtr payment);
+    std::vector<view::TransactionPtr> take_payments_turned_away();
+
+    // Payments that something has happened to since the last call, as they stand now; the first time, all that the view has. One reader.
+    std::vector<view::TransactionPtr> take_changed_payments();
+
+    struct Slice {
+        std::string encoded;            // an EventBatch, at most `batch_events_max` events and a megabyte, or one batch
+        std::uint64_t next = 0;         // cursor after it
+        std::uint64_t events = 0;
+        std::uint64_t lost = 0;         // the cursor had fallen behind what is kept: so many events are missing before this slice
+        std::int64_t lost_until_hlc = 0;    // the time of the oldest event kept
+        std::vector<std::string> restated;  // the state there, in batches to be sent before what follows `next`
+        bool ended = false;             // the hub has stopped and nothing is left
+        std::int64_t live_hlc = 0;
+        std::uint64_t end = 0;          // cursor behind all that is kept, which has everything made before...
+        std::int64_t end_hlc = 0;       // ...this
+    };
+    // What follows `cursor`. Empty with ended = false: wait to be woken.
+    Slice read(std::uint64_t cursor) const;
+    // Now. Listeners are woken, with or without new events, once a slice's end_hlc has reached it.
+    std::int64_t ask_for_end();
+    std::uint64_t epoch() const { return m_epoch; }
+    std::uint64_t next_index() const;
+    // Every event from then on is told to whoever comes; 0: all that ever happened. Before start(): what the first events are not all of.
+    std::int64_t told_from() const;
+    void tells_from(std::int64_t hlc) { m_told_from = hlc; }
+    // A cursor at most `tail` events behind the end; 0 = all.
+    std::uint64_t cursor_of_tail(std::uint64_t tail) const;
+
+    // `wake` runs on the hub's thread whenever more can be read; it must only enqueue. Ends with remove(), which waits for a
+    // running wake.
+    std::uint64_t add_listener(std::function<void()> wake);
+    void remove_listener(std::uint64_t id);
+
+  private:
+    friend class HubSource;
+    void run();
+    bool cycle();                                       // true: something was folded
+    std::int64_t edge_now(std::int64_t now);
+    void fold(const events::Event& event);
+    void publish(const std::vector<events::Event>& ready, std::int64_t edge);
+    void wake_listeners();
+
+    const std::function<std::int64_t()> m_host_ns;
+    const std::uint64_t m_epoch;
+    std::vector<std::unique_ptr<HubSource>> m_sources;
+
+    std::mutex m_inbox_mutex;
+    std::condition_variable m_wakeup;
+    std::condition_variable m_caught_up;
+    std::vector<std::vector<events::Event>> m_inbox;
+    std::uint64_t m_inbox_events = 0, m_overrun = 0;
+    bool m_sleeping = false, m_stopping = false;
+    std::atomic<int> m_hurried{0};                      // callers in catch_up(); written with m_inbox_mutex
+    std::int64_t m_end_asked = 0;
+    std::atomic<std::int64_t> m_edge_done{0};           // written with m_inbox_mutex
+
+    std::vector<events::Event> m_pending;               // hub thread; events from the last edge on: they wait for a later one
+    std::int64_t m_pending_from = 0;                    // hub thread; that last edge
+
+    mutable std::mutex m_view_mutex;
+    view::View m_view;
+    std::atomic<bool> m_other_names{false};
+    std::vector<events::Event> m_node_events;           // m_view_mutex; taken by one reader, else its beginning stays
+    std::vector<events::Event> m_turned_away;           // m_view_mutex
+    std::mutex m_door_mutex;
+    std::vector<view::TransactionPtr> m_at_the_door;    // m_door_mutex
+    mutable std::mutex m_history_mutex;
+    History m_history;
+    std::int64_t m_told_from = 0;                       // set before start()
+    std::int64_t m_live_hlc = 0;
+    bool m_ended = false;
+
+    std::mutex m_listener_mutex;
+    struct Listener { std::uint64_t id; std::function<void()> wake; };
+    std::vector<Listener> m_listeners;
+    std::uint64_t m_next_listener = 1;
+    std::thread m_thread;
+};
+
+}  // namespace indoubt::operators

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/payments/authorisation_expiry.h"
+
+#include <pthread.h>
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+#include <vector>
+
+#include "payments/types/bank_books.h"
+
+namespace indoubt::operators {
+
+namespace {
+
+constexpr auto expiry_tick = std::chrono::seconds(1);
+constexpr std::size_t expiry_batch = 256;
+constexpr int unknown_key_attempts = 60;  // a submitted authorisation that has not appeared after about an hour was never started
+
+// 2, 4, 8 ... 64 seconds.
+std::int64_t expiry_backoff_ns(int attempts) { return std::int64_t{1'000'000'000} << std::min(attempts, 6); }
+
+bool has_reserved_money(const view::View& view) {
+    bool found = false;
+    for (const view::NodeRow& bank : view.nodes()) {
+        const std::string before = bank.node.name() + "/reserve";  // sorts just before "A/reserved" and "A/reserved-USD"
+        view.visit_accounts(bank.node, before, [&](const view::AccountRow& row) {
+            if (row.node != bank.node || !row.account.starts_with(before)) return false;
+            found = found || (types::is_for_authorisations(types::purpose_of(row.node, row.account)) && row.posted_minor != 0);
+            return !found;
+        });
+    }
+    return found;
+}
+
+}  // namespace
+
+AuthorisationExpiry::AuthorisationExpiry(Host& host, Release release)
+    : m_host(host), m_release(std::move(release)), m_started_ns(host.now_ns()), m_thread([this] { run(); }) {}
+
+void AuthorisationExpiry::add(const events::Payment& authorisation) {
+    const std::lock_guard lock(m_mutex);
+    m_schedule.insert({authorisation.expires_at_ns, authorisation.idempotency_key});
+}
+
+void AuthorisationExpiry::stop() {
+    {
+        const std::lock_guard lock(m_mutex);
+        m_stopping = true;
+    }
+    m_wakeup.notify_all();
+    if (m_thread.joinable()) m_thread.join();
+}
+
+// The wall clock is read at every tick, because it may be set and the computer may sleep.
+void AuthorisationExpiry::run() {
+    pthread_setname_np(pthread_self(), "operator-expiry");
+    bool loaded = false;
+    int failed_loads = 0;
+    std::int64_t next_load_ns = 0;
+    std::unique_lock lock(m_mutex);
+    while (!m_wakeup.wait_for(lock, expiry_tick, [this] { return m_stopping.load(); })) {
+        lock.unlock();
+        if (!loaded && m_host.now_ns() >= next_load_ns && m_host.hub().with_view(has_reserved_money)) {
+            loaded = load();
+            next_load_ns = m_host.now_ns() + expiry_backoff_ns(++failed_loads);
+        }
+        lock.lock();
+        while (!m_stopping && !m_schedule.empty() && m_schedule.begin()->due_ns <= m_host.now_ns()) {
+            Entry entry = std::move(m_schedule.extract(m_schedule.begin()).value());
+            lock.unlock();
+            const bool done = expire(entry);
+            lock.lock();
+            if (done) continue;
+            entry.due_ns = m_host.now_ns() + expiry_backoff_ns(++entry.attempts);
+            m_schedule.insert(std::move(entry));
+        }
+    }
+}
+
+bool AuthorisationExpiry::load() {
+    const auto nodes = m_host.nodes();
+    if (std::any_of(nodes.begin(), nodes.end(), [](const NodeFacts& node) { return node.state != view::word(view::NodeState::up); }))
+        return false;
+    bool complete = true;
+    std::vector<view::TransactionPtr> batch;
+    const auto schedule_batch = [&] {
+        const auto open = still_open(m_host, std::exchange(batch, {}), m_started_ns);
+        complete = complete && open.ok();
+        if (open)
+            for (const ChainLink& link : *open) add(*link.transaction->payment);
+    };
+    const auto take = [&](view::TransactionPtr one) {
+        if (one->payment && one->payment->expires_at_ns != 0) batch.push_back(std::move(one));
+        if (batch.size() == expiry_batch) schedule_batch();
+    };
+    m_host.hub().catch_up();
+    const view::View seen = m_host.hub().with_view([](const view::View& now) { return now; });
+    for (std::size_t i = 0; i < seen.size(); ++i)
+        if (const auto& one = seen.at(i); one.payment && one.payment->expires_at_ns != 0) take(seen.find(one.xid));
+    const auto stopping = [this] { return m_stopping.load(); };
+    const bool searched = each_logged_payment(m_host, seen, whole_text(events::expiry_marker), m_started_ns, stopping, take);
+    schedule_batch();
+    return searched && complete;
+}
+
+bool AuthorisationExpiry::expire(const Entry& entry) {
+    m_host.hub().catch_up();
+    const auto found = payment_with_key(m_host, entry.key);
+    if (!found) return false;
+    if (!*found) return entry.attempts >= unknown_key_attempts;
+    const view::Transaction& authorisation = **found;
+    // The key may belong to a later attempt with another expiry, which has its own entry.
+    if (authorisation.payment->expires_at_ns == 0 || authorisation.payment->expires_at_ns > m_host.now_ns()) return true;
+    const auto open = still_open(m_host, {*found}, m_started_ns);
+    if (!open) return false;
+    if (open->empty()) return true;
+    const auto follow_ups = follow_ups_of(m_host, entry.key, m_started_ns);
+    if (!follow_ups || outcome_of(authorisation) != events::Outcome::commit) return false;
+    if (const ChainLink link = with_rest(*found, *follow_ups); link.left.left_minor > 0) m_release(link);
+    return false;
+}
+
+}  // namespace indoubt::operators

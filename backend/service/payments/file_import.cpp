@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/payments/file_import.h"
+
+namespace indoubt::operators {
+
+using events::EarlierPayment;
+using events::Likeness;
+
+namespace {
+
+// It repeats a payment that waits for its day.
+Progress answer_of_parked(const Judged& judged) {
+    const EarlierPayment& earlier = *judged.earlier;
+    Progress progress;
+    progress.stage = Progress::Stage::applied;
+    progress.earlier = judged.earlier;
+    const std::string day = events::date_text(earlier.paid);
+    if (judged.repeat == Repeat::paid_before) {
+        progress.parked_until = day;
+        progress.duplicate = true;
+        progress.text = "it was taken before: kept until " + day + ", and paid on that day";
+        return progress;
+    }
+    const std::string& name = earlier.like.reference.empty() ? earlier.like.key : earlier.like.reference;
+    progress.outcome = events::Outcome::abort;
+    progress.refusal = events::Refusal::suspected_duplicate;
+    progress.text = "suspected duplicate of \"" + name + "\", which waits until " + day +
+                    (earlier.file.empty() ? "" : ", from " + earlier.file) + ": " + judged.why;
+    return progress;
+}
+
+// It repeats one that was to be paid on its day, and never was.
+Progress answer_of_over(const Judged& judged) {
+    const EarlierPayment& earlier = *judged.earlier;
+    const events::Record& over = *earlier.over;
+    const std::string day = events::date_text(earlier.paid);
+    Progress progress;
+    progress.stage = Progress::Stage::applied;
+    if (judged.repeat == Repeat::tried_before) {
+        progress.text = "a new try: on " + day + " it was not paid: " + over.text;
+        return progress;
+    }
+    progress.earlier = judged.earlier;
+    progress.outcome = events::Outcome::abort;
+    progress.refusal = events::Refusal::suspected_duplicate;
+    const std::string& name = earlier.like.reference.empty() ? earlier.like.key : earlier.like.reference;
+    progress.text = "suspected duplicate of \"" + name + "\" for " + day + ", " + withdrawn_words(over);
+    return progress;
+}
+
+}  // namespace
+
+std::string withdrawn_words(const events::Record& over) {
+    if (!over.order) return "which may have been withdrawn: " + over.text;
+    return "withdrawn by " + over.order->actor + " on " + events::date_text(events::day_of_ns(over.at_ns)) + ": " + over.text;
+}
+
+Progress answer_of(const Judged& judged) {
+    Progress progress;
+    progress.stage = Progress::Stage::applied;
+    progress.earlier = judged.earlier;
+    if (judged.repeat == Repeat::none) return progress;
+    const EarlierPayment& earlier = *judged.earlier;
+    if (earlier.over) return answer_of_over(judged);
+    if (earlier.parked) return answer_of_parked(judged);
+    const std::string name = earlier.xid.short_text() + (earlier.like.reference.empty() ? "" : " \"" + earlier.like.reference + "\"");
+    if (!earlier.decided) {
+        progress.stage = Progress::Stage::failed;
+        progress.code = base::ErrorCode::unavailable;
+        progress.text = "this may be " + name + ", which is under way and not decided yet; nothing was paid now";
+    } else if (judged.repeat == Repeat::paid_before) {
+        progress.xid = earlier.xid;
+        progress.outcome = events::Outcome::commit;
+        progress.duplicate = true;
+        progress.text = "this payment was made before";
+    } else {
+        progress.outcome = events::Outcome::abort;
+        progress.refusal = events::Refusal::suspected_duplicate;
+        progress.text = "suspected duplicate of " + name + ", paid on " + events::date_text(earlier.paid) +
+                        (earlier.file.empty() ? "" : " from " + earlier.file) + ": " + judged.why;
+    }
+    return progress;
+}
+
+std::vector<Judged> FileImport::judge_file(const std::vector<Likeness>& file, Earlier&& earlier, events::Day today) {
+    const auto verdicts = find_repeats(file, earlier, today, m_repeated_files);
+    m_whole_file = true;
+    for (const EarlierPayment& one : earlier) is_news(one);
+    std::vector<Judged> result(file.size());
+    for (std::size_t i = 0; i < file.size(); ++i) {
+        result[i].repeat = verdicts[i].repeat;
+        result[i].why = verdicts[i].why;
+        if (verdicts[i].repeat != Repeat::none)
+            result[i].earlier = std::make_shared<const EarlierPayment>(std::move(earlier[verdicts[i].earlier]));
+        m_judged.insert_or_assign(file[i].key, result[i]);
+    }
+    return result;
+}
+
+// One that waited when it was first heard of may have begun since. One that waited in vain may have been taken anew, under the same key.
+bool FileImport::is_news(const EarlierPayment& one) {
+    if (one.over) return m_known_over.insert(one.like.key).second;
+    if (one.parked) return m_known_parked.insert(one.like.key).second;
+    return m_known.insert(one.xid).second && !m_known_parked.contains(one.like.key);
+}
+
+bool FileImport::knows(const std::string& money, base::NodeId payer) const {
+    const auto found = m_looked_up.find(money);
+    return found != m_looked_up.end() && found->second.contains(payer);
+}
+
+void FileImport::heard_of(Earlier&& paid) {
+    for (EarlierPayment& one : paid) {
+        if (m_whole_file && !m_looked_up.contains(one.like.money)) continue;  // no row will ask for it
+        if (is_news(one)) m_left[one.like.money].push_back(std::move(one));
+    }
+}
+
+std::vector<Judged> FileImport::judge(const std::vector<Likeness>& rows, const std::vector<bool>& allowed, events::Day today) {
+    std::vector<Judged> result(rows.size());
+    std::vector<std::size_t> places;
+    std::vector<Likeness> open;
+    Earlier earlier;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        const auto known = m_judged.find(rows[i].key);
+        if (known != m_judged.end() && !may_be_paid(rows[i].key, allowed[i])) {
+            result[i] = known->second;
+            continue;
+        }
+        places.push_back(i);
+        open.push_back(rows[i]);
+        if (const auto left = m_left.extract(rows[i].money))
+            std::move(left.mapped().begin(), left.mapped().end(), std::back_inserter(earlier));
+    }
+    if (earlier.empty()) return result;
+    const auto verdicts = find_repeats(open, earlier, today, m_repeated_files);
+    std::vector<bool> repeated(earlier.size());
+    for (std::size_t i = 0; i < open.size(); ++i) {
+        if (verdicts[i].repeat == Repeat::none || verdicts[i].repeat == Repeat::tried_before) continue;
+        repeated[verdicts[i].earlier] = true;
+        if (verdicts[i].repeat == Repeat::suspected && allowed[places[i]] && earlier[verdicts[i].earlier].decided) continue;
+        result[places[i]] = {verdicts[i].repeat, std::make_shared<const EarlierPayment>(earlier[verdicts[i].earlier]), verdicts[i].why};
+    }
+    for (std::size_t i = 0; i < earlier.size(); ++i)
+        if (!repeated[i]) m_left[earlier[i].like.money].push_back(std::move(earlier[i]));
+    return result;
+}
+
+bool FileImport::may_be_paid(const std::string& key, bool allowed) const {
+    const auto judged = m_judged.find(key);
+    if (judged == m_judged.end()) return false;
+    return judged->second.repeat == Repeat::none || judged->second.repeat == Repeat::tried_before ||
+           (judged->second.repeat == Repeat::suspected && allowed && judged->second.earlier->decided);
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "storage/backup/at_rest.h"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cstring>
+
+#include "storage/disk/directory_files.h"
+
+namespace indoubt::backup {  // untranslated: the command line says this
+
+namespace {
+
+// Who holds it; empty: nobody.
+std::string holder(const std::filesystem::path& directory) {
+    const int file = ::open((directory / storage::cluster_lock_file).c_str(), O_RDONLY | O_CLOEXEC);
+    if (file < 0) return {};
+    std::string who;
+    if (::flock(file, LOCK_SH | LOCK_NB) != 0) {
+        char process[32] = {};
+        const ssize_t got = ::pread(file, process, sizeof process - 1, 0);
+        who = got > 0 ? "process " + std::string(process, std::strcspn(process, "\n")) : "another process";
+    }
+    ::close(file);  // at once: a cluster that starts must find it free
+    return who;
+}
+
+}  // namespace
+
+AtRest::Mark AtRest::mark_of(const std::filesystem::path& directory) {
+    struct stat status {};
+    if (::stat((directory / storage::cluster_lock_file).c_str(), &status) != 0) return {};
+    return {status.st_mtim.tv_sec, status.st_mtim.tv_nsec};
+}
+
+base::Result<AtRest> AtRest::look(const std::filesystem::path& directory) {
+    std::error_code code;
+    if (!std::filesystem::is_directory(directory, code)) return base::not_found("there is no directory " + directory.string());
+    AtRest rest;
+    rest.m_directory = directory;
+    rest.m_mark = mark_of(directory);
+    if (const std::string who = holder(directory); !who.empty())
+        return base::failed_precondition("a cluster runs on " + directory.string() + " (" + who +
+                                         "); name it with --connect, or stop it first");
+    return rest;
+}
+
+base::Result<> AtRest::still() const {
+    if (holder(m_directory).empty() && mark_of(m_directory) == m_mark) return base::Ok{};
+    return base::failed_precondition("a cluster has started on " + m_directory.string() +
+                                     " meanwhile, so what was read there counts for nothing; try again");
+}
+
+}  // namespace indoubt::backup

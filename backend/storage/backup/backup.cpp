@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "storage/backup/backup.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "alerts/rules/book.h"
+#include "base/bounded_read.h"
+#include "base/no_room.h"
+#include "net/security/files.h"
+#include "net/security/token.h"
+#include "storage/disk/directory_files.h"
+#include "storage/log/log_copy.h"
+
+namespace indoubt::backup {  // untranslated: the command line says this
+
+namespace {
+
+constexpr std::size_t beside_bytes_max = 1u << 20;
+
+// A directory for its owner only, with nothing in it.
+base::Result<> make_empty(const std::filesystem::path& directory) {
+    std::error_code code;
+    if (std::filesystem::exists(directory, code) && !std::filesystem::is_directory(directory, code))
+        return base::failed_precondition(directory.string() + " is a file; name a directory that is new or empty");
+    if (std::filesystem::exists(directory, code) && !std::filesystem::is_empty(directory, code))
+        return base::failed_precondition("the directory " + directory.string() +
+                                         " is not empty, and nothing is ever overwritten; name one that is new or empty");
+    return security::make_private_directory(directory);
+}
+
+void clear(const std::filesystem::path& directory) {
+    std::error_code ignored;
+    for (const auto& entry : std::filesystem::directory_iterator(directory, ignored)) std::filesystem::remove_all(entry.path(), ignored);
+}
+
+// What lies beside the logs: who may do what, whose tokens go on working at the copy, the rules for alerts, and types of payments. What
+// these files say is not judged here: the cluster that starts with them does. Nothing: there is no such file.
+base::Result<std::optional<FileSum>> copy_beside(std::string_view name, const std::filesystem::path& from,
+                                                 const std::filesystem::path& to) {
+    std::error_code code;
+    if (!std::filesystem::exists(from / name, code)) return std::optional<FileSum>();
+    const auto content = security::read_private_file(from / name, beside_bytes_max, security::Holds::settings);
+    if (!content) return content.error();
+    if (auto written = security::write_private_file(to / name, *content); !written) return written.error();
+    const auto sum = sum_of(to / name);
+    if (!sum) return sum.error();
+    return std::optional(*sum);
+}
+
+// The copy may run beside the original, and those who are on call look after that one.
+base::Result<> copy_rules(const std::filesystem::path& from, const std::filesystem::path& to) {
+    std::error_code code;
+    if (!std::filesystem::exists(from / rules::book_file, code)) return base::Ok{};
+    const auto content = security::read_private_file(from / rules::book_file, beside_bytes_max, security::Holds::settings);
+    if (!content) return content.error();
+    return security::write_private_file(to / rules::book_file, rules::with_ways_off(*content));
+}
+
+base::Result<Manifest> copy_all(const Source& source, const std::filesystem::path& directory, const Progress& progress) {
+    Manifest manifest{source.hlc, source.identity, source.name, storage::first_line(source.data_directory / storage::protocol_file), {}};
+    std::uint64_t before = 0;
+    for (const LogFile& log : source.logs) {
+        SavedLog saved;
+        saved.node = log.node;
+        const auto told = [&](std::uint64_t records) {
+            if (progress) progress(before + records);
+        };
+        const auto copy = storage::copy_log(log.path, source.hlc, (directory / saved.file()).string(), told);
+        if (!copy) return base::Error{copy.error().code, "node " + log.node.name() + ": " + copy.error().message};
+        before += copy->last_lsn;
+        saved.last_lsn = copy->last_lsn;
+        saved.last_life = copy->last_life;
+        saved.damage = copy->damage;
+        saved.written_lsn = copy->written_lsn;
+        if (saved.damage.empty() || saved.last_lsn > 0) {
+            const auto sum = sum_of(directory / saved.file());
+            if (!sum) return sum.error();
+            saved.bytes = sum->bytes;
+            saved.checksum = sum->checksum;
+        } else {
+            std::error_code ignored;
+            std::filesystem::remove(directory / saved.file(), ignored);
+        }
+        manifest.logs.push_back(saved);
+    }
+    if (std::none_of(manifest.logs.begin(), manifest.logs.end(), [](const SavedLog& log) { return log.saved(); })) {
+        std::string why;
+        for (const SavedLog& log : manifest.logs) why += (why.empty() ? "" : ". ") + log.damage;
+        return base::data_loss("no log can be read: " + why);
+    }
+    for (const auto& [name, sum] :
+         {std::pair(std::string_view(storage::people_file), &manifest.people), std::pair(rules::book_file, &manifest.rules),
+          std::pair(std::string_view(storage::types_file), &manifest.types)}) {
+        const auto copied = copy_beside(name, source.data_directory, directory);
+        if (!copied) return copied.error();
+        *sum = *copied;
+    }
+    if (auto written = security::write_private_file(directory / storage::manifest_file, text(manifest)); !written) return written.error();
+    return manifest;
+}
+
+// Beside the log of `node`, whose name its file takes.
+base::Result<> put_log(const std::filesystem::path& from, const SavedLog& log, const std::filesystem::path& data, std::uint64_t random) {
+    const std::filesystem::path database = data / (log.node.name() + ".db");
+    const auto adopt = [&] {
+        const std::uint64_t written = log.damage.empty() ? log.last_lsn : log.written_lsn;
+        return storage::adopt_log(database.string(), written, storage::copied_life(log.last_life, random));
+    };
+    if (!log.saved()) return adopt();
+    std::error_code code;
+    std::filesystem::copy_file(from / log.file(), database, code);
+    if (code) {
+        const std::string no_room = base::no_room(code.value());
+        return base::Error{base::ErrorCode::resource_exhausted,
+                           "cannot write " + database.string() + ": " + (no_room.empty() ? code.message() : no_room)};
+    }
+    std::filesystem::permissions(database, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write, code);
+    const auto sum = sum_of(database);
+    if (!sum) return sum.error();
+    if (sum->bytes != log.bytes || sum->checksum != log.checksum)
+        return base::data_loss(database.string() + " is not what was written; do not trust this disk");
+    return adopt();
+}
+
+}  // namespace
+
+base::Result<Manifest> back_up(const Source& source, const std::filesystem::path& directory, const Progress& progress) {
+    if (auto made = make_empty(directory); !made) return made.error();
+    auto manifest = copy_all(source, directory, progress);
+    if (!manifest) clear(directory);
+    return manifest;
+}
+
+bool is_backup(const std::filesystem::path& directory) {
+    std::error_code code;
+    return std::filesystem::exists(directory / storage::manifest_file, code);
+}
+
+std::vector<LogFile> logs_of(const Manifest& manifest, const std::filesystem::path& directory) {
+    std::vector<LogFile> files;
+    for (const SavedLog& log : manifest.logs) files.push_back({log.node, log.saved() ? (directory / log.file()).string() : "", log.damage});
+    return files;
+}
+
+base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
+    if (!is_backup(directory))
+        return base::data_loss("there is no backup in " + directory.string() + ": the file " + storage::manifest_file +
+                               ", which is written last, is missing; it was not finished, or is another directory");
+    constexpr std::size_t manifest_bytes_max = std::size_t{1} << 20;
+    const auto text = base::read_file((directory / storage::manifest_file).string(), manifest_bytes_max);
+    if (!text) return base::data_loss(text.error().message);
+    auto manifest = parse_manifest(*text);
+    if (!manifest) return base::Error{manifest.error().code, directory.string() + ": " + manifest.error().message};
+    for (const SavedLog& log : manifest->logs) {
+        if (!log.saved()) continue;
+        const auto file = directory / log.file();
+        const auto sum = sum_of(file);
+        if (!sum) return base::data_loss("the backup is not complete: " + sum.error().message);
+        if (sum->bytes != log.bytes || sum->checksum != log.checksum)
+            return base::data_loss("the backup is damaged: " + file.string() + " is not as it was written; use another backup");
+    }
+    for (const auto& [name, written] :
+         {std::pair(std::string_view(storage::people_file), manifest->people), std::pair(rules::book_file, manifest->rules),
+          std::pair(std::string_view(storage::types_file), manifest->types)}) {
+        if (!written) continue;
+        const auto file = directory / name;
+        const auto sum = sum_of(file);
+        if (!sum) return base::data_loss("the backup is not complete: " + sum.error().message);
+        if (*sum != *written)
+            return base::data_loss("the backup is damaged: " + file.string() + " is not as it was written; use another backup");
+    }
+    return manifest;
+}
+
+base::Result<Manifest> restore(const std::filesystem::path& directory, const std::filesystem::path& data) {
+    auto manifest = check_backup(directory);
+    if (!manifest) return manifest;
+    const auto random = security::make_identity();
+    if (!random) return random.error();
+    if (auto made = make_empty(data); !made) return made.error();
+    const auto fill = [&]() -> base::Result<> {
+        if (auto begun = security::write_private_file(data / storage::restored_file, std::string(storage::restoring_word) + "\n"); !begun)
+            return begun;
+        for (const SavedLog& log : manifest->logs)
+            if (auto put = put_log(directory, log, data, *random); !put) return put;
+        if (manifest->people)
+            if (auto copied = copy_beside(storage::people_file, directory, data); !copied) return copied.error();
+        if (manifest->types)
+            if (auto copied = copy_beside(storage::types_file, directory, data); !copied) return copied.error();
+        if (auto copied = copy_rules(directory, data); !copied) return copied;
+        if (!manifest->protocol.empty())
+            if (auto kept = security::write_private_file(data / storage::protocol_file, manifest->protocol + "\n"); !kept) return kept;
+        return security::write_private_file(data / storage::restored_file, std::to_string(manifest->hlc) + " " + manifest->name + "\n");
+    };
+    if (auto filled = fill(); !filled) {
+        clear(data);
+        return filled.error();
+    }
+    return manifest;
+}
+
+}  // namespace indoubt::backup

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "storage/backup/manifest.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <fstream>
+#include <sstream>
+#include <utility>
+
+#include "storage/disk/directory_files.h"
+#include "wire/checksum.h"
+
+namespace indoubt::backup {  // untranslated: the command line says this
+
+namespace {
+
+constexpr int version = 1;
+constexpr std::size_t read_bytes = 1u << 20;
+
+std::string hex(std::uint64_t number, int digits) {
+    char digits_of[20];
+    std::snprintf(digits_of, sizeof digits_of, "%0*llx", digits, static_cast<unsigned long long>(number));
+    return digits_of;
+}
+
+base::Error damaged(const std::string& why) {
+    return base::data_loss(std::string("the file ") + storage::manifest_file + " is damaged: " + why);
+}
+
+std::string on_one_line(std::string words) {
+    std::replace(words.begin(), words.end(), '\n', ' ');
+    return words;
+}
+
+}  // namespace
+
+std::vector<base::NodeId> Manifest::damaged() const {
+    std::vector<base::NodeId> nodes;
+    for (const SavedLog& log : logs)
+        if (!log.damage.empty()) nodes.push_back(log.node);
+    return nodes;
+}
+
+// The last line is the checksum of those before it.
+std::string text(const Manifest& manifest) {
+    std::ostringstream out;
+    out << "indoubt-backup " << version << "\n";
+    out << "cut " << manifest.hlc << "\n";
+    out << "identity " << hex(manifest.identity, 16) << "\n";
+    out << "name " << on_one_line(manifest.name) << "\n";
+    out << "protocol " << manifest.protocol << "\n";
+    for (const SavedLog& log : manifest.logs) {
+        out << "log " << log.node.name() << " " << log.last_lsn << " " << log.last_life << " " << log.bytes << " " << hex(log.checksum, 8)
+            << "\n";
+        if (!log.damage.empty()) out << "damaged " << log.written_lsn << " " << on_one_line(log.damage) << "\n";
+    }
+    for (const auto& [name, sum] :
+         {std::pair("people ", manifest.people), std::pair("rules ", manifest.rules), std::pair("types ", manifest.types)})
+        if (sum) out << name << sum->bytes << " " << hex(sum->checksum, 8) << "\n";
+    const std::string lines = out.str();
+    return lines + "end " + hex(wire::crc32c(lines), 8) + "\n";
+}
+
+base::Result<Manifest> parse_manifest(const std::string& text) {
+    const std::size_t end = text.rfind("end ");
+    if (end == std::string::npos) return damaged("its end is missing");
+    std::istringstream lines(text);
+    std::string line, word;
+    Manifest manifest;
+    int found_version = 0;
+    std::getline(lines, line);
+    std::istringstream first(line);
+    if (!(first >> word >> found_version) || word != "indoubt-backup") return damaged("it does not say what it is");
+    if (found_version > version)
+        return base::failed_precondition("a newer version of this program wrote the backup; restore it with that one");
+    if (text.substr(end) != "end " + hex(wire::crc32c(text.substr(0, end)), 8) + "\n") return damaged("its checksum is wrong");
+    while (std::getline(lines, line)) {
+        std::istringstream words(line);
+        words >> word;
+        if (word == "cut")
+            words >> manifest.hlc;
+        else if (word == "identity")
+            words >> std::hex >> manifest.identity;
+        else if (word == "name")
+            manifest.name = line.substr(5);
+        else if (word == "protocol")
+            manifest.protocol = line.substr(9);
+        else if (word == "people" || word == "rules" || word == "types") {
+            FileSum& sum = (word == "people" ? manifest.people : word == "rules" ? manifest.rules : manifest.types).emplace();
+            words >> sum.bytes >> std::hex >> sum.checksum;
+        } else if (word == "log") {
+            SavedLog log;
+            std::string name;
+            words >> name >> log.last_lsn >> log.last_life >> log.bytes >> std::hex >> log.checksum;
+            const auto node = base::NodeId::parse(name);
+            if (!words || !node) return damaged("the line \"" + line + "\" makes no sense");
+            log.node = *node;
+            manifest.logs.push_back(log);
+        } else if (word == "damaged" && !manifest.logs.empty()) {  // the log before it
+            words >> manifest.logs.back().written_lsn >> std::ws;
+            std::getline(words, manifest.logs.back().damage);
+        }
+    }
+    if (manifest.logs.empty()) return damaged("it names no log");
+    return manifest;
+}
+
+base::Result<FileSum> sum_of(const std::filesystem::path& file) {
+    std::ifstream in(file, std::ios::binary);
+    if (!in) return base::not_found("there is no file " + file.string());
+    FileSum sum;
+    std::string bytes(read_bytes, '\0');
+    while (in) {
+        in.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
+        const auto got = static_cast<std::size_t>(in.gcount());
+        sum.checksum = wire::crc32c(std::string_view(bytes).substr(0, got), sum.checksum);
+        sum.bytes += got;
+    }
+    if (in.bad()) return base::data_loss("the disk failed while " + file.string() + " was read");
+    return sum;
+}
+
+}  // namespace indoubt::backup

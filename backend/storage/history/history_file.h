@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What makes the whole history of a cluster quick to reach: every so many records the state as it was then (a keyframe), how much was
+// written in each minute, and what happened to nodes. One file beside the logs, of which all but the last can be made again from them: a
+// file that is missing, damaged, of another version or of another cluster is made anew. Any thread.
+#pragma once
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "events/event.h"
+#include "storage/tables/sqlite.h"
+
+namespace indoubt::storage {
+
+inline constexpr const char* history_file = "history.sqlite";  // not .db: those are the logs of nodes
+
+struct Keyframe {
+    struct Place {
+        base::NodeId node;
+        std::uint64_t lsn = 1;      // the first record that is not in the state
+        std::int64_t last_hlc = 0;  // of the one before it: a log that was exchanged has another one there
+    };
+    std::int64_t hlc = 0;       // of the last event in the state
+    std::uint64_t records = 0;  // in it, of all nodes
+    std::vector<Place> places;
+    std::string state;  // an EventBatch, to be folded in its order
+};
+
+class HistoryFile {
+  public:
+    using Minutes = std::map<std::int64_t, std::uint64_t>;  // since 1970; records written in it
+
+    // `cluster`: whose it is to be.
+    static base::Result<std::unique_ptr<HistoryFile>> open(const std::string& path, std::uint64_t cluster);
+
+    // `minutes`: of the records since the keyframe before.
+    base::Result<> add(const Keyframe& keyframe, const Minutes& minutes);
+    // The latest one that `fits`, which sees it without its state. Nothing: none does, or it cannot be read.
+    std::optional<Keyframe> latest(const std::function<bool(const Keyframe&)>& fits) const;
+    base::Result<> drop_behind(std::int64_t hlc);  // keyframes that are later
+    Minutes minutes() const;
+
+    // Crashes, faults and the like, which no log tells again. One that is here already stays as it is.
+    base::Result<> add_marks(const std::vector<events::Event>& marks);
+    std::vector<events::Event> marks(std::int64_t from_hlc, std::int64_t until_hlc) const;  // both belong to it; in the one order
+
+    std::uint64_t bytes() const;  // of all keyframes
+    std::size_t keyframes() const;
+
+  private:
+    explicit HistoryFile(Connection connection) : m_connection(std::move(connection)) {}
+    static base::Result<Connection> prepared(const std::string& path, std::uint64_t cluster);
+    mutable std::mutex m_mutex;
+    mutable Connection m_connection;
+};
+
+}  // namespace indoubt::storage

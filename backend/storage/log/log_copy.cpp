@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "storage/log/log_copy.h"
+
+#include <algorithm>
+
+#include "storage/disk/file_lock.h"
+#include "storage/log/record_copy.h"
+#include "storage/tables/examine.h"
+#include "storage/tables/paid_writer.h"
+#include "storage/tables/record_reader.h"
+#include "storage/tables/recovery.h"
+
+namespace indoubt::storage {  // untranslated: the command line says this
+
+namespace {
+
+// The last record that is not later; times never go back in a log.
+base::Result<std::uint64_t> last_until(Connection& from, std::int64_t until_hlc) {
+    const auto first = first_record(from);
+    const auto last = from.number("SELECT max(lsn) FROM records");
+    if (!first.ok()) return first.error();
+    if (!last.ok()) return last.error();
+    std::uint64_t low = std::max<std::uint64_t>(*first, 1) - 1, high = static_cast<std::uint64_t>(*last);
+    while (low < high) {
+        const std::uint64_t middle = high - (high - low) / 2;
+        const auto record = read_records(from, middle, 1);
+        if (!record.ok()) return record.error();
+        if (!record->empty() && record->front().hlc <= until_hlc)
+            low = middle;
+        else
+            high = middle - 1;
+    }
+    return low;
+}
+
+base::Result<std::uint64_t> copy_parts(Connection& from, Connection& to, std::uint64_t last_lsn) {
+    auto select = Statement::prepare(from, "SELECT lsn, parts, bytes, checksum FROM snapshot WHERE lsn <= ?1 ORDER BY lsn DESC LIMIT 1");
+    auto parts = Statement::prepare(from, "SELECT part, bytes FROM snapshot_part WHERE lsn = ?1 ORDER BY part");
+    if (!select.ok() || !parts.ok()) return std::uint64_t{0};
+    select->bind(1, static_cast<std::int64_t>(last_lsn));
+    if (select->step() != Statement::Step::row) return std::uint64_t{0};
+    const std::int64_t lsn = select->number(0);
+    auto insert = Statement::prepare(to, "INSERT INTO snapshot_part(lsn, part, bytes) VALUES(?1, ?2, ?3)");
+    auto whole = Statement::prepare(to, "INSERT INTO snapshot(lsn, parts, bytes, checksum) VALUES(?1, ?2, ?3, ?4)");
+    if (!insert.ok()) return insert.error();
+    if (!whole.ok()) return whole.error();
+    parts->bind(1, lsn);
+    auto step = parts->step();
+    for (; step == Statement::Step::row; step = parts->step()) {
+        insert->bind(1, lsn);
+        insert->bind(2, parts->number(0));
+        insert->bind(3, parts->bytes(1));
+        if (!insert->run()) return to.error("cannot write to");
+    }
+    if (step == Statement::Step::error) {
+        if (auto dropped = to.execute("DELETE FROM snapshot_part"); !dropped.ok()) return dropped.error();
+        return std::uint64_t{0};
+    }
+    for (int column = 0; column < 4; ++column) whole->bind(column + 1, select->number(column));
+    if (!whole->run()) return to.error("cannot write to");
+    return static_cast<std::uint64_t>(lsn);
+}
+
+// A start reads from there on; the records before it stay, for whoever looks up the past. One that cannot be read is left out: that start
+// reads every record. Errors: `to` cannot be written.
+base::Result<std::uint64_t> copy_snapshot(Connection& from, Connection& to, std::uint64_t last_lsn) {
+    if (!from.execute("BEGIN").ok()) return std::uint64_t{0};  // all parts as they are at one time
+    auto copied = copy_parts(from, to, last_lsn);
+    (void)from.execute("ROLLBACK");  // it has only read
+    return copied;
+}
+
+struct Source {
+    Connection log;
+    std::uint64_t last_lsn = 0;
+};
+// Errors: why not every record up to then can be read.
+base::Result<Source> open_source(const std::string& path, std::int64_t until_hlc, std::uint64_t durable_lsn) {
+    auto log = open_log(path, Connection::Mode::read_only);
+    if (!log.ok()) return log.error();
+    const auto newest = log->number("SELECT max(lsn) FROM records");
+    if (!newest.ok()) return newest.error();
+    if (const std::string older = what_is_older(path, static_cast<std::uint64_t>(*newest), durable_lsn); !older.empty())
+        return base::data_loss(older);
+    const auto last = last_until(*log, until_hlc);
+    if (!last.ok()) return last.error();
+    return Source{std::move(*log), *last};
+}
+
+base::Result<> finish_copy(const std::string& path, LogCopy& copy) {
+    {
+        auto log = Connection::open(path, Connection::Mode::existing, nullptr);
+        if (!log.ok()) return log.error();
+        // Its indexes are made again from the records, behind the commits of whoever goes on with it.
+        if (auto unread = log->execute(all_unread); !unread.ok()) return unread;
+        if (copy.last_lsn > 0) {
+            const auto newest = read_records(*log, copy.last_lsn, 1);
+            if (!newest.ok()) return newest.error();
+            copy.last_life = std::max(copy.last_life, newest->front().incarnation);
+        }
+    }
+    return sync_log(path);
+}
+
+// What the copy lacks is said in `damage`.
+base::Result<LogCopy> copy_source(Source& from, const std::string& to_path, const std::function<void(std::uint64_t)>& progress) {
+    auto to = make_log(to_path);
+    if (!to.ok()) return to.error();
+    LogCopy copy;
+    const auto snapshot = copy_snapshot(from.log, *to, from.last_lsn);
+    if (!snapshot.ok()) return snapshot.error();
+    copy.snapshot_lsn = *snapshot;
+    const auto packed = copy_blocks(from.log, *to, from.last_lsn, progress);
+    if (!packed.ok()) return packed.error();
+    const auto copied = copy_records(
+        from.log, *packed, *to, [&](const StoredRecord& record) { return record.lsn <= from.last_lsn; }, progress);
+    if (!copied.ok()) return copied.error();
+    copy.last_lsn = copied->last_lsn;
+    if (copy.last_lsn < from.last_lsn)
+        copy.damage = !copied->problem.empty()
+                          ? copied->problem
+                          : "record " + std::to_string(copy.last_lsn + 1) + " of " + from.log.path() + " cannot be read any more";
+    return copy;
+}
+
+}  // namespace
+
+base::Result<LogCopy> copy_log(const std::string& from_path, std::int64_t until_hlc, const std::string& to_path,
+                               const std::function<void(std::uint64_t)>& progress) {
+    const FileLock remembered = FileLock::look(from_path);  // before: the node may go on
+    LogCopy copy;
+    if (auto source = open_source(from_path, until_hlc, remembered.durable_lsn()); !source.ok()) {
+        copy.damage = source.error().message;
+    } else {
+        auto copied = copy_source(*source, to_path, progress);
+        if (!copied.ok()) return copied;
+        copy = std::move(*copied);
+    }
+    if (!copy.damage.empty()) {
+        const auto part = copy_readable(from_path, Connection::Mode::read_only, until_hlc, to_path);
+        if (!part.ok()) return part.error();
+        copy.last_lsn = part->last_lsn;
+        copy.snapshot_lsn = 0;
+        if (part->to_the_moment) copy.damage.clear();
+    }
+    if (!copy.damage.empty()) {
+        copy.written_lsn = std::max(remembered.durable_lsn(), copy.last_lsn + 1);
+        copy.last_life = static_cast<base::Incarnation>(remembered.incarnation());
+    }
+    if (auto finished = finish_copy(to_path, copy); !finished.ok()) return finished.error();
+    return copy;
+}
+
+base::Incarnation copied_life(base::Incarnation last_life, std::uint64_t random) {
+    constexpr std::uint64_t lives = std::uint64_t{1} << 24, restarts = 1 << 16;
+    if (last_life + 2 * restarts >= lives) return last_life;
+    return static_cast<base::Incarnation>(last_life + restarts + random % ((lives - last_life - restarts) / 16));
+}
+
+base::Result<> adopt_log(const std::string& database, std::uint64_t last_lsn, base::Incarnation last_life) {
+    auto lock = FileLock::take(database);
+    if (!lock.ok()) return lock.error();
+    if (last_lsn > 0) {
+        if (auto kept = lock->remember_database(); !kept.ok()) return kept;
+        lock->mark_durable(last_lsn);
+    }
+    return lock->begin_incarnation(last_life);
+}
+
+}  // namespace indoubt::storage

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Records of one log into a new one: for a backup, and for a node that goes on with what can be read of its log. Internal to storage/.
+#pragma once
+#include <cstdint>
+#include <functional>
+#include <limits>
+#include <string>
+
+#include "storage/tables/log_reader.h"
+#include "storage/tables/sqlite.h"
+
+namespace indoubt::storage {
+
+// An empty log for its owner only. It is whole or worthless: nothing has to survive a crash before it is synced.
+base::Result<Connection> make_log(const std::string& path);
+base::Result<> sync_log(const std::string& path);
+
+struct CopiedRecords {
+    std::uint64_t last_lsn = 0;
+    std::string problem;  // why the next one could not be read; empty: there is none, or it was not wanted
+};
+// Old records as they are packed, from the first one on, and none that is newer than `last_lsn`; each is checked. What is missing or
+// damaged ends it without a word: copy_records says why. Errors: `to` cannot be written.
+base::Result<std::uint64_t> copy_blocks(Connection& from, Connection& to, std::uint64_t last_lsn,
+                                        const std::function<void(std::uint64_t records)>& progress);
+// From the record behind `after` on, as long as `wants` says so; each is checked. Errors: `to` cannot be written.
+base::Result<CopiedRecords> copy_records(Connection& from, std::uint64_t after, Connection& to,
+                                         const std::function<bool(const StoredRecord&)>& wants,
+                                         const std::function<void(std::uint64_t records)>& progress);
+
+struct ReadablePart {
+    std::uint64_t last_lsn = 0;
+    bool to_the_moment = false;  // nothing is missing before `until_hlc`
+    static constexpr std::int64_t all = std::numeric_limits<std::int64_t>::max();
+};
+// What can be read of a damaged log from its beginning on, as a new log. A write-ahead log that does not belong to the database would hide
+// what that holds alone, so both ways are tried. `how` to open it with its write-ahead log. Errors: `to` cannot be written.
+base::Result<ReadablePart> copy_readable(const std::string& from, Connection::Mode how, std::int64_t until_hlc, const std::string& to);
+
+}  // namespace indoubt::storage

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "storage/log/sqlite_log.h"
+
+#include "storage/log/log_writer.h"
+#include "storage/search/lost_begins.h"
+#include "storage/tables/recovery.h"
+#include "storage/log/salvage.h"
+#include "storage/tables/schema.h"
+
+namespace indoubt::storage {
+
+base::Result<OpenedLog> SqliteLog::open(const std::string& path, LogOptions options, LogCallbacks callbacks) {
+    auto opened = Writer::open(path, options, callbacks);
+    if (opened.ok() || !options.accept_loss || opened.error().code != base::ErrorCode::data_loss) return opened;
+    auto kept = salvage(path);
+    if (!kept.ok()) return kept.error();
+    opened = Writer::open(path, std::move(options), std::move(callbacks));
+    if (!opened.ok()) return opened;
+    opened->missing = MissingRecords{"its files could not be read whole", opened->missing ? opened->missing->durable_lsn : 0};
+    opened->remarks.push_back(std::move(*kept));
+    return opened;
+}
+
+base::Result<events::Event> SqliteLog::first(const std::string& path) {
+    auto connection = Connection::open(path, Connection::Mode::untouched, nullptr);
+    if (!connection) return connection.error();
+    auto records = read_records(*connection, 1, 1);
+    if (!records) return records.error();
+    if (records->empty()) return base::not_found("the database " + path + " holds no records");
+    return std::move(records->front());
+}
+
+bool SqliteLog::is_newer(const std::string& path) {
+    auto connection = Connection::open(path, Connection::Mode::untouched, nullptr);
+    if (!connection) return false;
+    const auto id = connection->number("PRAGMA application_id"), version = connection->number("PRAGMA user_version");
+    return id && version && *id == application_id && *version > schema_version;
+}
+
+SqliteLog::SqliteLog(std::unique_ptr<Writer> writer) : m_writer(std::move(writer)) {}
+SqliteLog::~SqliteLog() = default;
+
+void SqliteLog::append(const ports::AppendPtr& event, bool forced) { m_writer->append(event, forced); }
+void SqliteLog::snapshot(std::uint64_t lsn, std::vector<events::RecordPtr> records) { m_writer->snapshot(lsn, std::move(records)); }
+void SqliteLog::keep(ports::PaidList list) { m_writer->keep(std::move(list)); }
+bool SqliteLog::may_know(const base::Digest128& key) const { return m_writer->paid().may_know(key); }
+void SqliteLog::ask(ports::PaidQuestion question) { m_writer->paid().ask(std::move(question)); }
+bool SqliteLog::knows_all() const { return m_writer->paid().knows_all(); }
+base::Result<> SqliteLog::begin_incarnation(std::uint64_t number) { return m_writer->begin_incarnation(number); }
+void SqliteLog::close() { m_writer->stop(Writer::Stop::close); }
+void SqliteLog::abandon() { m_writer->stop(Writer::Stop::abandon); }
+base::Result<std::vector<events::Event>> SqliteLog::read(std::uint64_t from_lsn, std::size_t most) const { return m_writer->read(from_lsn, most); }
+bool SqliteLog::catch_up(std::int64_t most_ms) const { return m_writer->catch_up(most_ms); }
+void SqliteLog::index_payments() { m_writer->index_payments(); }
+base::Result<FoundPayments> SqliteLog::search(const events::SearchTerms& terms, const base::Xid& before, std::size_t most, const std::function<bool()>& stop) const {
+    return m_writer->search().search(terms, before, most, stop);
+}
+bool SqliteLog::catch_up_search(std::int64_t most_ms) const { return m_writer->search().catch_up(m_writer->stats().synced_lsn, most_ms); }
+std::optional<std::vector<base::Xid>> SqliteLog::last_begun() const { return m_writer->search().last_begun(); }
+base::Result<std::vector<base::Xid>> SqliteLog::named_behind(base::NodeId manager, base::Incarnation life,
+                                                             std::span<const base::Xid> last_begun, std::size_t most) const {
+    return m_writer->ask<std::vector<base::Xid>>(
+        [&](Connection& reader) { return storage::named_behind(reader, manager, life, last_begun, most); });
+}
+base::Result<FoundRecords> SqliteLog::payment(const base::Xid& xid) const {
+    return m_writer->ask<FoundRecords>([&](Connection& reader) { return records_of_payment(reader, xid); });
+}
+base::Result<std::vector<FoundRecords>> SqliteLog::payments(std::span<const base::Xid> xids) const {
+    return m_writer->ask<std::vector<FoundRecords>>([&](Connection& reader) { return records_of_payments(reader, xids); });
+}
+base::Result<FoundRecords> SqliteLog::account(std::string_view account, std::size_t most, std::uint64_t below) const {
+    constexpr std::int64_t wait_ms = 3000;
+    if (!m_writer->knows_late(wait_ms)) return base::unavailable("the late bookings of " + path() + " are not indexed yet");
+    return m_writer->ask<FoundRecords>([&](Connection& reader) { return records_of_account(reader, account, most, below); });
+}
+base::Result<NamedBanks> SqliteLog::banks_named(std::string_view account, std::uint64_t after_lsn, std::size_t most, std::string_view own) const {
+    return m_writer->ask<NamedBanks>([&](Connection& reader) { return storage::banks_named(reader, account, after_lsn, most, own); });
+}
+base::Result<std::vector<events::EarlierPayment>> SqliteLog::paid_like(std::span<const events::Likeness> rows, events::Day today) const {
+    return m_writer->ask<std::vector<events::EarlierPayment>>([&](Connection& reader) { return payments_like(reader, rows, today); });
+}
+LogStats SqliteLog::stats() const { return m_writer->stats(); }
+const std::string& SqliteLog::path() const { return m_writer->path(); }
+
+}  // namespace indoubt::storage

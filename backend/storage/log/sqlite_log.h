@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A node's durable log in one SQLite file: WAL, synchronous=FULL, one writer thread, group commit. What was appended while
+// the last sync ran goes into the next transaction; a lazy record waits for the next forced group, or flush_ms.
+//
+// Durable means: its transaction's fdatasync returned. Then, and not before, `synced` reports it. After any failed write or
+// sync the log stops for good and `failed` reports it once: what the kernel dropped cannot be known, so nothing is retried.
+//
+// Threads: append(), snapshot() and, before them, begin_incarnation() on the node's loop thread; callbacks on the writer thread (they must not block, and must
+// not call close() or abandon()); the const calls on any thread.
+#pragma once
+#include <functional>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "base/limits.h"
+#include "events/search_terms.h"
+#include "engine/ports/ports.h"
+#include "storage/tables/account_banks.h"
+#include "storage/tables/archive.h"
+#include "storage/tables/schema_version.h"
+
+namespace indoubt::storage {
+
+class VfsShim;
+
+struct LogOptions {
+    std::string node;                                   // names the threads: "T-log", "T-checkpoint"
+    std::int64_t flush_ms = base::limits::flush_ms;
+    std::uint64_t checkpoint_pages = 1000;              // of 4 KiB in the write-ahead log before it is folded back
+    bool synchronous_full = true;                       // false: only for the test that must see the loss
+    std::shared_ptr<VfsShim> vfs;                       // null: its own
+    // The indexes follow when nothing was appended for so long, or when so many records are not indexed yet: a burst of some ten thousand
+    // payments passes first. Whoever asks has them brought up at once.
+    std::int64_t index_quiet_ms = 250;
+    std::uint64_t index_lag_records = 100'000;
+    // What was behind at the start waits so long, until the cluster is up, unless somebody asks.
+    std::int64_t settle_ms = 2000;
+    // So many of the newest records stay as they are. Older ones are packed, so many together, in quiet moments. A payment at full load would
+    // have to wait for it, so a burst of some ten thousand passes first; until it is packed it takes some 50 MB more in each log.
+    std::uint64_t unpacked_records = 2000;
+    std::size_t block_records = 512;
+    std::uint64_t packing_lag_records = 200'000;
+    std::size_t payments_of_search_part = 32768;        // at most that: fewer make more and smaller lists (search_part.h)
+    // Texts of older payments are not indexed any more: who searches for them has the payments looked at one by one. 0: all are indexed.
+    std::int64_t searched_for_ns = 0;
+    // Somebody has decided that the node goes on although records are gone: with what there is, or without any.
+    bool accept_loss = false;
+    // Reads what was paid from the records of a file that is older than the index of it; each call gives a reader for one pass. Without
+    // it such records stay unread, and a key that the index does not know is answered by nobody.
+    std::function<ports::PaidReader()> paid_reader;
+    bool begins_are_here = false;                       // this node alone begins payments: its log can be searched while they are read
+};
+
+struct SyncDone {
+    std::uint64_t lsn = 0;          // everything up to here is durable
+    std::int64_t duration_ns = 0;   // of the sync alone
+    std::uint64_t records = 0;      // that this sync made durable
+};
+
+struct LogCallbacks {
+    std::function<void(const SyncDone&)> synced;
+    std::function<void(const base::Error&)> failed;  // at most once; nothing is durable after it
+    std::function<void(const ports::PaidAnswer&)> answered;  // on a thread of the index
+    std::function<void(const ports::PaidList&)> kept;
+};
+
+struct LogStats {
+    std::uint64_t appended_lsn = 0, synced_lsn = 0;
+    std::uint64_t records = 0, forced_records = 0;      // made durable since the log was opened
+    std::uint64_t commits = 0;                          // transactions
+    std::uint64_t commit_syncs = 0;                     // fdatasync calls that made records durable
+    std::uint64_t checkpoint_syncs = 0;                 // those of checkpoints and of resets of the write-ahead log
+    std::uint64_t snapshot_lsn = 0;                     // last complete snapshot
+    std::uint64_t indexed_lsn = 0;                      // what the queries below know
+    std::uint64_t findable_lsn = 0;                     // payments are found up to here even where an older version's indexes are read again
+    std::uint64_t packed_lsn = 0;                       // records up to here lie in blocks
+    std::int64_t indexed_hlc = 0;                       // when that record was written; 0: nothing was indexed since the log was opened
+    bool index_broken = false;                          // the record behind it cannot be read: they will never know more
+    bool failed = false;
+};
+
+// What the file beside a log remembers and the log does not hold.
+struct MissingRecords {
+    std::string what;              // "record 812 was durable, the log ends at record 401"
+    std::uint64_t durable_lsn = 0;  // the last one that is known to have been
+};
+
+class SqliteLog;
+struct OpenedLog {
+    std::unique_ptr<SqliteLog> log;
+    ports::Recovered recovered;
+    std::uint64_t last_incarnation = 0;  // that began here, also if it ended before its first record was durable; 0: unknown
+    bool copied = false;                 // these files are a copy, made while a node had them open or after it had crashed
+    bool remembered = false;             // the file beside it knew the log; else it is new, or files were removed or exchanged
+    std::optional<MissingRecords> missing;  // only where a loss is accepted
+    std::uint64_t paid_unread = 0;  // so many records are still searched for payments of before, by a thread of its own; 0: all are known
+    std::vector<std::string> remarks;  // for the operator: migrated from version 0, snapshot unreadable and replayed instead, ...
+};
+
+class SqliteLog final : public ports::Log {
+  public:
+    // Creates the file if there is none. Errors: FAILED_PRECONDITION: written by a newer version, no database of ours, in use by
+    // another process; PERMISSION_DENIED: file or directory is read-only; RESOURCE_EXHAUSTED: disk full; DATA_LOSS: damaged, with
+    // the last record that could be read, or records are missing, and nobody has accepted that. On error no record was changed.
+    static base::Result<OpenedLog> open(const std::string& path, LogOptions options, LogCallbacks callbacks);
+    // The first record of a log that nobody has open, without changing the file. Errors: it is missing, damaged or no log.
+    static base::Result<events::Event> first(const std::string& path);
+    // Written by a newer version of this program; false also for what is no database.
+    static bool is_newer(const std::string& path);
+    ~SqliteLog() override;  // as abandon()
+
+    void append(const ports::AppendPtr& event, bool forced) override;
+    void snapshot(std::uint64_t lsn, std::vector<events::RecordPtr> records) override;
+    void keep(ports::PaidList list) override;
+    bool may_know(const base::Digest128& key) const override;
+    void ask(ports::PaidQuestion question) override;
+    bool knows_all() const override;
+
+    // On disk when it returns, and before anybody hears of that incarnation.
+    base::Result<> begin_incarnation(std::uint64_t number);
+
+    // In order: everything appended is made durable and reported, then the file is closed.
+    void close();
+    // A crash: what is queued is dropped; a sync in flight may land, but its completion is not reported. Returns once the
+    // writer has let go of the file, so that the next open() reads only the file.
+    void abandon();
+
+    // Append events from_lsn .. from_lsn + most - 1, as far as they are durable, from its own read-only connection.
+    base::Result<std::vector<events::Event>> read(std::uint64_t from_lsn, std::size_t most) const;
+
+    // Payments and accounts in the log, also those that are long over, through its indexes; from the same connection. They answer
+    // for records up to indexed_lsn: catch_up() first brings that to what is durable now, or gives up after `most_ms` (false).
+    bool catch_up(std::int64_t most_ms) const;
+    base::Result<FoundRecords> payment(const base::Xid& xid) const;
+    base::Result<std::vector<FoundRecords>> payments(std::span<const base::Xid> xids) const;
+    base::Result<FoundRecords> account(std::string_view account, std::size_t most, std::uint64_t below = 0) const;
+    base::Result<NamedBanks> banks_named(std::string_view account, std::uint64_t after_lsn, std::size_t most, std::string_view own) const;
+    // Payments from accounts here that one of the rows of a file could repeat: paid, or prepared and not decided.
+    base::Result<std::vector<events::EarlierPayment>> paid_like(std::span<const events::Likeness> rows, events::Day today) const;
+
+    // Payments that were begun here and may fit, the newest first, below `before` if it names one. `stop` is asked now and then, and ends it.
+    // They have an index of their own, which follows the commits closely from index_payments() on, before the first record is appended;
+    // catch_up_search() waits for it likewise.
+    void index_payments();
+    base::Result<FoundPayments> search(const events::SearchTerms& terms, const base::Xid& before, std::size_t most, const std::function<bool()>& stop = {}) const;
+    bool catch_up_search(std::int64_t most_ms) const;
+    // What the search cannot find, for its BEGIN was lost with a life of its manager (lost_begins.h). In the manager's log: the last payment
+    // that it began in each life, the newest first; nothing: the search does not know its former lives yet. In any other log: those behind.
+    std::optional<std::vector<base::Xid>> last_begun() const;
+    base::Result<std::vector<base::Xid>> named_behind(base::NodeId manager, base::Incarnation life, std::span<const base::Xid> last_begun,
+                                                      std::size_t most) const;
+
+    LogStats stats() const;
+    const std::string& path() const;
+
+  private:
+    class Writer;
+    explicit SqliteLog(std::unique_ptr<Writer> writer);
+    std::unique_ptr<Writer> m_writer;
+};
+
+}  // namespace indoubt::storage

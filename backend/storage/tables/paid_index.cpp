@@ -1,0 +1,301 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "storage/tables/paid_index.h"
+
+#include <pthread.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "storage/tables/archive.h"
+#include "storage/tables/examine.h"
+#include "storage/tables/old_references.h"
+#include "storage/tables/schema.h"
+#include "wire/codec.h"
+
+namespace indoubt::storage {
+
+namespace {
+
+constexpr std::size_t gather_keys = 65536;                        // the more at once, the fewer pages are written for each
+constexpr auto gather_most = std::chrono::seconds(1);             // after the last list
+constexpr std::size_t fill_rows = 20000, records_at_once = 2000;  // some milliseconds, then questions have their turn
+constexpr std::size_t old_keys = 1'000'000;                       // sorted at once: some 80 MB while an older file is read
+constexpr std::int64_t search_most = 200;                         // payments that bear one reference
+
+bool by_key(const ports::Paid& a, const ports::Paid& b) { return a.key < b.key; }
+
+base::Digest128 digest_of(std::string_view bytes) {
+    base::Digest128 digest;
+    if (bytes.size() != 16) return digest;
+    for (std::size_t i = 0; i < 8; ++i) {
+        digest.high = digest.high << 8 | static_cast<unsigned char>(bytes[i]);
+        digest.low = digest.low << 8 | static_cast<unsigned char>(bytes[8 + i]);
+    }
+    return digest;
+}
+
+// SELECT key, xid, payment, ended
+ports::Paid paid_of(const Statement& row) {
+    return {digest_of(row.bytes(0)), xid_of(row.bytes(1)), row.number(3), digest_of(row.bytes(2))};
+}
+
+}  // namespace
+
+std::string digest_bytes(const base::Digest128& digest) {
+    std::string bytes(16, '\0');
+    for (std::size_t i = 0; i < 8; ++i) {
+        bytes[i] = static_cast<char>(digest.high >> (56 - 8 * i));
+        bytes[8 + i] = static_cast<char>(digest.low >> (56 - 8 * i));
+    }
+    return bytes;
+}
+
+void PaidIndex::start(Settings settings, std::uint64_t unread) {
+    m_settings = std::move(settings);
+    m_unread = unread;
+    m_thread = std::thread([this] {
+        pthread_setname_np(pthread_self(), m_settings.thread.substr(0, 15).c_str());
+        run();
+    });
+}
+
+void PaidIndex::stop() {
+    {
+        std::lock_guard lock(m_mutex);
+        m_stop = true;
+    }
+    m_wake.notify_one();
+    if (m_thread.joinable()) m_thread.join();
+    for (Statement* statement : {&m_by_key, &m_page, &m_keys}) statement->finalize();
+    m_records = RecordReader{};
+    m_connection.close(false);
+}
+
+void PaidIndex::keep(ports::PaidList list) {
+    std::lock_guard lock(m_mutex);
+    m_listed += list->size();
+    m_lists.push_back(std::move(list));
+    m_last_list = Clock::now();
+    m_wake.notify_one();
+}
+
+void PaidIndex::hurry() {
+    std::lock_guard lock(m_mutex);
+    m_hurry = true;
+    m_wake.notify_one();
+}
+
+void PaidIndex::ask(ports::PaidQuestion question) {
+    std::lock_guard lock(m_mutex);
+    m_questions.push_back(std::move(question));
+    m_wake.notify_one();
+}
+
+void PaidIndex::written(const PaidJob& job) {
+    if (!job.lists.empty()) return;
+    std::lock_guard lock(m_mutex);
+    m_writing_old = false;
+    if (job.read_until != 0) m_unread.store(0, std::memory_order_release);
+    m_wake.notify_one();
+}
+
+// ---- its thread ----
+
+void PaidIndex::run() {
+    auto done = open();
+    while (done.ok()) {
+        {
+            std::lock_guard lock(m_mutex);
+            if (m_stop) return;
+        }
+        done = work();
+    }
+    m_settings.failed(done.error());
+}
+
+base::Result<> PaidIndex::open() {
+    auto connection = Connection::open(m_settings.path, Connection::Mode::read_only, m_settings.vfs.c_str());
+    if (!connection.ok()) return connection.error();
+    m_connection = std::move(*connection);
+    const struct {
+        Statement* statement;
+        const char* sql;
+    } all[] = {
+        {&m_by_key, "SELECT key, xid, payment, ended FROM paid WHERE key = ?1"},
+        {&m_page, "SELECT key, xid, payment, ended FROM paid WHERE key > ?1 ORDER BY key LIMIT ?2"},
+        {&m_keys, "SELECT key FROM paid WHERE key > ?1 ORDER BY key LIMIT ?2"},
+    };
+    for (const auto& [statement, sql] : all) {
+        auto prepared = Statement::prepare(m_connection, sql);
+        if (!prepared.ok()) return prepared.error();
+        *statement = std::move(*prepared);
+    }
+    m_records = RecordReader(m_connection);
+    if (!knows_all() && m_settings.reader) m_reader = m_settings.reader();
+    return base::Ok{};
+}
+
+// One thing at a time: what the core waits for first.
+base::Result<> PaidIndex::work() {
+    std::vector<ports::PaidList> lists;
+    std::deque<ports::PaidQuestion> questions;
+    bool may_read = false;
+    {
+        std::unique_lock lock(m_mutex);
+        const auto due = [this] {
+            return !m_lists.empty() && (m_hurry || m_listed >= gather_keys || Clock::now() >= m_last_list + gather_most);
+        };
+        const auto may_read_old = [this] { return m_reader && !knows_all() && !m_writing_old; };
+        const auto ready = [&] {
+            return m_stop || due() || !m_questions.empty() || !m_filled || may_read_old() || (knows_all() && !m_waiting.empty());
+        };
+        if (m_lists.empty()) m_hurry = false;
+        if (m_lists.empty())
+            m_wake.wait(lock, [&] { return ready() || !m_lists.empty(); });
+        else
+            m_wake.wait_until(lock, m_last_list + gather_most, ready);
+        if (m_stop) return base::Ok{};
+        if (due()) {
+            lists.swap(m_lists);
+            m_listed = 0;
+            m_hurry = false;
+        }
+        questions.swap(m_questions);
+        may_read = may_read_old();
+    }
+    if (!lists.empty()) gather(std::move(lists));
+    if (knows_all())
+        for (auto& question : std::exchange(m_waiting, {})) questions.push_back(std::move(question));
+    for (auto& question : questions) {
+        if (auto answered = answer(std::move(question)); !answered.ok()) return answered;
+        std::lock_guard lock(m_mutex);
+        if (m_stop) return base::Ok{};
+    }
+    if (!m_filled) return fill_filter();
+    return may_read ? read_old() : base::Ok{};
+}
+
+void PaidIndex::gather(std::vector<ports::PaidList> lists) {
+    PaidJob job;
+    for (const auto& list : lists) job.sorted.insert(job.sorted.end(), list->begin(), list->end());
+    std::stable_sort(job.sorted.begin(), job.sorted.end(), by_key);
+    for (const ports::Paid& paid : job.sorted) m_filter.add(paid.key);
+    job.lists = std::move(lists);
+    m_settings.write(std::move(job));
+}
+
+base::Result<> PaidIndex::answer(ports::PaidQuestion&& question) {
+    ports::PaidAnswer answer{question.number, {}};
+    auto known = look_up(question, answer.found);
+    if (!known.ok()) return known.error();
+    if (*known)
+        m_settings.answered(answer);
+    else
+        m_waiting.push_back(std::move(question));
+    return base::Ok{};
+}
+
+base::Result<bool> PaidIndex::look_up(const ports::PaidQuestion& question, std::vector<ports::Paid>& found) {
+    const bool whole = knows_all();  // before the table is read
+    if (question.page > 0 && !whole) return false;
+    const std::string key = digest_bytes(question.key);
+    Statement& select = question.page > 0 ? m_page : m_by_key;
+    select.bind(1, key);
+    if (question.page > 0) select.bind(2, static_cast<std::int64_t>(question.page));
+    auto step = select.step();
+    for (; step == Statement::Step::row; step = select.step()) found.push_back(paid_of(select));
+    if (step == Statement::Step::error) return m_connection.error("reading what was paid in");
+    select.reset();
+    return whole || !found.empty() ? base::Result<bool>(true) : search_log(question, found);
+}
+
+// An older file has indexes of its own: which payments bear a text as their reference, or as their key.
+base::Result<bool> PaidIndex::search_log(const ports::PaidQuestion& question, std::vector<ports::Paid>& found) {
+    const std::string reference = reference_key_3(question.key_text);
+    if (!m_settings.searchable || !m_settings.reader || reference.empty()) return false;  // of nothing but blanks, it is not indexed
+    auto select = Statement::prepare(m_connection, "SELECT xid FROM by_reference WHERE reference = ?1 LIMIT ?2");
+    if (!select.ok()) return select.error();
+    select->bind(1, reference);
+    select->bind(2, search_most);
+    std::vector<base::Xid> payments;
+    for (auto step = select->step(); step != Statement::Step::done; step = select->step()) {
+        if (step == Statement::Step::error) return m_connection.error("searching");
+        payments.push_back(xid_of(select->bytes(0)));
+    }
+    if (payments.size() == static_cast<std::size_t>(search_most)) return false;
+    for (const base::Xid& xid : payments) {
+        auto records = records_of_payment(m_connection, xid);
+        if (!records.ok() && records.error().code == base::ErrorCode::data_loss) return false;  // read_old() finds it, and says so
+        if (!records.ok()) return records.error();
+        std::vector<ports::Paid> paid;
+        const auto reader = m_settings.reader();
+        for (const auto& event : records->events) reader(event, paid);
+        for (const ports::Paid& one : paid)
+            if (one.key == question.key && found.empty()) found.push_back(one);
+    }
+    return true;
+}
+
+base::Result<> PaidIndex::fill_filter() {
+    m_keys.bind(1, m_filled_to);
+    m_keys.bind(2, static_cast<std::int64_t>(fill_rows));
+    std::size_t rows = 0;
+    std::string last;
+    auto step = m_keys.step();
+    for (; step == Statement::Step::row; step = m_keys.step(), ++rows) {
+        m_filter.add(digest_of(m_keys.bytes(0)));
+        if (rows + 1 == fill_rows) last = m_keys.bytes(0);
+    }
+    if (step == Statement::Step::error) return m_connection.error("reading what was paid in");
+    m_keys.reset();
+    m_filled_to = std::move(last);
+    if (rows < fill_rows) m_filled.store(true, std::memory_order_release);
+    return base::Ok{};
+}
+
+// Records of a version that had no such index, from the first one on: what they tell together stands in several of them.
+base::Result<> PaidIndex::read_old() {
+    const std::uint64_t until = m_unread;
+    const auto unread = [this](const std::string& which, const std::string& why) {
+        return base::data_loss(which + " of " + m_settings.path + why + ": without it nobody can tell whether a payment was made before; " +
+                               put_back(m_settings.path) + ". To go on without it: indoubtctl node restart " +
+                               std::filesystem::path(m_settings.path).stem().string() + " --accept-loss --reason TEXT");
+    };
+    std::size_t rows = 0;
+    std::uint64_t damaged = 0;
+    auto read = m_records.each(m_read_to + 1, [&](const StoredRecord& record) {
+        if (record.lsn > until) return false;
+        m_read_to = record.lsn;
+        const bool whole = record_checksum(record.lsn, record.event) == record.checksum;
+        const auto event =
+            whole ? wire::decode_event(record.event, wire::Origin::own) : base::Result<events::Event>(base::data_loss("damaged"));
+        if (event.ok())
+            m_reader(*event, m_old);
+        else if (!m_settings.accept_loss)
+            damaged = record.lsn;
+        return damaged == 0 && ++rows < records_at_once;
+    });
+    if (damaged != 0) return unread("record " + std::to_string(damaged), " is damaged");
+    if (const auto lost = m_records.lost(); !read.ok() && lost.last_lsn != 0) {
+        if (!m_settings.accept_loss)
+            return unread("records " + std::to_string(lost.first_lsn) + " to " + std::to_string(lost.last_lsn), " cannot be read");
+        m_read_to = lost.last_lsn;
+        return base::Ok{};
+    }
+    if (!read.ok()) return read;
+    const bool last = rows < records_at_once;
+    if (!last && m_old.size() < old_keys) return base::Ok{};
+    PaidJob job;
+    job.sorted = std::exchange(m_old, {});
+    std::stable_sort(job.sorted.begin(), job.sorted.end(), by_key);
+    for (const ports::Paid& paid : job.sorted) m_filter.add(paid.key);
+    if (last) job.read_until = until;
+    {
+        std::lock_guard lock(m_mutex);
+        m_writing_old = true;
+    }
+    m_settings.write(std::move(job));
+    return base::Ok{};
+}
+
+}  // namespace indoubt::storage

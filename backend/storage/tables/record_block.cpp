@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "storage/tables/record_block.h"
+
+#include <zstd.h>
+
+#include <algorithm>
+
+#include "storage/tables/record_columns.h"
+#include "storage/tables/schema.h"
+
+namespace indoubt::storage {
+
+namespace {
+
+// In front of what zstd made: how the rest is to be read, for versions to come.
+constexpr char columns_1 = 1;
+constexpr int zstd_level = 3;  // 6 would save 6 % more, and take three times as long
+constexpr std::uint64_t unpacked_most = std::uint64_t{1} << 31;
+
+base::Error no_block(const char* why) { return base::data_loss(std::string("their block cannot be unpacked: ") + why); }
+
+std::string squeeze(const std::string& whole) {
+    std::string packed(1 + ZSTD_compressBound(whole.size()), '\0');
+    packed[0] = columns_1;
+    const std::size_t size = ZSTD_compress(packed.data() + 1, packed.size() - 1, whole.data(), whole.size(), zstd_level);
+    packed.resize(ZSTD_isError(size) ? 0 : 1 + size);
+    return packed;
+}
+
+base::Result<std::string> unsqueeze(std::string_view packed) {
+    if (packed.empty() || packed[0] != columns_1) return no_block("a newer version wrote it");
+    packed.remove_prefix(1);
+    const auto size = ZSTD_getFrameContentSize(packed.data(), packed.size());
+    if (size == ZSTD_CONTENTSIZE_ERROR || size == ZSTD_CONTENTSIZE_UNKNOWN || size > unpacked_most)
+        return no_block("its beginning is damaged");
+    std::string whole(size, '\0');
+    const std::size_t got = ZSTD_decompress(whole.data(), whole.size(), packed.data(), packed.size());
+    if (ZSTD_isError(got)) return no_block(ZSTD_getErrorName(got));
+    if (got != size) return no_block("its end is missing");
+    return whole;
+}
+
+}  // namespace
+
+// Columns: what the table says of each record, the xids, events that stay in one piece, and then those of the fields.
+std::string pack_records(std::span<const StoredRecord> records) {
+    std::string rows, xids, pieces;
+    RecordColumns events;
+    std::uint64_t last = 0;
+    for (const StoredRecord& record : records) {
+        const bool apart = events.add(record.event);
+        put_varint(rows, step_between(last, record.lsn));
+        put_varint(rows, step_between(0, static_cast<std::uint64_t>(record.kind)));
+        put_varint(rows, record.checksum ^ record_checksum(record.lsn, record.event));
+        put_varint(rows, apart ? 0 : 1);
+        put_varint(xids, record.xid.size());
+        xids += record.xid;
+        last = record.lsn;
+        if (apart) continue;
+        put_varint(pieces, record.event.size());
+        pieces += record.event;
+    }
+    std::vector<const std::string*> all{&rows, &xids, &pieces};
+    for (const std::string& column : events.columns()) all.push_back(&column);
+    std::string whole;
+    put_varint(whole, records.size());
+    put_varint(whole, all.size());
+    for (const std::string* column : all) put_varint(whole, column->size());
+    for (const std::string* column : all) whole += *column;
+    return squeeze(whole);
+}
+
+// The views are into `whole`.
+struct UnpackedRecords::Rest {
+    std::string whole;
+    std::vector<std::string_view> columns;
+    std::string_view rows, xids, pieces;  // what is left of the first three
+    std::unique_ptr<RecordColumns> events;
+    std::uint64_t records = 0, read = 0, last = 0;
+    bool passed_over = false, every = false;  // some were; none is to be
+
+    void begin() {
+        rows = columns[0];
+        xids = columns[1];
+        pieces = columns[2];
+        events = std::make_unique<RecordColumns>(std::vector<std::string_view>(columns.begin() + 3, columns.end()));
+        read = last = 0;
+        passed_over = false;
+    }
+};
+
+UnpackedRecords::UnpackedRecords() = default;
+UnpackedRecords::UnpackedRecords(UnpackedRecords&&) noexcept = default;
+UnpackedRecords& UnpackedRecords::operator=(UnpackedRecords&&) noexcept = default;
+UnpackedRecords::~UnpackedRecords() = default;
+
+base::Result<UnpackedRecords> UnpackedRecords::of(std::string_view packed) {
+    auto unpacked = none_yet(packed);
+    if (!unpacked.ok()) return unpacked;
+    if (auto done = unpacked->all(); !done.ok()) return done.error();
+    return unpacked;
+}
+
+base::Result<UnpackedRecords> UnpackedRecords::none_yet(std::string_view packed) {
+    auto whole = unsqueeze(packed);
+    if (!whole.ok()) return whole.error();
+    auto rest = std::make_unique<Rest>();
+    rest->whole = std::move(*whole);
+    std::string_view left = rest->whole;
+    std::uint64_t number = 0;
+    if (!take_varint(left, rest->records) || !take_varint(left, number) || number < 3 || number > left.size() ||
+        rest->records > left.size())
+        return no_block("its head is damaged");
+    std::vector<std::uint64_t> sizes(number);
+    for (std::uint64_t& size : sizes)
+        if (!take_varint(left, size)) return no_block("its head is damaged");
+    for (const std::uint64_t size : sizes) {
+        if (size > left.size()) return no_block("a column is missing");
+        rest->columns.push_back(left.substr(0, size));
+        left.remove_prefix(size);
+    }
+    rest->begin();
+    UnpackedRecords unpacked;
+    if (rest->records > 0) unpacked.m_rest = std::move(rest);
+    return unpacked;
+}
+
+base::Result<bool> UnpackedRecords::find(std::uint64_t lsn, StoredRecord& record) {
+    const auto found = [&] {
+        const auto place =
+            std::lower_bound(m_places.begin(), m_places.end(), lsn, [](const Place& one, std::uint64_t of) { return one.lsn < of; });
+        if (place == m_places.end() || place->lsn != lsn) return false;
+        record = (*this)[static_cast<std::size_t>(place - m_places.begin())];
+        return true;
+    };
+    if (found()) return true;
+    if (m_rest && m_rest->read > 0 && lsn <= m_rest->last) {
+        if (!m_rest->passed_over) return false;
+        begin_anew();
+    }
+    while (m_rest && m_rest->read < m_rest->records && (m_rest->read == 0 || m_rest->last < lsn))
+        if (auto done = next(lsn); !done.ok()) return done.error();
+    return found();
+}
+
+base::Result<> UnpackedRecords::all() {
+    if (m_rest && m_rest->passed_over) begin_anew();
+    if (m_rest) {
+        m_places.reserve(m_rest->records);
+        m_bytes.reserve(m_rest->whole.size() * 2);
+    }
+    while (m_rest)
+        if (auto done = next(0); !done.ok()) return done;
+    return base::Ok{};
+}
+
+void UnpackedRecords::begin_anew() {
+    m_places.clear();
+    m_bytes.clear();
+    m_rest->begin();
+    m_rest->every = true;
+}
+
+// One that stands before `wanted` is passed over.
+base::Result<> UnpackedRecords::next(std::uint64_t wanted) {
+    Rest& rest = *m_rest;
+    std::string& bytes = m_bytes;
+    const auto damaged = [&rest](const char* why) {
+        rest.rows = {};  // and it stays so: what is behind would be read from the wrong places
+        return no_block(why);
+    };
+    // Takes so many bytes as stand before them.
+    const auto take = [](std::string_view& from, std::string* into) {
+        std::uint64_t size = 0;
+        if (!take_varint(from, size) || size > from.size()) return false;
+        if (into) into->append(from.substr(0, size));
+        from.remove_prefix(size);
+        return true;
+    };
+    Place place;
+    std::uint64_t step = 0, kind = 0, difference = 0, in_one_piece = 0;
+    if (!take_varint(rest.rows, step) || !take_varint(rest.rows, kind) || !take_varint(rest.rows, difference) ||
+        !take_varint(rest.rows, in_one_piece))
+        return damaged("a record is missing");
+    place.lsn = rest.last = step_from(rest.last, step);
+    place.kind = static_cast<std::int64_t>(step_from(0, kind));
+    place.begin = bytes.size();
+    const bool passed_over = place.lsn < wanted && !rest.every;
+    std::string* const into = passed_over ? nullptr : &bytes;
+    if (!take(rest.xids, into)) return damaged("an xid is missing");
+    place.xid = bytes.size() - place.begin;
+    const bool whole = in_one_piece != 0 ? take(rest.pieces, into) : passed_over ? rest.events->pass_over() : rest.events->take(bytes);
+    if (!whole) return damaged("an event is missing");
+    ++rest.read;
+    rest.passed_over = rest.passed_over || passed_over;
+    if (!passed_over) {
+        place.event = bytes.size() - place.begin - place.xid;
+        const std::string_view event = std::string_view(bytes).substr(place.begin + place.xid);
+        place.checksum = record_checksum(place.lsn, event) ^ static_cast<std::uint32_t>(difference);
+        m_places.push_back(place);
+    }
+    if (rest.read < rest.records || rest.passed_over) return base::Ok{};
+    m_rest.reset();
+    bytes.shrink_to_fit();
+    return base::Ok{};
+}
+
+StoredRecord UnpackedRecords::operator[](std::size_t i) const {
+    const Place& place = m_places[i];
+    const std::string_view bytes = m_bytes;
+    return {place.lsn, place.kind, bytes.substr(place.begin, place.xid), bytes.substr(place.begin + place.xid, place.event),
+            place.checksum};
+}
+
+}  // namespace indoubt::storage

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "storage/tables/schema.h"
+
+#include <cstring>
+
+#include "storage/tables/archive.h"
+#include "storage/tables/late_bookings.h"
+#include "storage/tables/packing.h"
+#include "storage/tables/paid_writer.h"
+#include "storage/tables/schema_version.h"
+#include "wire/checksum.h"
+#include "wire/codec.h"
+
+namespace indoubt::storage {
+
+namespace {
+
+// records: append-only, lsn dense from 1. No index but the key: each further one would add a page to every commit. Kind and xid
+// stand in columns for a person's queries; the program's own go through the tables of archive.h, which are filled behind the commits.
+// blocks: the older records, packed (packing.h).
+// snapshot, snapshot_part: the parts of one encoded RecordBatch; a snapshot counts once its row in `snapshot` is there.
+constexpr const char* tables_v1 =
+    "CREATE TABLE records(lsn INTEGER PRIMARY KEY, kind INTEGER NOT NULL, xid BLOB, event BLOB NOT NULL, checksum INTEGER NOT NULL);"
+    "CREATE TABLE snapshot(lsn INTEGER PRIMARY KEY, parts INTEGER NOT NULL, bytes INTEGER NOT NULL, checksum INTEGER NOT NULL);"
+    "CREATE TABLE snapshot_part(lsn INTEGER NOT NULL, part INTEGER NOT NULL, bytes BLOB NOT NULL, PRIMARY KEY(lsn, part));";
+
+base::Result<> create(Connection& connection) {
+    return connection.execute((std::string("BEGIN IMMEDIATE;") + tables_v1 + archive_tables + repeat_tables + paid_tables + block_tables + "PRAGMA application_id=" + std::to_string(application_id) +
+                               ";PRAGMA user_version=" + std::to_string(schema_version) + ";COMMIT")
+                                  .c_str());
+}
+
+// Version 0 had one table log(lsn, event) without checksums.
+base::Result<> from_0_to_1(Connection& connection) {
+    if (auto made = connection.execute((std::string("BEGIN IMMEDIATE;") + tables_v1).c_str()); !made.ok()) return made;
+    {
+        auto from = Statement::prepare(connection, "SELECT lsn, event FROM log ORDER BY lsn");
+        if (!from.ok()) return from.error();
+        auto to = Statement::prepare(connection, "INSERT INTO records(lsn, kind, xid, event, checksum) VALUES(?1, ?2, NULL, ?3, ?4)");
+        if (!to.ok()) return to.error();
+        for (auto step = from->step(); step != Statement::Step::done; step = from->step()) {
+            if (step == Statement::Step::error) return connection.error("cannot read");
+            const auto lsn = from->number(0);
+            const std::string event(from->bytes(1));
+            auto decoded = wire::decode_event(event, wire::Origin::own);
+            if (!decoded.ok() || decoded->record() == nullptr)
+                return base::data_loss("cannot migrate " + connection.path() + ": record " + std::to_string(lsn) + " cannot be read (" +
+                                       (decoded.ok() ? "it holds no record" : decoded.error().message) + ")");
+            to->bind(1, lsn);
+            to->bind(2, static_cast<std::int64_t>(decoded->record()->kind));
+            to->bind(3, event);
+            to->bind(4, static_cast<std::int64_t>(record_checksum(static_cast<std::uint64_t>(lsn), event)));
+            if (!to->run()) return connection.error("cannot migrate");
+        }
+    }
+    return connection.execute("DROP TABLE log;PRAGMA user_version=1;COMMIT");
+}
+
+// Version 1 had no indexes; they are filled behind the commits, as for new records.
+base::Result<> from_1_to_2(Connection& connection) {
+    return connection.execute((std::string("BEGIN IMMEDIATE;") + archive_tables + "PRAGMA user_version=2;COMMIT").c_str());
+}
+
+// Version 3 has branches that made their damage good (events/compensation.h). Older programs would read that as nothing but a decision
+// that was heard, and keep the wrong balances: they shall say that the file is newer.
+base::Result<> from_2_to_3(Connection& connection) { return connection.execute("PRAGMA user_version=3"); }
+
+// Version 4 has accounts that are named by their bank too, settings that change, and logs that know what they have lost. Older programs
+// would book on the wrong account, or take the log for whole. And it has two indexes of what was paid, by key and by likeness. The one by
+// key is read from the log behind the commits; for the other all records are walked through again.
+base::Result<> from_3_to_4(Connection& connection) {
+    constexpr const char* anew = "DROP TABLE IF EXISTS payments_by_likeness;DROP TABLE IF EXISTS undecided;DROP TABLE IF EXISTS paid;DROP TABLE IF EXISTS paid_unread;";
+    return connection.execute((std::string("BEGIN IMMEDIATE;") + anew + repeat_tables + paid_tables +
+                               all_unread + "UPDATE indexed SET lsn=0;"
+                               "PRAGMA user_version=4;COMMIT")
+                                  .c_str());
+}
+
+// Version 5 packs old records, behind the commits. Older programs would miss them.
+base::Result<> from_4_to_5(Connection& connection) {
+    return connection.execute((std::string("BEGIN IMMEDIATE;") + block_tables + "PRAGMA user_version=5;COMMIT").c_str());
+}
+
+// Version 6 has accounts with bounds and states, and payments with types. Older programs would pay from a frozen account.
+base::Result<> from_5_to_6(Connection& connection) { return connection.execute("PRAGMA user_version=6"); }
+
+base::Error of_another_program(const std::string& path) { return base::failed_precondition(path + " is a database of another program; choose another data directory"); }
+
+base::Error of_a_newer_version(const std::string& path, std::int64_t version) {
+    return base::failed_precondition(path + " has schema version " + std::to_string(version) + ", this program knows versions up to " + std::to_string(schema_version) +
+                                     "; start it with the newer version that wrote it, nothing was changed");
+}
+
+struct Migration {
+    int from;
+    base::Result<> (*run)(Connection&);
+};
+constexpr Migration migrations[] = {{0, from_0_to_1}, {1, from_1_to_2}, {2, from_2_to_3}, {3, from_3_to_4}, {4, from_4_to_5}, {5, from_5_to_6}};
+
+}  // namespace
+
+std::uint32_t record_checksum(std::uint64_t lsn, std::string_view event) {
+    char place[8];
+    std::memcpy(place, &lsn, 8);
+    return wire::crc32c(event, wire::crc32c({place, 8}));
+}
+
+base::Result<> check_schema(Connection& connection) {
+    auto id = connection.number("PRAGMA application_id");
+    auto version = connection.number("PRAGMA user_version");
+    if (!id.ok()) return id.error();
+    if (!version.ok()) return version.error();
+    if (*id != application_id) return of_another_program(connection.path());
+    if (*version > schema_version) return of_a_newer_version(connection.path(), *version);
+    if (*version == 0) return base::failed_precondition(connection.path() + " was written by a version whose records have no checksums; start a cluster on it once, which adds them");
+    return base::Ok{};
+}
+
+base::Result<SchemaReport> prepare_schema(Connection& connection) {
+    auto tables = connection.number("SELECT count(*) FROM sqlite_schema");
+    if (!tables.ok()) return tables.error();
+    auto id = connection.number("PRAGMA application_id");
+    auto version = connection.number("PRAGMA user_version");
+    if (!id.ok()) return id.error();
+    if (!version.ok()) return version.error();
+    const std::string& path = connection.path();
+
+    SchemaReport report;
+    if (*tables == 0 && *version == 0) {
+        report.created = true;
+        if (auto made = create(connection); !made.ok()) return made.error();
+        if (auto made = LateBookings::make_sure(connection); !made.ok()) return made.error();
+        return report;
+    }
+    if (*id != application_id) return of_another_program(path);
+    if (*version > schema_version) return of_a_newer_version(path, *version);
+    for (const Migration& migration : migrations) {
+        if (migration.from < *version) continue;
+        if (auto done = migration.run(connection); !done.ok()) {
+            (void)connection.execute("ROLLBACK");
+            return done.error();
+        }
+        report.remarks.push_back("migrated " + path + " from schema version " + std::to_string(migration.from) + " to " + std::to_string(migration.from + 1));
+    }
+    if (auto made = LateBookings::make_sure(connection); !made.ok()) return made.error();
+    return report;
+}
+
+}  // namespace indoubt::storage

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// 16. The blocked label is exact: shown iff prepared and no permitted terminator is reachable. Who could be asked and heard is given with
+// the label; what they knew and could bring about is read from the trace.
+#include <algorithm>
+#include <set>
+
+#include "verify/checks/checkers.h"
+#include "verify/checks/raft.h"
+#include "verify/checks/rules.h"
+#include "verify/checks/standing.h"
+
+namespace indoubt::checks {
+
+namespace {
+
+class LabelJudge {
+  public:
+    LabelJudge(const Trace& trace, const CheckContext& context, const RaftStory& raft, const Story& story, const BlockedLabel& label)
+        : m_trace(trace),
+          m_context(context),
+          m_raft(raft),
+          m_story(story),
+          m_label(label),
+          m_rules(rules_of(story.protocol)),
+          m_branch(standing(trace, story, label.branch, label.hlc)) {
+        for (const Written& w : story.prepared)
+            if (w.node == label.branch) m_prepared = w.record;
+    }
+
+    // Nothing: the trace does not tell, because something waits for the disk, or was decided and may be forgotten again.
+    std::optional<bool> blocked() {
+        const bool three_phase = m_rules.termination != Rules::none;
+        if (m_branch.forcing && (three_phase || !m_branch.prepared)) return {};
+        // An operator's order under way: the branch waits for the disk, not for the decision.
+        if (happened([&](const Event& e) { return e.kind == EventKind::order && e.node == m_label.branch; })) return {};
+        const bool ends = by_managers() || (three_phase ? by_termination() : by_peers());
+        if (m_hidden) return {};
+        return m_branch.prepared && !m_branch.settled && !ends;
+    }
+
+  private:
+    template <class Fits>
+    bool happened(Fits&& fits) const {
+        return std::any_of(m_story.events.begin(), m_story.events.end(),
+                           [&](Index i) { return m_trace[i].hlc <= m_label.hlc && fits(m_trace[i]); });
+    }
+    bool answers(NodeId node) const {
+        return std::find(m_label.answering.begin(), m_label.answering.end(), node) != m_label.answering.end();
+    }
+    bool leads(NodeId leader, NodeId other) const {
+        return std::find(m_label.pairs.begin(), m_label.pairs.end(), std::pair{leader, other}) != m_label.pairs.end();
+    }
+
+    bool by_managers() {
+        if (m_rules.acceptors && m_context.managers.size() > 1) return by_acceptors();
+        if (m_rules.replicates) return by_replicas();
+        if (!answers(m_story.xid.coordinator)) return false;
+        if (m_rules.termination == Rules::none) return true;
+        bool pre_committed = false;  // a crash may have taken the record before it was on disk
+        for (const Written& w : m_story.stands) {
+            if (!w.record->coordinator || w.durable == never || m_trace[w.append].hlc > m_label.hlc) continue;
+            const bool on_disk = m_trace[w.durable].hlc <= m_label.hlc;
+            pre_committed = pre_committed || on_disk;
+            m_hidden = m_hidden || !on_disk;
+        }
+        // Otherwise it may still abort, or will know of nothing and say so.
+        return !pre_committed || goes_on();
+    }
+
+    // One of them that reaches enough others can take over; one that knows the end may have forgotten it since.
+    bool by_acceptors() {
+        const auto reaches_majority = [&](NodeId manager) {
+            const auto others =
+                std::count_if(m_context.managers.begin(), m_context.managers.end(), [&](NodeId other) { return leads(manager, other); });
+            return answers(manager) && 2 * (static_cast<std::size_t>(others) + 1) > m_context.managers.size();
+        };
+        m_hidden = m_hidden || happened([&](const Event& e) { return e.kind == EventKind::decide && answers(e.node); });
+        return std::any_of(m_context.managers.begin(), m_context.managers.end(), reaches_majority);
+    }
+
+    // Whoever leads the replicas may tell, unless it leads in a term before this transaction.
+    bool by_replicas() {
+        const std::uint64_t began = m_prepared && m_prepared->agreement ? m_prepared->agreement->ballot : 0;
+        bool ends = false;
+        for (const NodeId manager : m_raft.managers()) {
+            if (!answers(manager)) continue;
+            m_hidden = m_hidden || m_raft.unsettled(m_trace, manager, m_label.hlc);
+            const std::uint64_t term = m_raft.established(manager, m_label.hlc);
+            ends = ends || (term != 0 && term >= began);
+        }
+        return ends;
+    }
+
+    struct Led {
+        std::size_t updaters = 0, here = 0, pre_committed = 0, pre_aborted = 0, untouched = 0, operational = 0;
+        bool unvoted = false;  // one that has not voted will refuse
+    };
+    Led led_by(NodeId leader) {
+        Led led;
+        for (const Enrolled& peer : m_prepared ? m_prepared->enrolled : std::vector<Enrolled>{}) {
+            if (!peer.updater) continue;
+            ++led.updaters;
+            if (peer.node != leader && !leads(leader, peer.node)) continue;
+            const Stand there = standing(m_trace, m_story, peer.node, m_label.hlc);
+            m_hidden = m_hidden || there.forcing || (there.settled && peer.node != m_label.branch);
+            led.unvoted = led.unvoted || !there.voted;
+            ++led.here;
+            led.pre_committed += there.pre_committed ? 1 : 0;
+            led.pre_aborted += there.pre_aborted ? 1 : 0;
+            led.untouched += !there.pre_aborted && !there.elected ? 1 : 0;
+            led.operational += there.failed ? 0 : 1;
+        }
+        return led;
+    }
+
+    // The coordinator, once it has sent PRE-COMMIT. By the site-failure rule one that has failed since leads nothing.
+    bool goes_on() {
+        const NodeId coordinator = m_story.xid.coordinator;
+        if (m_rules.termination == Rules::sites) return !standing(m_trace, m_story, coordinator, m_label.hlc).failed;
+        const Led led = led_by(coordinator);
+        return led.unvoted || led.untouched >= led.updaters / 2 + 1;
+    }
+
+    // Three-phase commit: the branch itself, or one that it can ask, leads a termination to its end.
+    bool by_termination() {
+        m_hidden = m_hidden || happened([](const Event& e) { return e.kind == EventKind::decide; });
+        bool ends = false;
+        for (const Enrolled& leader : m_prepared ? m_prepared->enrolled : std::vector<Enrolled>{})
+            if (leader.updater && (leader.node == m_label.branch || answers(leader.node))) ends = terminates(led_by(leader.node)) || ends;
+        return ends;
+    }
+    bool terminates(const Led& led) const {
+        const std::size_t quorum = led.updaters / 2 + 1, prepared = led.here - led.pre_committed - led.pre_aborted;
+        switch (m_rules.termination) {
+            case Rules::elected:
+                return led.unvoted || led.here >= quorum;
+            case Rules::quorum:
+                return led.unvoted ||
+                       (led.pre_committed > 0 ? led.pre_committed + prepared >= quorum : led.pre_aborted + prepared >= quorum) ||
+                       (led.pre_aborted > 0 && led.pre_aborted + prepared >= quorum);
+            case Rules::sites:
+                return led.unvoted || led.operational > 0;
+            case Rules::none:
+                break;
+        }
+        return false;
+    }
+
+    bool by_peers() {
+        if (!m_prepared || !m_prepared->protocol.cooperative) return false;
+        m_hidden = m_hidden || happened([](const Event& e) {
+                       const bool dropped = e.kind == EventKind::answer && e.note() &&
+                                            e.note()->refusal == events::Refusal::deposed;  // and its mark may pass it
+                       return e.kind == EventKind::decide || dropped;
+                   });
+        bool ends = false;
+        for (const Enrolled& peer : m_prepared->enrolled) {
+            if (peer.node == m_label.branch || !answers(peer.node)) continue;
+            const Stand other = standing(m_trace, m_story, peer.node, m_label.hlc);
+            m_hidden = m_hidden || other.settled || other.forcing;
+            ends = ends || (!other.voted && peer.updater);
+        }
+        return ends;
+    }
+
+    const Trace& m_trace;
+    const CheckContext& m_context;
+    const RaftStory& m_raft;
+    const Story& m_story;
+    const BlockedLabel& m_label;
+    const Rules& m_rules;
+    const Stand m_branch;
+    const events::Record* m_prepared = nullptr;
+    bool m_hidden = false;
+};
+
+// The site-failure rule promises for no partition: who then leads whom is nobody's to say.
+bool promised(const Story& story, const BlockedLabel& label) {
+    if (rules_of(story.protocol).termination != Rules::sites) return true;
+    std::set<NodeId> there;
+    for (const auto& [leader, other] : label.pairs) there.insert({leader, other});
+    return label.pairs.size() == there.size() * (there.size() - 1);
+}
+
+}  // namespace
+
+CheckResult check_blocked_label(const Trace& trace, const CheckContext& context) {
+    Finding finding("Blocked label");
+    const RaftStory raft(trace);
+    for (const BlockedLabel& label : context.labels) {
+        const Story* story = trace.story(label.xid);
+        if (!story || !promised(*story, label)) continue;
+        const std::optional<bool> blocked = LabelJudge(trace, context, raft, *story, label).blocked();
+        if (!blocked) continue;
+        finding.exercised();
+        if (*blocked == label.shown) continue;
+        const Index at = story->events.empty() ? never : story->events.back();
+        finding.broken(trace, at,
+                       "the branch of " + label.xid.short_text() + " at " + label.branch.name() +
+                           (*blocked ? " is blocked and not shown so" : " is shown as blocked and is not") + ", " +
+                           std::to_string(label.hlc % 1'000'000'000'000 / 1'000'000) + " ms after the start");
+    }
+    return finding.take();
+}
+
+}  // namespace indoubt::checks

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What banks owe each other. Where payments count it, each bank's part of a payment sums to zero with the leg at its clearing account, and
+// it books all of that or nothing. A window holds exactly the payments that were decided up to its cut and in no earlier one, a settlement
+// leaves nothing due, and what a bank has at the agent is what it believes to have there.
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "events/clearing_leg.h"
+#include "verify/checks/checkers.h"
+
+namespace indoubt::checks {
+
+namespace {
+
+using base::Currency;
+using events::Leg;
+using Sums = std::map<std::pair<NodeId, Currency>, std::int64_t>;
+
+bool counts(const Story& story) {
+    return story.payment && std::any_of(story.payment->legs.begin(), story.payment->legs.end(), events::keeps_position);
+}
+
+bool names(const Leg& leg, const std::string& purpose) { return leg.account.starts_with(leg.node.name() + "/" + purpose); }
+
+// When its COMMIT bound somebody first; never: it was not committed.
+Index committed_at(const Story& story) {
+    Index first = never;
+    for (const Written& decision : story.decisions)
+        if (decision.record->outcome == Outcome::commit) first = std::min(first, in_force(decision));
+    return first;
+}
+
+// The first leg that a bank left out when it booked its part; null: none. A bank that has done nothing since may still be at it.
+template <class Which>
+const Leg* left_out(const Trace& trace, const Story& story, Index& at, const Which& which) {
+    std::map<NodeId, std::set<std::string>> booked;
+    std::set<NodeId> done;
+    for (const Index i : story.events)
+        if (trace[i].kind == EventKind::apply && trace[i].note()) {
+            booked[trace[i].node].insert(trace[i].note()->account);
+            at = i;
+        } else if (trace[i].kind != EventKind::unlock && booked.contains(trace[i].node)) {
+            done.insert(trace[i].node);
+        }
+    for (const Leg& leg : story.payment->legs)
+        if (which(leg) && done.contains(leg.node) && !booked[leg.node].contains(leg.account)) return &leg;
+    return nullptr;
+}
+
+// When somebody first forgot a branch of it that was forced against the decision; never: nobody did. From then on the accounts count and
+// not the decision, so what the payment had taken is open again.
+Index given_up_at(const Trace& trace, const Story& story) {
+    const Outcome decided = committed_at(story) != never ? Outcome::commit : Outcome::abort;
+    for (const Index i : story.events) {
+        if (trace[i].kind != EventKind::append || !trace[i].record() || trace[i].record()->kind != RecordKind::forget) continue;
+        if (const Written* forced = story.heuristic_at(trace[i].node); forced && forced->record->outcome != decided) return i;
+    }
+    return never;
+}
+
+// The first window and the first settlement after a payment of clearing was given up. They take in what that has left open.
+std::set<const Story*> catching_up(const Trace& trace, const std::vector<std::pair<Index, const Story*>>& committed) {
+    std::set<const Story*> found;
+    for (const Story& story : trace.stories()) {
+        if (!story.payment || story.heuristics.empty() || !events::is_of_clearing(*story.payment)) continue;
+        const Index given_up = given_up_at(trace, story);
+        std::set<std::string> types;
+        for (const auto& [at, later] : committed)
+            if (later->events.front() > given_up && events::is_of_clearing(*later->payment) &&
+                later->payment->amount.currency == story.payment->amount.currency && types.insert(later->payment->type).second)
+                found.insert(later);
+    }
+    return found;
+}
+
+std::string named(const Story& story) { return events::best_reference(*story.payment); }
+
+}  // namespace
+
+CheckResult check_positions(const Trace& trace, const CheckContext&) {
+    Finding finding("Positions");
+    for (const Story& story : trace.stories()) {
+        if (!counts(story) || committed_at(story) == never) continue;
+        if (!story.told) {
+            finding.untraced();
+            continue;
+        }
+        finding.exercised();
+        Sums sums;
+        for (const Leg& leg : story.payment->legs) sums[{leg.node, leg.amount.currency}] += leg.signed_minor();
+        for (const auto& [bank, sum] : sums)
+            if (sum != 0)
+                finding.broken(trace, committed_at(story),
+                               named(story) + " moves " + base::text({sum, bank.second}) + " at " + bank.first.name() +
+                                   " that its position does not count");
+        Index at = never;
+        if (const Leg* leg = left_out(trace, story, at, events::keeps_position))
+            finding.broken(trace, at, leg->node.name() + " has booked " + named(story) + " without counting what it owes for it");
+    }
+    return finding.take();
+}
+
+CheckResult check_windows(const Trace& trace, const CheckContext&) {
+    Finding finding("Windows");
+    std::vector<std::pair<Index, const Story*>> committed;
+    for (const Story& story : trace.stories())
+        if (story.payment && committed_at(story) != never) committed.emplace_back(committed_at(story), &story);
+    std::sort(committed.begin(), committed.end());
+    std::map<Currency, std::int64_t> cut;  // up to where payments have their window
+    Sums due;
+    const auto excused = catching_up(trace, committed);
+    for (const auto& [at, story] : committed) {
+        if (!events::is_of_clearing(*story->payment)) continue;
+        const bool judged = trace.whole() && !excused.contains(story);  // a part of a trace does not tell which payments it has to hold
+        if (judged)
+            finding.exercised();
+        else
+            finding.untraced();
+        if (!trace.whole()) continue;
+        const Currency currency = story->payment->amount.currency;
+        Sums told;
+        for (const Leg& leg : story->payment->legs)
+            if (const NodeId bank = events::due_from(leg); !bank.empty()) told[{bank, currency}] += leg.signed_minor();
+        for (const auto& [bank, minor] : told) due[bank] += minor;
+        if (story->payment->type == events::settlement_type) {
+            if (!judged) std::erase_if(due, [currency](const auto& one) { return one.first.second == currency; });
+            for (const auto& [bank, minor] : due)
+                if (bank.second == currency && minor != 0)
+                    finding.broken(trace, at,
+                                   named(*story) + " is made, and " + base::text({minor, currency}) + " of " + bank.first.name() +
+                                       " are due all the same");
+        } else {
+            const std::int64_t until = events::cut_of(*story->payment);
+            Sums owed;
+            for (const auto& [decided, other] : committed) {
+                const std::int64_t hlc = trace[decided].hlc;
+                if (hlc <= cut[currency] || hlc > until || !counts(*other) || events::is_of_clearing(*other->payment)) continue;
+                for (const Leg& leg : other->payment->legs)
+                    if (events::keeps_position(leg) && leg.amount.currency == currency) owed[{leg.node, currency}] += leg.signed_minor();
+            }
+            std::erase_if(owed, [](const auto& one) { return one.second == 0; });
+            if (judged && owed != told)
+                finding.broken(trace, at, named(*story) + " is not what the payments up to its cut come to, each counted once");
+            cut[currency] = until;
+        }
+        Index booked = never;
+        if (const Leg* leg = left_out(trace, *story, booked, [](const Leg& one) { return !events::due_from(one).empty(); }))
+            finding.broken(trace, booked,
+                           named(*story) + " is booked at " + leg->node.name() + ", and " + leg->account + " does not say so");
+    }
+    return finding.take();
+}
+
+CheckResult check_agent(const Trace& trace, const CheckContext&) {
+    Finding finding("Money at the agent");
+    for (const Story& story : trace.stories()) {
+        if (!story.payment || committed_at(story) == never) continue;
+        const auto at_agent = [](const Leg& leg) { return names(leg, "for-") || names(leg, "at-"); };
+        if (std::none_of(story.payment->legs.begin(), story.payment->legs.end(), at_agent)) continue;
+        if (!story.told) {
+            finding.untraced();
+            continue;
+        }
+        finding.exercised();
+        std::map<Currency, std::int64_t> apart;  // what one side has is what the other believes, with the other sign
+        for (const Leg& leg : story.payment->legs)
+            if (at_agent(leg)) apart[leg.amount.currency] += leg.signed_minor();
+        for (const auto& [currency, minor] : apart)
+            if (minor != 0)
+                finding.broken(trace, committed_at(story),
+                               named(story) + " changes what banks have at the agent by " + base::text({minor, currency}) +
+                                   " more than what they believe");
+        Index at = never;
+        if (const Leg* leg = left_out(trace, story, at, at_agent))
+            finding.broken(trace, at, leg->node.name() + " has booked " + named(story) + ", and not on " + leg->account);
+    }
+    return finding.take();
+}
+
+}  // namespace indoubt::checks

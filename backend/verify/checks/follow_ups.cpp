@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Payments that continue another one (a capture, refunds, a return) never take more than it was, all together; and they continue only what
+// was paid. The money that a bank keeps for open authorisations is what is left of these.
+#include <algorithm>
+#include <map>
+#include <optional>
+
+#include "events/clearing_leg.h"
+#include "verify/checks/checkers.h"
+
+namespace indoubt::checks {
+
+namespace {
+
+using events::LegKind;
+
+// Nothing: somebody has forced a branch, or the trace does not tell.
+std::optional<bool> was_paid(const Trace& trace, const Story& story) {
+    if (!story.heuristics.empty() || !story.told) return std::nullopt;
+    for (const Written& decision : story.decisions)
+        if (decision.record->outcome == Outcome::commit && in_force(decision) != never) return true;
+    if (!story.decisions.empty()) return false;  // a COMMIT that somebody had in mind when it crashed
+    return std::any_of(story.events.begin(), story.events.end(), [&](Index i) {
+        return trace[i].kind == EventKind::decide && trace[i].note() && trace[i].note()->outcome == Outcome::commit;
+    });
+}
+
+// What it is about, and what it gives back at once out of a bank's own account.
+std::int64_t takes_of_it(const events::Payment& payment, base::Currency currency) {
+    std::int64_t taken = payment.amount.currency == currency ? payment.amount.minor : 0;
+    for (const events::Leg& leg : payment.legs)
+        if (leg.kind == LegKind::own_out && leg.amount.currency == currency && !events::keeps_position(leg)) taken += leg.amount.minor;
+    return taken;
+}
+
+constexpr std::string_view reserved = "/reserved";
+
+}  // namespace
+
+CheckResult check_follow_ups(const Trace& trace, const CheckContext&) {
+    Finding finding("Follow-ups");
+    std::map<std::string, const Story*> paid;  // by idempotency key: each is paid once
+    bool forced = false;
+    for (const Story& story : trace.stories()) {
+        if (!story.payment) continue;
+        const auto was = was_paid(trace, story);
+        forced = forced || !was;
+        if (was == true) paid[story.payment->idempotency_key] = &story;
+    }
+    std::map<std::string, std::int64_t> taken;
+    // A refund that was returned took nothing. A capture, which is paid from reserved money, stays taken.
+    for (const auto& [key, story] : paid) {
+        const auto refund = story->payment->type == "return" ? paid.find(story->payment->follows) : paid.end();
+        if (refund == paid.end()) continue;
+        const events::Payment& undone = *refund->second->payment;
+        const auto from_reserved = [](const events::Leg& leg) { return leg.account.find(reserved) != std::string::npos; };
+        if (!undone.follows.empty() && std::none_of(undone.legs.begin(), undone.legs.end(), from_reserved))
+            taken[undone.follows] -= story->payment->amount.minor;
+    }
+    std::map<std::pair<NodeId, std::string>, std::int64_t> open;  // what the legs have left in the accounts for authorisations
+    for (const auto& [key, story] : paid) {
+        const events::Payment& payment = *story->payment;
+        for (const events::Leg& leg : payment.legs)
+            if (leg.account.find(reserved) != std::string::npos) open[{leg.node, leg.account}] += leg.signed_minor();
+        if (payment.follows.empty()) continue;
+        const auto before = paid.find(payment.follows);
+        if (before == paid.end()) {
+            if (trace.whole() && !forced)
+                finding.broken(trace, story->events.front(), key + " continues " + payment.follows + ", which was not paid");
+            else
+                finding.untraced();
+            continue;
+        }
+        finding.exercised();
+        const events::Amount whole = before->second->payment->amount;
+        std::int64_t& sum = taken[payment.follows];
+        sum += takes_of_it(payment, whole.currency);
+        if (sum > whole.minor && (forced || !trace.whole()) && payment.type == "refund")
+            finding.untraced();  // the return of an earlier refund may be missing here
+        else if (sum > whole.minor)
+            finding.broken(trace, story->events.front(),
+                           "payments that continue " + payment.follows + " take " + base::text({sum, whole.currency}) + ", and it was " +
+                               base::text(whole));
+    }
+    if (!trace.whole() || forced) return finding.take();
+    for (const auto& [account, minor] : open) {
+        std::int64_t left = 0;
+        for (const auto& [key, story] : paid)
+            for (const events::Leg& leg : story->payment->legs)
+                if (leg.kind == LegKind::credit && leg.node == account.first && leg.account == account.second)
+                    left += leg.amount.minor - (taken.contains(key) ? taken[key] : 0);
+        finding.exercised();
+        if (left != minor)
+            finding.broken(trace, trace.size() - 1,
+                           account.second + " has " + std::to_string(minor) + " minor units, and the open authorisations come to " +
+                               std::to_string(left));
+    }
+    return finding.take();
+}
+
+}  // namespace indoubt::checks

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// That good things happen: commits without need to abort, blocked branches named, every transaction decided after healing.
+#include <algorithm>
+
+#include "verify/checks/checkers.h"
+#include "verify/checks/cost.h"
+#include "verify/checks/raft.h"
+#include "verify/checks/rules.h"
+#include "verify/checks/standing.h"
+
+namespace indoubt::checks {
+
+namespace {
+
+// The stretch of the trace in which this payment ran undisturbed; false when something of it was.
+bool undisturbed(const Trace& trace, const Story& story, Index first_trouble_after_submit) {
+    if (story.submit == never || first_trouble_after_submit < story.events.back()) return false;
+    std::size_t sent = 0, received = 0;
+    for (Index i : story.events) {
+        const EventKind kind = trace[i].kind;
+        sent += kind == EventKind::send ? 1 : 0;
+        received += kind == EventKind::receive ? 1 : 0;
+        if (kind == EventKind::timer || kind == EventKind::order || kind == EventKind::wait || kind == EventKind::drop || kind == EventKind::hold) return false;
+        if (kind == EventKind::vote && trace[i].note()->vote == events::Vote::no) return false;
+        if (kind == EventKind::send && (trace[i].message()->kind == MessageKind::vote_no || trace[i].message()->repeat)) return false;
+    }
+    return sent == received;  // nothing lost, nothing doubled
+}
+
+bool trouble(EventKind kind) {
+    return kind == EventKind::crash || kind == EventKind::restart || kind == EventKind::fault_on || kind == EventKind::fault_off || kind == EventKind::suspend ||
+           kind == EventKind::resume || kind == EventKind::drop || kind == EventKind::hold || kind == EventKind::release;
+}
+
+}  // namespace
+
+// 5. No faults, no timeouts, all YES means commit within the table's delays.
+CheckResult check_non_triviality(const Trace& trace, const CheckContext&) {
+    Finding finding("Non-triviality");
+    const RaftStory raft(trace);
+    std::vector<Index> next_trouble(trace.size() + std::size_t{1}, never);
+    for (Index i = trace.size(); i-- > 0;) next_trouble[i] = trouble(trace[i].kind) ? i : next_trouble[i + std::size_t{1}];
+    for (const Story& story : trace.stories()) {
+        if (!story.told) {
+            if (!story.decisions.empty()) finding.untraced();
+            continue;
+        }
+        if (story.submit == never || !undisturbed(trace, story, next_trouble[story.submit])) continue;
+        for (Index i : story.events) {
+            if (trace[i].kind != EventKind::decide) continue;
+            finding.exercised();
+            if (trace[i].note()->outcome != Outcome::commit) {
+                finding.broken(trace, i, story.xid.short_text() + " aborts although all said YES and nothing went wrong");
+            } else if (rules_of(story.protocol).replicates && !trace.whole()) {
+                continue;  // its decision came through the group, whose messages are not here
+            } else if (const Cost cost = cost_of(trace, story); cost.delays > rules_of(story.protocol).delays && raft.told_at_once(trace, story.xid)) {
+                finding.broken(trace, i, "the last participant of " + story.xid.short_text() + " learns after " + std::to_string(cost.delays) + " delays, not " +
+                                             std::to_string(rules_of(story.protocol).delays));
+            }
+        }
+    }
+    return finding.take();
+}
+
+// 18. Stop the faults and heal, and every non-heuristic transaction decides within a bound.
+CheckResult check_liveness(const Trace& trace, const CheckContext& context) {
+    Finding finding("Liveness");
+    if (!context.healed_hlc) return finding.take();
+    const auto last_life = [&](Index i) {
+        const auto& restarts = trace.restarts(trace[i].node);
+        return restarts.empty() || i >= restarts.back();
+    };
+    for (const Story& story : trace.stories()) {
+        if (tied(trace, story)) continue;
+        const std::int64_t begun_hlc = story.submit != never ? trace[story.submit].hlc : 0;  // what waits for its day may begin long after
+        const std::int64_t limit = std::max(*context.healed_hlc, begun_hlc) + context.liveness_bound_ns;
+        for (const Written& prepared : story.prepared) {
+            if (prepared.durable == never || story.heuristic_at(prepared.node)) continue;
+            finding.exercised();
+            const bool decided = std::any_of(story.decisions.begin(), story.decisions.end(), [&](const Written& w) {
+                return w.node == prepared.node && !w.record->coordinator && w.append > prepared.append && (w.durable != never || last_life(w.append)) &&
+                       trace[w.append].hlc <= limit;
+            });
+            if (!decided) finding.broken(trace, prepared.append, "the branch of " + story.xid.short_text() + " at " + prepared.node.name() + " is still in doubt");
+        }
+        // A coordinator owes an end to all it began in this life, and to every COMMIT it has on disk.
+        const auto owes = [&](const Written& decision) { return !rules_of(story.protocol).acceptors || decision.node == story.xid.coordinator; };  // the others may keep it until a mark passes
+        Index owed = story.submit != never && last_life(story.submit) ? story.submit : never;
+        for (const Written& decision : story.decisions)
+            if (decision.record->coordinator && decision.record->outcome == Outcome::commit && decision.durable != never && owes(decision)) owed = decision.append;
+        // Whoever leads may have ended it; a late leader of before may still learn that it had decided.
+        const bool replicated = rules_of(story.protocol).replicates;
+        // A leader that was deposed owes nothing any more; whoever leads next owes what was decided.
+        if (owed != never && trace[owed].kind == EventKind::submit && rules_of(story.protocol).replicates) {
+            const Index deposed = trace.find_between(story, trace[owed].node, owed, trace.size(), [](const Event& e) { return e.kind == EventKind::answer && e.note() && e.note()->refusal == events::Refusal::deposed; });
+            if (deposed != never) owed = never;
+        }
+        if (owed == never || !story.heuristics.empty()) continue;
+        finding.exercised();
+        const bool ended = std::any_of(story.events.begin(), story.events.end(), [&](Index i) { return trace[i].kind == EventKind::end && (i > owed || replicated) && trace[i].hlc <= limit; });
+        if (!ended) finding.broken(trace, owed, trace[owed].node.name() + " never finishes " + story.xid.short_text());
+    }
+    return finding.take();
+}
+
+// 19. The same seed and script give the same trace hash.
+CheckResult check_determinism(const Trace& trace, const CheckContext& context) {
+    Finding finding("Determinism");
+    if (!context.trace_hashes) return finding.take();
+    finding.exercised();
+    if (context.trace_hashes->first != context.trace_hashes->second) finding.broken(trace, trace.size() > 0 ? 0 : never, "a second run of the same seed gives another trace");
+    return finding.take();
+}
+
+}  // namespace indoubt::checks

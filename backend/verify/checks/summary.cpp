@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "verify/checks/summary.h"
+
+#include <algorithm>
+#include <array>
+
+namespace indoubt::checks {  // untranslated: names of invariants and verdicts, which the console says in its own words
+
+std::string_view word(Standing standing) {
+    switch (standing) {
+        case Standing::not_exercised: return "not exercised";
+        case Standing::not_traced: return "not traced";
+        case Standing::in_part: return "holds as far as traced";
+        case Standing::holds: return "holds";
+        case Standing::broken: return "BROKEN";
+    }
+    return "?";
+}
+
+Standing standing_of(const CheckResult& result) {
+    if (!result.holds) return Standing::broken;
+    if (result.untraced > 0) return result.checked > 0 ? Standing::in_part : Standing::not_traced;
+    return result.checked > 0 ? Standing::holds : Standing::not_exercised;
+}
+
+Summary summarize(const std::vector<CheckResult>& results) {
+    Summary summary;
+    std::array<Standing, invariants + 1> by_number{};
+    for (const CheckResult& result : results) {
+        const auto number = static_cast<std::size_t>(check_number(result.name));
+        const Standing own = standing_of(result), other = by_number[number];
+        // Where two checkers share a number, one that the trace leaves open keeps the other from holding whole.
+        const bool open = (own == Standing::holds && other == Standing::not_traced) || (own == Standing::not_traced && other == Standing::holds);
+        by_number[number] = open ? Standing::in_part : std::max(own, other);
+        if (own == Standing::broken && summary.first.name.empty()) summary.first = result;
+        if (result.holds && summary.except.empty()) summary.except = result.why;
+    }
+    for (int number = 1; number <= invariants; ++number) {
+        switch (by_number[static_cast<std::size_t>(number)]) {
+            case Standing::not_exercised: ++summary.not_exercised; break;
+            case Standing::not_traced: ++summary.not_traced; break;
+            case Standing::in_part: ++summary.in_part; break;
+            case Standing::holds: ++summary.holds; break;
+            case Standing::broken: ++summary.broken; break;
+        }
+    }
+    return summary;
+}
+
+std::string text(const Summary& summary) {
+    if (summary.broken > 0) return "BROKEN: " + summary.first.name + ". " + summary.first.why;
+    std::string line;
+    const auto tell = [&](int count, const char* one, const char* many) {
+        if (count > 0) line += (line.empty() ? "" : ", ") + std::to_string(count) + (count == 1 ? one : many);
+    };
+    tell(summary.holds, " invariant holds", " invariants hold");
+    tell(summary.in_part, " as far as traced", " as far as traced");
+    tell(summary.not_traced, " not traced", " not traced");
+    tell(summary.not_exercised, " not exercised", " not exercised");
+    return summary.except.empty() ? line : line + "; but " + summary.except;
+}
+
+void add(std::vector<CheckResult>& sum, const std::vector<CheckResult>& more) {
+    if (sum.empty()) {
+        sum = more;
+        return;
+    }
+    for (std::size_t i = 0; i < sum.size() && i < more.size(); ++i) {
+        sum[i].checked += more[i].checked;
+        sum[i].untraced += more[i].untraced;
+        if (sum[i].holds && sum[i].why.empty()) sum[i].why = more[i].why;
+        if (!sum[i].holds || more[i].holds) continue;
+        sum[i].holds = false;
+        sum[i].event = more[i].event;
+        sum[i].why = more[i].why;
+    }
+}
+
+}  // namespace indoubt::checks

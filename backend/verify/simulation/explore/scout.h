@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The search along likely ways (likely.h) on a thread and a model of its own, beside the complete search. It ends by a number of states
+// and never by time, so whoever waits for it gets the same answer on every run. Its memory, 256 MiB at most, is not counted in
+// that of the complete search.
+#pragma once
+#include <atomic>
+#include <future>
+#include <optional>
+
+#include "verify/simulation/explore/run.h"
+
+namespace indoubt::simulation::explore {
+
+class Scout {
+  public:
+    struct Finding {
+        Violation violation;
+        std::uint64_t states = 0;  // looked at
+    };
+
+    // With `options.shortest` it looks for nothing.
+    explicit Scout(const ExploreOptions& options);
+    ~Scout() { m_called_off = true; }
+
+    bool has_found() const { return m_has_found; }  // by now
+    // Waits for its end. None: it found nothing.
+    const std::optional<Finding>& finding() const { return m_finding.get(); }
+
+  private:
+    std::optional<Finding> look(ClusterSetup setup, const Bounds& bounds);
+
+    std::atomic<bool> m_called_off = false, m_has_found = false;
+    std::shared_future<std::optional<Finding>> m_finding;  // last: its destructor waits for the thread, which uses the others
+};
+
+}  // namespace indoubt::simulation::explore

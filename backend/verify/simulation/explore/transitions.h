@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The transitions between the states that a search has seen. The search keeps none of them, so the model makes them again: on both cores
+// where it allows that.
+#pragma once
+#include <span>
+#include <vector>
+
+#include "verify/simulation/explore/search.h"
+#include "verify/simulation/explore/second_core.h"
+
+namespace indoubt::simulation::explore {
+
+struct Transition {
+    std::uint32_t action, to;
+};
+
+class Transitions {
+  public:
+    static constexpr std::size_t batch = 2048;  // so many states at once are worth sharing
+
+    Transitions(Model& model, const StateSet& seen) : m_model(model), m_seen(seen) {}
+
+    // Calls `visit` for each of the states, in their order and on this thread, with its transitions to states that were seen.
+    void each(const std::vector<std::uint32_t>& ids, const std::function<void(std::uint32_t id, std::span<const Transition>)>& visit);
+
+  private:
+    Model& m_model;
+    const StateSet& m_seen;
+    std::vector<std::vector<Transition>> m_found;  // by place in `ids`
+    SecondCore m_second;
+};
+
+}  // namespace indoubt::simulation::explore

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A node comes back with an older disk, or an empty one. As live (cluster/losses.h, cluster/repair/mender.h) it is known that its records
+// are gone, and the other nodes' logs are read for what they prove.
+#include <algorithm>
+#include <set>
+
+#include "engine/runtime/amends.h"
+#include "verify/simulation/world.h"
+
+namespace indoubt::simulation {  // untranslated: the command line says this
+
+namespace {
+constexpr std::int64_t between_looks_ns = 50'000'000;
+}
+
+std::vector<NodeId> World::witnesses_of(NodeId lost) const {
+    std::vector<NodeId> witnesses{coordinator()};
+    if (m_managers.size() > 1 || lost == coordinator()) witnesses = m_order;
+    std::erase(witnesses, lost);
+    return witnesses;
+}
+
+void World::put_back_disk(NodeId id, std::size_t records) {
+    Node& node = at(id);
+    INDOUBT_CHECK(!node.driver && node.disk.keeps_all, "the disk of a node that is down is exchanged, in a world that keeps copies");
+    node.disk.put_back(records);
+    runtime::Loss loss;
+    loss.what = records == 0 ? "its disk is new" : "an old copy was put back";
+    loss.last_life = node.incarnation;
+    for (const NodeId manager : m_managers) {  // one that runs gives out more, and those it knows whole
+        const Node& other = at(manager);
+        Xid newest{manager, other.incarnation, other.driver ? 0 : base::xid_counter_max};
+        for (const Event& event : m_trace)
+            if (other.driver && event.xid.coordinator == manager) newest = std::max(newest, event.xid);
+        loss.newest.push_back(newest);
+    }
+    for (const auto& [other, entry] : m_nodes)
+        for (const auto& event : entry->disk.all())
+            if (event->xid.empty() && event->record()->agreement && event->record()->kind >= events::RecordKind::raft_term &&
+                event->record()->kind <= events::RecordKind::raft_snapshot)
+                loss.term = std::max(loss.term, event->record()->agreement->ballot + 1);
+    loss.witnesses = witnesses_of(id);
+    loss.others_decide = m_managers.size() > 1;
+    loss.order = std::make_shared<const events::OperatorNote>(
+        events::OperatorNote{"ana", "there is no other copy", "OPS-9", "go on without lost records", {}, 0});
+    node.lost = runtime::record_of(loss, node.disk.recover());
+}
+
+// Until all witnesses were read; again when it is told to commit what it has lost (`again`). What a witness has written down lazily may be
+// what proves it: it is read once that is on its disk.
+void World::mend(Node& node, std::uint64_t life, bool again) {
+    if (node.life != life || !node.driver) return;
+    const std::set<NodeId> unread = node.driver->core().losses().unread();
+    if (unread.empty() && !again) return;
+    const auto known = witnesses_of(node.id);
+    bool later = false;
+    for (const NodeId witness : m_order) {
+        const bool asked = unread.contains(witness) || (again && std::find(known.begin(), known.end(), witness) != known.end());
+        if (!asked || node.life != life) continue;
+        if (node.suspended || !at(witness).driver || at(witness).disk.unsynced() > 0)
+            later = true;
+        else
+            tell_what_is_proved(at(witness), node);
+    }
+    m_scheduler.after(between_looks_ns, [this, &node, life, again = again && later] { mend(node, life, again); });
+}
+
+void World::tell_what_is_proved(const Node& witness, Node& node) {
+    const auto& all = witness.disk.all();
+    const auto note =
+        std::make_shared<const events::OperatorNote>(events::OperatorNote{"indoubt", "its records were lost", {}, "book again", {}, 0});
+    runtime::Proofs proofs(
+        node.id, note,
+        [&](const Xid& xid) {
+            std::vector<Event> older;
+            for (const auto& event : all)
+                if (event->xid == xid) older.push_back(*event);
+            return older;
+        },
+        [this](NodeId other) {
+            const bool decides_alone = m_managers.size() == 1 || !m_config.shape->manages(other);
+            return decides_alone && at(other).driver && !at(other).driver->core().losses().any();
+        });
+    runtime::Amends amends;
+    for (const auto& event : all) proofs.read(*event, amends.records);
+    proofs.end(amends.records);
+    amends.request = m_next_request++;
+    const bool whole = !witness.driver->core().losses().any();
+    m_answers[amends.request] = [this, &node, life = node.life, from = witness.id, whole](const runtime::OutAnswer& answer) {
+        if (answer.text != "0" || node.life != life || !node.driver) return;
+        std::vector<NodeId> ask_too;
+        if (!whole)  // it cannot tell all
+            for (const NodeId other : m_order)
+                if (other != node.id && !node.driver->core().losses().asked(other)) ask_too.push_back(other);
+        deliver(node, runtime::Amends{0, runtime::was_read(from, whole, ask_too)});
+    };
+    deliver(node, std::move(amends));
+}
+
+}  // namespace indoubt::simulation

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "verify/simulation/reach.h"
+
+#include <algorithm>
+
+namespace indoubt::simulation {
+
+using runtime::FaultAct;
+using runtime::FaultRule;
+
+bool Reach::carries(NodeId from, NodeId to, events::MessageKind kind, const Xid& xid) const {
+    if (!there(from) || !there(to)) return false;
+    if (from == to) return true;
+    if (!m_world->network().open(from, to) || m_world->network().loss_per_thousand >= 1000) return false;
+    const auto between = [](const FaultRule& rule, NodeId a, NodeId b) {
+        return (rule.from.empty() || rule.from == a) && (rule.to.empty() || rule.to == b);
+    };
+    const auto strikes = [&](const FaultRule& rule) {
+        if (rule.act == FaultAct::crash || rule.times != 0 || (!rule.xid.empty() && rule.xid != xid)) return false;
+        if (rule.what != "any" && rule.what != events::word(kind)) return false;
+        return between(rule, from, to) || (rule.both_ways && between(rule, to, from));
+    };
+    // As in the FaultBox the first rule that fits decides: once where the message leaves, and once, for those that hold, where it arrives.
+    const auto leaving =
+        std::find_if(m_rules.begin(), m_rules.end(), [&](const FaultRule& rule) { return rule.act != FaultAct::hold && strikes(rule); });
+    const auto arriving =
+        std::find_if(m_rules.begin(), m_rules.end(), [&](const FaultRule& rule) { return rule.act == FaultAct::hold && strikes(rule); });
+    if (arriving != m_rules.end()) return false;
+    if (leaving == m_rules.end() || leaving->act == FaultAct::duplicate) return true;
+    return leaving->act == FaultAct::delay && leaving->delay_ms < base::limits::backoff_most_ms;
+}
+
+bool Reach::answers(NodeId asker, NodeId asked, events::MessageKind question, std::initializer_list<events::MessageKind> answers,
+                    const Xid& xid) const {
+    return carries(asker, asked, question, xid) &&
+           std::any_of(answers.begin(), answers.end(), [&](events::MessageKind answer) { return carries(asked, asker, answer, xid); });
+}
+
+}  // namespace indoubt::simulation

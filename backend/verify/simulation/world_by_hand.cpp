@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A simulated cluster in which nothing happens by itself: a way that an exploration has found is taken again, step by step.
+#include "engine/commit/raft/raft.h"
+#include "verify/simulation/world.h"
+
+namespace indoubt::simulation {  // untranslated: the command line says this
+
+void World::take_over() {
+    m_by_hand = true;
+    m_network.by_hand = true;
+    for (auto& [id, node] : m_nodes) node->disk.by_hand = true;
+}
+
+// A replica whose disk has lied may be told what its own log rules out. Live, it stops the process rather than go on; here it stops alone.
+bool World::hand_over(const events::Envelope& envelope) {
+    Node& node = at(envelope.message->to);
+    const commit::Machine* group = node.driver && envelope.message->xid.empty() ? node.driver->core().instance(Xid{}, true) : nullptr;
+    if (!group || !commit::raft::contradicts(*group, *envelope.message)) return deliver(node, events::Envelope(envelope));
+    crash(node.id, "stops: " + envelope.message->from.name() + " tells it what contradicts its own log");
+    return true;
+}
+
+bool World::sync_now(NodeId id) {
+    Node& node = at(id);
+    if (!node.driver) return false;
+    node.disk.sync_now();
+    return true;
+}
+
+bool World::time_out(NodeId id, const Xid& xid, bool coordinator, commit::TimerKind kind) {
+    Node& node = at(id);
+    if (!node.driver || !node.driver->fire_now(xid, coordinator, kind)) return false;
+    after_step(node, true);
+    return true;
+}
+
+bool World::vote(NodeId id, const Xid& xid, events::Vote vote) {
+    commit::LocalVote local{vote};
+    if (vote == events::Vote::no) local.refusal = events::Refusal::injected;
+    return deliver(at(id), runtime::ExternalVote{xid, local, m_explored ? std::make_shared<const events::Payment>(events::branch_of(*m_explored, id)) : nullptr});
+}
+
+bool World::cut_power(NodeId id, std::size_t kept, std::size_t lost) {
+    Node& node = at(id);
+    if (!node.driver) return false;
+    node.disk.crash_keeps = kept;
+    node.disk.crash_loses = lost;
+    crash(id, lost > 0 ? "its disk had lied" : "power cut");
+    return true;
+}
+
+bool World::report_down(NodeId id, NodeId down) { return deliver(at(id), runtime::PeerDown{down}); }
+
+}  // namespace indoubt::simulation

@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/advice/customer.h"
+
+#include <algorithm>
+#include <map>
+
+#include "view/advice/evidence.h"
+#include "view/advice/other_attempts.h"
+#include "view/fold/damage.h"
+#include "view/queries/same_payer.h"
+
+namespace indoubt::advice {
+
+namespace {
+
+using Sentences = std::vector<std::string>;
+
+// The payer's bank. Where no leg names the payer's account, every bank that takes something is one.
+bool takes_from_payer(const events::Payment& payment, base::NodeId node) {
+    const auto debit = [](const events::Leg& leg) { return leg.kind == events::LegKind::debit && leg.moves_money(); };
+    const auto of_payer = [&](const events::Leg& leg) { return debit(leg) && leg.account == payment.debtor.account; };
+    const bool named = std::any_of(payment.legs.begin(), payment.legs.end(), of_payer);
+    return std::any_of(payment.legs.begin(), payment.legs.end(),
+                       [&](const events::Leg& leg) { return leg.node == node && (named ? of_payer(leg) : debit(leg)); });
+}
+
+// What was forced at the payer's bank has already released the amount, or taken it; nothing there, and it is still reserved.
+events::Heuristic forced_at_payer(const view::Transaction& t) {
+    if (t.payment)
+        for (const auto& branch : t.branches)
+            if (branch.heuristic != events::Heuristic::none && takes_from_payer(*t.payment, branch.node)) return branch.heuristic;
+    return events::Heuristic::none;
+}
+
+// Whether the payer's bank has the amount on hold. One that went down meanwhile may have done more than it has told.
+enum class Hold { on, none, unknown };
+Hold hold_at_payer(const view::View& view, const view::Transaction& t) {
+    Hold hold = t.payment ? Hold::none : Hold::unknown;
+    for (const auto& branch : t.branches) {
+        if (!t.payment || !takes_from_payer(*t.payment, branch.node)) continue;
+        if (branch.locked) return Hold::on;
+        if (branch_fact(view, t, branch) == commit::Fact::unknown) hold = Hold::unknown;
+    }
+    return hold;
+}
+
+std::string not_known_yet(const view::View& view, const view::Transaction& t) {
+    switch (forced_at_payer(t)) {
+        case events::Heuristic::rollback:
+            return "Not completed, not cancelled. The amount is no longer reserved and has not been taken. Please do not pay again until "
+                   "we "
+                   "confirm.";
+        case events::Heuristic::commit:
+            return "Not completed, not cancelled. The amount has been taken from the account. Please do not pay again until we confirm.";
+        default:
+            break;
+    }
+    switch (hold_at_payer(view, t)) {
+        case Hold::none:
+            return "Not completed, not cancelled. No amount is reserved. Please do not pay again until we confirm.";
+        case Hold::unknown:
+            return "Not completed, not cancelled. The amount may be reserved. Please do not pay again until we confirm.";
+        default:
+            return "Not completed, not cancelled. The amount is reserved. Please do not pay again until we confirm.";
+    }
+}
+
+std::string being_settled(const view::View& view, const view::Transaction& t) {
+    if (forced_at_payer(t) != events::Heuristic::none) return not_known_yet(view, t);
+    switch (hold_at_payer(view, t)) {
+        case Hold::none:
+            return "Not completed yet. No amount is reserved; we are settling it now. Please do not pay again until we confirm.";
+        case Hold::unknown:
+            return "Not completed yet. The amount may be reserved; we are settling it now. Please do not pay again until we confirm.";
+        default:
+            return "Not completed yet. The amount is reserved; we are settling it now. Please do not pay again until we confirm.";
+    }
+}
+
+// Why the customer must not repeat a payment that failed; empty if they may.
+std::string reason_not_to_repeat(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
+    if (!t.payment) return {};
+    const events::Payment& failed = *t.payment;
+    bool attempt_open = false;
+    for (std::size_t i = 0; i < view.size(); ++i) {
+        const view::Transaction& other = view.at(i);
+        if (other.xid == t.xid || !other.payment || other.state == view::PaymentState::aborted) continue;
+        const bool same_key = !failed.idempotency_key.empty() && other.payment->idempotency_key == failed.idempotency_key;
+        const bool sent_again = other.begun_hlc > t.begun_hlc && !failed.refs.reference.empty() &&
+                                other.payment->refs.reference == failed.refs.reference && view::repeats(t, other);
+        if (!same_key && !sent_again) continue;
+        if (other.state == view::PaymentState::committed || other.state == view::PaymentState::committing)
+            return "Another attempt went through, for " + base::text(other.payment->amount) + ": please do not pay again.";
+        attempt_open = true;
+    }
+    const auto others = view::open_of_same_payer(view, t);
+    if (std::any_of(others.begin(), others.end(), [&](const view::TransactionPtr& other) { return view::repeats(t, *other); }))
+        return "Another payment of the same amount to the same payee is not settled yet: please do not pay again until we confirm.";
+    if (attempt_open) return "Another attempt is still in progress: please do not pay again until we confirm.";
+    if (const auto scheduled = view.parked(failed.idempotency_key); attempts.scheduled || (scheduled && !scheduled->over))
+        return "It is still scheduled and will be tried again: please do not pay again.";
+    if (attempts.unknown) return "We cannot yet tell whether another attempt went through: please do not pay again until we confirm.";
+    return {};
+}
+
+// What the payments that continue one have made of it.
+struct Later {
+    std::int64_t taken = 0, back = 0;  // of an authorisation; what went the other way, and stayed there
+    bool released = false;             // an authorisation reserves nothing any more
+    bool expired = false;              // it was released after its expiry
+};
+
+// A follow-up begins after what it continues is decided, so one walk finds the whole chain.
+Later later_of(const view::View& view, const view::Transaction& t) {
+    Later later;
+    const events::Payment& first = *t.payment;
+    std::map<std::string, bool> went_back{{first.idempotency_key, false}};
+    const std::size_t place = view.index_of(t.xid);
+    for (std::size_t i = place == view::View::npos ? 0 : place + 1; i < view.size(); ++i) {
+        const view::Transaction& other = view.at(i);
+        if (!other.payment || other.payment->follows.empty() || other.decision != events::Outcome::commit) continue;
+        const events::Payment& one = *other.payment;
+        const auto before = went_back.find(one.follows);
+        if (before == went_back.end()) continue;
+        const bool of_card = first.type == "card-authorise" && one.follows == first.idempotency_key;
+        const bool back = !of_card && one.debtor.account == first.creditor.account && one.creditor.account == first.debtor.account;
+        if (of_card && one.type != "card-release") later.taken += one.amount.minor;
+        if (of_card && (one.type == "card-release" || one.type == "card-capture")) later.released = true;
+        if (of_card && first.expires_at_ns != 0 && other.begun_hlc >= first.expires_at_ns) later.expired = true;
+        if (back != before->second) later.back += back ? one.amount.minor : -one.amount.minor;
+        went_back[one.idempotency_key] = back;
+    }
+    return later;
+}
+
+Sentences committed(const view::View& view, const view::Transaction& t) {
+    if (!t.payment) return {"Your payment went through."};
+    const std::string& type = t.payment->type;
+    const Later later = later_of(view, t);
+    const auto money = [&](std::int64_t minor) { return base::text({minor, t.payment->amount.currency}); };
+    const std::int64_t whole = t.payment->amount.minor;
+    if (later.expired && later.taken == 0) return {"The authorisation has expired, and the amount is no longer reserved."};
+    if (type == "card-release" || (later.released && later.taken == 0)) return {"The shop has given the money back before taking it."};
+    if (type == "refund" || type == "return") {
+        if (later.back <= 0) return {"An amount of " + money(whole) + " was sent back."};
+        return {"An amount of " + money(whole) + " was sent back.", "Of that, " + money(later.back) + " was paid once more."};
+    }
+    const bool card = type == "card-authorise";
+    if (card && later.taken == 0) return {"Your card was accepted. The shop takes the money when it delivers."};
+    if (!card && later.back > 0 && later.back >= whole) return {"Your payment of " + money(whole) + " was sent back in full."};
+    Sentences words;
+    if (card)
+        words.push_back("The shop has taken " + money(later.taken) + " from your card.");
+    else
+        words.emplace_back("Your payment went through.");
+    if (later.back > 0) words.push_back("Of that, " + money(later.back) + " was sent back.");
+    if (!card || later.taken >= whole) return words;
+    if (later.released)
+        words.push_back("The other " + money(whole - later.taken) + " is no longer reserved.");
+    else
+        words.push_back("Another " + money(whole - later.taken) + " is still reserved.");
+    return words;
+}
+
+Sentences settled(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
+    if (t.decision == events::Outcome::commit || t.state == view::PaymentState::committed) return committed(view, t);
+    if (std::string why = reason_not_to_repeat(view, t, attempts); !why.empty())
+        return {"Your payment was not carried out.", std::move(why)};
+    return {"Your payment was not carried out. You may pay again."};
+}
+
+Sentences by_verdict(commit::Verdict verdict, const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
+    switch (verdict) {
+        case commit::Verdict::undetermined:
+            return {not_known_yet(view, t)};
+        case commit::Verdict::safe_once_fenced:
+            return {being_settled(view, t)};
+        case commit::Verdict::safe_to_commit:
+            return {"Your payment is going through; the booking is late.",
+                    hold_at_payer(view, t) == Hold::on ? "The amount is reserved: please do not pay again." : "Please do not pay again."};
+        case commit::Verdict::safe_to_roll_back:
+            // Safe is not done: until its bank has heard of it the amount is on hold.
+            if (hold_at_payer(view, t) == Hold::on)
+                return {
+                    "Your payment will not be carried out. The amount is still reserved and is being released; please do not pay again "
+                    "until we confirm."};
+            if (hold_at_payer(view, t) == Hold::unknown)
+                return {
+                    "Your payment will not be carried out. The amount may still be reserved; please do not pay again until we confirm."};
+            if (std::string why = reason_not_to_repeat(view, t, attempts); !why.empty())
+                return {"Your payment was not carried out. The amount is released.", std::move(why)};
+            return {"Your payment was not carried out. The amount is released; you may pay again."};
+        case commit::Verdict::settled:
+            break;
+    }
+    return settled(view, t, attempts);
+}
+
+}  // namespace
+
+Sentences customer_words(const view::View& view, const view::Transaction& t) { return customer_words(view, t, {}); }
+
+Sentences customer_words(const view::View& view, const view::Transaction& t, const OtherAttempts& attempts) {
+    const auto advised = advise(view, t);
+    const auto verdict = advised.verdict;
+    if (advised.ground == commit::Ground::ended_apart)
+        return {"This payment went wrong on our side. Please do not pay again until we confirm that it is put right."};
+    const auto against = forced_against(view, t);
+    const auto not_on_record = [&](base::NodeId node) { return !t.branch(node)->damage; };
+    const bool wrong = t.damage_open() || std::any_of(against.branches.begin(), against.branches.end(), not_on_record);
+    if (t.damage && !wrong) {
+        // Forgotten: whether somebody made it good elsewhere no record here can tell.
+        if (!view::compensated(t))
+            return {
+                "A booking of this payment was wrong on our side. We will confirm that it has been put right; please do not pay again "
+                "until then."};
+        // One booking put right is not the end of the payment: other branches may still have to hear of it.
+        Sentences words = by_verdict(verdict, view, t, attempts);
+        words.insert(words.begin(), "A booking of this payment was wrong on our side and has been corrected.");
+        return words;
+    }
+    if (!wrong || verdict == commit::Verdict::undetermined || verdict == commit::Verdict::safe_once_fenced)
+        return by_verdict(verdict, view, t, attempts);
+    // Evidence may prove the outcome while whoever decides it has not said so.
+    const auto outcome = t.decision != events::Outcome::none ? t.decision : against.proved;
+    return {"A booking of this payment is wrong on our side. We are correcting it.",
+            outcome == events::Outcome::abort
+                ? "The payment itself was not carried out: please do not pay again until we confirm that the booking is corrected."
+                : "The payment itself counts: please do not pay again."};
+}
+
+}  // namespace indoubt::advice

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/audit/order_result.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "events/second_person.h"
+#include "view/audit/past_requests.h"
+#include "view/filter/order_filter.h"
+#include "view/fold/text_match.h"
+
+namespace indoubt::view {
+
+namespace {
+
+using events::OrderKind;
+
+enum class Became : std::uint8_t {
+    done,
+    refused,
+    awaited,
+    approved,
+    declined,
+    withdrawn,
+    lapsed,
+    no_effect,
+    pending,
+    paid,
+    not_paid,
+    not_known
+};
+
+std::string word(Became became) {  // translated: the audit shows each
+    switch (became) {
+        case Became::done:
+            return "done";
+        case Became::refused:
+            return "refused";
+        case Became::awaited:
+            return "waits for a second person";
+        case Became::approved:
+            return "approved";
+        case Became::declined:
+            return "declined";
+        case Became::withdrawn:
+            return "withdrawn";
+        case Became::lapsed:
+            return "lapsed";
+        case Became::no_effect:
+            return "without effect";
+        case Became::pending:
+            return "not settled yet";
+        case Became::paid:
+            return "paid";
+        case Became::not_paid:
+            return "not paid";
+        case Became::not_known:
+            return "not known";
+    }
+    return {};
+}
+
+// Whether what was to be forced there was; empty: anywhere.
+bool was_forced(const Transaction& payment, OrderKind kind, base::NodeId node) {
+    const auto wanted = kind == OrderKind::force_commit ? Heuristic::commit : Heuristic::rollback;
+    return std::any_of(payment.branches.begin(), payment.branches.end(),
+                       [&](const Branch& branch) { return (node.empty() || branch.node == node) && branch.heuristic == wanted; });
+}
+
+using Requests = std::vector<ForceRequest>;
+
+// The request for which `is_it` says so, and the one that took its place; null: there is none, or nobody knows of it.
+struct Found {
+    const ForceRequest *request = nullptr, *next = nullptr;
+};
+template <class IsIt>
+Found find(const Requests& requests, const IsIt& is_it) {
+    const auto one = std::find_if(requests.begin(), requests.end(), is_it);
+    if (one == requests.end()) return {};
+    return {&*one, one + 1 == requests.end() ? nullptr : &*(one + 1)};
+}
+
+// The later request rests on what had been forced by then.
+bool was_forced_before(const ForceRequest& request, const ForceRequest& next) {
+    const std::string branch = request.branch.empty() ? std::string() : request.branch.name();
+    return next.evidence.find(branch + (request.commit ? " forced COMMIT" : " forced ROLLBACK")) != std::string::npos ||
+           next.evidence.find(branch + " forgotten") != std::string::npos;
+}
+
+Became end_of(const ForceRequest& request, const ForceRequest* next, const Transaction& payment) {
+    if (request.stands() && !next) return Became::awaited;
+    if (request.end == ForceRequest::End::none) return Became::lapsed;
+    if (request.end == ForceRequest::End::declined) return is_withdrawn(request) ? Became::withdrawn : Became::declined;
+    const bool forced = next ? was_forced_before(request, *next) : was_forced(payment, request.kind(), request.branch);
+    return forced ? Became::approved : Became::no_effect;
+}
+
+Became asked_result(const GivenOrder& order, const Transaction& payment, const std::function<Requests()>& requests) {
+    if (payment.request && payment.request->asked_hlc == order.hlc) return end_of(*payment.request, nullptr, payment);
+    const Requests all = requests();
+    const Found found = find(all, [&](const ForceRequest& one) { return one.asked_hlc == order.hlc; });
+    return found.next ? end_of(*found.request, found.next, payment) : Became::not_known;
+}
+
+// Whether what it allowed was carried out.
+Became approval_result(const GivenOrder& order, const Transaction& payment, const std::function<Requests()>& requests) {
+    const auto is_it = [&](const ForceRequest& one) { return one.ended_hlc == order.hlc; };
+    const auto result = [&](const ForceRequest& request, const ForceRequest* next) {
+        return end_of(request, next, payment) == Became::approved ? Became::done : Became::no_effect;
+    };
+    if (payment.request && is_it(*payment.request)) return result(*payment.request, nullptr);
+    const Requests all = requests();
+    const Found found = find(all, is_it);
+    return found.next ? result(*found.request, found.next) : Became::not_known;
+}
+
+// What a machine was told to do: it may have had another answer by then.
+Became machine_result(const GivenOrder& order, const Transaction& payment) {
+    if (order.action == events::word(OrderKind::abort))
+        return payment.decision == Outcome::none ? Became::pending : payment.decision == Outcome::abort ? Became::done : Became::no_effect;
+    for (const auto kind : {OrderKind::force_commit, OrderKind::force_rollback})
+        if (order.action == events::word(kind)) return was_forced(payment, kind, order.node) ? Became::done : Became::no_effect;
+    if (order.action == events::word(OrderKind::refuse)) {
+        const Branch* branch = payment.branch(order.node);
+        return !branch || branch->vote == Vote::no ? Became::done : Became::no_effect;
+    }
+    return Became::done;
+}
+
+// What has become of it only its payment says.
+bool needs_payment(const GivenOrder& order) {
+    constexpr OrderKind told_by_payment[] = {OrderKind::abort, OrderKind::force_commit, OrderKind::force_rollback, OrderKind::refuse,
+                                             OrderKind::approve_request};
+    return order.action == "pay" || events::asked_of(order.action) ||
+           std::any_of(std::begin(told_by_payment), std::end(told_by_payment),
+                       [&](OrderKind kind) { return order.action == events::word(kind); });
+}
+
+// How a payment that somebody made has ended is what became of their order.
+Became paid_result(const Transaction& payment) {
+    if (payment.open()) return Became::pending;
+    return payment.state == PaymentState::committed ? Became::paid : Became::not_paid;
+}
+
+}  // namespace
+
+std::string result_of(const GivenOrder& order, const TransactionPtr& payment, const std::function<std::vector<events::Event>()>& events) {
+    if (is_refused(order)) return word(Became::refused);
+    // Of a payment that is long over the view may know one remark: that says nothing of how it ended.
+    if (!order.xid.empty() && needs_payment(order) && (!payment || !payment->payment)) return word(Became::not_known);
+    if (!payment) return order.outcome.empty() ? word(Became::done) : order.outcome;  // what was set, or until when it is kept
+    if (order.action == "pay") return word(paid_result(*payment));
+    const auto requests = [&] { return requests_in(events()); };
+    if (events::asked_of(order.action)) return word(asked_result(order, *payment, requests));
+    if (order.action == events::word(OrderKind::approve_request)) return word(approval_result(order, *payment, requests));
+    return word(machine_result(order, *payment));
+}
+
+}  // namespace indoubt::view

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/export/csv_tables.h"
+
+#include <algorithm>
+#include <cstdio>
+#include <string_view>
+
+#include "base/money.h"
+#include "events/references.h"
+#include "view/fold/account_choice.h"
+#include "view/fold/why.h"
+
+namespace indoubt::view {
+
+namespace {
+
+bool is_plain_number(std::string_view text) {  // "-120.00 EUR", "+5.2 ms"
+    if (text.size() < 2 || (text[0] != '-' && text[0] != '+') || text[1] < '0' || text[1] > '9') return false;
+    const auto end = text.find_first_not_of("0123456789.,: ", 1);
+    if (end == text.npos) return true;
+    const std::string_view unit = text.substr(end);
+    const auto is_of_unit = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '%'; };
+    return unit == "\u00b5s" || (unit.size() <= 3 && std::all_of(unit.begin(), unit.end(), is_of_unit));
+}
+
+// Behind any number of apostrophes; also signs as wide as a Chinese character. One sign alone is none.
+bool may_be_formula(std::string_view text) {
+    const auto begin = text.find_first_not_of('\'');
+    if (begin == text.npos) return false;
+    const std::string_view rest = text.substr(begin);
+    for (const std::string_view sign : {"=", "+", "-", "@", "\t", "\r", "\n", "\uff1d", "\uff0b", "\uff0d", "\uff20"})
+        if (rest.starts_with(sign) && rest.size() > sign.size()) return !is_plain_number(text);
+    return false;
+}
+
+std::string csv_cell(const std::string& typed) {
+    std::string text = may_be_formula(typed) ? "'" + typed : typed;
+    if (text.find_first_of("\",;\t\r\n") == text.npos) return text;
+    std::string quoted = "\"";
+    for (const char c : text) quoted += c == '"' ? "\"\"" : std::string(1, c);
+    return quoted + '"';
+}
+
+std::string spoken(const CsvLook& look, const std::string& text) { return look.say && !text.empty() ? look.say(text) : text; }
+
+std::string shown(const CsvLook& look, const std::string& account) { return look.masked ? events::mask_account(account) : account; }
+
+std::string decimal(std::int64_t minor, Currency currency) { return base::decimal_text(minor, currency.minor_digits()); }
+
+std::string day_of(const std::string& time) { return time.substr(0, time.find('T')); }
+
+}  // namespace
+
+std::string csv_row(const CsvCells& cells) {
+    std::string row;
+    for (std::size_t i = 0; i < cells.size(); ++i) row += (i == 0 ? "" : ",") + csv_cell(cells[i]);
+    return row;
+}
+
+std::string iso_time(std::int64_t utc_ns, Zone zone) {
+    if (utc_ns == 0) return {};
+    constexpr std::int64_t second = 1'000'000'000, minute = 60;
+    const std::int64_t utc_s = utc_ns / second - (utc_ns % second < 0 ? 1 : 0), offset = zone ? zone(utc_s) : 0;
+    std::string text = utc_text(utc_ns + offset * second);
+    text.resize(text.size() - std::string_view("000000Z").size());
+    const std::int64_t minutes = (offset < 0 ? -offset : offset) / minute;
+    char end[32];
+    std::snprintf(end, sizeof end, "%c%02lld:%02lld", offset < 0 ? '-' : '+', static_cast<long long>(minutes / 60),
+                  static_cast<long long>(minutes % 60));
+    return text + end;
+}
+
+CsvCells payment_heads() {
+    // untranslated: programs and formulas read them
+    CsvCells heads{"date",          "started",          "ended",   "state", "amount", "currency", "xid",   "debtor_name", "debtor_account",
+                   "creditor_name", "creditor_account", "on_hold", "due",   "damage", "forced",   "reason"};
+    for (const auto& kind : events::reference_kinds) heads.emplace_back(kind.id);
+    // untranslated: as above
+    for (const char* head : {"idempotency_key", "remark", "protocol", "claimed_by", "ordered_by"}) heads.emplace_back(head);
+    return heads;
+}
+
+CsvCells payment_cells(const Transaction& payment, const CsvLook& look) {
+    static const events::Payment none;
+    const events::Payment& ordered = payment.payment ? *payment.payment : none;
+    const auto amount = [&](std::int64_t minor) { return payment.payment ? decimal(minor, ordered.amount.currency) : std::string(); };
+    const std::string started = iso_time(payment.begun_hlc, look.zone);
+    CsvCells cells{day_of(started),
+                   started,
+                   iso_time(payment.ended_hlc, look.zone),
+                   std::string(word(payment.state)),
+                   amount(ordered.amount.minor),
+                   payment.payment ? ordered.amount.currency.code() : std::string(),
+                   payment.xid.text(),
+                   ordered.debtor.name,
+                   shown(look, ordered.debtor.account),
+                   ordered.creditor.name,
+                   shown(look, ordered.creditor.account),
+                   amount(payment.held_minor()),
+                   iso_time(ordered.due_at_ns, look.zone),
+                   payment.damage ? amount(payment.damage_minor) : std::string(),
+                   payment.heuristic == Heuristic::none ? std::string() : std::string(events::word(payment.heuristic)),
+                   spoken(look, payment.reason.empty() ? std::string() : why_aborted(payment))};
+    for (const auto& kind : events::reference_kinds) cells.push_back(ordered.refs.*kind.text);
+    for (const std::string* text : {&ordered.idempotency_key, &ordered.remark, &payment.protocol.name, &payment.claimed_by, &ordered.by})
+        cells.push_back(*text);
+    return cells;
+}
+
+CsvCells account_heads() {
+    // untranslated: programs and formulas read them
+    return {"node",    "account", "bank",  "holder", "currency", "posted",    "on_hold", "available",
+            "changed", "kind",    "state", "floor",  "ceiling",  "day_limit", "aliases"};
+}
+
+CsvCells account_cells(const AccountRow& account, const CsvLook& look) {
+    return {account.node.name(),
+            shown(look, full_name(account)),
+            account.bank,
+            account.holder,
+            account.currency.code(),
+            decimal(account.posted_minor, account.currency),
+            decimal(account.held_minor, account.currency),
+            events::has_floor(account.kind) ? decimal(account.available_minor(), account.currency) : std::string(),
+            iso_time(account.changed_hlc, look.zone),
+            std::string(events::word(account.kind)),
+            std::string(events::word(account.state)),
+            decimal(account.floor_minor, account.currency),
+            account.ceiling_minor == 0 ? std::string() : decimal(account.ceiling_minor, account.currency),
+            account.day_limit_minor == 0 ? std::string() : decimal(account.day_limit_minor, account.currency),
+            account.aliases};
+}
+
+CsvCells event_heads() {
+    // untranslated: programs and formulas read them
+    return {"date", "time", "node", "incarnation", "number", "kind", "event", "record", "xid", "reference", "amount", "currency"};
+}
+
+CsvCells event_cells(const events::Event& event, const PaymentPtr& payment, const CsvLook& look) {
+    const std::string time = iso_time(event.hlc, look.zone);
+    return {day_of(time),
+            time,
+            event.node.name(),
+            std::to_string(event.incarnation),
+            std::to_string(event.seq),
+            std::string(events::word(event.kind)),
+            spoken(look, events::title(event)),
+            event.lsn == 0 ? std::string() : std::to_string(event.lsn),
+            event.xid.empty() ? std::string() : event.xid.text(),
+            payment ? events::best_reference(*payment) : std::string(),
+            payment ? decimal(payment->amount.minor, payment->amount.currency) : std::string(),
+            payment ? payment->amount.currency.code() : std::string()};
+}
+
+}  // namespace indoubt::view

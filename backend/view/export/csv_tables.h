@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Payments, accounts and events as rows for spreadsheets: what the console saves and what the command line prints with --csv are the same.
+// A day, an amount and a currency have cells of their own, ids and references are whole, and heads are the same in every language. Any
+// thread.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "events/event.h"
+#include "view/fold/view.h"
+#include "view/fold/written_time.h"
+
+namespace indoubt::view {
+
+using CsvCells = std::vector<std::string>;
+
+// A text that a spreadsheet would take for a formula gets an apostrophe before it, as in app/console/ui/widgets/typed_text.h, and quotes
+// where they are needed. Without a line break at its end.
+std::string csv_row(const CsvCells& cells);
+
+struct CsvLook {
+    Zone zone = nullptr;                                    // of its times; null: UTC
+    bool masked = false;                                    // account numbers
+    std::string (*say)(const std::string& text) = nullptr;  // sentences in another language; null: English
+};
+
+// "2026-11-20T09:15:30.123+01:00"; empty for 0.
+std::string iso_time(std::int64_t utc_ns, Zone zone);
+
+CsvCells payment_heads();
+CsvCells payment_cells(const Transaction& payment, const CsvLook& look);
+CsvCells account_heads();
+CsvCells account_cells(const AccountRow& account, const CsvLook& look);
+CsvCells event_heads();
+CsvCells event_cells(const events::Event& event, const PaymentPtr& payment, const CsvLook& look);  // null: of no payment, or not known
+
+}  // namespace indoubt::view

@@ -1,0 +1,271 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the service knows of payments, accounts, orders, nodes and faults, as events/fields.h has the schema: each member once, with its
+// field number in proto/indoubt/v1/operator_rows.proto. So whatever it learns reaches clients. For .cpp files only.
+#pragma once
+#include <algorithm>
+
+#include "events/fields.h"
+#include "view/fold/facts.h"
+#include "view/fold/given_order.h"
+#include "view/fold/people.h"
+#include "view/fold/view.h"
+
+namespace indoubt::view {
+
+using base::In;
+
+inline constexpr int any_value = 255;  // a newer service may know kinds that this program does not; it shows them as unknown
+
+// In protobuf three fields, for older clients know only the first XID.
+template <class V>
+constexpr void visit_waits(V& v, In<V, events::InTheWay>& x) {
+    if constexpr (std::is_base_of_v<events::ByType<V>, V>) {
+        v.field(12, "waits_for", x);
+    } else if constexpr (V::fills) {
+        std::vector<Xid> first, all;
+        v.list(12, "waits_for", first, 1);
+        v.list(26, "waits_for_all", all, base::limits::lock_waiters_max);
+        v.number(27, "waits_for_count", x.count);
+        if (!first.empty() && !first.front().empty()) x.xids = std::move(first);
+        if (!all.empty()) x.xids = std::move(all);
+        x.count = std::max<std::uint64_t>(x.count, x.xids.size());
+    } else {
+        if (!x.xids.empty()) v.part(12, "waits_for", x.xids.front());
+        if (x.xids.size() > 1) v.list(26, "waits_for_all", x.xids, base::limits::lock_waiters_max);
+        v.number(27, "waits_for_count", x.count);
+    }
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Branch>& x) {
+    v.node(1, "node", x.node);
+    v.flag(2, "updater", x.updater);
+    v.word(3, "vote", x.vote, any_value);
+    v.flag(4, "vote_received", x.vote_received);
+    v.word(5, "refusal", x.refusal, any_value);
+    v.text(6, "reason", x.reason);
+    v.word(7, "phase", x.phase, any_value);
+    v.word(8, "heuristic", x.heuristic, any_value);
+    v.flag(9, "damage", x.damage);
+    v.flag(10, "acked", x.acked);
+    v.flag(11, "waiting", x.waiting);
+    v.text(13, "waits_at", x.waits_at);
+    v.number(14, "prepared_lsn", x.prepared_lsn);
+    v.number(15, "decided_lsn", x.decided_lsn);
+    v.fixed(16, "prepared_hlc", x.prepared_hlc);
+    v.fixed(17, "decided_hlc", x.decided_hlc);
+    v.fixed(18, "asked_hlc", x.asked_hlc);
+    v.number(19, "asks", x.asks);
+    v.zigzag(20, "held_minor", x.held_minor);
+    v.flag(21, "locked", x.locked);
+    v.flag(22, "blocked", x.blocked);
+    v.fixed(23, "blocked_hlc", x.blocked_hlc);
+    v.fixed(24, "waiting_hlc", x.waiting_hlc);
+    v.zigzag(25, "damage_minor", x.damage_minor);
+    visit_waits(v, x.waits_for);
+    v.flag(28, "enrolled", x.enrolled);
+    v.word(29, "stand", x.stand, any_value);
+    v.flag(30, "heard", x.heard);
+    v.flag(31, "decided_on_disk", x.decided_on_disk);
+    v.number(32, "stand_lsn", x.stand_lsn);
+    v.shared(33, "closed_by", x.closed_by);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Accepted>& x) {
+    v.node(1, "by", x.by);
+    v.part(2, "value", x.value);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, ForceRequest>& x) {
+    v.flag(1, "commit", x.commit);
+    v.node(2, "branch", x.branch);
+    v.name(3, "asked_by", x.asked_by);
+    v.text(4, "reason", x.reason);
+    v.name(5, "ticket", x.ticket);
+    v.flag(6, "owner", x.owner);
+    v.fixed(7, "asked_hlc", x.asked_hlc);
+    v.text(8, "evidence", x.evidence);
+    v.word(9, "end", x.end, any_value);
+    v.name(10, "ended_by", x.ended_by);
+    v.text(11, "ended_reason", x.ended_reason);
+    v.fixed(12, "ended_hlc", x.ended_hlc);
+    v.text(13, "changed", x.changed);
+    v.fixed(14, "changed_hlc", x.changed_hlc);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Transaction>& x) {
+    v.part(1, "xid", x.xid);
+    v.shared(2, "payment", x.payment);
+    v.flag(3, "whole_payment", x.whole_payment);
+    v.part(4, "protocol", x.protocol, [] { return true; });
+    v.word(5, "state", x.state, any_value);
+    v.word(6, "decision", x.decision, any_value);
+    v.flag(7, "decision_durable", x.decision_durable);
+    v.number(8, "decision_lsn", x.decision_lsn);
+    v.word(9, "refusal", x.refusal, any_value);
+    v.text(10, "reason", x.reason);
+    v.word(11, "heuristic", x.heuristic, any_value);
+    v.flag(12, "damage", x.damage);
+    v.zigzag(13, "damage_minor", x.damage_minor);
+    v.flag(14, "faulted", x.faulted);
+    v.flag(15, "ended", x.ended);
+    v.fixed(16, "begun_hlc", x.begun_hlc);
+    v.fixed(17, "decided_hlc", x.decided_hlc);
+    v.fixed(18, "ended_hlc", x.ended_hlc);
+    v.fixed(19, "in_doubt_hlc", x.in_doubt_hlc);
+    v.fixed(20, "last_hlc", x.last_hlc);
+    v.number(21, "events", x.events);
+    v.number(22, "messages", x.messages);
+    v.number(23, "forced_writes", x.forced_writes);
+    v.number(24, "repeats", x.repeats);
+    v.flag(25, "traced", x.traced);
+    v.text(26, "last_event", x.last_event);
+    v.list(27, "branches", x.branches, events::entries_most);
+    v.shared(28, "order", x.order);
+    v.flag(32, "orphaned", x.orphaned);
+    v.node(33, "decided_at", x.decided_at);
+    v.flag(34, "pre_committed", x.pre_committed);
+    v.flag(35, "decision_on_disk", x.decision_on_disk);
+    v.name(36, "claimed_by", x.claimed_by);
+    v.list(37, "accepted", x.accepted, events::entries_most);
+    v.number(38, "pre_committed_lsn", x.pre_committed_lsn);
+    v.shared(39, "request", x.request);
+    v.fixed(40, "look_again_ns", x.look_again_ns);
+    v.fixed(41, "told_hlc", x.told_hlc);
+    v.fixed(42, "order_hlc", x.order_hlc);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, AccountRow>& x) {
+    v.node(1, "node", x.node);
+    v.name(3, "holder", x.holder);
+    v.currency(4, "currency", x.currency);
+    v.zigzag(5, "opening_minor", x.opening_minor);
+    v.zigzag(6, "posted_minor", x.posted_minor);
+    v.zigzag(7, "held_minor", x.held_minor);
+    v.zigzag(8, "limit_minor", x.limit_minor);
+    v.fixed(9, "changed_hlc", x.changed_hlc);
+    v.fixed(10, "known_hlc", x.known_hlc);
+    v.zigzag(11, "known_minor", x.known_minor);
+    v.flag(12, "opened", x.opened);
+    v.flag(14, "alone", x.alone);
+    v.name(15, "bank", x.bank);
+    v.name(16, "name", x.account);
+    v.flag(20, "unopened", x.unopened);
+    v.word(21, "kind", x.kind, events::account_kinds);
+    v.word(22, "state", x.state, events::account_states);
+    v.zigzag(23, "floor_minor", x.floor_minor);
+    v.zigzag(24, "ceiling_minor", x.ceiling_minor);
+    v.zigzag(25, "day_limit_minor", x.day_limit_minor);
+    v.name(26, "aliases", x.aliases);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, NodeFacts>& x) {
+    v.node(1, "node", x.node);
+    v.name(2, "title", x.title);
+    v.name(3, "bic", x.bic);
+    v.name(4, "state", x.state);
+    v.flag(5, "coordinator", x.coordinator);
+    v.number(6, "incarnation", x.incarnation);
+    v.text(7, "address", x.address);
+    v.text(8, "database", x.database);
+    v.number(9, "last_lsn", x.last_lsn);
+    v.number(10, "synced_lsn", x.synced_lsn);
+    v.number(11, "forced_writes", x.forced_writes);
+    v.number(12, "syncs", x.syncs);
+    v.number(13, "checkpoint_syncs", x.checkpoint_syncs);
+    v.number(14, "messages", x.messages);
+    v.number(15, "in_doubt", x.in_doubt);
+    v.number(16, "instances", x.instances);
+    v.text(17, "problem", x.problem);
+    v.number(18, "leads_term", x.leads_term);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, ClusterFacts>& x) {
+    v.part(1, "shape", x.shape, [] { return true; });
+    v.text(2, "address", x.address);
+    v.text(3, "data_directory", x.data_directory);
+    v.name(4, "trace", x.trace);
+    v.flag(6, "faults_allowed", x.faults_allowed);
+    v.plain(7, "prepare_timeout_ms", x.prepare_timeout_ms);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, FaultFacts>& x) {
+    v.number(1, "id", x.id);
+    v.text(2, "rule", x.rule);
+    v.flag(3, "active", x.active);
+    v.number(4, "hits", x.hits);
+    v.number(5, "held", x.held);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Posting>& x) {
+    v.fixed(1, "hlc", x.hlc);
+    v.part(2, "xid", x.xid);
+    v.zigzag(3, "amount_minor", x.amount_minor);
+    v.zigzag(4, "balance_minor", x.balance_minor);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, ParkedPayment>& x) {
+    v.shared(1, "payment", x.payment);
+    v.name(2, "why", x.why);
+    v.name(3, "due", x.due);
+    v.fixed(4, "parked_ns", x.parked_ns);
+    v.name(5, "state", x.state);
+    v.part(6, "xid", x.xid);
+    v.name(7, "actor", x.actor);
+    v.text(8, "reason", x.reason);
+    v.fixed(9, "over_ns", x.over_ns);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Person>& x) {
+    v.name(1, "name", x.name);
+    v.flag(2, "act", x.act);
+    v.flag(3, "approve", x.approve);
+    v.flag(4, "administer", x.administer);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, People>& x) {
+    v.list(1, "people", x.people, people_most);
+    v.list(2, "second_above", x.second_above, people_most);
+    v.part(3, "you", x.you, [] { return true; });
+    v.flag(4, "owner", x.owner);
+    v.flag(5, "practises", x.practises);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, GivenOrder>& x) {
+    v.node(1, "node", x.node);
+    v.number(2, "lsn", x.lsn);
+    v.fixed(3, "hlc", x.hlc);
+    v.text(4, "action", x.action);
+    v.name(5, "actor", x.actor);
+    v.text(6, "reason", x.reason);
+    v.name(7, "ticket", x.ticket);
+    v.part(8, "xid", x.xid);
+    v.text(9, "payment", x.payment);
+    v.name(10, "account", x.account);
+    v.text(11, "outcome", x.outcome);
+    v.fixed(12, "look_again_ns", x.look_again_ns);
+    v.text(13, "result", x.result);
+    v.text(14, "press", x.press);
+    v.part(15, "amount", x.amount);
+}
+
+// As in events/fields.h: an absent field is zero, however the struct is born.
+inline void blank(Branch& x) { x.updater = false; }
+inline void blank(AccountRow& x) { x.limit_minor = 0; }
+inline void blank(ClusterFacts& x) { x.faults_allowed = false; }
+inline void blank(FaultFacts& x) { x.active = false; }
+inline const char* missing(const ParkedPayment& x) { return x.payment ? nullptr : "payment"; }
+
+}  // namespace indoubt::view

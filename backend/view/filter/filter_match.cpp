@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A parsed filter against a payment.
+#include <algorithm>
+
+#include "events/references.h"
+#include "view/fold/damage.h"
+#include "view/filter/filter_node.h"
+#include "view/queries/iso_status.h"
+#include "view/fold/why.h"
+
+namespace indoubt::view {
+
+namespace {
+
+__extension__ typedef __int128 Wide;
+
+Wide power_of_ten(int exponent) {
+    Wide value = 1;
+    while (exponent-- > 0) value *= 10;
+    return value;
+}
+
+// -1, 0, 1: `minor` of `currency` against a decimal, without rounding either.
+int compare_amount(std::int64_t minor, Currency currency, const FilterDecimal& decimal) {
+    const Wide left = static_cast<Wide>(minor) * power_of_ten(decimal.scale);
+    const Wide right = static_cast<Wide>(decimal.digits) * power_of_ten(currency.minor_digits());
+    return left < right ? -1 : left > right ? 1 : 0;
+}
+
+bool amount_matches(const FilterNode& term, std::int64_t minor, Currency currency) {
+    for (const FilterValue& value : term.values) {
+        if (!value.currency.empty() && value.currency != currency) continue;
+        bool good = true;
+        if (value.low_decimal) {
+            const int order = compare_amount(minor, currency, *value.low_decimal);
+            good = order > 0 || (order == 0 && term.compare != Compare::more);
+        }
+        if (good && value.high_decimal) {
+            const int order = compare_amount(minor, currency, *value.high_decimal);
+            good = order < 0 || (order == 0 && term.compare != Compare::less);
+        }
+        if (good) return true;
+    }
+    return false;
+}
+
+bool within(const FilterNode& term, std::int64_t number) {
+    return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return (!value.low || number >= *value.low) && (!value.high || number <= *value.high); });
+}
+
+bool text_matches(const FilterValue& value, std::string_view text) {
+    if (text.empty() && !value.needle.empty()) return false;
+    if (value.from_start) return value.needle.begins(text);
+    if (value.to_end) return value.needle.ends(text);
+    if (value.needle.text() == "*") return true;
+    return value.needle.within(text);
+}
+
+template <class... Texts>
+bool any_text(const FilterNode& term, const Texts&... texts) {
+    return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return (text_matches(value, texts) || ...); });
+}
+
+bool account_matches(const FilterValue& value, const Transaction& tx) {
+    const std::string& key = value.account;
+    if (key.empty()) return false;
+    const auto one = [&](std::string_view account) {
+        if (value.to_end) return account_ends_with(account, key);
+        return value.from_start ? account_key(account).starts_with(key) : account_holds(account, key);
+    };
+    if (!tx.payment) return false;
+    if (one(tx.payment->debtor.account) || one(tx.payment->creditor.account)) return true;
+    return std::any_of(tx.payment->legs.begin(), tx.payment->legs.end(), [&](const events::Leg& leg) { return one(leg.name()) || one(leg.account); });
+}
+
+bool xid_matches(const FilterValue& value, const Xid& xid) {
+    const std::string full = xid.text();
+    const std::string& wanted = value.needle.text();
+    if (const auto dots = wanted.find(".."); dots != std::string::npos)
+        return full.compare(0, dots, wanted, 0, dots) == 0 && full.ends_with(std::string_view(wanted).substr(dots + 2));
+    return full.starts_with(wanted);
+}
+
+// "ben" is Ben Roth, and not Ruben: people are called by the beginning of one of their names.
+bool begins_a_word(const Needle& needle, std::string_view name) {
+    for (std::size_t at = 0; at < name.size(); ++at)
+        if ((at == 0 || name[at - 1] == ' ' || name[at - 1] == '-' || name[at - 1] == '.') && needle.begins(name.substr(at))) return true;
+    return false;
+}
+
+// A name in quotes is that of one person; with * it is any part of one.
+bool claimed_matches(const FilterValue& value, std::string_view by, std::string_view actor) {
+    if (value.needle.equals("none")) return by.empty();
+    if (by.empty()) return false;
+    if (value.needle.equals("me") && !actor.empty()) return by == actor;
+    if (value.text.find('*') != std::string::npos) return text_matches(value, by);
+    return value.quoted ? value.needle.equals(by) : begins_a_word(value.needle, by);
+}
+
+// "free text": whatever a person would quote.
+bool words_match(const FilterValue& value, const Transaction& tx) {
+    const Needle& needle = value.needle;
+    if (value.search && value.search->fits(tx)) return true;
+    if (needle.within(tx.reason)) return true;
+    for (const Branch& branch : tx.branches)
+        if (needle.within(branch.reason)) return true;
+    return needle.within(word(tx.state)) || needle.within(tx.last_event);
+}
+
+bool is_matches(FilterIs fact, const Transaction& tx, const FilterContext& context) {
+    switch (fact) {
+        case FilterIs::stuck: return tx.stuck(context.now_hlc);
+        case FilterIs::blocked: return tx.state == PaymentState::blocked;
+        case FilterIs::heuristic: return tx.heuristic != Heuristic::none;
+        case FilterIs::damaged: return tx.damage;
+        case FilterIs::compensated: return compensated(tx);
+        case FilterIs::waiting: return tx.waiting();
+        case FilterIs::open: return tx.open();
+        case FilterIs::finished: return !tx.open();
+        case FilterIs::overdue: return past_due(tx, context.now_hlc);
+        case FilterIs::undelivered: return tx.decision == events::Outcome::commit && undelivered(tx, context.now_hlc);
+        case FilterIs::unheard: return undelivered(tx, context.now_hlc);
+        case FilterIs::uncompared: return tx.forced_open() && !tx.damage_open();  // each payment once: the graver fact counts
+        case FilterIs::uncorrected: return tx.damage_open();
+        case FilterIs::to_approve: return tx.to_approve();
+        case FilterIs::to_tell: return tx.to_tell();
+        case FilterIs::look_again: return tx.look_again_ns != 0 && tx.look_again_ns <= context.now_hlc;
+        case FilterIs::refused: return tx.state == PaymentState::aborted && !tx.repeats_another();
+        case FilterIs::faulted: return tx.faulted;
+        case FilterIs::drill: return context.view && context.view->shape() && context.view->shape()->environment == "drill";
+        case FilterIs::watched: return context.watched && context.watched->contains(tx.xid);
+        case FilterIs::mine: return tx.order && !context.actor.empty() && tx.order->actor == context.actor;
+    }
+    return false;
+}
+
+}  // namespace
+
+bool filter_text_matches(const FilterValue& value, std::string_view text) { return text_matches(value, text); }
+bool filter_amount_matches(const FilterNode& term, std::int64_t minor, Currency currency) { return amount_matches(term, minor, currency); }
+
+bool term_matches(const FilterNode& term, const Transaction& tx, const FilterContext& context) {
+    static const std::string nothing;
+    const events::Payment* payment = tx.payment.get();
+    switch (term.field) {
+        case FilterField::state: return names_choice(term, tx.state);
+        case FilterField::age: return within(term, tx.age_ns(context.now_hlc));
+        case FilterField::took: return !tx.open() && within(term, tx.age_ns(context.now_hlc));
+        case FilterField::node:
+            return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return tx.xid.coordinator == value.node || tx.branch(value.node) != nullptr; });
+        case FilterField::vote:
+            return std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) { return names_choice(term, branch.vote); });
+        case FilterField::branch_vote: {
+            const Branch* branch = tx.branch(term.branch);
+            return branch && names_choice(term, branch->vote);
+        }
+        case FilterField::amount: return payment && amount_matches(term, payment->amount.minor, payment->amount.currency);
+        case FilterField::currency:
+            return payment && std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return value.currency == payment->amount.currency; });
+        case FilterField::held: {
+            if (!payment) return false;
+            const auto held = tx.held();
+            if (held.empty()) return amount_matches(term, 0, payment->amount.currency);
+            return std::any_of(held.begin(), held.end(), [&](const auto& one) { return amount_matches(term, one.second, one.first); });
+        }
+        case FilterField::due: return tx.next_due_ns() != 0 && within(term, tx.next_due_ns() - context.now_hlc);
+        case FilterField::ref:
+            return payment && (any_text(term, payment->idempotency_key) ||
+                               std::any_of(events::reference_kinds.begin(), events::reference_kinds.end(), [&](const events::ReferenceKind& kind) {
+                                   return kind.text != &events::References::file && any_text(term, payment->refs.*kind.text);  // `file:` asks for files
+                               }));
+        case FilterField::e2e: return payment && any_text(term, payment->refs.end_to_end_id);
+        case FilterField::uetr: return payment && any_text(term, payment->refs.uetr);
+        case FilterField::file: return payment && any_text(term, payment->refs.file);
+        case FilterField::account: return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return account_matches(value, tx); });
+        case FilterField::party: return payment && any_text(term, payment->debtor.name, payment->creditor.name);
+        case FilterField::bic: return payment && any_text(term, payment->debtor.bic, payment->creditor.bic);
+        case FilterField::reason:
+            if (any_text(term, tx.reason, tx.refusal == Refusal::none ? std::string_view() : events::word(tx.refusal), tx.decision == Outcome::abort ? iso_reason(tx) : std::string_view()))
+                return true;
+            return std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) {
+                return any_text(term, branch.reason, branch.refusal == Refusal::none ? std::string_view() : events::word(branch.refusal));
+            });
+        case FilterField::is: {
+            for (std::size_t i = 0; i <= static_cast<std::size_t>(FilterIs::mine); ++i)
+                if (names_choice(term, i) && is_matches(static_cast<FilterIs>(i), tx, context)) return true;
+            return false;
+        }
+        case FilterField::waiting: return within(term, context.view ? static_cast<std::int64_t>(context.view->waiting_count(tx.xid)) : 0);
+        case FilterField::by: return tx.order && any_text(term, tx.order->actor);
+        case FilterField::claimed:
+            return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return claimed_matches(value, tx.claimed_by, context.actor); });
+        case FilterField::at: return time_matches(term, tx.begun_hlc, context);
+        case FilterField::since: return since_matches(term, tx.begun_hlc, context);
+        case FilterField::ended: return !tx.open() && tx.ended_hlc != 0 && time_matches(term, tx.ended_hlc, context);
+        case FilterField::cause:
+            return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) {
+                if (value.ended) return waited_for(tx, value.ended->cause, value.ended->until_hlc, context.now_hlc, false);
+                return context.view && context.view->waits_for(tx, value.text, context.now_hlc);
+            });
+        case FilterField::xid: return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) { return xid_matches(value, tx.xid); });
+        case FilterField::protocol: return any_text(term, tx.protocol.name);
+        // That of a database's transaction says its whole name where others have the payer's: a node's has 8 letters.
+        case FilterField::manager: return any_text(term, tx.xid.coordinator.name()) || (payment && payment->legs.empty() && any_text(term, payment->debtor.name));
+        case FilterField::type: return payment && any_text(term, payment->type.empty() ? std::string_view("transfer") : std::string_view(payment->type));
+        case FilterField::follows: return payment && !payment->follows.empty() && any_text(term, payment->follows);
+        case FilterField::words: return words_match(term.values.front(), tx);
+        case FilterField::kind:
+        case FilterField::message:
+        case FilterField::record: return false;
+    }
+    return false;
+}
+
+bool Filter::matches(const Transaction& tx, const FilterContext& context) const {
+    return !m_root || tree_holds(*m_root, [&](const FilterNode& term) { return term_matches(term, tx, context); });
+}
+
+}  // namespace indoubt::view

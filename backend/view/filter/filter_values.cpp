@@ -1,0 +1,354 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How the value of a field is read, and what is said when it cannot be.
+#include <algorithm>
+
+#include "view/filter/filter_node.h"
+
+namespace indoubt::view {
+
+std::string_view word(Compare compare) {
+    switch (compare) {
+        case Compare::has:
+            return ":";
+        case Compare::less:
+            return "<";
+        case Compare::most:
+            return "<=";
+        case Compare::more:
+            return ">";
+        case Compare::least:
+            return ">=";
+    }
+    return ":";
+}
+
+namespace {
+
+std::string choices_text(const std::vector<FilterChoice>& choices) {
+    std::string text;
+    for (std::size_t i = 0; i < choices.size() && i < 8; ++i) text += (i ? ", " : "") + std::string(choices[i].text);
+    return choices.size() > 8 ? text + ", ..." : text;
+}
+
+// As it was written, if that is one word; else with the units that every version reads.
+std::string span_text(std::string_view written, std::int64_t ns) {
+    if (std::all_of(written.begin(), written.end(), [](char c) { return is_digit(c) || c == '.' || (c >= 'a' && c <= 'z'); }))
+        return std::string(written);
+    constexpr std::int64_t second = 1'000'000'000, milli = 1'000'000;
+    if (ns % second == 0) return std::to_string(ns / second) + "s";
+    return ns % milli == 0 ? std::to_string(ns / milli) + "ms" : std::to_string(ns) + "ns";
+}
+
+// One value as its field's type reads it. Each reader fills `value`, or says in `error` what is wrong.
+struct ValueReader {
+    const FilterFieldInfo& field;
+    const Compare compare;
+    FilterValue& value;
+    std::string& error;
+    const std::string name{field.name};
+    std::string_view text{value.text};
+    const std::pair<std::string_view, std::optional<std::string_view>> ends = filter_range(text);
+
+    bool wrong(std::string why) {
+        error = std::move(why);
+        return false;
+    }
+    bool half_a_range(const char* whole) { return wrong(name + " needs both ends of a range, as in " + name + ":" + whole); }
+    bool refuse_range() { return wrong(name + " takes a range after ':' only, as in " + name + ":" + value.text); }
+
+    bool read() {
+        switch (field.type) {
+            case FilterType::text:
+                return read_words();
+            case FilterType::choice:
+                return read_choice();
+            case FilterType::node:
+                return read_node();
+            case FilterType::duration:
+                return field.field == FilterField::since ? read_since() : read_span();
+            case FilterType::number:
+                return read_count();
+            case FilterType::amount:
+                return read_money();
+            case FilterType::currency:
+                return read_currency();
+            case FilterType::time:
+                return read_instant();
+        }
+        return false;
+    }
+
+    bool read_words() {
+        if (compare != Compare::has) return wrong(name + " is a text; use " + name + ":");
+        if (field.field == FilterField::claimed && !meant_person()) return false;
+        if (field.field == FilterField::cause && !meant_cause()) return false;
+        bool open_start = false, open_end = false;
+        if (text.size() > 1 && text.front() == '*') open_start = true, text.remove_prefix(1);
+        if (text.size() > 1 && text.back() == '*') open_end = true, text.remove_suffix(1);
+        value.from_start = open_end && !open_start;
+        value.to_end = open_start && !open_end;
+        value.needle = Needle(text);
+        value.account = account_key(value.needle.text());
+        return true;
+    }
+
+    // Words for "me" and "none" that would pass for a name, and find nothing.
+    bool meant_person() {
+        const std::string word = lower(text);
+        if (word == "mine" || word == "myself") return wrong("what you have claimed is claimed:me");
+        if (word == "nobody" || word == "unclaimed") return wrong("what nobody has claimed is claimed:none");
+        return true;
+    }
+
+    // An id that no cause can have would find nothing, as if all were well: "no-answer.Aamount>5".
+    bool meant_cause() {
+        const auto wrong_name = [this] {
+            return wrong("no cause is called \"" + value.text + "\"; it is written as Watch and alerts name it, such as node-down.T");
+        };
+        if (auto ended = ended_cause(text)) {
+            value.ended = std::make_shared<const EndedCause>(std::move(*ended));
+            return true;
+        }
+        std::string_view rest = text;
+        const auto next = [&rest] {
+            const std::string_view piece = rest.substr(0, rest.find('.'));
+            rest.remove_prefix(std::min(rest.size(), piece.size() + 1));
+            return piece;
+        };
+        const std::string kind = lower(next());
+        bool known = false;
+        for (auto one = Cause::Kind::node_down; one <= Cause::Kind::rule; one = static_cast<Cause::Kind>(static_cast<int>(one) + 1))
+            known = known || word(one) == kind;
+        if (!known) return wrong_name();
+        if (kind == word(Cause::Kind::rule))
+            return wrong("a rule counts payments by a filter of its own: write that one, as Watch and \"alert-rule list\" show it");
+        while (!rest.empty()) {
+            const std::string_view piece = next();
+            const bool since = rest.empty() && std::all_of(piece.begin(), piece.end(), is_digit);
+            if (!since && !NodeId::parse(piece)) return wrong_name();
+        }
+        return true;
+    }
+
+    bool read_choice() {
+        const auto& choices = filter_choices(field.field);
+        const std::string written(text);
+        std::string wanted = lower(text);
+        std::replace(wanted.begin(), wanted.end(), '_', '-');
+        std::replace(wanted.begin(), wanted.end(), ' ', '-');
+        if (field.field == FilterField::is && wanted == "damage") wanted = "damaged";
+        for (std::size_t i = 0; i < choices.size(); ++i)
+            if (choices[i].text == wanted) value.bits = std::uint64_t{1} << i;
+        value.text = wanted;
+        if (compare != Compare::has) return wrong(name + " takes ':'");
+        if (value.bits == 0 && field.field == FilterField::state)  // a fact of a payment in any state, such as heuristic
+            for (const auto& fact : filter_choices(FilterField::is))
+                if (fact.text == wanted) return wrong("\"" + written + "\" is no state, for it goes with several: write is:" + wanted);
+        if (value.bits == 0) return wrong("\"" + written + "\" is no " + name + "; it is one of " + choices_text(choices));
+        return true;
+    }
+
+    bool read_node() {
+        if (compare != Compare::has) return wrong(name + " takes ':'");
+        const auto node = NodeId::parse(text);
+        if (!node) return wrong(node.error().message);
+        value.node = *node;
+        return true;
+    }
+
+    bool read_currency() {
+        if (compare != Compare::has) return wrong(name + " takes ':'");
+        value.currency = read_filter_currency(text, &error);
+        if (value.currency.empty()) return error.empty() ? wrong("no currency is called \"" + value.text + "\"") : false;
+        value.text = value.currency.code();
+        return true;
+    }
+
+    bool read_span() {
+        if (ends.second) {
+            if (compare != Compare::has) return refuse_range();
+            if (ends.second->empty()) return half_a_range("1s..30s");
+            const auto high = read_filter_duration(*ends.second);
+            std::string first(ends.first);
+            if (!first.empty() && is_digit(first.back()))
+                first += ends.second->substr(ends.second->find_last_of("0123456789 ") + 1);  // 1..30s
+            const auto low = read_filter_duration(first);
+            if (!low || !high || *low > *high) return wrong("a range of time is written 1s..30s, the shorter first");
+            value.low = *low;
+            value.high = *high;
+            value.text = span_text(first, *low) + ".." + span_text(*ends.second, *high);
+            return true;
+        }
+        const auto span = read_filter_duration(text);
+        if (!span) return wrong("a time is a number with a unit (ms, s, m, h, d), such as 30s");
+        if (compare == Compare::has && field.field != FilterField::since)
+            return wrong(name + " needs < or > or a range, as in " + name + ">30s");
+        if (compare == Compare::has || compare == Compare::most) value.high = *span;
+        if (compare == Compare::less) value.high = *span - 1;
+        if (compare == Compare::more) value.low = *span + 1;
+        if (compare == Compare::least) value.low = *span;
+        value.text = span_text(text, *span);
+        return true;
+    }
+
+    // How long ago, or a time of the clock from which on everything counts.
+    bool read_since() {
+        const auto time = compare == Compare::has ? read_time(text) : std::nullopt;
+        if (time) {
+            take(*time, *time, false);
+            value.high.reset();
+            return value.clock = true;
+        }
+        const bool clocks = text.find(':') != text.npos;
+        if (clocks && text.find("..") != text.npos) return wrong("since: has no end; a stretch of the clock is at:" + value.text);
+        if (clocks || !read_filter_duration(text))
+            return wrong("since: takes how long ago (30s, 15m) or a time (09:15, 09:15:30, 2026-11-20T09:15)");
+        return read_span();
+    }
+
+    // A zone that only one end of a stretch names is that of both.
+    void take(WrittenTime begin, WrittenTime end, bool range) {
+        const auto zone = begin.offset_s ? begin.offset_s : end.offset_s;
+        if (zone) {
+            begin = begin.at_offset(*zone);
+            end = end.at_offset(end.offset_s.value_or(*zone));
+        }
+        value.utc = zone.has_value();
+        value.of_day = begin.of_day;
+        value.of_year = begin.of_year;
+        value.low = begin.covers.from;
+        value.high = range ? std::min(end.covers.to, end.covers.from + 999'999'999)
+                           : end.covers.to;  // up to the named second, not through its minute
+    }
+
+    bool read_count() {
+        const auto whole = [](std::string_view one) -> std::optional<std::int64_t> {
+            const auto number = read_filter_number(one);
+            return number && number->scale == 0 ? std::optional(number->digits) : std::nullopt;
+        };
+        if (ends.second && compare != Compare::has) return refuse_range();
+        if (ends.second && ends.second->empty()) return half_a_range("1..10");
+        const auto low = whole(ends.first), high = ends.second ? whole(*ends.second) : low;
+        if (!low || !high || *low > *high) return wrong(name + " is a whole number");
+        value.text = std::to_string(*low) + (ends.second ? ".." + std::to_string(*high) : "");
+        if (compare == Compare::has || compare == Compare::most) value.high = *high;
+        if (compare == Compare::has || compare == Compare::least) value.low = *low;
+        if (compare == Compare::less) value.high = *low - 1;
+        if (compare == Compare::more) value.low = *low + 1;
+        return true;
+    }
+
+    bool read_money() {
+        WrittenAmount low, high;
+        const bool range = ends.second && !text.starts_with('-');
+        if (range && compare != Compare::has) return refuse_range();
+        if (range && ends.second->empty()) return half_a_range("100..200");
+        if (!read_written_amount(range ? ends.first : text, low, error) || (range && !read_written_amount(*ends.second, high, error)))
+            return false;
+        if (!low.currency.empty() && !high.currency.empty() && low.currency != high.currency) return wrong("one range has one currency");
+        value.currency = low.currency.empty() ? high.currency : low.currency;
+        // Few currencies have three decimals, and who means one of them can name it.
+        for (const WrittenAmount* one : {&low, &high})
+            if (may_be_thousands(one->decimal) && (value.currency.empty() || value.currency.minor_digits() < 3)) {
+                const std::string digits = std::to_string(one->decimal.digits);
+                return wrong(decimal_text(one->decimal) + " can be read in two ways: write " + digits + " or " +
+                             digits.substr(0, digits.size() - 3) + "." + digits.substr(digits.size() - 3, 2));
+            }
+        if (range && decimal_value(low.decimal) > decimal_value(high.decimal))
+            return wrong("a range of amounts is written 100..200, the smaller first");
+        value.text = decimal_text(low.decimal) + (range ? ".." + decimal_text(high.decimal) : "") + value.currency.code();
+        if (range || (compare != Compare::less && compare != Compare::most)) value.low_decimal = low.decimal;
+        if (range)
+            value.high_decimal = high.decimal;
+        else if (compare != Compare::more && compare != Compare::least)
+            value.high_decimal = low.decimal;
+        return true;
+    }
+
+    static long double decimal_value(const FilterDecimal& decimal) {
+        long double amount = static_cast<long double>(decimal.digits);
+        for (int i = 0; i < decimal.scale; ++i) amount /= 10;
+        return amount;
+    }
+
+    // 09:00-10:00 is a stretch for most people, and 09:00 in Honolulu for a clock.
+    bool stretch_or_zone() const {
+        const auto dash = text.find('-', 1);
+        if (dash == text.npos || text.find(':') > dash || is_blank(text[dash - 1])) return false;
+        const auto first = read_time(text.substr(0, dash)), second = read_time(text.substr(dash + 1));
+        return first && second && first->of_day && second->of_day && second->covers.from > first->covers.from;
+    }
+
+    bool read_instant() {
+        std::string_view first = text, second;
+        for (const std::string_view sign : {"..", "\u2013", "\u2014", "~", " - ", " to "})
+            if (const auto at = text.find(sign); at != text.npos && second.empty()) {
+                first = without_blanks(text.substr(0, at));
+                second = without_blanks(text.substr(at + sign.size()));
+                if (second.empty()) second = "?";
+            }
+        if (second.empty() && stretch_or_zone()) {
+            const std::string from(text.substr(0, text.find('-'))), to(text.substr(text.find('-') + 1));
+            if (read_time(text))
+                return wrong(value.text + " is a stretch of time or a time in another zone: write " + from + ".." + to + " or \"" + from +
+                             " -" + to + "\"");
+            first = text.substr(0, from.size());
+            second = text.substr(from.size() + 1);
+        }
+        const bool range = !second.empty();
+        if (range && compare != Compare::has) return refuse_range();
+        const auto begin = read_time(first), end = range ? read_time(second) : begin;
+        if (!begin || !end || begin->of_day != end->of_day || begin->of_year != end->of_year)
+            return wrong("a time is written 09:00, 09:00:30 or 2026-11-20T09:00, a range 09:00..09:15");
+        take(*begin, *end, range);
+        if (range) value.text = std::string(first) + ".." + std::string(second);
+        const std::int64_t from = *value.low, last = *value.high;
+        if (compare == Compare::less || compare == Compare::most) value.low.reset();
+        if (compare == Compare::more || compare == Compare::least) value.high.reset();
+        if (compare == Compare::less) value.high = from - 1;
+        if (compare == Compare::more) value.low = last + 1;
+        return true;
+    }
+};
+
+}  // namespace
+
+bool read_written_amount(std::string_view text, WrittenAmount& amount, std::string& error) {
+    const auto none = [&] {
+        error = "an amount is digits with an optional point and currency, such as 120.00EUR";
+        return false;
+    };
+    text = without_blanks(text);
+    if (text.starts_with("-")) {
+        error = "an amount has no minus: it is what the debtor pays";
+        return false;
+    }
+    if (text.starts_with("+")) text = without_blanks(text.substr(1));
+    const auto* first = std::find_if(text.begin(), text.end(), is_digit);
+    if (first == text.end()) return none();
+    const std::string_view ahead = without_blanks(text.substr(0, static_cast<std::size_t>(first - text.begin())));
+    text.remove_prefix(static_cast<std::size_t>(first - text.begin()));
+    const auto* unit = std::find_if(text.begin(), text.end(),
+                                    [](char c) { return !is_digit(c) && std::string_view(",.' ").find(c) == std::string_view::npos; });
+    std::size_t size = static_cast<std::size_t>(unit - text.begin());
+    while (!is_digit(text[size - 1])) --size;
+    const auto number = read_filter_number(text.substr(0, size));
+    if (!number) return none();
+    amount.decimal = *number;
+    const std::string_view behind = without_blanks(text.substr(size));
+    if (!ahead.empty() && !behind.empty()) return none();
+    const std::string_view named = ahead.empty() ? behind : ahead;
+    if (named.empty()) return true;
+    amount.currency = read_filter_currency(named, &error);
+    if (!amount.currency.empty()) return true;
+    if (error.empty()) error = "no currency is called \"" + std::string(named) + "\"";
+    return false;
+}
+
+bool read_filter_value(const FilterFieldInfo& field, Compare compare, const FilterPiece& piece, FilterValue& value, std::string& error) {
+    value.text = piece.text;
+    value.quoted = piece.quoted;
+    return ValueReader{field, compare, value, error}.read();
+}
+
+}  // namespace indoubt::view

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/filter/order_filter.h"
+
+#include <algorithm>
+
+#include "events/hand_over.h"
+#include "events/order_record.h"
+#include "events/second_person.h"
+#include "view/filter/filter_node.h"
+#include "view/fold/account_line.h"
+
+namespace indoubt::view {
+
+namespace {
+
+// What the program writes of nodes is "restart node B", and more words may follow; of faults "add fault: crash after force COMMIT at B".
+NodeId named_node(std::string_view action) {
+    const std::string_view before = action.starts_with("add fault: ") ? " at " : " node ";
+    const auto at = action.rfind(before);
+    if (at == action.npos) return {};
+    const std::string_view rest = action.substr(at + before.size());
+    const auto node = NodeId::parse(rest.substr(0, rest.find(' ')));
+    return node ? *node : NodeId();
+}
+
+bool order_says(const FilterNode& term, const GivenOrder& order) {
+    return std::any_of(term.values.begin(), term.values.end(), [&](const FilterValue& value) {
+        const std::string xid = order.xid.empty() ? std::string() : order.xid.short_text();
+        for (const std::string* text :
+             {&order.action, &order.actor, &order.reason, &order.ticket, &order.payment, &order.account, &order.outcome, &xid})
+            if (value.needle.within(*text)) return true;
+        return false;
+    });
+}
+
+bool is_mine(const FilterNode& term, const GivenOrder& order, const FilterContext& context) {
+    return !context.actor.empty() && order.actor == context.actor && names_choice(term, FilterIs::mine);
+}
+
+// Of a payment it would ask something else: whether that was refused.
+bool asks_refused(const FilterNode& term) { return term.field == FilterField::is && names_choice(term, FilterIs::refused); }
+FilterNode without_refused(FilterNode term) {
+    for (FilterValue& value : term.values) value.bits &= ~(std::uint64_t{1} << static_cast<std::size_t>(FilterIs::refused));
+    std::erase_if(term.values, [](const FilterValue& value) { return value.bits == 0; });
+    return term;
+}
+
+// One that a person made by hand: the record that holds it names them.
+GivenOrder given_payment(const events::Event& event, const events::Record& record) {  // translated: longer sentences hold these
+    GivenOrder order{event.node, event.lsn, event.hlc, "pay", record.payment->by, {}, {}, event.xid, {}, {}, {}};
+    order.payment = events::best_reference(*record.payment);
+    if (record.parking) order.outcome = "kept until " + record.parking->due;
+    return order;
+}
+
+// Who orders the same for many payments gives each a key that ends with its XID.
+std::string press_of(const events::OperatorNote& note, const base::Xid& xid) {
+    const std::string end = "/" + xid.text(), &key = note.idempotency_key;
+    return !xid.empty() && key.ends_with(end) ? key.substr(0, key.size() - end.size()) : std::string();
+}
+
+class OrderJudge {
+  public:
+    OrderJudge(const GivenOrder& order, const OrderFilter::Payment& payment, const FilterContext& context)
+        : m_order(order), m_payment(payment), m_context(context) {}
+
+    bool holds(const FilterNode& node) {
+        switch (node.field) {
+            case FilterField::by:
+            case FilterField::reason: {
+                Transaction bare;
+                auto note = std::make_shared<events::OperatorNote>();
+                note->actor = m_order.actor;
+                bare.order = std::move(note);
+                bare.reason = m_order.reason;
+                return term_matches(node, bare, m_context);
+            }
+            case FilterField::at:
+                return time_matches(node, m_order.hlc, m_context);
+            case FilterField::since:
+                return since_matches(node, m_order.hlc, m_context);
+            case FilterField::node:
+                return std::any_of(node.values.begin(), node.values.end(),
+                                   [&](const FilterValue& value) { return value.node == m_order.node || value.node == node_of(m_order); });
+            case FilterField::kind:
+            case FilterField::message:
+            case FilterField::record:
+                return false;
+            case FilterField::words:
+            case FilterField::ref:
+            case FilterField::account:
+                if (order_says(node, m_order)) return true;
+                break;
+            case FilterField::is:
+                if (is_mine(node, m_order, m_context)) return true;
+                if (!asks_refused(node)) break;
+                if (is_refused(m_order)) return true;
+                if (const FilterNode rest = without_refused(node); !rest.values.empty()) return holds(rest);
+                return false;
+            default:
+                break;
+        }
+        if (!m_asked) m_transaction = m_payment();
+        m_asked = true;
+        return m_transaction && term_matches(node, *m_transaction, m_context);
+    }
+
+  private:
+    const GivenOrder& m_order;
+    const OrderFilter::Payment& m_payment;
+    const FilterContext& m_context;
+    TransactionPtr m_transaction;
+    bool m_asked = false;
+};
+
+}  // namespace
+
+std::optional<GivenOrder> given_order(const events::Event& event) {
+    const events::Record* record = event.record();
+    if (!record || !events::tells_order(*record)) return std::nullopt;
+    if (!record->order) return given_payment(event, *record);
+    const events::OperatorNote note = events::as_given(*record->order);
+    GivenOrder order{event.node,  event.lsn, event.hlc, note.action, note.actor, note.reason,
+                     note.ticket, event.xid, {},        {},          {},         note.look_again_ns};
+    order.press = press_of(note, event.xid);
+    switch (record->kind) {
+        case events::RecordKind::account:
+            if (order.action.empty()) order.action = "open accounts";
+            if (record->accounts.size() == 1)
+                order.account = record->accounts.front().name();
+            else
+                order.outcome = "several accounts";
+            break;
+        case events::RecordKind::account_set:
+            order.account = record->text;
+            if (!record->accounts.empty()) order.outcome = settings_words(record->accounts.front());
+            break;
+        case events::RecordKind::parked_over:
+            order.payment = record->idempotency_key;
+            order.outcome = "withdrawn";
+            break;
+        case events::RecordKind::lost:
+            order.outcome = record->text;
+            break;
+        default:
+            break;
+    }
+    return order;
+}
+
+bool is_refused(const GivenOrder& order) { return order.action.starts_with(events::refused_action({})); }
+
+NodeId node_of(const GivenOrder& order) {
+    const bool own = !order.xid.empty() || !order.payment.empty() || !order.account.empty() || !order.outcome.empty();
+    return own ? order.node : named_node(order.action);
+}
+
+base::Result<OrderFilter> OrderFilter::parse(std::string_view text) {
+    auto filter = Filter::parse(text);
+    if (!filter) return filter.error();
+    OrderFilter parsed;
+    parsed.m_filter = std::move(*filter);
+    return parsed;
+}
+
+bool OrderFilter::matches(const GivenOrder& order, const Payment& payment, const FilterContext& context) const {
+    OrderJudge judge(order, payment, context);
+    return m_filter.empty() || tree_holds(*m_filter.root(), [&judge](const FilterNode& term) { return judge.holds(term); });
+}
+
+}  // namespace indoubt::view

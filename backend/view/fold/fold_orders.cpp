@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What people have ordered and said about one payment. Each order is in the log of one node, and a node that was away tells its own late.
+// So one that is older than others is put in its place, and what follows from all of them is worked out anew: the last word counts, not
+// the last that was heard.
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "events/hand_over.h"
+#include "events/lapse.h"
+#include "events/order.h"
+#include "events/told.h"
+#include "view/fold/state.h"
+
+namespace indoubt::view {
+
+namespace {
+
+bool is_action(const events::OperatorNote& order, events::OrderKind kind) { return order.action == events::word(kind); }
+
+bool tells_customer(const events::OperatorNote& order) { return !events::told_by(order.action, order.reason).empty(); }
+
+// Of several such notes in a row the last one says it all: a program may write thousands.
+bool is_plain_note(const events::OperatorNote& order) {
+    return is_action(order, events::OrderKind::note) && order.look_again_ns == 0 && !tells_customer(order);
+}
+
+// Who has the payment, when somebody should look at it again, and when its customer was told. True: it was released with a remark for
+// whoever takes it, and nobody has.
+bool follow(Transaction& tx, const std::vector<Said>& all) {
+    bool handed_over = false;
+    tx.claimed_by.clear();
+    tx.look_again_ns = tx.told_hlc = 0;
+    const auto end = [&] {  // between two people: its customer may wait for a call
+        if (handed_over && tx.look_again_ns == 0) tx.look_again_ns = tx.ended_hlc;
+        handed_over = false;
+    };
+    for (const Said& said : all) {
+        const events::OperatorNote& written = *said.order;
+        if (events::lapse_of(written)) continue;  // nobody has ordered it
+        const bool in_time = tx.open() || said.hlc < tx.ended_hlc;
+        if (!in_time) end();
+        const events::OperatorNote order = events::as_given(written);
+        const bool releases = is_action(order, events::OrderKind::release_claim);
+        if (is_action(written, events::OrderKind::claim)) tx.claimed_by = written.actor;  // a release: nobody
+        // Whoever releases it after its end has done with it.
+        if (releases || is_action(order, events::OrderKind::claim))
+            handed_over = releases && in_time && !order.reason.empty() && order.look_again_ns == 0;
+        if (order.look_again_ns != 0)
+            tx.look_again_ns = order.look_again_ns == events::OperatorNote::look_no_more ? 0 : order.look_again_ns;
+        else if (said.hlc >= tx.look_again_ns && (releases || is_action(order, events::OrderKind::note)))
+            tx.look_again_ns = 0;  // the time had come, and somebody has looked
+        if (tells_customer(written)) tx.told_hlc = said.hlc;
+    }
+    if (!tx.open()) end();
+    return handed_over;
+}
+
+}  // namespace
+
+void order_given(Transaction& tx, std::shared_ptr<const events::OperatorNote> order, std::int64_t hlc) {
+    if (tx.order && hlc < tx.order_hlc) return;
+    tx.order = std::move(order);
+    tx.order_hlc = hlc;
+}
+
+void View::State::take_order(Slot slot, const std::shared_ptr<const events::OperatorNote>& written, std::int64_t hlc) {
+    if (events::is_refused(*written)) return;  // nothing came of it
+    FoldedTransaction& tx = transactions.edit(slot);
+    std::vector<Said> said = tx.said ? *tx.said : std::vector<Said>();
+    const auto place = std::upper_bound(said.begin(), said.end(), hlc, [](std::int64_t when, const Said& one) { return when < one.hlc; });
+    for (auto same = place; same != said.begin() && std::prev(same)->hlc == hlc; --same)
+        if (*std::prev(same)->order == *written) return;  // it is told again
+    const bool late = place != said.end();
+    if (!late && !said.empty() && is_plain_note(*written) && is_plain_note(*said.back().order))
+        said.back() = {hlc, written};
+    else
+        said.insert(place, {hlc, written});
+    // A request is judged by all that happens, so it is left as it is while nothing older is told of it.
+    if (take_request(tx, *written, hlc) && late) {
+        tx.request = nullptr;
+        for (const Said& one : said) take_request(tx, *one.order, one.hlc);
+    }
+    if (!events::lapse_of(*written)) {
+        order_given(tx, events::as_given(written), hlc);
+        if (tx.order_hlc == hlc) tx.last_event = tx.order->actor + ": " + tx.order->action;
+    }
+    // What another program's log says of its own transaction.
+    if (tx.decision == Outcome::none && shape && !shape->manages(tx.xid.coordinator) && written->actor == tx.xid.coordinator.name())
+        tx.reason = written->reason;
+    keep_among(handed_over, slot, follow(tx, said));
+    tx.said = std::make_shared<const std::vector<Said>>(std::move(said));
+}
+
+}  // namespace indoubt::view

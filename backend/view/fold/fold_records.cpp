@@ -1,0 +1,419 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a record does to payments and money once it counts: a forced one when a sync covers it, a lazy one when appended.
+#include <algorithm>
+
+#include "events/compensation.h"
+#include "view/fold/state.h"
+
+namespace indoubt::view {
+
+namespace {
+
+// How much it tells about why a payment was aborted.
+int says(events::Refusal refusal) { return refusal == events::Refusal::none ? 0 : refusal == events::Refusal::terminated ? 1 : 2; }
+
+}  // namespace
+
+using events::RecordKind;
+
+void View::State::introduce(const events::ClusterShape& cluster) {
+    for (const auto& member : cluster.members) {
+        NodeRow& row = this->node(member.node);
+        row.title = member.title;
+        row.bic = member.bic;
+        row.coordinator = cluster.manages(member.node) && !cluster.participates(member.node);
+    }
+    for (std::size_t i = 1; i < nodes.size(); ++i)
+        for (std::size_t j = i; j > 0 && nodes[j].coordinator && !nodes[j - 1].coordinator; --j) {
+            std::swap(nodes[j], nodes[j - 1]);
+            std::swap(books[j], books[j - 1]);
+        }
+}
+
+void View::State::take_effect(NodeId node, const events::RecordPtr& written, std::uint64_t lsn, std::int64_t hlc) {
+    const events::Record& record = *written;
+    switch (record.kind) {
+        case RecordKind::incarnation: {
+            NodeRow& row = this->node(node);
+            row.incarnation = std::max(row.incarnation, record.incarnation);
+            return;
+        }
+        case RecordKind::shape: {
+            if (!record.shape) return;
+            shape = record.shape;
+            introduce(*shape);
+            return;
+        }
+        case RecordKind::account:
+            hold_unheard(node, record.accounts, hlc, [&](const events::AccountLine& line) {
+                if (!accounts.reopen(node, line, hlc)) accounts.set(node, line, hlc, AccountTable::Line::opening);
+            });
+            return;
+        case RecordKind::account_set:
+            for (const auto& line : record.accounts) accounts.settle(node, record.text, line, hlc);
+            return;
+        case RecordKind::lost: return lost(node, record, hlc);
+        case RecordKind::parked:
+        case RecordKind::parked_over:
+            if (parked.take(node, written, hlc)) ++parked_version;
+            return;
+        case RecordKind::order:
+            if (record.xid.empty()) return ring(node, written, hlc);
+            break;
+        default: break;
+    }
+    if (record.xid.empty() || (record.kind == RecordKind::order && node == record.xid.coordinator && transactions.find(record.xid) == TransactionTable::none)) return;
+    const Slot slot = slot_of(record.xid, hlc);
+    Transaction& tx = transactions.edit(slot);
+    tx.last_hlc = std::max(tx.last_hlc, hlc);
+    if (changed) changed->push_back(tx.xid);
+    const bool of_both = record.kind == RecordKind::decision || record.kind == RecordKind::pre_committed;
+    if (record.kind == RecordKind::begin || record.kind == RecordKind::end || (of_both && record.coordinator))
+        coordinator_record(tx, node, record, lsn, hlc);
+    else if (record.kind == RecordKind::accepted || record.kind == RecordKind::promised) {  // an acceptor has no branch, but it knows who takes part
+        if (!record.enrolled.empty()) enrol(tx, record.enrolled);
+        if (!record.protocol.name.empty()) tx.protocol = record.protocol;
+        tx.last_event = node.name() + " " + std::string(events::word(record.kind));
+    }
+    else branch_record(tx, slot, node, record, lsn, hlc);
+    derive(tx, slot, hlc);
+}
+
+void View::State::lost(NodeId node, const events::Record& record, std::int64_t hlc) {
+    hold_unheard(node, record.accounts, hlc, [&](const events::AccountLine& line) { accounts.set_unopened(node, line, hlc); });
+    auto& losses = books[node_index(node)].losses;
+    if (!losses) losses = std::make_shared<events::Losses>();
+    own(losses).add(std::make_shared<const events::Record>(record));
+    if (!record.spans.empty()) books[node_index(node)].lost_hlcs.push_back(hlc);
+    if (parked.lose(node, record, hlc)) ++parked_version;
+    const bool group = std::any_of(books.begin(), books.end(), [](const NodeBook& book) { return book.replica != nullptr; });  // it has them all
+    if (!record.spans.empty() && shape && shape->coordinator == node && !group) parked_lost_ns = parked_lost_ns == 0 ? std::max<std::int64_t>(record.at_ns, 1) : std::min(parked_lost_ns, record.at_ns);
+    node_changed(node, hlc);
+}
+
+void View::State::coordinator_record(Transaction& tx, NodeId node, const events::Record& record, std::uint64_t lsn, std::int64_t hlc) {
+    if (record.kind == RecordKind::begin) {
+        learn_payment(tx, record.payment, true);
+        tx.protocol = record.protocol;
+        enrol(tx, record.enrolled);
+        tx.last_event = "begun";
+        ++begun;
+        if (FlowBucket* now = bucket(hlc)) ++now->begun;
+        return;
+    }
+    if (record.kind == RecordKind::end) {
+        tx.ended = true;
+        tx.accepted = {};
+        std::size_t updaters = 0;
+        std::string readers;
+        for (Branch& branch : tx.branches) {
+            if (branch.vote == Vote::read_only) readers += (readers.empty() ? "" : " ") + branch.node.name();
+            if (!branch.updater || branch.vote == Vote::read_only) continue;
+            ++updaters;
+            if (tx.decision == Outcome::commit) branch.acked = true;
+        }
+        if (tx.decision == Outcome::commit)
+            tx.last_event = readers.empty() ? "END, " + std::to_string(updaters) + " of " + std::to_string(updaters) + " ACK" : "END, " + readers + " read-only";
+        return;
+    }
+    if (!record.enrolled.empty()) enrol(tx, record.enrolled);
+    if (record.kind == RecordKind::pre_committed) {
+        tx.pre_committed = true;
+        tx.pre_committed_lsn = lsn;
+        for (Branch& branch : tx.branches) branch.vote_received = true;
+        tx.last_event = "PRE-COMMITTED on disk";
+        return;
+    }
+    // Of another program's transaction people may say something else until a server has carried it out: the last record counts.
+    const bool others = shape && !shape->manages(tx.xid.coordinator), anew = others && node == tx.decided_at && lsn != tx.decision_lsn;
+    if (anew && lsn < tx.decision_lsn) return;
+    if (anew) tx.decided_hlc = 0;
+    tx.decision = record.outcome;
+    tx.decision_durable = true;
+    // Who has said how another program's transaction ends, and why. What people write down later does not take its place.
+    if (record.order && others) {
+        tx.order = record.order;
+        tx.reason = (record.order->actor == tx.xid.coordinator.name() ? std::string() : record.order->actor + ": ") + record.order->reason;
+    }
+    if (tx.decided_at.empty() || tx.decision_lsn == 0 || node == tx.xid.coordinator || anew) {  // of several managers each keeps its own
+        tx.decided_at = node;
+        tx.decision_lsn = lsn;
+        tx.decision_on_disk = lsn != 0 && lsn <= this->node(node).synced_lsn;
+    }
+    if (record.outcome == Outcome::abort) {
+        // Of several managers the one that heard the NO itself knows why; the others have it from somebody.
+        if (tx.reason.empty() || says(record.refusal) > says(tx.refusal)) {
+            if (!record.text.empty()) tx.reason = record.text;
+            if (record.refusal != Refusal::none) tx.refusal = record.refusal;
+        }
+        say_abort(tx);
+    } else {
+        tx.last_event = "COMMIT on disk";
+        for (Branch& branch : tx.branches) branch.vote_received = true;  // it rests on every vote
+    }
+    decided(tx, record.outcome, hlc);
+}
+
+// A damaged branch does after all what was decided, once: what it posts for that stands in its record.
+static void compensate_by(Transaction& tx, Branch& branch, const events::Record& record, AccountTable& accounts, std::uint64_t lsn, std::int64_t hlc) {
+    const auto done = record.outcome == Outcome::commit ? BranchPhase::committed : BranchPhase::aborted;
+    order_given(tx, record.order, hlc);
+    tx.last_event = "damage at " + branch.node.name() + " compensated";
+    if (branch.phase == done) return;
+    branch.phase = done;
+    branch.closed_by = record.order;
+    branch.damage = branch.heard = true;
+    branch.decided_hlc = hlc;
+    branch.decided_lsn = lsn;
+    branch.decided_on_disk = true;  // it was forced
+    for (const auto& leg : record.payment->legs) accounts.post(leg.node, leg.name(), tx.xid, leg.signed_minor(), hlc);
+}
+
+// A branch whose records were lost has its legs again. Its balances were those of before, whatever this view had seen since.
+void View::State::book_again(Transaction& tx, Branch& branch, const events::Record& record, std::uint64_t lsn, std::int64_t hlc) {
+    if (!tx.payment) learn_payment(tx, record.payment, false);
+    if (!record.protocol.name.empty()) tx.protocol = record.protocol;
+    if (tx.decision == Outcome::none || !tx.decision_durable) {
+        tx.decision = record.outcome;
+        tx.decision_durable = true;
+    }
+    tx.last_event = branch.node.name() + " has booked it again";
+    branch.enrolled = true;
+    branch.vote = Vote::yes;
+    set_phase(tx, branch, BranchPhase::committed, hlc);
+    branch.decided_hlc = hlc;
+    branch.decided_lsn = lsn;
+    branch.decided_on_disk = true;  // it was forced
+    for (const auto& leg : record.payment->legs) accounts.post(leg.node, leg.name(), tx.xid, leg.signed_minor(), hlc);
+}
+
+void View::State::branch_record(Transaction& tx, Slot slot, NodeId node, const events::Record& record, std::uint64_t lsn, std::int64_t hlc) {
+    if (events::compensates(record)) {
+        compensate_by(tx, branch_of(tx, node), record, accounts, lsn, hlc);
+        return;
+    }
+    if (events::books_again(record)) {
+        book_again(tx, branch_of(tx, node), record, lsn, hlc);
+        return;
+    }
+    learn_payment(tx, record.payment, false);
+    if (!record.enrolled.empty() && (record.kind == RecordKind::prepared || record.kind == RecordKind::heuristic)) enrol(tx, record.enrolled);
+    if (record.kind == RecordKind::order) {  // makes no branch of the node: it may be the coordinator's
+        if (record.order) take_order(slot, record.order, hlc);
+        return;
+    }
+    Branch& branch = branch_of(tx, node);
+    const auto decided_by = [&](Branch& one, std::uint64_t at, std::int64_t when) {
+        one.decided_lsn = at;
+        one.decided_hlc = when;
+        one.decided_on_disk = at != 0 && at <= this->node(node).synced_lsn;
+    };
+    switch (record.kind) {
+        case RecordKind::prepared:
+            if (!record.protocol.name.empty()) tx.protocol = record.protocol;
+            branch.vote = Vote::yes;
+            branch.prepared_lsn = lsn;
+            branch.prepared_hlc = hlc;
+            // A branch of another manager's transaction, at a database of the user's own: it was prepared before anybody here looked. At a
+            // start that is told before the nodes are known; but every payment moves something.
+            if (record.at_ns != 0 && record.at_ns < hlc && (shape ? !shape->manages(tx.xid.coordinator) : record.payment && record.payment->legs.empty())) {
+                branch.prepared_hlc = record.at_ns;
+                tx.begun_hlc = std::min(tx.begun_hlc, record.at_ns);
+            }
+            stop_waiting(slot, branch);
+            set_phase(tx, branch, BranchPhase::prepared, hlc);
+            tx.last_event = node.name() + " prepared";
+            return;
+        case RecordKind::pre_committed:
+        case RecordKind::pre_aborted:
+            branch.stand = record.kind == RecordKind::pre_committed ? Branch::Stand::pre_committed : Branch::Stand::pre_aborted;
+            branch.stand_lsn = lsn;
+            branch.asked_hlc = 0;
+            tx.last_event = node.name() + " " + std::string(branch.state());
+            return;
+        case RecordKind::refused:
+            branch.vote = Vote::no;
+            branch.refusal = record.refusal;
+            branch.reason = record.text.empty() ? std::string(events::word(record.refusal)) : record.text;
+            decided_by(branch, lsn, hlc);
+            stop_waiting(slot, branch);
+            set_phase(tx, branch, BranchPhase::aborted, hlc);
+            tx.last_event = node.name() + " NO, " + std::string(record.refusal == Refusal::none ? branch.reason : events::word(record.refusal));
+            return;
+        case RecordKind::decision:
+            // What was forced stays what this branch did, and when: the decision that comes later is only heard.
+            if (branch.heuristic == Heuristic::none) decided_by(branch, lsn, hlc);
+            branch.asked_hlc = 0;
+            stop_waiting(slot, branch);
+            // A branch's decision record proves the outcome, even when the coordinator's own events are missing.
+            if (tx.decision == Outcome::none || !tx.decision_durable) {
+                tx.decision = record.outcome;
+                tx.decision_durable = true;
+                decided(tx, record.outcome, hlc);
+            }
+            if (branch.heuristic == Heuristic::none) settle(tx, branch, record.outcome, hlc);
+            else branch.heard = true;
+            if (tx.decision == Outcome::commit && !tx.ended) tx.last_event = node.name() + " committed";
+            else if (tx.decision == Outcome::abort) say_abort(tx);
+            return;
+        case RecordKind::heuristic: {
+            const bool commit = record.outcome == Outcome::commit || (record.outcome == Outcome::none && record.heuristic == Heuristic::commit);
+            settle(tx, branch, commit ? Outcome::commit : Outcome::abort, hlc);
+            branch.heuristic = commit ? Heuristic::commit : Heuristic::rollback;
+            decided_by(branch, lsn, hlc);
+            branch.asked_hlc = 0;
+            if (record.order) order_given(tx, record.order, hlc);
+            tx.last_event = node.name() + (commit ? " forced COMMIT" : " forced ROLLBACK");
+            return;
+        }
+        case RecordKind::damage:
+            branch.damage = branch.heard = true;
+            if (tx.payment) branch.damage_minor = events::in(events::stake_of(*tx.payment, node), tx.payment->amount.currency);
+            if (record.outcome != Outcome::none && (tx.decision == Outcome::none || !tx.decision_durable)) {
+                tx.decision = record.outcome;
+                tx.decision_durable = true;
+                decided(tx, record.outcome, hlc);
+            }
+            tx.last_event = "damage at " + node.name();
+            return;
+        case RecordKind::forget:
+            branch.phase = BranchPhase::forgotten;
+            branch.closed_by = record.order;
+            if (record.order) order_given(tx, record.order, hlc);
+            tx.last_event = node.name() + " forgotten";
+            return;
+        default: return;
+    }
+}
+
+// A lazy record has reached the disk: what it says counts already, from now on as evidence too.
+void View::State::on_disk(NodeId node, const events::Record& record, std::uint64_t lsn) {
+    if (record.xid.empty() || (record.kind != RecordKind::refused && record.kind != RecordKind::decision)) return;
+    const Slot slot = transactions.find(record.xid);
+    if (slot == TransactionTable::none) return;
+    Transaction& tx = transactions.edit(slot);
+    if (record.coordinator) {
+        if (tx.decision_lsn == lsn && node == tx.decided_at) tx.decision_on_disk = true;
+    } else if (Branch& branch = branch_of(tx, node); branch.decided_lsn == lsn) {
+        branch.decided_on_disk = true;
+    }
+    if (changed) changed->push_back(tx.xid);
+}
+
+// Evidence of a decision that several keep together. A promise writes down what was accepted before it.
+void View::State::accepted(NodeId node, const events::Record& record) {
+    if (record.kind == RecordKind::raft_entries || record.kind == RecordKind::raft_snapshot) {
+        auto& replica = books[node_index(node)].replica;
+        if (!replica) replica = std::make_shared<ReplicaLog>();
+        return own(replica).take(record);
+    }
+    const bool stands = !record.coordinator && (record.kind == RecordKind::pre_committed || record.kind == RecordKind::pre_aborted);
+    if (!stands && record.kind != RecordKind::accepted && record.kind != RecordKind::promised) return;
+    const Slot slot = transactions.find(record.xid);
+    if (slot == TransactionTable::none || transactions.get(slot)->ended) return;
+    auto& known = transactions.edit(slot).accepted;
+    const auto accept = [&](const events::InstanceVote& value) {
+        const Accepted one{node, value};
+        if (value.vote != Vote::none && std::find(known.begin(), known.end(), one) == known.end()) known.push_back(one);
+    };
+    if (stands) accept({{}, record.kind == RecordKind::pre_committed ? Vote::yes : Vote::no, record.agreement ? record.agreement->attempt : 0});
+    else if (record.agreement) std::for_each(record.agreement->votes.begin(), record.agreement->votes.end(), accept);
+}
+
+// No information at the coordinator means abort: the presumption that gives the protocol its name.
+void View::State::never_began(Transaction& tx, std::int64_t hlc) {
+    const bool alone = !shape || shape->managers().size() == 1;  // else the other managers may know, and decide, without it
+    if (!alone || tx.decision_durable) return;
+    tx.decision = Outcome::abort;
+    tx.decision_durable = true;
+    tx.decided_at = tx.xid.coordinator;
+    tx.refusal = Refusal::coordinator_restart;
+    tx.reason = "the coordinator crashed before it had anything of this payment on disk";
+    tx.last_event = "lost with " + tx.xid.coordinator.name();
+    decided(tx, Outcome::abort, hlc);
+}
+
+// A lazy record did not survive the crash: the node has forgotten it, so the view does.
+void View::State::take_back(NodeId node, const events::Record& record, std::int64_t hlc) {
+    if (record.xid.empty()) return;
+    const Slot slot = transactions.find(record.xid);
+    if (slot == TransactionTable::none) return;
+    Transaction& tx = transactions.edit(slot);
+    if (changed) changed->push_back(tx.xid);
+    if (record.kind == RecordKind::begin) {
+        --begun;
+        never_began(tx, hlc);
+    } else if (record.kind == RecordKind::end) {
+        tx.ended = false;
+    } else if (!record.coordinator) {
+        Branch& branch = branch_of(tx, node);
+        if (record.kind == RecordKind::decision && branch.heuristic != Heuristic::none) {
+            branch.heard = false;
+        } else if (record.kind == RecordKind::decision && (branch.phase == BranchPhase::aborted || branch.phase == BranchPhase::committed)) {
+            unsettle(tx, branch, hlc);
+        } else if (record.kind == RecordKind::refused && branch.phase == BranchPhase::aborted) {
+            branch.decided_lsn = 0;
+            branch.decided_hlc = 0;
+            branch.decided_on_disk = false;
+            set_phase(tx, branch, BranchPhase::none, hlc);
+        }
+    }
+    derive(tx, slot, hlc);
+}
+
+void View::State::set_phase(Transaction& tx, Branch& branch, BranchPhase phase, std::int64_t hlc) {
+    const bool was = branch.in_doubt();
+    branch.phase = phase;
+    if (was != branch.in_doubt()) {
+        NodeRow& row = node(branch.node);
+        row.in_doubt += branch.in_doubt() ? 1u : ~0u;
+    }
+    set_locked(tx, branch, branch.in_doubt(), hlc);
+}
+
+void View::State::settle(Transaction& tx, Branch& branch, Outcome outcome, std::int64_t hlc) {
+    if (branch.phase == BranchPhase::committed || branch.phase == BranchPhase::forgotten) return;  // exactly once
+    set_phase(tx, branch, outcome == Outcome::commit ? BranchPhase::committed : BranchPhase::aborted, hlc);
+    if (outcome != Outcome::commit || !tx.payment) return;
+    for (const auto& leg : tx.payment->legs)
+        if (leg.node == branch.node && leg.moves_money()) accounts.post(leg.node, leg.name(), tx.xid, leg.signed_minor(), hlc);
+}
+
+void View::State::unsettle(Transaction& tx, Branch& branch, std::int64_t hlc) {
+    if (branch.phase == BranchPhase::committed && tx.payment)
+        for (const auto& leg : tx.payment->legs)
+            if (leg.node == branch.node && leg.moves_money()) accounts.post(leg.node, leg.name(), tx.xid, -leg.signed_minor(), hlc);
+    branch.decided_lsn = 0;
+    branch.decided_hlc = 0;
+    branch.decided_on_disk = false;
+    set_phase(tx, branch, branch.prepared_lsn != 0 ? BranchPhase::prepared : BranchPhase::none, hlc);
+}
+
+void View::State::set_locked(Transaction& tx, Branch& branch, bool locked, std::int64_t hlc) {
+    if (branch.locked == locked) return;
+    branch.locked = locked;
+    branch.held_minor = 0;
+    if (!tx.payment) return;
+    std::uint32_t legs = 0;
+    for (const auto& leg : tx.payment->legs) {
+        if (leg.node != branch.node || !leg.moves_money()) continue;
+        ++legs;
+        if (!events::takes(leg.kind)) continue;
+        accounts.hold(leg.node, leg.name(), locked ? leg.amount.minor : -leg.amount.minor, hlc);
+    }
+    if (locked) branch.held_minor = events::in(events::held_of(*tx.payment, branch.node), tx.payment->amount.currency);
+    NodeRow& row = node(branch.node);
+    row.locks += locked ? legs : ~legs + 1u;
+}
+
+void View::State::stop_waiting(Slot slot, Branch& branch) {
+    if (!branch.waiting) return;
+    if (std::find(queued.begin(), queued.end(), slot) == queued.end()) queued.push_back(slot);
+    branch.waiting = false;
+    branch.waiting_hlc = 0;
+    branch.waits_for = {};
+    branch.waits_at.clear();
+    std::erase_if(waits, [&](const Wait& wait) { return wait.slot == slot && wait.node == branch.node; });
+}
+
+}  // namespace indoubt::view

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/fold/obstacles.h"
+
+#include <algorithm>
+#include <cctype>
+#include <sstream>
+
+namespace indoubt::view {
+
+namespace {
+
+// What the other end sends would be needed by this branch, or by the other end from it. `collects`: a coordinator that has this branch's
+// vote waits for others, and will tell it by itself.
+bool needs(const Transaction& tx, const Branch& branch, bool to_branch, bool collects) {
+    if (branch.phase == BranchPhase::read_only) return false;
+    if (to_branch) return branch.in_doubt() || (tx.decision == Outcome::none && branch.vote == Vote::none);
+    // A COMMIT is sent until it is confirmed, an ABORT once: whoever missed that has to ask.
+    return tx.decision != Outcome::commit && (vote_missing(tx, branch) || (branch.in_doubt() && !(collects && branch.vote_received)));
+}
+
+// "drop COMMIT from T to B for XID always", as engine/runtime/faults.h reads it: of messages that are lost or late, and not only once.
+struct LostMessages {
+    std::string message;
+    NodeId from, to;  // empty: any
+    std::string xid;
+    // The votes are sent before the decision, and what tells of that comes after it.
+    bool concerns(const Transaction& tx) const {
+        const bool before = message == "PREPARE" || message == "YES" || message == "NO" || message == "READ-ONLY";
+        const bool after = message == "COMMIT" || message == "ABORT" || message == "ACK";
+        return tx.decision == Outcome::none ? !after : !before;
+    }
+    bool lose(NodeId sender, NodeId receiver) const { return (from.empty() || from == sender) && (to.empty() || to == receiver); }
+};
+
+std::optional<LostMessages> lost_by(const std::string& rule) {
+    std::istringstream words(rule);
+    std::string act, one;
+    LostMessages lost;
+    if (!(words >> act) || (act != "drop" && act != "delay") || (act == "delay" && !(words >> one)) || !(words >> lost.message))
+        return std::nullopt;
+    bool again = act == "delay";
+    while (words >> one) {
+        std::string name;
+        if (one == "always" || one == "times") again = true;
+        if (one == "once") again = false;
+        if (one == "for") words >> lost.xid;
+        if ((one == "from" || one == "to") && words >> name) (one == "from" ? lost.from : lost.to) = NodeId::of(name);
+    }
+    return again ? std::optional(lost) : std::nullopt;
+}
+
+// "not-delivered.B": B. "cut-link.T.B": T and B. Of a rule nothing: it counts payments anywhere.
+std::vector<NodeId> nodes_in(const View& view, std::string_view cause) {
+    const auto alike = [](char a, char b) {
+        return std::tolower(static_cast<unsigned char>(a)) == std::tolower(static_cast<unsigned char>(b));
+    };
+    std::vector<NodeId> nodes;
+    std::istringstream parts{std::string(cause)};
+    std::string part;
+    if (!std::getline(parts, part, '.') || part == word(Cause::Kind::rule)) return nodes;
+    while (std::getline(parts, part, '.'))
+        for (const NodeRow& row : view.nodes())
+            if (const auto name = row.node.name(); std::equal(name.begin(), name.end(), part.begin(), part.end(), alike))
+                nodes.push_back(row.node);
+    return nodes;
+}
+
+// "crash before send YES at B", "drop COMMIT from T to B always", "cut T and B". An end that it does not name is any node; but branches
+// send each other nothing that a payment needs.
+bool strikes_at(const View& view, const std::string& rule, const std::vector<NodeId>& place) {
+    std::istringstream words(rule);
+    std::string one, name;
+    NodeId at, from, to;
+    while (words >> one)
+        if ((one == "at" || one == "from" || one == "to") && words >> name)
+            (one == "at" ? at : one == "from" ? from : to) = NodeId::of(name);
+    if (const auto cut = cut_of(rule)) from = cut->from, to = cut->to;
+    if (!at.empty()) return place.size() == 1 && place.front() == at;
+    const auto manages = [&](NodeId node) { return node.empty() || (view.shape() && view.shape()->manages(node)); };
+    const auto is_end = [&](NodeId node, NodeId end, NodeId other) {
+        return end == node || (end.empty() && (manages(node) || manages(other)));
+    };
+    if (place.size() == 1) return is_end(place.front(), from, to) || is_end(place.front(), to, from);
+    const auto joins = [&](NodeId a, NodeId b) { return (from.empty() || from == a) && (to.empty() || to == b); };
+    return place.size() == 2 && (joins(place.front(), place.back()) || joins(place.back(), place.front()));
+}
+
+}  // namespace
+
+NodeId answer_at(const Transaction& tx) {
+    const bool known = tx.decision != Outcome::none && tx.decision_durable && !tx.decided_at.empty();
+    return known ? tx.decided_at : tx.xid.coordinator;
+}
+
+bool vote_missing(const Transaction& tx, const Branch& branch) {
+    return tx.decision == Outcome::none && (branch.vote == Vote::none || (tx.traced && !branch.vote_received));
+}
+
+bool keeps_apart(const CutLink& link, const Transaction& tx, Incarnation life) {
+    if (!link.xid.empty() && link.xid != tx.xid.text()) return false;
+    const NodeId answer = answer_at(tx);
+    const bool collects = tx.decision == Outcome::none && life == tx.xid.incarnation;
+    const auto loses = [&](NodeId from, NodeId to) {
+        return (link.from == from && link.to == to) || (link.both_ways && link.from == to && link.to == from);
+    };
+    return std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) {
+        return (loses(answer, branch.node) && needs(tx, branch, true, collects)) ||
+               (loses(branch.node, answer) && needs(tx, branch, false, collects));
+    });
+}
+
+std::optional<CutLink> cut_of(const std::string& rule) {
+    std::istringstream words(rule);
+    std::string cut, from, how, to, one;
+    if (!(words >> cut >> from >> how >> to) || cut != "cut" || (how != "and" && how != "to")) return std::nullopt;
+    CutLink link{NodeId::of(from), NodeId::of(to), how == "and"};
+    while (words >> one)
+        if (one == "for") words >> link.xid;
+    return link;
+}
+
+std::vector<CutLink> cuts_of(const std::vector<FaultFacts>& faults) {
+    std::vector<CutLink> cuts;
+    for (const FaultFacts& fault : faults)
+        if (auto cut = fault.active ? cut_of(fault.rule) : std::nullopt) cuts.push_back(std::move(*cut));
+    return cuts;
+}
+
+std::optional<FaultRow> fault_behind(const View& view, const Cause& cause) {
+    using Kind = Cause::Kind;
+    const bool silent = cause.kind == Kind::not_delivered || cause.kind == Kind::no_answer;
+    const bool away = cause.kind == Kind::node_down || cause.kind == Kind::node_suspended;  // or it was, and is tried again now
+    const bool whole = cause.kind == Kind::cut_link && cause.mended_hlc != 0;
+    if ((!silent && !away && !whole) || cause.over()) return std::nullopt;
+    const auto ended = [](const Branch& branch) {
+        return branch.phase != BranchPhase::none && branch.phase != BranchPhase::active && !branch.in_doubt();
+    };
+    const auto between = [&](const LostMessages& lost, const Transaction& tx) {
+        const NodeId answer = answer_at(tx);
+        return lost.concerns(tx) && (lost.xid.empty() || lost.xid == tx.xid.text()) &&
+               std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) {
+                   if (!silent && ended(branch)) return false;
+                   const bool concerned = cause.node == answer || cause.node == branch.node || (whole && cause.peer == branch.node);
+                   return concerned && (lost.lose(answer, branch.node) || lost.lose(branch.node, answer));
+               });
+    };
+    for (FaultRow& fault : view.faults()) {
+        const auto lost = fault.active ? lost_by(fault.rule) : std::nullopt;
+        const auto waits = [&](const Xid& xid) {
+            const TransactionPtr tx = view.find(xid);
+            return tx && between(*lost, *tx);
+        };
+        if (lost && std::any_of(cause.payments.begin(), cause.payments.end(), waits)) return std::move(fault);
+    }
+    return std::nullopt;
+}
+
+std::vector<FaultRow> faults_at(const View& view, std::string_view cause) {
+    const auto place = nodes_in(view, cause);
+    std::vector<FaultRow> faults = view.faults();
+    std::erase_if(faults, [&](const FaultRow& fault) { return !fault.active || !strikes_at(view, fault.rule, place); });
+    return faults;
+}
+
+}  // namespace indoubt::view

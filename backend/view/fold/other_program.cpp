@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/fold/other_program.h"
+
+#include <algorithm>
+
+namespace indoubt::view {
+
+static std::string subscription() {  // translated: lists show it, and a longer sentence holds it
+    return "PostgreSQL subscription";
+}
+
+std::string program_name(const View& view, const Cause& cause) {
+    for (const Xid& xid : cause.payments) {
+        const TransactionPtr tx = view.find(xid);
+        if (!tx || !tx->payment || tx->payment->debtor.name.empty()) continue;
+        // "Narayana (WildFly, Quarkus), payroll": which of them, each transaction tells.
+        const std::string& name = tx->payment->debtor.name;
+        return name.substr(0, std::min(name.find(" ("), name.find(", ")));
+    }
+    return settles_itself(cause.node) ? subscription() : cause.node.name();
+}
+
+bool settles_itself(NodeId program) { return program == NodeId::of("pg-subs"); }
+
+bool put_right(const Transaction& tx) { return tx.damage && !tx.damage_open(); }
+
+}  // namespace indoubt::view

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Whether a cause that somebody names has begun, lasts or is over, at the moment up to which this view was folded.
+#include <algorithm>
+#include <cctype>
+#include <charconv>
+
+#include "view/fold/cause_text.h"
+#include "view/fold/causes.h"
+#include "view/fold/state.h"
+
+namespace indoubt::view {
+
+namespace {
+
+// "cut-link.T.B", "cut-link.T", "cut-link.T.B.1700000000000000000": an id, or how one begins.
+bool names(std::string_view written, const std::string& id) {
+    const auto alike = [](char a, char b) {
+        return std::tolower(static_cast<unsigned char>(a)) == std::tolower(static_cast<unsigned char>(b));
+    };
+    return written.size() <= id.size() && std::equal(written.begin(), written.end(), id.begin(), alike) &&
+           (written.size() == id.size() || id[written.size()] == '.');
+}
+
+// Since when, as the last part of an id; 0: it names no time.
+std::int64_t since_in(std::string_view written) {
+    constexpr std::size_t digits_least = 15;  // a rule may be called "5"
+    const std::string_view last = written.substr(written.rfind('.') + 1);
+    std::int64_t since = 0;
+    const auto [end, error] = std::from_chars(last.data(), last.data() + last.size(), since);
+    return last.size() >= digits_least && error == std::errc() && end == last.data() + last.size() ? since : 0;
+}
+
+Cause place_of(Cause::Kind kind, NodeId node, NodeId peer, std::int64_t since_hlc) {
+    Cause cause;
+    cause.kind = kind;
+    cause.node = node;
+    cause.peer = peer;
+    cause.since_hlc = since_hlc;
+    return cause;
+}
+
+}  // namespace
+
+Standing View::standing(std::string_view written, std::int64_t now_hlc) const {
+    const std::string id = cause_id(written);
+    const State& state = *m_state;
+    const std::int64_t since = since_in(id);
+    if (since > now_hlc) return Standing::not_begun;
+    for (const Cause& cause : causes(now_hlc))
+        if (names(id, cause.id())) return Standing::lasts;
+    // What broke and was mended has its payments only from before.
+    for (const Break& one : state.breaks) {
+        if (!names(id, place_of(one.kind, one.node, one.peer, one.since_hlc).id())) continue;
+        const auto left = [&](State::Slot slot) { return state.transactions.get(slot)->begun_hlc <= one.mended_hlc; };
+        const auto open = state.open_slots();
+        if (one.lasts() || (now_hlc - one.mended_hlc <= catch_up_ns && std::any_of(open.begin(), open.end(), left))) return Standing::lasts;
+    }
+    for (const Spell& one : state.spells) {
+        if (now_hlc - one.until_hlc <= quiet_ns && names(id, place_of(one.kind, one.node, {}, one.since_hlc).id())) return Standing::lasts;
+    }
+    const std::string_view place = std::string_view(id).substr(0, since == 0 ? id.size() : id.rfind('.'));
+    const auto was = [&](const CausePlace& one) { return names(place, place_of(one.kind, one.node, one.peer, 0).place()); };
+    const auto rang = [&](const auto& one) { return names(place, "rule." + one.first); };
+    const bool known = std::any_of(state.cause_places.begin(), state.cause_places.end(), was) ||
+                       std::any_of(state.alerts_over.begin(), state.alerts_over.end(), rang);
+    if (since == 0) return known ? Standing::over : Standing::not_begun;
+    // A payment waits for a while before that is a cause. A view that was told a state does not know all that was before.
+    return now_hlc - since <= (known ? stuck_after_ns : quiet_ns) ? Standing::not_begun : Standing::over;
+}
+
+}  // namespace indoubt::view

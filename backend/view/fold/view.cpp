@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/fold/view.h"
+
+#include <algorithm>
+#include <span>
+#include <unordered_map>
+#include <unordered_set>
+
+#include "view/fold/state.h"
+
+namespace indoubt::view {
+
+namespace {
+constexpr std::size_t changed_max = 1u << 18;  // beyond this, whoever asks reads everything again anyway
+
+// Whoever kept these has lost what became of them. Where others know that one was paid, nobody may be told to submit it again.
+void find_begun(const View& view, std::span<ParkedRow> rows) {
+    std::unordered_map<std::string_view, ParkedRow*> unknown;
+    for (ParkedRow& row : rows)
+        if (row.over && row.over->text == events::parked_before_loss) unknown.emplace(row.key(), &row);
+    for (std::size_t i = view.size(); !unknown.empty() && i-- > 0;) {
+        const Transaction& payment = view.at(i);
+        if (!payment.payment || payment.state == PaymentState::aborting || payment.state == PaymentState::aborted) continue;
+        const auto found = unknown.find(payment.payment->idempotency_key);
+        if (found == unknown.end()) continue;
+        ParkedRow& row = *found->second;
+        auto over = std::make_shared<events::Record>(*row.over);
+        over->parking = std::make_shared<const events::Parking>(events::Parking{row.why(), row.due(), events::ParkedEnd::started, payment.xid});
+        over->text.clear();
+        over->at_ns = payment.begun_hlc;
+        row.over = std::move(over);
+        unknown.erase(found);
+    }
+}
+}  // namespace
+
+std::string_view word(NodeState state) {
+    switch (state) {
+        case NodeState::unknown: return "unknown";
+        case NodeState::up: return "up";
+        case NodeState::down: return "down";
+        case NodeState::suspended: return "suspended";
+    }
+    return "unknown";
+}
+
+// The state of nothing is one for all, until somebody folds into it: its tables take memory, and many views stay empty.
+View::View() : m_state([] {
+    static const auto nothing = std::make_shared<State>();
+    return nothing;
+}()) {}
+View::View(const View& other) : m_state(other.m_state), m_recalled(other.m_recalled) {}
+View& View::operator=(const View& other) {
+    if (this == &other) return *this;
+    m_state = other.m_state;
+    m_recalled = other.m_recalled;
+    m_changed.clear();
+    m_all_changed = true;
+    return *this;
+}
+View::View(View&&) noexcept = default;
+View& View::operator=(View&&) noexcept = default;
+View::~View() = default;
+
+View::State& View::edit() { return own(m_state); }
+
+void View::fold(const events::Event& event) {
+    State& state = edit();
+    state.changed = &m_changed;
+    state.fold(event);
+    state.changed = nullptr;
+    state.retain();
+    if (m_changed.size() > changed_max) {
+        m_changed.clear();
+        m_all_changed = true;
+    }
+}
+
+std::size_t View::size() const { return m_state->transactions.size(); }
+const Transaction& View::at(std::size_t index) const { return *m_state->transactions.at(index); }
+
+TransactionPtr View::find(const Xid& xid) const {
+    if (m_recalled)
+        for (const auto& payment : *m_recalled)
+            if (payment->xid == xid) return payment;
+    const auto slot = m_state->transactions.find(xid);
+    if (slot == TransactionTable::none) return nullptr;
+    return m_state->transactions.get(slot);
+}
+
+void View::introduce(const View& later) {
+    if (!shape() && later.shape()) edit().introduce(*later.shape());
+}
+
+void View::recall(std::vector<TransactionPtr> payments) {
+    if (payments.empty() && !m_recalled) return;
+    for (const auto& payment : payments) m_changed.push_back(payment->xid);
+    m_recalled = payments.empty() ? nullptr : std::make_shared<const std::vector<TransactionPtr>>(std::move(payments));
+}
+
+std::size_t View::index_of(const Xid& xid) const {
+    const auto slot = m_state->transactions.find(xid);
+    return slot == TransactionTable::none ? npos : m_state->transactions.index_of(slot);
+}
+
+std::uint64_t View::dropped() const { return m_state->dropped; }
+std::uint64_t View::begun() const { return m_state->begun; }
+
+void View::set_retained_max(std::size_t count) {
+    edit().retained_max = count;
+    m_state->retain();
+}
+
+std::vector<Xid> View::take_changed() {
+    std::vector<Xid> changed;
+    if (m_all_changed) {
+        m_all_changed = false;
+        m_changed.clear();
+        for (std::size_t i = 0; i < size(); ++i) changed.push_back(at(i).xid);
+        return changed;
+    }
+    std::unordered_set<Xid, base::IdHash> seen;
+    for (const Xid& xid : m_changed)
+        if (seen.insert(xid).second) changed.push_back(xid);
+    m_changed.clear();
+    return changed;
+}
+
+std::vector<Xid> View::open_transactions() const {
+    std::vector<Xid> xids;
+    for (const auto slot : m_state->open_slots()) xids.push_back(m_state->transactions.get(slot)->xid);
+    return xids;
+}
+
+std::vector<Xid> View::to_look_at_again() const {
+    std::vector<Xid> xids;
+    for (const auto slot : m_state->awaited)
+        if (const Transaction& tx = *m_state->transactions.get(slot); !tx.open() && tx.look_again_ns != 0) xids.push_back(tx.xid);
+    return xids;
+}
+
+std::vector<Xid> View::to_tell() const {
+    std::vector<Xid> xids;
+    for (const auto slot : m_state->awaited)
+        if (const Transaction& tx = *m_state->transactions.get(slot); tx.to_tell()) xids.push_back(tx.xid);
+    return xids;
+}
+
+const std::vector<NodeRow>& View::nodes() const { return m_state->nodes; }
+const NodeRow* View::node(NodeId id) const { return m_state->find_node(id); }
+const events::ClusterShape* View::shape() const { return m_state->shape.get(); }
+
+std::vector<LockRow> View::locks() const {
+    std::map<std::pair<NodeId, std::string>, std::shared_ptr<std::vector<Xid>>> queues;
+    for (const auto& wait : m_state->waits) {
+        auto& queue = queues[{wait.node, wait.account}];
+        if (!queue) queue = std::make_shared<std::vector<Xid>>();
+        queue->push_back(m_state->transactions.get(wait.slot)->xid);
+    }
+    const auto nobody = std::make_shared<const std::vector<Xid>>();
+    std::vector<LockRow> rows;
+    for (const auto slot : m_state->open_slots()) {
+        const Transaction& tx = *m_state->transactions.get(slot);
+        if (!tx.payment) continue;
+        for (const auto& leg : tx.payment->legs) {
+            const Branch* branch = leg.moves_money() ? tx.branch(leg.node) : nullptr;
+            if (!branch || !branch->locked) continue;
+            // Credits never conflict: whoever waits at this account waits for its debits.
+            const auto queue = events::takes(leg.kind) && !queues.empty() ? queues.find({leg.node, leg.name()}) : queues.end();
+            rows.push_back({leg.node, leg.name(), tx.xid, leg.amount, branch->prepared_hlc, queue == queues.end() ? nobody : queue->second});
+        }
+    }
+    return rows;
+}
+
+// Whether this payment keeps a waiter waiting: it has the money on hold, or the waiter has named it and it has not let go since.
+static bool keeps(const Transaction& tx, NodeId node, const std::string& account, const Branch& waiter) {
+    const Branch* branch = tx.branch(node);
+    if (!branch || (!branch->locked && branch->phase != BranchPhase::none && branch->phase != BranchPhase::active)) return false;
+    const auto takes = [&](const events::Leg& leg) { return events::takes(leg.kind) && leg.node == node && leg.name() == account; };
+    if (branch->locked && tx.payment && std::any_of(tx.payment->legs.begin(), tx.payment->legs.end(), takes)) return true;
+    const auto& named = waiter.waits_for.xids;
+    return std::find(named.begin(), named.end(), tx.xid) != named.end();
+}
+
+std::vector<Xid> View::waiting_behind(const Xid& holder) const {
+    std::vector<Xid> xids;
+    if (m_state->waits.empty()) return xids;
+    const auto slot = m_state->transactions.find(holder);
+    if (slot == TransactionTable::none) return xids;
+    const Transaction& tx = *m_state->transactions.get(slot);
+    if (!tx.open()) return xids;
+    std::unordered_set<Xid, base::IdHash> seen;  // it may wait at two nodes
+    for (const auto& wait : m_state->waits) {
+        if (wait.slot == slot) continue;
+        const Transaction& waiter = *m_state->transactions.get(wait.slot);
+        const Branch* branch = waiter.branch(wait.node);
+        if (branch && keeps(tx, wait.node, wait.account, *branch) && seen.insert(waiter.xid).second) xids.push_back(waiter.xid);
+    }
+    return xids;
+}
+
+std::size_t View::waiting_count(const Xid& holder) const { return m_state->waits.empty() ? 0 : waiting_behind(holder).size(); }
+
+std::vector<AccountRow> View::accounts(std::size_t most) const {
+    std::vector<AccountRow> rows;
+    rows.reserve(std::min(most, account_count()));
+    if (most > 0)
+        visit_accounts({}, {}, [&](const AccountRow& row) {
+            rows.push_back(row);
+            return rows.size() < most;
+        });
+    return rows;
+}
+void View::visit_accounts(NodeId node, std::string_view after, const std::function<bool(const AccountRow&)>& visit) const { m_state->accounts.visit(node, after, visit); }
+std::optional<std::int64_t> View::balance_at(NodeId node, std::string_view account, std::int64_t hlc) const { return m_state->accounts.balance_at(node, account, hlc); }
+std::vector<AccountRow> View::accounts_at_banks(NodeId node, std::string_view number) const { return m_state->accounts.at_banks(node, number); }
+std::size_t View::account_count() const { return m_state->accounts.size(); }
+bool View::has_other_account_names() const { return m_state->accounts.has_other_names(); }
+
+std::vector<AccountRow> View::accounts_by_alias(std::string_view alias) const { return m_state->accounts.by_alias(alias); }
+
+std::optional<AccountRow> View::account(NodeId node, std::string_view account) const { return m_state->accounts.find(node, account); }
+std::vector<Posting> View::postings(NodeId node, std::string_view account) const { return m_state->accounts.postings(node, account); }
+std::map<Currency, std::int64_t> View::sums() const { return m_state->accounts.sums(); }
+std::vector<FaultRow> View::faults() const { return m_state->faults; }
+const std::vector<AlertRow>& View::alerts() const { return m_state->alerts; }
+std::vector<ParkedRow> View::parked() const {
+    auto rows = m_state->parked.rows();
+    find_begun(*this, rows);
+    return rows;
+}
+std::optional<ParkedRow> View::parked(std::string_view key) const {
+    auto row = m_state->parked.find(key);
+    if (row) find_begun(*this, {&*row, 1});
+    return row;
+}
+std::size_t View::parked_waiting() const { return m_state->parked.waiting(); }
+std::uint64_t View::parked_version() const { return m_state->parked_version; }
+std::int64_t View::parked_lost_ns() const { return m_state->parked_lost_ns; }
+
+std::vector<events::InstanceVote> View::accepted(const Transaction& transaction, NodeId node) const {
+    std::vector<events::InstanceVote> values;
+    for (const Accepted& one : transaction.accepted)
+        if (one.by == node) values.push_back(one.value);
+    if (!values.empty()) return values;
+    for (std::size_t i = 0; i < m_state->nodes.size(); ++i)
+        if (m_state->nodes[i].node == node && m_state->books[i].replica) return m_state->books[i].replica->accepted(transaction.xid);
+    return values;
+}
+
+bool View::may_have_lost(NodeId node, const Xid& xid) const {
+    for (std::size_t i = 0; i < m_state->nodes.size(); ++i)
+        if (m_state->nodes[i].node == node) return m_state->books[i].losses && m_state->books[i].losses->cover(xid, node);
+    return false;
+}
+
+bool View::may_have_written(NodeId node, const Xid& xid) const {
+    const auto* row = m_state->find_node(node);
+    const auto* book = m_state->find_book(node);
+    if (!row || !book || m_state->is_up(node)) return false;  // who is suspended goes on with it
+    return std::any_of(book->unsynced.begin(), book->unsynced.end(), [&](const State::Unsynced& one) {
+        return one.record->xid == xid && !one.record->coordinator && one.record->kind != events::RecordKind::order;
+    });
+}
+
+std::int64_t View::flow_since() const { return m_state->flow_since; }
+std::int64_t View::last_commit_hlc() const { return m_state->last_commit_hlc; }
+
+std::vector<FlowBucket> View::flow(std::int64_t from_second) const {
+    std::vector<FlowBucket> buckets;
+    const auto& all = m_state->flow;
+    std::size_t first = all.size();
+    while (first > 0 && all[first - 1].second >= from_second) --first;
+    buckets.reserve(all.size() - first);
+    for (std::size_t i = first; i < all.size(); ++i) buckets.push_back(all[i]);
+    return buckets;
+}
+
+std::uint64_t View::folded() const { return m_state->folded; }
+std::uint64_t View::gaps() const { return m_state->gaps; }
+std::int64_t View::last_hlc() const { return m_state->last.hlc; }
+events::Position View::last_position() const { return m_state->last; }
+
+}  // namespace indoubt::view

@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The only fold over events. OperatorService, the command line and every pane answer from it, at "now" or at any earlier cut.
+// A value: copies are cheap (copy on write), so a keyframe is a copy. Not thread-safe; each thread folds or copies its own.
+#pragma once
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "events/account_settings.h"
+#include "view/fold/transaction.h"
+
+namespace indoubt::view {
+
+using TransactionPtr = std::shared_ptr<const Transaction>;
+
+enum class NodeState : std::uint8_t { unknown, up, down, suspended };
+std::string_view word(NodeState state);
+
+struct NodeRow {
+    NodeId node;
+    std::string title, bic;
+    bool coordinator = false;                 // it manages payments and keeps no accounts: the coordinator first, then further managers
+    std::uint64_t leads_term = 0;             // Raft: the term in which it is the established leader; 0: it does not lead
+    NodeState state = NodeState::unknown;
+    Incarnation incarnation = 0;
+    std::int64_t since_hlc = 0;               // of the state
+    std::string why_down;                     // as it was said when it went down, or did not start; empty: it is not down
+    std::int64_t last_hlc = 0;                // last event from it
+    std::uint64_t synced_lsn = 0, last_lsn = 0;
+    std::uint64_t events = 0, syncs = 0, forced = 0, sends = 0;
+    std::vector<std::int64_t> recent_sync_ns; // up to 256 last sync durations, for its p99
+    std::uint32_t locks = 0, in_doubt = 0;
+};
+
+struct LockRow {
+    NodeId node;
+    std::string account;
+    Xid holder;
+    events::Amount amount;
+    std::int64_t since_hlc = 0;
+    std::shared_ptr<const std::vector<Xid>> queue;  // of the account: many payments may have it on hold at once
+    const std::vector<Xid>& waiters() const { return *queue; }  // first come first
+};
+
+struct AccountRow {
+    NodeId node;
+    std::string account, holder;
+    Currency currency;
+    std::int64_t opening_minor = 0, posted_minor = 0, held_minor = 0, limit_minor = -1;
+    std::int64_t changed_hlc = 0;
+    // From when on every posting was seen, and the balance then. 0: not known (a snapshot told it, and it names no time).
+    std::int64_t known_hlc = 0, known_minor = 0;
+    bool opened = false;                      // that is its opening
+    bool alone = false;                       // one debit at a time
+    // BIC, of an account whose number does not identify it alone. Where `account` does not name it: several with a blank between them, if
+    // nobody knows whose it is; empty: nobody has named one.
+    std::string bank = {};
+    bool unopened = false;                    // payments prove it, and what it was opened with is lost: the balance lacks that
+    events::AccountKind kind = events::AccountKind::current;
+    events::AccountState state = events::AccountState::open;
+    std::int64_t floor_minor = 0, ceiling_minor = 0, day_limit_minor = 0;  // as in events::AccountLine
+    std::string aliases = {};                 // other names, with a blank between them
+    // What could go out now, if that is bounded at all (events::has_floor).
+    std::int64_t available_minor() const { return posted_minor - held_minor - (events::has_floor(kind) ? floor_minor : 0); }
+};
+
+struct Posting {                              // one line of an account's history
+    std::int64_t hlc = 0;
+    Xid xid;
+    std::int64_t amount_minor = 0, balance_minor = 0;
+};
+
+// A payment that waits for its day, and how that ended. It has no XID before it begins: its idempotency key names it.
+struct ParkedRow {
+    NodeId node;                              // that keeps it, or one of several
+    events::RecordPtr parked, over;           // over: null while it waits
+    std::int64_t parked_hlc = 0, over_hlc = 0;
+    const std::string& key() const { return parked->idempotency_key; }
+    const events::PaymentPtr& payment() const { return parked->payment; }
+    const std::string& why() const { return parked->parking->why; }  // "dated"
+    const std::string& due() const { return parked->parking->due; }  // not before this day, YYYY-MM-DD
+    events::ParkedEnd end() const { return over ? over->parking->end : events::ParkedEnd::none; }
+    Xid xid() const { return over ? over->parking->xid : Xid{}; }    // started, or refused by a bank: the transaction that it was
+    std::string reason() const { return over ? over->text : std::string(); }  // why it was refused or withdrawn
+    std::string actor() const { return over && over->order ? over->order->actor : std::string(); }  // who withdrew it
+};
+
+// A rule that rings, as the last record says that told of it.
+struct AlertRow {
+    NodeId node;                              // in whose log that stands
+    std::int64_t hlc = 0;
+    events::RecordPtr record;                 // events/alert.h reads its order
+};
+
+struct FaultRow {
+    std::uint64_t id = 0;
+    std::string rule;
+    bool active = true;
+    std::int64_t since_hlc = 0;
+};
+
+// One bucket of the flow charts, one second of hlc time.
+struct FlowBucket {
+    std::int64_t second = 0;                  // hlc / 1e9
+    std::uint32_t committed = 0, aborted = 0, begun = 0, events = 0;
+    // What payments took that were over in this second (Transaction::age_ns), sampled: at most 256 kept uniformly. Apart, for an abort by
+    // timeout says nothing of how quick a commit is.
+    struct Latency {
+        std::uint32_t count = 0;
+        std::vector<std::uint32_t> us;
+    };
+    Latency latency, abort_latency;
+    std::int64_t oldest_in_doubt_ns = 0;      // worst within the bucket
+};
+
+// A link that a fault cuts now: what `from` sends does not reach `to`.
+struct CutLink {
+    NodeId from, to;
+    bool both_ways = false;
+    std::int64_t since_hlc = 0;
+    std::string xid = {};                     // whose messages it takes; empty: everybody's
+};
+
+// Why payments are stuck, grouped: one dead coordinator is one cause.
+struct Cause {
+    enum class Kind : std::uint8_t { node_down, node_suspended, no_answer, held_message, cut_link, lock_wait, not_delivered, heuristic, damage, lost_records, not_known, rule } kind = Kind::no_answer;
+    NodeId node;                              // what is broken, who does not answer, who has not been told; cut_link: whose messages are lost
+    NodeId peer;                              // cut_link: on their way to this one; else empty
+    bool both_ways = false;                   // cut_link: and the other way round
+    bool late = false;                        // no_answer: it does answer, but late
+    std::int64_t since_hlc = 0;
+    // 0: it lasts; else it is over since then. Its payments, if any are left, have yet to be tried again; without any it is still listed for
+    // a while, until `leaves_hlc`, for what comes back within that time is the same cause.
+    std::int64_t mended_hlc = 0, leaves_hlc = 0;
+    bool in_time = false;                     // over: and payments have gone through there in time since
+    bool over() const { return mended_hlc != 0 && payments.empty(); }  // nothing waits for it, and nobody has to do anything
+    std::vector<Xid> payments;                // oldest due first
+    std::map<Currency, std::int64_t> held_minor;
+    std::int64_t first_due_ns = 0;            // 0 = none
+    std::string rule = {}, said = {}, filter = {};  // rule: its name, why it rings, and which payments it counts
+    // What broke, where, since which event: "cut-link.T.B.1700000000000000000". It stays while the cause lasts, whoever asks and however often
+    // payments come and go; what comes back after it was over has another one.
+    std::string id() const;
+    std::string place() const;                // the id without its time, as people write it: "cut-link.T.B"
+};
+std::string_view word(Cause::Kind kind);      // "node-down", "cut-link"
+// How a cause stands at a moment. It lasts also while nothing waits for it and it may come back as the same one.
+enum class Standing : std::uint8_t { not_begun, lasts, over };
+
+// What is known of when a cause began: `since_hlc` is that time; or it had begun by then; or `since_hlc` only tells it from other causes.
+enum class CauseBegin : std::uint8_t { known, or_earlier, not_known };
+std::string_view word(CauseBegin begin);           // "known", "or-earlier", "not-known"
+
+struct Counters { std::uint32_t in_doubt = 0, stuck = 0, blocked = 0, not_delivered = 0, heuristic = 0, damage = 0, past_due = 0, waiting = 0, open = 0; };
+
+class View {
+  public:
+    View();
+    View(const View& other);                  // shares everything; take_changed() of the copy starts empty
+    View& operator=(const View& other);
+    View(View&&) noexcept;
+    View& operator=(View&&) noexcept;
+    ~View();
+    void fold(const events::Event& event);    // in position order per node; across nodes in any causally sound order
+
+    // Transactions in order of their first event. Finished clean ones beyond `retained_max` leave oldest first; dropped() counts them.
+    std::size_t size() const;
+    const Transaction& at(std::size_t index) const;          // 0..size()-1, oldest first
+    TransactionPtr find(const Xid& xid) const;                // null: not known
+    // Payments that are no part of this state, for they were over before it begins or have left it, as their own events tell them. find()
+    // knows them, and nothing else does: no list, sum or counter. They replace those of before.
+    void recall(std::vector<TransactionPtr> payments);
+    std::size_t index_of(const Xid& xid) const;               // npos: not known
+    static constexpr std::size_t npos = static_cast<std::size_t>(-1);
+    std::uint64_t dropped() const;
+    std::uint64_t begun() const;                              // payments, each by its BEGIN; with those of before, if this state was told with them
+    void set_retained_max(std::size_t count);
+    // Any reference, IBAN tail (>= 4 characters), amount ("120.00"), xid (whole, short, or prefix >= 4): newest first.
+    std::vector<Xid> search(std::string_view text, std::size_t most) const;
+    // XIDs that changed since the last call of the same View object; clears the list. For models.
+    std::vector<Xid> take_changed();
+
+    std::vector<Xid> open_transactions() const;               // oldest first
+    std::vector<Xid> to_look_at_again() const;                // over, and a person has named a time: until somebody has looked
+    std::vector<Xid> to_tell() const;                         // over, and a customer waits to hear how they ended
+    std::vector<Cause> causes(std::int64_t now_hlc) const;
+    // Whether causes() would count the payment to this one: named by its id, or by how that begins ("cut-link.T.B").
+    bool waits_for(const Transaction& tx, std::string_view cause, std::int64_t now_hlc) const;
+    // Of the cause that is named so, by the same rule as causes(): what that lists lasts.
+    Standing standing(std::string_view cause, std::int64_t now_hlc) const;
+    CauseBegin begin_of(const Cause& cause) const;
+    Counters counters(std::int64_t now_hlc) const;
+    std::int64_t oldest_in_doubt_ns(std::int64_t now_hlc) const;
+
+    const std::vector<NodeRow>& nodes() const;                // coordinator first, then participants by id
+    const NodeRow* node(NodeId id) const;
+    const events::ClusterShape* shape() const;                // null until seen
+    // Until then: who the nodes are, as a later view of the same cluster knows it.
+    void introduce(const View& later);
+    std::vector<LockRow> locks() const;
+    std::vector<Xid> waiting_behind(const Xid& holder) const;  // first come first; directly, not through another waiter
+    std::size_t waiting_count(const Xid& holder) const;
+    std::vector<AccountRow> accounts(std::size_t most = static_cast<std::size_t>(-1)) const;  // sorted by node, account
+    // In that order, behind the account named (an empty node: from the first on), until `visit` says false.
+    void visit_accounts(NodeId node, std::string_view after, const std::function<bool(const AccountRow&)>& visit) const;
+    std::vector<AccountRow> accounts_at_banks(NodeId node, std::string_view number) const;  // those called NUMBER@BANK
+    std::size_t account_count() const;
+    std::optional<AccountRow> account(NodeId node, std::string_view account) const;
+    std::vector<AccountRow> accounts_by_alias(std::string_view alias) const;
+    bool has_other_account_names() const;  // some account is called NUMBER@BANK, or has had an alias
+    std::optional<std::int64_t> balance_at(NodeId node, std::string_view account, std::int64_t hlc) const;  // nothing: not known, or not open then
+    std::vector<Posting> postings(NodeId node, std::string_view account) const;  // those seen, oldest first
+    std::map<Currency, std::int64_t> sums() const;
+    std::vector<FaultRow> faults() const;
+    const std::vector<AlertRow>& alerts() const;              // rules that ring, first come first
+    std::vector<CutLink> cuts() const;                        // for every payment; two that undo each other's direction are one
+    std::vector<ParkedRow> parked() const;                    // by day, then as they came
+    std::optional<ParkedRow> parked(std::string_view key) const;
+    std::size_t parked_waiting() const;
+    std::uint64_t parked_version() const;                     // another one when something of them has changed
+    std::int64_t parked_lost_ns() const;                      // records of who keeps them are lost: of what was taken from then on some may be missing; 0: none
+    std::vector<FlowBucket> flow(std::int64_t from_second = 0) const;  // oldest first, at most a day
+    // What `node` has on disk of the decision that it keeps with others: accepted values, or entries of a replicated log.
+    std::vector<events::InstanceVote> accepted(const Transaction& transaction, NodeId node) const;
+    // Its log has lost records, and may have known this payment: that it has nothing of it proves nothing.
+    bool may_have_lost(NodeId node, const Xid& xid) const;
+    // It went down while it wrote something of its own part of this payment: until it is back, nobody knows whether that is on its disk.
+    bool may_have_written(NodeId node, const Xid& xid) const;
+    std::int64_t flow_since() const;                          // the second from which on it has every payment, as this state was told; 0: nobody said
+    std::int64_t last_commit_hlc() const;                     // 0: none was decided yet
+    std::uint64_t folded() const;                             // events
+    std::uint64_t gaps() const;                               // events known to be missing
+    std::int64_t last_hlc() const;
+    events::Position last_position() const;
+
+  private:
+    struct State;
+    std::shared_ptr<State> m_state;                           // copy on write
+    std::shared_ptr<const std::vector<TransactionPtr>> m_recalled;  // null: none
+    std::vector<Xid> m_changed;                               // may repeat; cleaned up by take_changed()
+    bool m_all_changed = false;                               // more than worth listing
+    State& edit();
+};
+
+}  // namespace indoubt::view

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/queries/same_payer.h"
+
+#include <algorithm>
+
+namespace indoubt::view {
+
+namespace {
+
+bool has_leg(const Transaction& tx, const events::Leg& wanted) {
+    return std::any_of(tx.payment->legs.begin(), tx.payment->legs.end(), [&](const events::Leg& leg) {
+        return leg.kind == wanted.kind && leg.node == wanted.node && leg.account == wanted.account;
+    });
+}
+
+// A leg of that kind takes from, or gives to, the same account in both.
+bool shares(const Transaction& tx, const Transaction& other, events::LegKind kind) {
+    return std::any_of(tx.payment->legs.begin(), tx.payment->legs.end(),
+                       [&](const events::Leg& leg) { return leg.kind == kind && has_leg(other, leg); });
+}
+
+}  // namespace
+
+std::vector<TransactionPtr> open_of_same_payer(const View& view, const Transaction& tx) {
+    std::vector<TransactionPtr> others;
+    if (!tx.payment) return others;
+    for (const auto& xid : view.open_transactions()) {
+        if (xid == tx.xid) continue;
+        if (auto other = view.find(xid); other && other->payment && shares(tx, *other, events::LegKind::debit))
+            others.push_back(std::move(other));
+    }
+    return others;
+}
+
+bool repeats(const Transaction& tx, const Transaction& other) {
+    return tx.payment && other.payment && tx.payment->amount == other.payment->amount && shares(tx, other, events::LegKind::debit) &&
+           shares(tx, other, events::LegKind::credit);
+}
+
+}  // namespace indoubt::view

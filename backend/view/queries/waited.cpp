@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/queries/waited.h"
+
+#include <algorithm>
+#include <charconv>
+#include <vector>
+
+#include "view/fold/causes.h"
+#include "view/fold/text_match.h"
+
+namespace indoubt::view {
+
+// Whether the payment needed this node then. It did not where the branch had written down how it ended before that began, or had nothing
+// to hear of a decision that was made without it. Nor did it wait for a node that came back and voted in time.
+static bool has_part(const Transaction& payment, NodeId node, std::int64_t since_hlc, std::int64_t until_hlc) {
+    if (node.empty() || payment.xid.coordinator == node) return true;
+    const Branch* branch = payment.branch(node);
+    if (!branch || (branch->decided_hlc != 0 && branch->decided_hlc <= since_hlc)) return false;
+    const bool needless = branch->prepared_hlc == 0 && (payment.decision == Outcome::abort || branch->phase == BranchPhase::read_only);
+    if (needless && payment.decided_hlc != 0 && payment.decided_hlc <= since_hlc) return false;
+    const bool back = until_hlc != 0 && branch->prepared_hlc >= until_hlc;
+    return !back || branch->prepared_hlc - payment.begun_hlc > stuck_after_ns;
+}
+
+bool had_to_wait(const Transaction& payment, std::int64_t from_hlc, std::int64_t until_hlc, std::int64_t now_hlc) {
+    const std::int64_t late = payment.begun_hlc + stuck_after_ns, end = payment.begun_hlc + payment.age_ns(now_hlc);
+    return payment.begun_hlc != 0 && end > late && end > from_hlc && late <= until_hlc;
+}
+
+bool told_afterwards(Cause::Kind kind) {
+    using Kind = Cause::Kind;
+    switch (kind) {
+        case Kind::node_down:
+        case Kind::node_suspended:
+        case Kind::cut_link:
+        case Kind::no_answer:
+        case Kind::not_delivered:
+            return true;
+        default:  // who waits behind a lock, or was forced, is known from the view alone
+            return false;
+    }
+}
+
+bool waited_for(const Transaction& payment, const Cause& cause, std::int64_t until_hlc, std::int64_t now_hlc, bool listed) {
+    if (!told_afterwards(cause.kind)) return listed;
+    const std::int64_t took = payment.age_ns(now_hlc);
+    if (listed) return payment.open() || payment.begun_hlc == 0 || took > stuck_after_ns;
+    const bool meanwhile = payment.begun_hlc + took > cause.since_hlc && (until_hlc == 0 || payment.begun_hlc < until_hlc);
+    return payment.begun_hlc != 0 && took > stuck_after_ns && meanwhile && has_part(payment, cause.node, cause.since_hlc, until_hlc) &&
+           has_part(payment, cause.peer, cause.since_hlc, until_hlc);
+}
+
+std::string ended_id(const Cause& cause, std::int64_t until_hlc) { return cause.id() + "." + std::to_string(until_hlc); }
+
+std::optional<EndedCause> ended_cause(std::string_view written) {
+    std::vector<std::string_view> pieces;
+    for (std::size_t from = 0; from <= written.size();) {
+        const std::size_t to = std::min(written.find('.', from), written.size());
+        pieces.push_back(written.substr(from, to - from));
+        from = to + 1;
+    }
+    const auto time = [](std::string_view piece) {
+        constexpr std::size_t digits_least = 15;  // a node may be called "5"
+        std::int64_t hlc = 0;
+        const auto [end, error] = std::from_chars(piece.data(), piece.data() + piece.size(), hlc);
+        return piece.size() >= digits_least && error == std::errc() && end == piece.data() + piece.size() ? hlc : 0;
+    };
+    if (pieces.size() < 4 || pieces.size() > 5) return std::nullopt;
+    EndedCause ended;
+    ended.until_hlc = time(pieces.back());
+    ended.cause.since_hlc = time(pieces[pieces.size() - 2]);
+    const auto node = NodeId::parse(pieces[1]), peer = NodeId::parse(pieces[2]);
+    const bool link = pieces.size() == 5;
+    if (ended.until_hlc == 0 || ended.cause.since_hlc == 0 || !node || (link && !peer)) return std::nullopt;
+    ended.cause.node = *node;
+    if (link) ended.cause.peer = *peer;
+    const std::string kind = lower(pieces.front());
+    for (auto one = Cause::Kind::node_down; one <= Cause::Kind::rule; one = static_cast<Cause::Kind>(static_cast<int>(one) + 1)) {
+        if (word(one) != kind || !told_afterwards(one) || link != (one == Cause::Kind::cut_link)) continue;
+        ended.cause.kind = one;
+        return ended;
+    }
+    return std::nullopt;
+}
+
+}  // namespace indoubt::view

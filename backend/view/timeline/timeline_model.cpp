@@ -1,0 +1,425 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Lanes, messages, writes and locks of one payment's diagram. Marks are in timeline_marks.cpp, bands in timeline_bands.cpp, axes and cost
+// in timeline_axes.cpp.
+#include "view/timeline/timeline_model.h"
+
+#include <algorithm>
+#include <limits>
+#include <map>
+
+#include "events/clearing_leg.h"
+#include "events/hand_over.h"
+#include "events/replication.h"
+#include "view/fold/damage.h"
+#include "view/store/event_store.h"
+#include "view/store/judged_events.h"
+#include "view/timeline/timeline_parts.h"
+#include "view/fold/tries.h"
+#include "view/fold/view.h"
+
+namespace indoubt::view {
+
+using events::Event;
+using events::EventKind;
+using events::EventRef;
+using events::MessageKind;
+using events::RecordKind;
+
+std::string_view word(LaneRole role) {
+    switch (role) {
+        case LaneRole::coordinator: return "coordinator";
+        case LaneRole::manager: return "manager";
+        case LaneRole::debit: return "debit";
+        case LaneRole::credit: return "credit";
+        case LaneRole::fee: return "fee";
+        case LaneRole::check: return "check";
+        case LaneRole::none: return "";
+    }
+    return "";
+}
+
+std::string_view word(BandKind kind) {
+    switch (kind) {
+        case BandKind::in_doubt: return "in doubt";
+        case BandKind::blocked: return "blocked";
+        case BandKind::waiting: return "waiting";
+        case BandKind::down: return "down";
+        case BandKind::suspended: return "suspended";
+        case BandKind::heuristic: return "heuristic";
+        case BandKind::damage: return "damage";
+    }
+    return "";
+}
+
+// Three digits at most and a unit: "0.9 ms", "41 s", "12 min".
+int TimelineModel::lane_index(NodeId node) const {
+    for (std::size_t i = 0; i < lanes.size(); ++i)
+        if (lanes[i].node == node) return static_cast<int>(i);
+    return -1;
+}
+
+int TimelineModel::index_of(const EventRef& ref) const {
+    for (std::size_t i = 0; i < events.size(); ++i)
+        if (events[i].ref() == ref) return static_cast<int>(i);
+    return -1;
+}
+
+namespace {
+
+LaneRole role_of(events::LegKind kind) {
+    switch (kind) {
+        case events::LegKind::debit:
+        case events::LegKind::own_out: return LaneRole::debit;
+        case events::LegKind::credit:
+        case events::LegKind::own_in: return LaneRole::credit;
+        case events::LegKind::fee: return LaneRole::fee;
+        case events::LegKind::check: return LaneRole::check;
+    }
+    return LaneRole::none;
+}
+
+// A replicated coordinator's group serves all payments at once. Of what it says and writes, this one's are: what carries its decision, the
+// answers to that, and the elections while it was open.
+void adopt_replication(std::vector<Event>& events, const Xid& xid, bool open) {
+    std::int64_t begin = INT64_MAX, end = open ? INT64_MAX : 0;
+    for (const Event& event : events) {
+        if (event.xid != xid) continue;
+        begin = std::min(begin, event.hlc);
+        end = std::max(end, event.hlc);
+    }
+    constexpr std::int64_t soon_ns = 1'000'000'000;  // a slow replica answers when all is over; one that is down is sent it again and again
+    std::vector<EventRef> told;
+    std::size_t kept = 0;
+    for (std::size_t i = 0; i < events.size(); ++i) {
+        Event& event = events[i];
+        if (events::of_group(event) || events::of_election(event)) {
+            const auto decisions = events::decisions_in(event);
+            const bool answer = event.message() && event.message()->kind == MessageKind::raft_append_reply &&
+                                std::any_of(event.causes.begin(), event.causes.end(), [&](const EventRef& cause) { return std::find(told.begin(), told.end(), cause) != told.end(); });
+            const bool carries = answer || std::find(decisions.begin(), decisions.end(), xid) != decisions.end();
+            const bool elects = events::of_election(event) && event.hlc >= begin && event.hlc <= end;
+            if ((!carries || (end != INT64_MAX && event.hlc > end + soon_ns)) && !elects) continue;
+            if (carries) told.push_back(event.ref());
+            event.xid = xid;
+        }
+        if (kept != i) events[kept] = std::move(event);
+        ++kept;
+    }
+    events.resize(kept);
+}
+
+void build_lanes(TimelineModel& model, const Transaction& tx, const TimelineOptions& options) {
+    const auto add = [&](NodeId node, LaneRole role) -> TimelineLane& {
+        TimelineLane lane;
+        lane.node = node;
+        lane.role = role;
+        lane.title = node.name();
+        for (const auto& [id, title] : options.titles)
+            if (id == node && !title.empty()) lane.title = title;
+        model.lanes.push_back(std::move(lane));
+        return model.lanes.back();
+    };
+    TimelineLane& coordinator = add(model.xid.coordinator, LaneRole::coordinator);
+    if (coordinator.title == coordinator.node.name()) coordinator.title = "Coordinator";
+    const bool only_read = tx.decided_at.empty() && tx.ended;
+    if (tx.decision_durable && !tx.contradictory() && (tx.decided_at == tx.xid.coordinator || only_read)) coordinator.outcome = tx.decision;  // branches may have ended it without
+    for (const Branch& branch : tx.branches) {
+        TimelineLane& lane = add(branch.node, LaneRole::none);
+        lane.vote = branch.vote;
+        lane.vote_received = branch.vote_received;
+        lane.outcome = branch.phase == BranchPhase::committed ? Outcome::commit : branch.phase == BranchPhase::aborted ? Outcome::abort : Outcome::none;
+        lane.heuristic = branch.heuristic;
+        lane.damage = branch.damage && !compensated(tx, branch);
+        lane.reason = branch.reason;
+        if (!tx.payment) continue;
+        for (const auto& leg : tx.payment->legs) {
+            if (leg.node != branch.node || events::keeps_position(leg)) continue;
+            const LaneRole role = role_of(leg.kind);
+            if (lane.role != LaneRole::none && role >= lane.role) continue;
+            lane.role = role;
+            lane.amount = leg.amount;
+            lane.account = leg.name();
+        }
+    }
+    // Whoever else took part: another manager, or a branch whose enrolment was not seen, which stands last.
+    for (const Event& event : model.events) {
+        if (event.xid != model.xid) continue;
+        const int known = model.lane_index(event.node);
+        TimelineLane& lane = known < 0 ? add(event.node, LaneRole::none) : model.lanes[static_cast<std::size_t>(known)];
+        const events::Message* message = event.message();
+        const bool as_manager = (event.record() && event.record()->coordinator) || (message && message->xid.empty()) || (event.kind == EventKind::receive && message && events::for_coordinator(message->kind));
+        if (as_manager && lane.role == LaneRole::none && !tx.branch(event.node)) lane.role = LaneRole::manager;
+    }
+    std::stable_sort(model.lanes.begin() + 1, model.lanes.end(), [](const TimelineLane& a, const TimelineLane& b) { return a.role < b.role; });
+}
+
+std::string message_label(const TimelineMessage& message, NodeId to) {
+    std::string label(events::word(message.kind));
+    if (message.kind == MessageKind::inquiry) label = "asks " + to.name();
+    if (message.number > 1) label += " x" + std::to_string(message.number);
+    return label;
+}
+
+// Since when the node could have received what was sent to it: from its last resumption on; never while it is suspended.
+std::int64_t awake_since(const TimelineModel& model, NodeId node) {
+    std::int64_t since = 0;
+    for (const Event& event : model.events) {
+        if (event.node != node) continue;
+        if (event.kind == EventKind::suspend) since = std::numeric_limits<std::int64_t>::max();
+        if (event.kind == EventKind::resume || event.kind == EventKind::restart) since = event.hlc;
+    }
+    return since;
+}
+
+void build_messages(TimelineModel& model, const TimelineLives& lives, bool finished, std::int64_t now_hlc) {
+    std::map<EventRef, std::size_t> by_send;
+    std::map<std::tuple<MessageKind, NodeId, NodeId>, int> counts;
+    const auto message_of = [&](const Event& event) -> TimelineMessage& {
+        const auto known = event.causes.empty() ? by_send.end() : by_send.find(event.causes.front());
+        if (known != by_send.end()) return model.messages[known->second];
+        // Its send was not kept: the message stands alone at its other end.
+        const events::Message& content = *event.message();
+        TimelineMessage message;
+        message.kind = content.kind;
+        message.from = model.lane_index(content.from);
+        message.to = model.lane_index(content.to);
+        message.repeat = content.repeat;
+        message.presumed = content.presumed;
+        message.number = ++counts[{content.kind, content.from, content.to}];
+        message.label = message_label(message, content.to);
+        if (!event.causes.empty()) by_send[event.causes.front()] = model.messages.size();
+        model.messages.push_back(std::move(message));
+        return model.messages.back();
+    };
+    for (std::size_t i = 0; i < model.events.size(); ++i) {
+        const Event& event = model.events[i];
+        const auto* content = event.message();
+        const int at = static_cast<int>(i);
+        if (const auto kind = message_tried_again(event)) counts[{*kind, event.node, event.peer}] += static_cast<int>(event.note()->count);
+        if (!content || event.xid != model.xid) continue;
+        if (event.kind == EventKind::send) {
+            TimelineMessage message;
+            message.kind = content->kind;
+            message.from = model.lane_index(content->from);
+            message.to = model.lane_index(content->to);
+            message.sent = at;
+            message.repeat = content->repeat;
+            message.presumed = content->presumed;
+            message.injected = event.fault != 0;
+            message.number = ++counts[{content->kind, content->from, content->to}];
+            message.label = message_label(message, content->to);
+            by_send[event.ref()] = model.messages.size();
+            model.messages.push_back(std::move(message));
+        } else if (event.kind == EventKind::receive) {
+            TimelineMessage& message = message_of(event);
+            if (message.received >= 0) {
+                ++message.duplicates;
+                message.again.push_back(at);
+                continue;
+            }
+            message.received = at;
+            message.fate = MessageFate::received;
+        } else if (event.kind == EventKind::drop) {
+            TimelineMessage& message = message_of(event);
+            message.dropped = at;
+            message.injected = message.injected || event.fault != 0;
+            if (message.received < 0) message.fate = MessageFate::lost;
+        } else if (event.kind == EventKind::hold) {
+            TimelineMessage& message = message_of(event);
+            message.held = at;
+            message.injected = message.injected || event.fault != 0;
+            if (message.received < 0) message.fate = MessageFate::held;
+        } else if (event.kind == EventKind::release) {
+            TimelineMessage& message = message_of(event);
+            message.released = at;
+            if (message.fate == MessageFate::held) message.fate = MessageFate::under_way;
+        }
+    }
+    // Nobody says that a message died with its recipient, or with a connection; silence does.
+    constexpr std::int64_t longest_way_ns = 1'000'000'000;
+    for (TimelineMessage& message : model.messages) {
+        if (message.fate != MessageFate::under_way && message.fate != MessageFate::held) continue;
+        const bool gone = message.to >= 0 && message.sent >= 0 && lives.down_at_or_after(message.to, message.held >= 0 ? message.held : message.sent);
+        const auto overdue = [&] {  // a fault that delays it may do so for longer
+            if (message.injected || message.sent < 0) return false;
+            const std::int64_t sent = model.events[static_cast<std::size_t>(message.sent)].hlc;
+            const std::int64_t awake = message.to < 0 ? 0 : awake_since(model, model.lanes[static_cast<std::size_t>(message.to)].node);
+            return std::max(sent, awake) < now_hlc - longest_way_ns;
+        };
+        if (gone || (message.fate == MessageFate::under_way && (finished || overdue()))) message.fate = MessageFate::lost;
+    }
+}
+
+void build_writes(TimelineModel& model) {
+    for (std::size_t i = 0; i < model.events.size(); ++i) {
+        const Event& event = model.events[i];
+        if (event.kind != EventKind::append || event.xid != model.xid || !event.record()) continue;
+        TimelineWrite write;
+        write.lane = model.lane_index(event.node);
+        write.append = static_cast<int>(i);
+        write.forced = event.durable;
+        write.lsn = event.lsn;
+        write.label = events::word(*event.record());
+        for (std::size_t j = i + 1; j < model.events.size() && write.durable < 0; ++j) {
+            const Event& later = model.events[j];
+            if (later.node != event.node) continue;
+            const bool covers = later.lsn >= event.lsn;
+            if (later.kind == EventKind::durable && (later.lsn == event.lsn || covers)) write.durable = static_cast<int>(j);
+            else if (later.kind == EventKind::sync && covers) write.durable = static_cast<int>(j);
+            else if (later.kind == EventKind::restart) {
+                if (covers) write.durable = static_cast<int>(j);  // the sync under way had landed
+                else write.lost = true;
+                break;
+            }
+        }
+        // The payment's own durable event says it nicer than the sync of the whole group before it.
+        if (write.durable >= 0 && model.events[static_cast<std::size_t>(write.durable)].kind == EventKind::sync)
+            for (std::size_t j = static_cast<std::size_t>(write.durable) + 1; j < model.events.size(); ++j) {
+                const Event& later = model.events[j];
+                if (later.node == event.node && later.kind == EventKind::durable && later.lsn == event.lsn && later.incarnation == event.incarnation) {
+                    write.durable = static_cast<int>(j);
+                    break;
+                }
+            }
+        model.writes.push_back(std::move(write));
+    }
+}
+
+// When a record was on disk. Of an earlier life of its node only the records are kept: a restart proves them and tells no time.
+int on_disk_at(const TimelineModel& model, const TimelineWrite& write) {
+    if (write.durable < 0 || model.events[static_cast<std::size_t>(write.durable)].kind != EventKind::restart) return write.durable;
+    for (int i = write.append; i < write.durable; ++i)
+        if (const Event& event = model.events[static_cast<std::size_t>(i)]; event.kind == EventKind::crash && model.lane_index(event.node) == write.lane) return write.durable;
+    return write.append;
+}
+
+void build_locks(TimelineModel& model) {
+    for (std::size_t i = 0; i < model.events.size(); ++i) {
+        const Event& event = model.events[i];
+        if (event.xid != model.xid) continue;
+        const int at = static_cast<int>(i), lane = model.lane_index(event.node);
+        const auto* note = event.note();
+        if (event.kind == EventKind::lock && note) {
+            model.locks.push_back({lane, at, -1, note->account, note->amount, note->leg});
+        } else if (event.kind == EventKind::unlock && note) {
+            for (TimelineLock& lock : model.locks)
+                if (lock.lane == lane && lock.end < 0 && lock.account == note->account) lock.end = at;
+        }
+    }
+    // Of untraced locks the records tell: from the durable PREPARED to the branch's end of doubt.
+    for (const TimelineWrite& write : model.writes) {
+        const Event& append = model.events[static_cast<std::size_t>(write.append)];
+        const events::Record& record = *append.record();
+        if (record.coordinator) continue;
+        const bool traced = std::any_of(model.locks.begin(), model.locks.end(), [&](const TimelineLock& lock) { return lock.lane == write.lane; });
+        if (record.kind == RecordKind::prepared && !traced && write.durable >= 0 && model.payment) {
+            for (const auto& leg : model.payment->legs)
+                if (leg.node == append.node && leg.moves_money()) model.locks.push_back({write.lane, on_disk_at(model, write), -1, leg.name(), leg.amount, leg.kind});
+        }
+        if (record.kind == RecordKind::decision || record.kind == RecordKind::heuristic) {
+            const int end = write.forced ? on_disk_at(model, write) : write.append;
+            if (end < 0) continue;
+            // Unless the trace says better: the unlock behind it.
+            for (TimelineLock& lock : model.locks)
+                if (lock.lane == write.lane && lock.end < 0) lock.end = end;
+        }
+    }
+    // A crash frees what was not prepared.
+    for (std::size_t i = 0; i < model.events.size(); ++i) {
+        if (model.events[i].kind != EventKind::crash) continue;
+        const int lane = model.lane_index(model.events[i].node);
+        const bool prepared = std::any_of(model.writes.begin(), model.writes.end(), [&](const TimelineWrite& write) {
+            return write.lane == lane && write.label == "PREPARED" && write.durable >= 0;
+        });
+        for (TimelineLock& lock : model.locks)
+            if (lock.lane == lane && lock.end < 0 && lock.begin < static_cast<int>(i) && !prepared) lock.end = static_cast<int>(i);
+    }
+}
+
+void note_skew(TimelineModel& model) {
+    for (TimelineLane& lane : model.lanes) {
+        std::vector<std::int64_t> skews;
+        for (const Event& event : model.events)
+            if (event.node == lane.node) skews.push_back(event.at_ns - event.hlc);
+        if (skews.empty()) continue;
+        std::nth_element(skews.begin(), skews.begin() + static_cast<std::ptrdiff_t>(skews.size() / 2), skews.end());
+        lane.skew_ns = skews[skews.size() / 2];
+        if (std::abs(lane.skew_ns) < 1'000'000) continue;
+        if (!model.skew_note.empty()) model.skew_note += "; ";
+        model.skew_note += lane.node.name() + "'s clock is " + duration_text(std::abs(lane.skew_ns)) + (lane.skew_ns < 0 ? " behind" : " ahead");
+    }
+}
+
+}  // namespace
+
+TimelineLives::TimelineLives(const TimelineModel& model) : m_turns(model.lanes.size()) {
+    for (std::size_t i = 0; i < model.events.size(); ++i) {
+        const EventKind kind = model.events[i].kind;
+        if (model.lane_of[i] >= 0 && (kind == EventKind::crash || kind == EventKind::restart))
+            m_turns[static_cast<std::size_t>(model.lane_of[i])].push_back({static_cast<int>(i), kind == EventKind::crash});
+    }
+}
+
+bool TimelineLives::down_at(int lane, int event) const {
+    bool down = false;
+    for (const Turn& turn : m_turns[static_cast<std::size_t>(lane)])
+        if (turn.event <= event) down = turn.down;
+    return down;
+}
+
+bool TimelineLives::down_at_or_after(int lane, int event) const {
+    const auto& turns = m_turns[static_cast<std::size_t>(lane)];
+    return down_at(lane, event) || std::any_of(turns.begin(), turns.end(), [&](const Turn& turn) { return turn.down && turn.event > event; });
+}
+
+TimelineModel make_timeline(const Xid& xid, std::vector<Event> events, const TimelineOptions& options) {
+    TimelineModel model;
+    model.xid = xid;
+    std::erase_if(events, [&](const Event& event) { return !event.xid.empty() && event.xid != xid; });
+    std::sort(events.begin(), events.end(), [](const Event& a, const Event& b) { return events::position(a) < events::position(b); });
+    events.erase(std::unique(events.begin(), events.end(), [](const Event& a, const Event& b) { return a.ref() == b.ref(); }), events.end());
+    if (events.empty()) return model;
+
+    View view;
+    BlockedTurns turns;
+    for (const Event& event : events) {
+        view.fold(event);
+        if (const TransactionPtr now = view.find(xid)) turns.follow(*now, event);
+    }
+    TransactionPtr found = view.find(xid);
+    if (!found) {  // only its name is known
+        auto bare = std::make_shared<Transaction>();
+        bare->xid = xid;
+        found = bare;
+    }
+    const Transaction& tx = *found;
+    adopt_replication(events, xid, tx.open());
+    model.events = std::move(events);
+    if (model.events.empty()) return model;
+    model.payment = tx.payment;
+    model.protocol = tx.protocol;
+    model.state = tx.state;
+    model.begin_hlc = model.events.front().hlc;
+    for (const Event& event : model.events)
+        if (event.xid == xid) {
+            model.begin_hlc = event.hlc;
+            break;
+        }
+    model.end_hlc = std::max(model.events.back().hlc, tx.open() ? options.now_hlc : 0);
+    model.age_ns = tx.begun_hlc == 0 ? model.end_hlc - model.begin_hlc : tx.age_ns(model.end_hlc);
+
+    build_lanes(model, tx, options);
+    model.lane_of.reserve(model.events.size());
+    for (const Event& event : model.events) model.lane_of.push_back(model.lane_index(event.node));
+    build_messages(model, TimelineLives(model), !tx.open() && tx.ended, std::max(model.end_hlc, options.now_hlc));
+    build_writes(model);
+    build_locks(model);
+    build_marks(model);
+    build_bands(model, turns);
+    build_axes(model, options);
+    build_cost(model, tx, options);
+    note_skew(model);
+    return model;
+}
+
+}  // namespace indoubt::view

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "xa/databases/address.h"
+
+#include <curl/curl.h>
+#include <libpq-fe.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <memory>
+#include <sstream>
+#include <string_view>
+
+#include "base/bounded_read.h"
+
+namespace indoubt::databases {
+
+namespace {
+
+using base::invalid_argument;
+
+constexpr const char* no_password =
+    "it holds a password, which would be written into a file: leave it out. PostgreSQL reads it from ~/.pgpass, MariaDB from ~/.my.cnf, or "
+    "you are asked for it";
+
+// A part of the URI with its escapes read; empty: it has none.
+std::string part(CURLU* url, CURLUPart which) {
+    char* text = nullptr;
+    if (curl_url_get(url, which, &text, CURLU_URLDECODE) != CURLUE_OK) return {};
+    std::string result = text;
+    curl_free(text);
+    return result;
+}
+
+std::string escaped(const std::string& text) {
+    char* const safe = curl_easy_escape(nullptr, text.data(), static_cast<int>(text.size()));
+    std::string result = safe ? safe : "";
+    curl_free(safe);
+    for (std::size_t at = 0; (at = result.find("%2F", at)) != std::string::npos;) result.replace(at, 3, "/");  // as people read a path
+    return result;
+}
+
+// A password with a "/" ends the server's name for whoever reads the URI, and what follows, up to the "@", stands where nobody expects it.
+constexpr const char* cut_password =
+    "an @ stands behind the server's name, as it does if a password holds a / or a #. Leave the password out; an @ that "
+    "belongs to a name is written as an escape";
+
+std::string_view behind_server(std::string_view uri, const char* ends) {
+    const std::size_t begins = uri.find("://");
+    const std::size_t end = begins == std::string_view::npos ? begins : uri.find_first_of(ends, begins + 3);
+    return end == std::string_view::npos ? std::string_view() : uri.substr(end);
+}
+
+using Options = std::unique_ptr<PQconninfoOption, void (*)(PQconninfoOption*)>;
+
+// In own words: what libpq says of an address that it cannot read repeats a part of it, which may be of a password.
+base::Error unread(const std::string& uri) {
+    const std::size_t question = uri.rfind('?');
+    std::string_view rest = question == std::string::npos ? std::string_view() : std::string_view(uri).substr(question + 1);
+    const Options known(PQconndefaults(), PQconninfoFree);
+    while (known && !rest.empty() && uri.find('@', question) == std::string::npos) {
+        const std::string_view pair = rest.substr(0, rest.find('&')), name = pair.substr(0, pair.find('='));
+        rest.remove_prefix(std::min(pair.size() + 1, rest.size()));
+        const PQconninfoOption* option = known.get();
+        while (option->keyword && option->keyword != name) ++option;
+        if (!option->keyword && name.find('%') == std::string_view::npos)
+            return invalid_argument("it says " + std::string(name) + ", and PostgreSQL knows no such parameter");
+    }
+    return invalid_argument(
+        "it is no URI such as postgresql://USER@HOST:5432/DATABASE, with an escape for each @, / and percent sign of a name");
+}
+
+Result<> check_postgres(const std::string& uri) {
+    const std::string_view behind = behind_server(uri, "/");
+    if (behind.substr(0, behind.find('?')).find('@') != std::string_view::npos) return invalid_argument(cut_password);
+    const Options options(PQconninfoParse(uri.c_str(), nullptr), PQconninfoFree);
+    if (!options) return unread(uri);
+    for (const PQconninfoOption* option = options.get(); option->keyword; ++option) {
+        const std::string_view name = option->keyword, value = option->val ? option->val : "";
+        if ((name == "password" || name == "sslpassword") && !value.empty()) return invalid_argument(no_password);
+        if (name == "port" && value.find_first_not_of("0123456789,") != std::string_view::npos)
+            return invalid_argument("its port is no number");
+    }
+    return base::Ok{};
+}
+
+}  // namespace
+
+std::string unescaped(std::string_view text) {
+    int size = 0;
+    char* const plain = curl_easy_unescape(nullptr, text.data(), static_cast<int>(text.size()), &size);
+    std::string result(plain ? plain : "", plain ? static_cast<std::size_t>(size) : 0);
+    curl_free(plain);
+    return result;
+}
+
+Result<MariadbAddress> mariadb_address(const std::string& uri) {
+    if (behind_server(uri, "/?#").find('@') != std::string_view::npos) return invalid_argument(cut_password);
+    const std::unique_ptr<CURLU, void (*)(CURLU*)> url(curl_url(), curl_url_cleanup);
+    constexpr unsigned flags = CURLU_NON_SUPPORT_SCHEME | CURLU_NO_AUTHORITY;
+    if (!url || curl_url_set(url.get(), CURLUPART_URL, uri.c_str(), flags) != CURLUE_OK)
+        return invalid_argument("it is no URI such as mariadb://USER@HOST:3306/DATABASE");
+    if (!part(url.get(), CURLUPART_PASSWORD).empty()) return invalid_argument(no_password);
+    MariadbAddress address;
+    address.user = part(url.get(), CURLUPART_USER);
+    address.host = part(url.get(), CURLUPART_HOST);
+    if (address.host.starts_with('[') && address.host.ends_with(']')) address.host = address.host.substr(1, address.host.size() - 2);
+    const std::string port = part(url.get(), CURLUPART_PORT), path = part(url.get(), CURLUPART_PATH);
+    if (!port.empty()) address.port = static_cast<unsigned>(std::stoul(port));
+    if (path.size() > 1) address.database = path.substr(1);
+    char* query = nullptr;  // escapes are read behind the separators
+    if (curl_url_get(url.get(), CURLUPART_QUERY, &query, 0) != CURLUE_OK) return address;
+    const std::unique_ptr<char, void (*)(void*)> owner(query, curl_free);
+    for (std::string_view rest = query; !rest.empty();) {
+        const std::string_view pair = rest.substr(0, rest.find('&'));
+        rest.remove_prefix(std::min(pair.size() + 1, rest.size()));
+        const std::size_t equals = std::min(pair.find('='), pair.size());
+        const std::string name = unescaped(pair.substr(0, equals)), value = unescaped(pair.substr(std::min(equals + 1, pair.size())));
+        if (name == "socket")
+            address.socket = value;
+        else if (name == "defaults-file" && value.empty())
+            return invalid_argument("it names no option file");
+        else if (name == "defaults-file")
+            address.option_file = value;
+        else if (name == "group")
+            address.group = value;
+        else if (name == "password")
+            return invalid_argument(no_password);
+        else
+            return invalid_argument("it says " + name + ", and Indoubt knows socket, defaults-file and group there");
+    }
+    return address;
+}
+
+std::string uri_of_service(const std::string& name) { return "postgresql://?service=" + escaped(name); }
+
+std::string uri_of_option_file(const std::string& file, const std::string& group) {
+    // Whoever reads the list of servers later does so elsewhere.
+    std::error_code error;  // no name is no path: check() says so
+    const std::string whole = file.empty() ? std::string() : std::filesystem::absolute(file, error).lexically_normal().string();
+    return "mariadb:///?defaults-file=" + escaped(whole) + (group.empty() ? "" : "&group=" + escaped(group));
+}
+
+std::vector<std::string> known_services() {
+    const auto variable = [](const char* name) {
+        const char* const value = std::getenv(name);
+        return std::string(value ? value : "");
+    };
+    std::string own = variable("PGSERVICEFILE");
+    if (own.empty()) own = variable("HOME") + "/.pg_service.conf";
+    std::string general = variable("PGSYSCONFDIR");
+    if (general.empty()) general = "/etc/postgresql-common";
+    std::vector<std::string> names;
+    for (const std::string& file : {own, general + "/pg_service.conf"}) {
+        constexpr std::size_t service_file_bytes_max = std::size_t{1} << 20;
+        const auto text = base::read_file(file, service_file_bytes_max);
+        if (!text) continue;  // libpq reports the problem when a service is used
+        std::istringstream input(*text);
+        for (std::string line; std::getline(input, line);)
+            if (const std::size_t end = line.find(']'); line.starts_with('[') && end != std::string::npos) {
+                const std::string name = line.substr(1, end - 1);
+                if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+            }
+    }
+    return names;
+}
+
+Result<Engine> check(const std::string& uri) {
+    if (uri.starts_with("postgresql://") || uri.starts_with("postgres://")) {
+        if (const auto good = check_postgres(uri); !good) return good.error();
+        return Engine::postgresql;
+    }
+    if (uri.starts_with("mariadb://") || uri.starts_with("mysql://")) {
+        if (const auto good = mariadb_address(uri); !good) return good.error();
+        return Engine::mariadb;
+    }
+    return invalid_argument("it begins with neither postgresql:// nor mariadb://");
+}
+
+}  // namespace indoubt::databases

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "xa/databases/attached.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <nlohmann/json.hpp>
+
+#include "base/bounded_read.h"
+#include "base/ids.h"
+#include "net/security/files.h"
+#include "xa/databases/drill_directory.h"
+
+namespace indoubt::databases {
+
+namespace {
+
+namespace files = std::filesystem;
+using Json = nlohmann::ordered_json;
+
+constexpr std::array<std::string_view, 4> environments{"sandbox", "drill", "test", "production"};
+
+Result<> valid(const AttachedServer& server) {
+    // The name stands for the server wherever nodes are listed.
+    if (const auto name = base::NodeId::parse(server.name); !name)
+        return base::invalid_argument("a server's name has 1 to 8 letters, digits and '-', got \"" + server.name + "\"");
+    if (is_node_name(server.name) || server.name == "INDOUBT")
+        return base::invalid_argument("\"" + server.name + "\" stands for a transaction manager here: call the server something else");
+    // Not the address itself: it may hold a password.
+    if (const auto uri = check(server.uri); !uri)
+        return base::invalid_argument("the address of " + server.name + ": " + uri.error().message);
+    if (std::find(environments.begin(), environments.end(), server.environment) == environments.end())
+        return base::invalid_argument("an environment is sandbox, drill, test or production, got \"" + server.environment + "\"");
+    return base::Ok{};
+}
+
+}  // namespace
+
+files::path Attached::file() {
+    if (const char* const named = std::getenv("INDOUBT_DATABASES"); named && *named) return named;
+    if (const char* const settings = std::getenv("XDG_CONFIG_HOME"); settings && *settings == '/')
+        return files::path(settings) / "indoubt/databases.json";
+    const char* const home = std::getenv("HOME");
+    return files::path(home && *home ? home : ".") / ".config/indoubt/databases.json";
+}
+
+Result<Attached> Attached::read(const files::path& file) {
+    Attached attached;
+    attached.m_file = file;
+    std::error_code error;
+    if (!files::exists(file, error)) return attached;
+    constexpr std::size_t list_bytes_max = std::size_t{4} << 20;
+    const auto text = base::read_file(file.string(), list_bytes_max);
+    if (!text) return base::unavailable(text.error().message);
+    const Json document = Json::parse(*text, nullptr, false);
+    const auto damaged = [&](const std::string& why) {
+        return base::data_loss(file.string() + " is damaged: " + why + ". Mend or remove it");
+    };
+    if (!document.is_object() || !document.contains("databases") || !document["databases"].is_array())
+        return damaged("it holds no list of databases");
+    for (const Json& entry : document["databases"]) {
+        const auto word = [&](const char* key, const std::string& otherwise) {
+            return entry.is_object() && entry.contains(key) && entry[key].is_string() ? entry[key].get<std::string>() : otherwise;
+        };
+        // What is not named counts as production, where most care is taken.
+        const AttachedServer server{word("name", ""), word("uri", ""), word("environment", "production")};
+        if (DrillDirectory::is_over(server.uri)) continue;
+        if (const auto added = attached.add(server); !added) return damaged(added.error().message);
+    }
+    if (document.contains("decisions") && document["decisions"].is_array())
+        for (const Json& directory : document["decisions"])
+            if (directory.is_string() && !DrillDirectory::is_over(directory.get<std::string>()))
+                attached.add_decisions(directory.get<std::string>());
+    return attached;
+}
+
+Result<> Attached::add(const AttachedServer& server) {
+    if (const auto good = valid(server); !good) return good;
+    const auto place =
+        std::lower_bound(m_servers.begin(), m_servers.end(), server, [](const auto& a, const auto& b) { return a.name < b.name; });
+    if (place != m_servers.end() && place->name == server.name)
+        return base::Error{base::ErrorCode::already_exists, "a server called " + server.name + " is attached already: " + place->uri};
+    m_servers.insert(place, server);
+    return base::Ok{};
+}
+
+Result<> Attached::remove(const std::string& name) {
+    const auto gone = std::erase_if(m_servers, [&](const AttachedServer& server) { return server.name == name; });
+    if (gone == 0) return base::not_found("no server called " + name + " is attached");
+    return base::Ok{};
+}
+
+void Attached::add_decisions(const std::string& directory) {
+    if (std::find(m_decisions.begin(), m_decisions.end(), directory) == m_decisions.end()) m_decisions.push_back(directory);
+}
+
+Result<> Attached::remove_decisions(const std::string& directory) {
+    if (std::erase(m_decisions, directory) == 0) return base::not_found("no decisions are read in " + directory);
+    return base::Ok{};
+}
+
+Result<> Attached::write() const {
+    std::error_code error;
+    files::create_directories(m_file.parent_path(), error);
+    if (error) return base::unavailable(m_file.parent_path().string() + ": " + error.message());
+    Json list = Json::array();
+    for (const AttachedServer& server : m_servers)
+        list.push_back({{"name", server.name}, {"uri", server.uri}, {"environment", server.environment}});
+    return security::write_private_file(m_file, Json{{"databases", list}, {"decisions", m_decisions}}.dump(2) + "\n");
+}
+
+}  // namespace indoubt::databases

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The database servers that a person has attached: names and addresses in a file of theirs, without a password.
+#pragma once
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "xa/databases/server.h"
+
+namespace indoubt::databases {
+
+struct AttachedServer {
+    std::string name;  // 1 to 8 letters, digits and '-'
+    std::string uri;
+    std::string environment = "production";  // sandbox, drill, test, production
+    friend bool operator==(const AttachedServer&, const AttachedServer&) = default;
+};
+
+class Attached {
+  public:
+    // $INDOUBT_DATABASES, else indoubt/databases.json in the user's directory for settings.
+    static std::filesystem::path file();
+    // No file: none are attached. What a drill has entered counts as long as that drill runs; what a person has entered stays.
+    static Result<Attached> read(const std::filesystem::path& file);
+
+    const std::vector<AttachedServer>& servers() const { return m_servers; }
+    // ALREADY_EXISTS: the name is taken; INVALID_ARGUMENT: name, URI or environment.
+    Result<> add(const AttachedServer& server);
+    Result<> remove(const std::string& name);  // NOT_FOUND
+    // Where transaction managers write their decisions (decisions.h), for whoever looks at these servers.
+    const std::vector<std::string>& decisions() const { return m_decisions; }
+    void add_decisions(const std::string& directory);
+    Result<> remove_decisions(const std::string& directory);  // NOT_FOUND
+    Result<> write() const;
+
+  private:
+    std::filesystem::path m_file;
+    std::vector<AttachedServer> m_servers;  // by name
+    std::vector<std::string> m_decisions;
+};
+
+}  // namespace indoubt::databases

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "xa/databases/decisions.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <fstream>
+#include <optional>
+#include <string_view>
+#include <system_error>
+#include <utility>
+
+namespace indoubt::databases {
+
+namespace {
+
+namespace files = std::filesystem;
+
+constexpr std::size_t sniffed_bytes = 512, narayana_record_bytes_max = std::size_t{16} << 20U, atomikos_line_bytes_max = 1U << 20U;
+constexpr std::chrono::milliseconds atomikos_purge_delay = std::chrono::hours(24);  // its default forget_orphaned_log_entries_delay
+
+bool has_atomikos_name(const files::path& file) {
+    const std::string name = file.filename().string();
+    return name.starts_with("tmlog") && name.ends_with(".log");
+}
+
+bool has_store_name(const files::path& directory) {
+    const files::path name = directory.filename();
+    return name == "ObjectStore" || name == "tx-object-store" || name == "defaultStore" || name == "StateManager" || name == "AtomicAction";
+}
+
+// Narayana keeps transaction records, and no other files, below these directories.
+bool is_among_records(const files::path& place) {
+    return std::any_of(place.begin(), place.end(),
+                       [](const files::path& part) { return part == "StateManager" || part == "AtomicAction"; });
+}
+
+std::optional<std::string> first_bytes(const files::path& file, std::size_t most) {
+    std::error_code error;
+    const std::uintmax_t size = files::file_size(file, error);  // fails for anything but a regular file
+    if (error) return std::nullopt;
+    std::string bytes(std::min<std::uintmax_t>(size, most), '\0');
+    std::ifstream input(file, std::ios::binary);
+    if (!input.read(bytes.data(), static_cast<std::streamsize>(bytes.size()))) return std::nullopt;
+    return bytes;
+}
+
+// Many installations share Narayana's default node name, so a Narayana is identified by the host, process and start time in its Uids.
+std::string writer_of(const Maker& maker) {
+    return maker.manager == Manager::narayana ? maker.global.substr(0, maker.global.rfind('_')) : maker.instance;
+}
+
+}  // namespace
+
+class Decisions::Scan {
+  public:
+    std::error_code directory(const files::path& path) {
+        std::error_code error;
+        const files::path real = files::canonical(path, error);
+        if (error || !m_visited.insert(real).second) return error;
+        if (has_store_name(path) && m_narayana.m_place.empty()) m_narayana.m_place = path;
+        for (files::directory_iterator entry(path, error), end; !error && entry != end; entry.increment(error)) visit(*entry);
+        return error;
+    }
+
+    std::vector<Decisions> found() && {
+        const auto now = std::chrono::system_clock::now().time_since_epoch();
+        std::vector<Decisions> all;
+        for (Decisions* log : {&m_narayana, &m_atomikos}) {
+            if (log->m_place.empty()) continue;
+            log->m_read_ms = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
+            all.push_back(std::move(*log));
+        }
+        return all;
+    }
+
+  private:
+    void visit(const files::directory_entry& entry) {
+        const files::path& path = entry.path();
+        std::error_code ignored;
+        const bool in_store = is_among_records(path) || has_store_name(path);
+        if (entry.is_directory(ignored)) {
+            if ((in_store || !entry.is_symlink(ignored)) && directory(path)) unread(path);
+            return;
+        }
+        const auto head = first_bytes(path, sniffed_bytes);
+        if (has_atomikos_name(path) || (head && starts_like_atomikos_log(*head)))
+            m_atomikos.read_atomikos(path);
+        else if (in_store || (head && starts_like_narayana_record(*head)))
+            m_narayana.read_narayana(path);
+        else if (!head && files::is_regular_file(path, ignored))
+            unread(path);
+    }
+    void unread(const files::path& path) {
+        m_narayana.mark_unread(path);
+        m_atomikos.mark_unread(path);
+    }
+
+    Decisions m_narayana{Manager::narayana}, m_atomikos{Manager::atomikos};
+    std::set<files::path> m_visited;
+};
+
+void Decisions::add(const std::string& id, Recorded outcome, const files::path& place) {
+    Entry& entry = m_known[id];
+    if (entry.outcome == Recorded::no_decision) entry.place = place;
+    entry.outcome = combined(entry.outcome, outcome);
+}
+
+void Decisions::mark_unread(const files::path& place) {
+    if (m_unread.empty()) m_unread = place;
+}
+
+void Decisions::read_narayana(const files::path& file) {
+    if (m_place.empty()) m_place = file.parent_path();
+    // Narayana appends '!' to the name of a record that it is writing, and '#' to one that it has hidden.
+    const std::string name = file.filename();
+    if (const std::size_t mark = name.find_first_of("#!"); mark != std::string::npos)
+        return add(name.substr(0, mark), Recorded::no_decision, file);
+    const auto bytes = first_bytes(file, narayana_record_bytes_max);
+    std::error_code ignored;
+    if (!bytes && files::symlink_status(file, ignored).type() == files::file_type::not_found) return;  // its transaction has just ended
+    const auto record = bytes ? parse_narayana_record(*bytes) : std::nullopt;
+    if (!record) return mark_unread(file);
+    const Maker own = maker_of({narayana_format, record->uid, {}});
+    m_writers.insert(writer_of(own));
+    add(own.global, record->outcome, file);
+    // The branches of a subordinate transaction carry the id of its superior, which alone decides.
+    for (const XaId& branch : record->branches) add(maker_of(branch).global, Recorded::no_decision, file);
+}
+
+void Decisions::read_atomikos(const files::path& file) {
+    if (m_place.empty()) m_place = file.parent_path();
+    std::error_code ignored;
+    if (!files::is_regular_file(file, ignored)) return mark_unread(file);
+    std::ifstream input(file);
+    std::string line(atomikos_line_bytes_max, '\0');
+    while (input.getline(line.data(), static_cast<std::streamsize>(line.size()))) {
+        const auto size = static_cast<std::size_t>(input.gcount()) - (input.eof() ? 0 : 1);
+        const auto record = parse_atomikos_record(std::string_view(line).substr(0, size));
+        if (!record) {
+            mark_unread(file);
+            continue;
+        }
+        const Maker maker = maker_of_name(Manager::atomikos, record->id);
+        add(maker.global, record->outcome, file);
+        if (maker.made_ms == 0) continue;
+        m_writers.insert(writer_of(maker));
+        if (!record->terminated) continue;
+        std::int64_t& from_ms = m_history_from_ms.try_emplace(writer_of(maker), maker.made_ms).first->second;
+        from_ms = std::min(from_ms, maker.made_ms);
+    }
+    if (!input.eof()) mark_unread(file);
+}
+
+base::Result<std::vector<Decisions>> Decisions::read(const files::path& directory) {
+    std::error_code error;
+    if (!files::is_directory(directory, error)) return base::not_found(directory.string() + " is no directory that can be read");
+    Scan scan;
+    const files::path root = files::canonical(directory, error);
+    if (!error) error = scan.directory(root);
+    if (error) return base::unavailable(directory.string() + " cannot be read: " + error.message());
+    auto found = std::move(scan).found();
+    if (found.empty()) return base::not_found("there is neither a Narayana object store nor an Atomikos log in " + directory.string());
+    return found;
+}
+
+Decisions Decisions::unreadable(const std::string& directory) {
+    Decisions log(Manager::unknown);
+    log.mark_unread(directory);
+    return log;
+}
+
+Decisions::Finding Decisions::of(const Maker& maker) const {
+    const auto found = m_known.find(maker.global);
+    if (found != m_known.end()) {
+        const auto& [outcome, place] = found->second;
+        if (outcome == Recorded::commit) return {Decided::commit, place};
+        if (outcome == Recorded::rollback) return {Decided::rollback, place};
+        return {outcome == Recorded::conflict ? Decided::conflict : Decided::unclear, place};
+    }
+    if (!m_unread.empty()) return {Decided::unread, m_unread};
+    const bool atomikos = m_manager == Manager::atomikos;
+    if (atomikos && m_read_ms - maker.made_ms >= atomikos_purge_delay.count()) return {Decided::purged, m_place};
+    if (!m_writers.contains(writer_of(maker))) return {Decided::unrelated, m_place};
+    const auto history = m_history_from_ms.find(writer_of(maker));
+    if (atomikos && (history == m_history_from_ms.end() || history->second > maker.made_ms)) return {Decided::purged, m_place};
+    return {Decided::nothing, m_place};
+}
+
+}  // namespace indoubt::databases

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What is to be done with a global transaction whose branches are prepared, and how sure that is. Pure functions; any thread.
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "xa/databases/decisions.h"
+#include "xa/databases/global.h"
+
+namespace indoubt::databases {
+
+// Where a manager writes its decision down, in words.
+struct Keeping {
+    std::string where;      // "in its object store, as the file ..."
+    std::string absent;     // what it means that nothing stands there
+    std::string by_itself;  // when the manager settles the branch without anybody's help; empty: it does not
+};
+Keeping keeping(const Maker& maker);
+// "ana with payroll from 10.0.0.7". Nobody here knows whether a manager still runs, but a session that is connected is a sign of it.
+std::string told(const Held::Session& session);
+
+struct Judgement {
+    enum class Sure : std::uint8_t {
+        certain,     // the decision is on disk
+        likely,      // no decision was found, and that means ROLLBACK unless the manager is still at it
+        unknown,     // whoever made the transaction has to be asked
+        leave_alone  // a machinery settles it by itself
+    } sure = Sure::unknown;
+    std::optional<Way> way = {};
+    std::string why;
+    bool conflict = false;  // decisions are known, and they contradict each other
+
+    // Whether the statement that resolves a branch this way may be shown.
+    bool offers(Way wanted) const { return sure != Sure::leave_alone && !conflict && (sure != Sure::certain || way == wanted); }
+};
+std::string_view word(Judgement::Sure sure);
+
+Judgement judge(const Maker& maker, const std::vector<Decisions>& decisions);
+inline Judgement judge(const Global& global, const std::vector<Decisions>& decisions) { return judge(global.maker(), decisions); }
+
+}  // namespace indoubt::databases

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "xa/databases/maker.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <regex>
+
+namespace indoubt::databases {
+
+namespace {
+
+struct ManagerRow {
+    Manager manager;
+    std::string_view word, name;
+    std::string_view node = word;  // of at most 8 letters
+};
+constexpr std::array managers{
+    ManagerRow{Manager::unknown, "unknown", "", "app"},
+    ManagerRow{Manager::narayana, "narayana", "Narayana (WildFly, Quarkus)"},
+    ManagerRow{Manager::atomikos, "atomikos", "Atomikos"},
+    ManagerRow{Manager::bitronix, "bitronix", "Bitronix"},
+    ManagerRow{Manager::seata, "seata", "Seata"},
+    ManagerRow{Manager::sqlalchemy, "sqlalchemy", "SQLAlchemy", "sqla"},
+    ManagerRow{Manager::npgsql, "npgsql", "Npgsql (.NET)"},
+    ManagerRow{Manager::citus, "citus", "Citus"},
+    ManagerRow{Manager::postgres_fdw_plus, "postgres-fdw-plus", "postgres_fdw_plus", "fdw-plus"},
+    ManagerRow{Manager::subscription, "subscription", "PostgreSQL subscription", "pg-subs"},
+    ManagerRow{Manager::websphere, "websphere", "WebSphere or Open Liberty", "liberty"},
+    ManagerRow{Manager::msdtc, "msdtc", "MSDTC (Windows)"},
+    ManagerRow{Manager::weblogic, "weblogic", "WebLogic"},
+};
+
+const ManagerRow& row(Manager manager) { return managers.at(static_cast<std::size_t>(manager)); }
+
+std::uint64_t big_endian(std::string_view bytes) {
+    std::uint64_t value = 0;
+    for (const unsigned char byte : bytes) value = value << 8 | byte;
+    return value;
+}
+
+std::string signed_hex(std::int64_t value) {
+    std::array<char, 17> digits{};
+    const auto end = std::to_chars(digits.data(), digits.data() + digits.size(), value, 16).ptr;
+    return {digits.data(), end};
+}
+
+// Narayana's Uid: two numbers of 8 bytes and three of 4. Its log names files by them, in signed hexadecimal without leading zeros.
+constexpr std::array<std::size_t, 5> uid_fields{8, 8, 4, 4, 4};
+std::string uid_name(std::string_view uid) {
+    std::string name;
+    for (const std::size_t size : uid_fields) {
+        const std::uint64_t field = big_endian(uid.substr(0, size));
+        name += (name.empty() ? "" : "_") + signed_hex(size == 4 ? static_cast<std::int32_t>(field) : static_cast<std::int64_t>(field));
+        uid.remove_prefix(size);
+    }
+    return name;
+}
+
+// Also accepts unsigned fields, which the logs of earlier Indoubt versions contain. Empty if the name is not that of a Uid.
+std::string uid_of_name(std::string_view name) {
+    std::string uid;
+    for (const std::size_t size : uid_fields) {
+        const bool negative = name.starts_with('-');
+        const std::string_view digits = name.substr(0, name.find('_')).substr(negative ? 1 : 0);
+        std::uint64_t field = 0;
+        const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), field, 16);
+        if (error != std::errc() || end != digits.data() + digits.size()) return {};
+        if (negative) field = ~field + 1;
+        for (std::size_t at = size; at-- > 0;) uid += static_cast<char>(field >> (8 * at));
+        name.remove_prefix(std::min(name.size(), digits.size() + (negative ? 2 : 1)));
+    }
+    return name.empty() ? uid : std::string();
+}
+
+void narayana(const XaId& id, Maker& maker) {
+    if (id.global.size() < narayana_uid_bytes) return;
+    maker.record = uid_name(std::string_view(id.global).substr(0, narayana_uid_bytes));
+    maker.instance = readable(std::string_view(id.global).substr(narayana_uid_bytes));
+    maker.global = maker.record;
+}
+
+// A name, then the time in ms (13 digits), then a counter (5 digits).
+void atomikos(const XaId& id, Maker& maker) {
+    constexpr std::size_t time_digits = 13, counter_digits = 5;
+    if (id.global.size() <= time_digits + counter_digits) return;
+    const std::size_t name_size = id.global.size() - time_digits - counter_digits;
+    const std::string_view digits = std::string_view(id.global).substr(name_size);
+    if (digits.find_first_not_of("0123456789") != std::string_view::npos) return;
+    maker.instance = readable(std::string_view(id.global).substr(0, name_size));
+    std::from_chars(digits.data(), digits.data() + time_digits, maker.made_ms);
+}
+
+// The server's id, 8 bytes of time and 4 of a number. The time is not the wall clock's.
+void bitronix(const XaId& id, Maker& maker) {
+    constexpr std::size_t behind_name = 12;
+    if (id.global.size() <= behind_name) return;
+    const std::size_t name_size = id.global.size() - behind_name;
+    maker.instance = readable(std::string_view(id.global).substr(0, name_size));
+    maker.global = maker.instance + " " + readable(std::string_view(id.global).substr(name_size));
+}
+
+// The coordinator's address and port, and a number.
+void seata(const XaId& id, Maker& maker) {
+    const std::size_t at = id.global.rfind(':');
+    if (at != std::string::npos) maker.instance = readable(std::string_view(id.global).substr(0, at));
+}
+
+constexpr std::int32_t atomikos_format = 1096044365;  // "ATOM"
+
+Manager by_format(std::int32_t format) {
+    switch (format) {
+        case 131072:
+        case narayana_format:
+        case 131080:
+        case 131081:
+            return Manager::narayana;
+        case atomikos_format:
+            return Manager::atomikos;
+        case 1114926712:
+            return Manager::bitronix;  // "Btnx"
+        case 9752:
+            return Manager::seata;
+        case 1463898948:  // "WASD"
+        case 1463898970:
+            return Manager::websphere;  // the same on z/OS
+        case 4478019:
+            return Manager::msdtc;
+        case 48801:
+            return Manager::weblogic;
+        default:
+            return Manager::unknown;
+    }
+}
+
+bool from_sqlalchemy(std::string_view id) {
+    constexpr std::string_view begins = "_sa_";
+    constexpr std::size_t digits = 32;
+    return id.starts_with(begins) && id.size() == begins.size() + digits &&
+           id.find_first_not_of("0123456789abcdef", begins.size()) == std::string_view::npos;
+}
+
+// A plain gid: whoever does not write XA ids has a pattern of its own.
+struct Pattern {
+    Manager manager;
+    std::regex text;
+};
+const std::vector<Pattern>& patterns() {
+    static const std::vector<Pattern> all{
+        {Manager::subscription, std::regex("pg_gid_(\\d+)_(\\d+)")},
+        // An id of the distributed transaction, and the process of the server that has the branch.
+        {Manager::npgsql, std::regex("([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})[/:]\\d+")},
+        // Group, process and transaction; then the connection, which differs between the branches.
+        {Manager::citus, std::regex("(citus_\\d+_\\d+_\\d+)_\\d+")},
+        // The local transaction, the user mapping that differs between the branches, the process, and the cluster's name.
+        {Manager::postgres_fdw_plus, std::regex("pgfdw_(\\d+)_\\d+_(\\d+)_(.+)")},
+    };
+    return all;
+}
+
+void by_pattern(const std::string& gid, Maker& maker) {
+    for (const Pattern& pattern : patterns()) {
+        std::smatch found;
+        if (!std::regex_match(gid, found, pattern.text)) continue;
+        maker.manager = pattern.manager;
+        if (pattern.manager == Manager::subscription) {
+            maker.alone = maker.leave_alone = true;
+        } else if (pattern.manager == Manager::postgres_fdw_plus) {
+            maker.instance = found[3] == "null" ? "" : found[3].str();
+            maker.global = "pgfdw " + found[1].str() + " " + found[2].str() + " " + found[3].str();
+        } else {
+            maker.global = found[1];
+            // Npgsql: the transaction was not a distributed one yet when the branch got its name.
+            maker.alone = maker.global == "00000000-0000-0000-0000-000000000000";
+        }
+        return;
+    }
+}
+
+}  // namespace
+
+std::string_view name(Manager manager) { return row(manager).name; }
+std::string_view word(Manager manager) { return row(manager).word; }
+std::string_view node_name(Manager manager) { return row(manager).node; }
+bool is_node_name(std::string_view name) {
+    return std::any_of(managers.begin(), managers.end(), [&](const ManagerRow& row) { return row.node == name; });
+}
+
+Maker maker_of(const XaId& id) {
+    Maker maker{.manager = by_format(id.format)};
+    switch (maker.manager) {
+        case Manager::narayana:
+            narayana(id, maker);
+            break;
+        case Manager::atomikos:
+            atomikos(id, maker);
+            break;
+        case Manager::bitronix:
+            bitronix(id, maker);
+            break;
+        case Manager::seata:
+            seata(id, maker);
+            break;
+        default:
+            // Each of its connections makes an id for itself.
+            if (from_sqlalchemy(id.global)) maker.manager = Manager::sqlalchemy, maker.alone = true;
+    }
+    if (maker.global.empty()) maker.global = readable(id.global);
+    maker.group = std::to_string(id.format) + ":" + id.global + (maker.alone ? ":" + id.branch : "");
+    return maker;
+}
+
+Maker maker_of_name(Manager manager, const std::string& global) {
+    if (manager == Manager::atomikos) return maker_of({atomikos_format, global, {}});
+    const std::string uid = manager == Manager::narayana ? uid_of_name(global) : std::string();
+    return uid.empty() ? Maker{.manager = manager, .global = global} : maker_of({narayana_format, uid, {}});
+}
+
+bool has_unique_ids(Manager manager) {
+    using enum Manager;
+    constexpr std::array unique{narayana, atomikos, seata, sqlalchemy, websphere, msdtc, weblogic};
+    return std::find(unique.begin(), unique.end(), manager) != unique.end();
+}
+
+Maker maker_of_gid(std::string_view gid) {
+    // Plain names can look like XA ids, too: 7_2026_0001 and 7_2026_0002 would be branches of one transaction.
+    if (const auto id = xa_of_gid(gid);
+        id && (by_format(id->format) != Manager::unknown || (is_readable(id->global) && is_readable(id->branch))))
+        return maker_of(*id);
+    Maker maker;
+    const std::string text(gid);
+    if (from_sqlalchemy(gid))
+        maker.manager = Manager::sqlalchemy, maker.alone = true;
+    else
+        by_pattern(text, maker);
+    if (maker.manager == Manager::unknown) maker.alone = true;
+    if (maker.global.empty()) maker.global = readable(gid);
+    maker.group = maker.alone ? text : std::string(word(maker.manager)) + ":" + maker.global;
+    return maker;
+}
+
+}  // namespace indoubt::databases

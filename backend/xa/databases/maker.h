@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Who made a prepared branch: each transaction manager writes its ids in a way of its own. Pure functions; any thread.
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "xa/databases/xa_id.h"
+
+namespace indoubt::databases {
+
+enum class Manager : std::uint8_t {
+    unknown,
+    narayana,
+    atomikos,
+    bitronix,
+    seata,
+    sqlalchemy,
+    npgsql,
+    citus,
+    postgres_fdw_plus,
+    subscription,
+    websphere,
+    msdtc,
+    weblogic
+};
+std::string_view name(Manager manager);  // "Narayana (WildFly, Quarkus)"; unknown: empty
+std::string_view word(Manager manager);  // "narayana", for filters and JSON
+// Where a manager stands in a list of nodes. No server may be called that.
+std::string_view node_name(Manager manager);
+bool is_node_name(std::string_view name);
+
+struct Maker {
+    Manager manager = Manager::unknown;
+    std::string instance = {};  // which of them, as it calls itself: a node's name, an address; empty: the id does not say
+    // The branches of one global transaction have the same, on whatever server. Where their ids have nothing in common, or do not tell,
+    // it is the branch's own.
+    std::string group = {};
+    bool alone = false;        // the latter: other branches of the transaction cannot be found by their ids
+    std::int64_t made_ms = 0;  // when the global transaction began, by its manager's clock, ms since 1970; 0: the id does not say
+    std::string global = {};   // the global transaction's id, for people
+    std::string record = {};   // Narayana: the name of the file that holds its decision
+    bool leave_alone = false;  // a machinery settles it by itself, and breaks if somebody else does
+};
+
+// A branch as a PostgreSQL server lists it, and as a MariaDB server does.
+Maker maker_of_gid(std::string_view gid);
+Maker maker_of(const XaId& id);
+// Recovers what Maker::global says about a transaction of Narayana or Atomikos.
+Maker maker_of_name(Manager manager, const std::string& global);
+
+// Whether this manager never gives two transactions the same id. Citus, for example, restarts its numbers with the server.
+bool has_unique_ids(Manager manager);
+
+}  // namespace indoubt::databases

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One connection to a MariaDB server.
+#pragma once
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "xa/databases/rows.h"
+#include "xa/databases/server.h"
+
+struct st_mysql;
+
+namespace indoubt::databases {
+
+class MariadbConnection {
+  public:
+    // `password` is filled in if the server wants one that no file holds.
+    static Result<MariadbConnection> open(const Opening& opening, std::string& password);
+
+    // UNAVAILABLE: the connection is lost, or no answer came in time; nobody knows whether it was done.
+    Result<Rows> ask(const std::string& query);
+    Result<std::vector<Rows>> ask_block(const std::string& block);  // BEGIN NOT ATOMIC ... END: the rows of each statement that has any
+    bool reset();                                                   // as pools do between two users of a connection
+    unsigned error_number() const { return m_error; }               // of the last answer; 0: none
+    std::string version() const;                                    // "10.11.19-MariaDB-0+deb12u1"
+
+  private:
+    struct End {
+        void operator()(st_mysql* connection) const;
+    };
+    explicit MariadbConnection(st_mysql* connection) : m_connection(connection) {}
+    base::Error error();
+    Result<std::optional<Rows>> next();  // of what was asked; nothing: that statement has no rows
+
+    std::unique_ptr<st_mysql, End> m_connection;
+    unsigned m_error = 0;
+};
+
+}  // namespace indoubt::databases

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "xa/databases/postgres_connection.h"
+
+#include <libpq-fe.h>
+#include <poll.h>
+
+#include <algorithm>
+#include <chrono>
+
+#include "xa/databases/typed_passwords.h"
+
+namespace indoubt::databases {
+
+namespace {
+
+using Clock = std::chrono::steady_clock;
+using base::Error;
+using base::ErrorCode;
+
+std::string one_line(std::string text) {
+    while (!text.empty() && (text.back() == '\n' || text.back() == ' ')) text.pop_back();
+    std::replace(text.begin(), text.end(), '\n', ' ');
+    return text;
+}
+
+ErrorCode code_of(const std::string& state) {
+    if (state.starts_with("28")) return ErrorCode::unauthenticated;
+    if (state == "42501") return ErrorCode::permission_denied;
+    // The server is stopping, starting, or has ended this connection.
+    if (state.starts_with("57P") || state.starts_with("08")) return ErrorCode::unavailable;
+    return ErrorCode::failed_precondition;
+}
+
+// The library does not tell the SQLSTATE of a connection that failed, and a server in another language says the same in other words.
+bool is_about_who_connects(const std::string& said) {
+    return said.find("authentication failed") != std::string::npos ||
+           std::any_of(said.begin(), said.end(), [](char letter) { return static_cast<unsigned char>(letter) >= 0x80; });
+}
+
+}  // namespace
+
+void PostgresConnection::End::operator()(pg_conn* connection) const { PQfinish(connection); }
+void PostgresConnection::Clear::operator()(pg_result* result) const { PQclear(result); }
+int PostgresConnection::version() const { return PQserverVersion(m_connection.get()); }
+int PostgresConnection::session() const { return PQbackendPID(m_connection.get()); }
+
+Result<PostgresConnection> PostgresConnection::open(const Opening& opening, const std::string& database, std::string& password) {
+    const std::string seconds = std::to_string(std::max(2, (opening.timeout_ms + 999) / 1000));
+    const auto attempt = [&](const std::string& known, TypedPasswords::Try& last) -> Result<PostgresConnection> {
+        // What stands before the URI is a default, and what stands behind it overrides it. Texts come as the server has them: a gid may
+        // hold any bytes, and the same ones have to go back.
+        std::vector<const char*> names{"connect_timeout", "fallback_application_name", "dbname", "client_encoding"};
+        std::vector<const char*> values{seconds.c_str(), "indoubt", opening.uri.c_str(), "SQL_ASCII"};
+        if (!database.empty()) names.push_back("dbname"), values.push_back(database.c_str());
+        if (!known.empty()) names.push_back("password"), values.push_back(known.c_str());
+        names.push_back(nullptr), values.push_back(nullptr);
+        PostgresConnection connection(PQconnectdbParams(names.data(), values.data(), 1), opening.timeout_ms);
+        PGconn* const raw = connection.m_connection.get();
+        if (PQstatus(raw) == CONNECTION_OK) {
+            PQsetNoticeProcessor(
+                raw, [](void*, const char*) {}, nullptr);  // else libpq writes them to standard error
+            return connection;
+        }
+        const char *user = PQuser(raw), *host = PQhost(raw);
+        const bool none = PQconnectionNeedsPassword(raw) == 1;
+        last = {std::string(user ? user : "") + " at " + (host ? host : ""), !none && PQconnectionUsedPassword(raw) == 1};
+        const std::string said = one_line(PQerrorMessage(raw));
+        const bool denied = none || (last.sent && is_about_who_connects(said));
+        return Error{denied ? ErrorCode::unauthenticated : ErrorCode::unavailable, said};
+    };
+    return TypedPasswords::here().connect<PostgresConnection>(opening, password, attempt);
+}
+
+Result<PostgresConnection::Answer> PostgresConnection::ask(const std::string& query) {
+    PGconn* const raw = m_connection.get();
+    m_state.clear();
+    const auto lost = [&] { return Error{ErrorCode::unavailable, one_line(PQerrorMessage(raw))}; };
+    if (PQsendQuery(raw, query.c_str()) != 1) return lost();
+    const auto until = Clock::now() + std::chrono::milliseconds(m_timeout_ms);
+    Answer kept;
+    for (;;) {
+        while (PQisBusy(raw) == 1) {
+            const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(until - Clock::now()).count();
+            pollfd ready{PQsocket(raw), POLLIN, 0};
+            if (left <= 0) return Error{ErrorCode::unavailable, "no answer within " + std::to_string(m_timeout_ms / 1000) + " seconds"};
+            if (::poll(&ready, 1, static_cast<int>(left)) > 0 && PQconsumeInput(raw) != 1) return lost();
+        }
+        Answer next(PQgetResult(raw));
+        if (!next) break;
+        if (PQresultStatus(next.get()) == PGRES_FATAL_ERROR) {
+            const char* const state = PQresultErrorField(next.get(), PG_DIAG_SQLSTATE);
+            m_state = state ? state : "";
+            if (PQstatus(raw) != CONNECTION_OK) return lost();
+            const char* const said = PQresultErrorField(next.get(), PG_DIAG_MESSAGE_PRIMARY);
+            const Error error{code_of(m_state), one_line(said ? said : PQresultErrorMessage(next.get()))};
+            while (Answer rest{PQgetResult(raw)}) {
+            }
+            return error;
+        }
+        if (!kept || PQresultStatus(next.get()) == PGRES_TUPLES_OK || PQresultStatus(kept.get()) != PGRES_TUPLES_OK) kept = std::move(next);
+    }
+    if (!kept) return lost();
+    return kept;
+}
+
+Result<Rows> PostgresConnection::read(const std::string& query) {
+    // The server gives up before this side does, so that the connection stays of use.
+    const std::string limit = std::to_string(std::max(100, m_timeout_ms * 4 / 5));
+    auto answer = ask("BEGIN READ ONLY; SET LOCAL statement_timeout = " + limit + "; " + query + "; COMMIT");
+    if (!answer) {
+        if (PQtransactionStatus(m_connection.get()) == PQTRANS_INERROR) {
+            const std::string state = m_state;
+            static_cast<void>(ask("ROLLBACK"));
+            m_state = state;
+        }
+        return answer.error();
+    }
+    const PGresult* const result = answer->get();
+    Rows rows(static_cast<std::size_t>(PQntuples(result)));
+    for (int row = 0; row < PQntuples(result); ++row)
+        for (int column = 0; column < PQnfields(result); ++column)
+            rows[static_cast<std::size_t>(row)].push_back(
+                PQgetisnull(result, row, column) == 1
+                    ? std::nullopt
+                    : std::optional(
+                          std::string(PQgetvalue(result, row, column), static_cast<std::size_t>(PQgetlength(result, row, column)))));
+    return rows;
+}
+
+Result<std::string> PostgresConnection::command(const std::string& command) {
+    const auto answer = ask(command);
+    if (!answer) return answer.error();
+    return std::string(PQcmdStatus(answer->get()));
+}
+
+std::string PostgresConnection::quoted(const std::string& text) const {
+    char* const literal = PQescapeLiteral(m_connection.get(), text.data(), text.size());
+    const std::string result = literal ? literal : "''";
+    PQfreemem(literal);
+    return result;
+}
+
+std::string PostgresConnection::version_text() const {
+    const char* const text = PQparameterStatus(m_connection.get(), "server_version");
+    const std::string whole = text ? text : "";
+    return whole.substr(0, whole.find(' '));  // "15.18 (Debian 15.18-0+deb12u1)"
+}
+
+}  // namespace indoubt::databases

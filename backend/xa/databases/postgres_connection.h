@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One connection to a PostgreSQL server. Questions are asked in transactions that can only read, and leave no setting behind: behind a
+// pool such as PgBouncer the next client gets the same session.
+#pragma once
+#include <memory>
+#include <string>
+
+#include "xa/databases/rows.h"
+#include "xa/databases/server.h"
+
+struct pg_conn;
+struct pg_result;
+
+namespace indoubt::databases {
+
+class PostgresConnection {
+  public:
+    // `database` empty: the one that the URI names. `password` is filled in if the server wants one that no file holds.
+    static Result<PostgresConnection> open(const Opening& opening, const std::string& database, std::string& password);
+
+    // UNAVAILABLE: the connection is lost, or no answer came in time. Whatever else is wrong, the server has said so and goes on.
+    Result<Rows> read(const std::string& query);
+    // Outside a transaction, with its answer's tag ("COMMIT PREPARED"). UNAVAILABLE: nobody knows whether it was done.
+    Result<std::string> command(const std::string& command);
+    std::string quoted(const std::string& text) const;  // as a literal
+    int version() const;                                // 150018
+    std::string version_text() const;
+    int session() const;                           // the server's process behind it
+    std::string state() const { return m_state; }  // the SQLSTATE of the last error
+
+  private:
+    struct End {
+        void operator()(pg_conn* connection) const;
+    };
+    struct Clear {
+        void operator()(pg_result* result) const;
+    };
+    using Answer = std::unique_ptr<pg_result, Clear>;
+    PostgresConnection(pg_conn* connection, int timeout_ms) : m_connection(connection), m_timeout_ms(timeout_ms) {}
+    Result<Answer> ask(const std::string& query);  // the last answer that has rows, or the last one
+
+    std::unique_ptr<pg_conn, End> m_connection;
+    int m_timeout_ms;
+    std::string m_state;
+};
+
+}  // namespace indoubt::databases

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A database server that may hold prepared branches: what is prepared there, what a branch costs, and how one is settled. PostgreSQL and
+// MariaDB implement it (postgres_server.h, mariadb_server.h).
+//
+// Threads: one at a time. Every call blocks, up to the time-out that it was opened with.
+#pragma once
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+#include "xa/databases/maker.h"
+
+namespace indoubt::databases {
+
+using base::Result;
+
+enum class Engine : std::uint8_t { postgresql, mariadb };
+std::string_view name(Engine engine);  // "PostgreSQL"
+
+enum class Way : std::uint8_t { commit, rollback };
+std::string_view word(Way way);  // "COMMIT", "ROLLBACK"
+
+// A branch as its server lists it.
+struct Branch {
+    std::string listed;  // PostgreSQL: the gid; MariaDB: `data` of XA RECOVER FORMAT='SQL'
+    Maker maker;
+    std::string database, owner;   // PostgreSQL only: any account of MariaDB may settle it, in any database
+    std::int64_t prepared_ms = 0;  // since 1970, by the server's clock; 0: MariaDB does not keep it
+    // PostgreSQL: its transaction number, as 64 bits so that it never comes twice; and how many have begun since, whose dead rows VACUUM
+    // has to keep.
+    std::uint64_t transaction = 0, horizon_age = 0;
+};
+
+// What a look at a server tells: one cheap query.
+struct Look {
+    bool replica = false;
+    std::int64_t now_ms = 0;  // the server's clock
+    std::vector<Branch> branches;
+};
+
+struct About {
+    Engine engine = Engine::postgresql;
+    std::string version;                // "15.18"
+    std::string identity;               // the same for every way to reach the server; empty: it does not tell
+    std::vector<std::string> warnings;  // in words: known bugs of this version, settings and rights that are missing
+    std::string running = {};           // the same for every way to reach this very server, and another one for its replicas
+};
+
+// What a branch has locked, and who waits for it.
+struct Held {
+    struct Table {
+        std::string name, mode;
+        std::optional<std::uint64_t> rows;  // changed or locked by it, without new ones; nothing: not counted in time, or no right to look
+    };
+    struct Waiter {
+        std::string session, user, query;
+        std::optional<std::int64_t> waits_ms;  // nothing: no right to see since when
+    };
+    // Sessions of the branch's owner; MariaDB does not know that one: of everybody else. Its manager may be among them, and still at it.
+    struct Session {
+        std::string user, program, from;  // program: PostgreSQL only; from: empty if that may not be read
+        std::uint64_t count = 0;
+    };
+    bool known = true;  // false: nobody can tell what it has locked, and who waits
+    std::vector<Table> tables;
+    std::vector<Waiter> waiters;
+    std::vector<Session> connected;
+    std::vector<std::string> missing;  // in words: what could not be told, and the grant that would help
+};
+
+struct Settled {
+    enum class End : std::uint8_t {
+        done,     // and read back: the server holds `way`
+        before,   // it was settled before: `way`, if the server can tell
+        refused,  // it is still prepared
+        hidden,   // MariaDB said OK and did nothing: its locks stay, and it is listed again only after the server's next restart
+        unknown,  // the answer was lost and could not be read back
+    } end = End::unknown;
+    std::optional<Way> way = {};
+    std::string text = {};  // what the server says for it, or why not
+};
+
+class Server {
+  public:
+    virtual ~Server() = default;
+    virtual const About& about() const = 0;
+    virtual Result<Look> look() = 0;
+    virtual Result<Held> held(const Branch& branch) = 0;
+    // Why it would not settle that branch now: rights, a connection that still has it. Nothing: as far as it can tell, it would.
+    virtual std::optional<std::string> refuses(const Branch& branch) = 0;
+    // Settles the branch that was looked at, and no other one that has its name by now. Then reads back what came of it.
+    virtual Settled settle(const Branch& branch, Way way) = 0;
+    virtual Settled ended(const Branch& branch) = 0;  // of one that is no longer listed: `before`, and how, if the server can tell
+    virtual std::string command(const Branch& branch, Way way) const = 0;  // what settles it in the server's own client
+};
+
+// Asked when a server wants a password that no file holds. It stays in memory, as long as the server is attached.
+using Password = std::function<std::optional<std::string>(const std::string& user_and_server)>;
+
+struct Opening {
+    std::string uri;         // postgresql://... as libpq has it; mariadb://..., see mariadb_server.h. Without a password
+    int timeout_ms = 5'000;  // of each call
+    Password password = {};  // none: what was typed for this address before (typed_passwords.h)
+};
+// INVALID_ARGUMENT: the URI; UNAUTHENTICATED, PERMISSION_DENIED, UNAVAILABLE: as the server says.
+Result<std::unique_ptr<Server>> open(const Opening& opening);
+// Whether it can be kept in a file: it names a server and holds no password.
+Result<Engine> check(const std::string& uri);
+
+}  // namespace indoubt::databases

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Passwords that people type for servers whose own stands in no file. They live in the memory of this program and nowhere else.
+//
+// A program looks at its servers once a second: it finds the password here, and whoever can ask a person learns here which one is wanted.
+// A server that refuses is left alone until somebody types another password, or for a minute: wrong ones lock accounts. Any thread.
+#pragma once
+#include <chrono>
+#include <map>
+#include <mutex>
+#include <string>
+#include <vector>
+
+#include "xa/databases/server.h"
+
+namespace indoubt::databases {
+
+class TypedPasswords {
+  public:
+    static TypedPasswords& here();
+
+    struct Wanted {
+        std::string uri, whose;  // "ana at db1"
+        std::string refused;     // what the server said to the one that it was told; empty: none was known
+    };
+    std::vector<Wanted> wanted() const;
+    void give(const std::string& uri, const std::string& password);
+    void try_again(const std::string& uri);  // at once, with what is known
+    void forget(const std::string& uri);     // the server is no longer attached
+
+    // One try to connect.
+    struct Try {
+        std::string whose;
+        bool sent = false;  // a password, typed or from a file
+    };
+    // Connects with `known`, and with another password if the server wants one. `known` stays with the caller for the next time.
+    template <class Connection, class Connect>
+    Result<Connection> connect(const Opening& opening, std::string& known, const Connect& attempt) {
+        if (!opening.password)
+            if (const auto before = waits(opening.uri)) return *before;
+        if (known.empty()) known = of(opening.uri);
+        Try last;
+        Result<Connection> connection = attempt(known, last);
+        const auto denied = [&] { return !connection && connection.error().code == base::ErrorCode::unauthenticated; };
+        if (denied() && opening.password)
+            if (const auto given = opening.password(last.whose)) {
+                known = *given;
+                connection = attempt(known, last);
+            }
+        if (connection) accepted(opening.uri, known);
+        if (!denied()) return connection;
+        known.clear();
+        return refused(opening.uri, last, connection.error());
+    }
+
+  private:
+    struct Server {
+        std::string password;
+        Wanted wanted;  // no uri: nothing is
+        base::Error why;
+        std::chrono::steady_clock::time_point again;
+    };
+    std::optional<base::Error> waits(const std::string& uri) const;
+    std::string of(const std::string& uri) const;
+    void accepted(const std::string& uri, const std::string& password);
+    base::Error refused(const std::string& uri, const Try& last, const base::Error& said);
+
+    mutable std::mutex m_mutex;
+    std::map<std::string, Server> m_servers;  // by URI
+};
+
+}  // namespace indoubt::databases

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "xa/databases/xa_id.h"
+
+#include <openssl/evp.h>
+
+#include <algorithm>
+#include <charconv>
+#include <vector>
+
+#include "base/utf8.h"
+
+namespace indoubt::databases {
+
+namespace {
+
+constexpr std::size_t part_bytes_max = 64;  // of either id: XA's MAXGTRIDSIZE and MAXBQUALSIZE
+
+std::optional<std::int32_t> number(std::string_view text) {
+    std::int32_t value = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+    if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
+    return value;
+}
+
+std::optional<std::string> from_base64(std::string_view text) {
+    if (text.size() % 4 != 0) return std::nullopt;
+    // OpenSSL also takes blanks around the text and counts what stands for "=" as bytes.
+    const std::size_t signs = std::min(text.find('='), text.size());
+    const auto is_sign = [](unsigned char letter) { return std::isalnum(letter) != 0 || letter == '+' || letter == '/'; };
+    if (text.size() - signs > 2 || !std::all_of(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(signs), is_sign) ||
+        text.find_first_not_of('=', signs) != std::string_view::npos)
+        return std::nullopt;
+    std::string bytes(text.size() / 4 * 3, '\0');
+    const int size = EVP_DecodeBlock(reinterpret_cast<unsigned char*>(bytes.data()), reinterpret_cast<const unsigned char*>(text.data()),
+                                     static_cast<int>(text.size()));
+    if (size < 0) return std::nullopt;
+    bytes.resize(static_cast<std::size_t>(size) - (text.size() - signs));
+    return bytes;
+}
+
+std::string base64(std::string_view bytes) {
+    std::string text((bytes.size() + 2) / 3 * 4 + 1, '\0');  // and OpenSSL's closing zero
+    const int size = EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()), reinterpret_cast<const unsigned char*>(bytes.data()),
+                                     static_cast<int>(bytes.size()));
+    text.resize(static_cast<std::size_t>(size));
+    return text;
+}
+
+int digit(char letter) {
+    if (letter >= '0' && letter <= '9') return letter - '0';
+    if (letter >= 'a' && letter <= 'f') return letter - 'a' + 10;
+    return letter >= 'A' && letter <= 'F' ? letter - 'A' + 10 : -1;
+}
+
+std::optional<std::string> from_hex(std::string_view text) {
+    if (text.size() % 2 != 0) return std::nullopt;
+    std::string bytes;
+    for (std::size_t at = 0; at < text.size(); at += 2) {
+        const int high = digit(text[at]), low = digit(text[at + 1]);
+        if (high < 0 || low < 0) return std::nullopt;
+        bytes += static_cast<char>(high * 16 + low);
+    }
+    return bytes;
+}
+
+std::string hex(std::string_view bytes) {
+    std::string text;
+    for (const unsigned char byte : bytes) {
+        text += "0123456789abcdef"[byte / 16];
+        text += "0123456789abcdef"[byte % 16];
+    }
+    return text;
+}
+
+// 'text' or X'digits' at the beginning, which goes from `rest`.
+std::optional<std::string> quoted(std::string_view& rest) {
+    const bool digits = rest.starts_with('X');
+    if (digits) rest.remove_prefix(1);
+    if (!rest.starts_with('\'')) return std::nullopt;
+    const std::size_t end = rest.find('\'', 1);
+    if (end == std::string_view::npos) return std::nullopt;
+    const std::string_view inside = rest.substr(1, end - 1);
+    rest.remove_prefix(end + 1);
+    return digits ? from_hex(inside) : std::string(inside);
+}
+
+bool of_good_size(const XaId& id) { return !id.global.empty() && id.global.size() <= part_bytes_max && id.branch.size() <= part_bytes_max; }
+
+}  // namespace
+
+std::optional<XaId> xa_of_gid(std::string_view gid) {
+    const std::size_t first = gid.find('_');
+    if (first == std::string_view::npos) return std::nullopt;
+    const std::size_t second = gid.find('_', first + 1);
+    if (second == std::string_view::npos) return std::nullopt;
+    const auto format = number(gid.substr(0, first));
+    const auto global = from_base64(gid.substr(first + 1, second - first - 1)), branch = from_base64(gid.substr(second + 1));
+    if (!format || !global || !branch) return std::nullopt;
+    XaId id{*format, *global, *branch};
+    if (!of_good_size(id)) return std::nullopt;
+    return id;
+}
+
+std::string gid_of(const XaId& id) { return std::to_string(id.format) + "_" + base64(id.global) + "_" + base64(id.branch); }
+
+std::optional<XaId> xa_of_sql(std::string_view data) {
+    XaId id{1, {}, {}};  // what MariaDB leaves out: no branch id, and format 1
+    const auto global = quoted(data);
+    if (!global) return std::nullopt;
+    id.global = *global;
+    if (data.starts_with(',')) {
+        data.remove_prefix(1);
+        const auto branch = quoted(data);
+        if (!branch) return std::nullopt;
+        id.branch = *branch;
+    }
+    if (data.starts_with(',')) {
+        const auto format = number(data.substr(1));
+        if (!format) return std::nullopt;
+        id.format = *format;
+        data = {};
+    }
+    if (!data.empty() || !of_good_size(id)) return std::nullopt;
+    return id;
+}
+
+std::string sql_of(const XaId& id) { return "X'" + hex(id.global) + "',X'" + hex(id.branch) + "'," + std::to_string(id.format); }
+
+bool is_readable(std::string_view bytes) {
+    const auto seen = [](unsigned char letter) { return letter >= ' ' && letter != 0x7f; };
+    return base::valid_utf8(bytes) && std::all_of(bytes.begin(), bytes.end(), seen);
+}
+
+std::string readable(std::string_view bytes) { return is_readable(bytes) ? std::string(bytes) : hex(bytes); }
+
+}  // namespace indoubt::databases

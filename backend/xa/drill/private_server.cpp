@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "xa/drill/private_server.h"
+
+#include <arpa/inet.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <chrono>
+#include <csignal>
+#include <fstream>
+#include <thread>
+#include <vector>
+
+#include "net/security/token.h"
+
+namespace indoubt::drill {
+
+namespace {
+
+using databases::Engine;
+namespace files = std::filesystem;
+
+// One that is free now; 0: none.
+int free_port() {
+    const int probe = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    socklen_t size = sizeof address;
+    const bool bound = ::bind(probe, reinterpret_cast<const sockaddr*>(&address), size) == 0 &&
+                       ::getsockname(probe, reinterpret_cast<sockaddr*>(&address), &size) == 0;
+    ::close(probe);
+    return bound ? ntohs(address.sin_port) : 0;
+}
+
+// Debian keeps PostgreSQL's programs beside each other, by version; elsewhere they are in the PATH.
+std::string postgres_programs() {
+    std::vector<files::path> versions;
+    std::error_code error;
+    for (const auto& entry : files::directory_iterator("/usr/lib/postgresql", error))
+        if (files::exists(entry.path() / "bin/postgres")) versions.push_back(entry.path() / "bin");
+    if (versions.empty()) return {};
+    return std::max_element(versions.begin(), versions.end())->string() + "/";
+}
+
+void write(const files::path& file, const std::string& text) {
+    std::ofstream(file) << text;
+    files::permissions(file, files::perms::owner_read | files::perms::owner_write);
+}
+
+std::string escaped(const std::string& path) {
+    std::string text;
+    for (const char letter : path) {
+        if (std::string_view("%?&=# +").find(letter) == std::string_view::npos) {
+            text += letter;
+            continue;
+        }
+        text += '%';
+        text += "0123456789ABCDEF"[static_cast<unsigned char>(letter) / 16];
+        text += "0123456789ABCDEF"[static_cast<unsigned char>(letter) % 16];
+    }
+    return text;
+}
+
+// A MariaDB that starts removes all temporary tables in this directory. In the system's own, it would take those of other servers.
+std::string own_temporary_tables(const files::path& directory) { return "--tmpdir=" + directory.string(); }
+
+}  // namespace
+
+Result<std::unique_ptr<PrivateServer>> PrivateServer::start(Engine engine) {
+    std::unique_ptr<PrivateServer> server(new PrivateServer(engine));
+    if (const auto prepared = server->prepare(); !prepared) return prepared.error();
+    if (const auto started = server->restart(); !started) return started.error();
+    return server;
+}
+
+PrivateServer::~PrivateServer() = default;
+
+Result<> PrivateServer::prepare() {
+    auto made = databases::DrillDirectory::make();
+    if (!made) return made.error();
+    m_own.emplace(std::move(*made));
+    m_directory = m_own->path();
+    m_port = free_port();
+    if (m_port == 0) return base::unavailable("no port of this computer is free");
+    return m_engine == Engine::postgresql ? prepare_postgres() : prepare_mariadb();
+}
+
+Result<> PrivateServer::prepare_postgres() {
+    m_programs = postgres_programs();
+    if (m_programs.empty()) return base::failed_precondition("PostgreSQL's server is not installed: apt install postgresql");
+    const auto password = security::make_token();
+    if (!password) return password.error();
+    const files::path first = m_directory / "first-password", kept = m_directory / "pgpass";
+    write(first, *password + "\n");
+    write(kept, "127.0.0.1:" + std::to_string(m_port) + ":*:drill:" + *password + "\n");
+    // The server refuses to run as root.
+    if (::geteuid() == 0)
+        if (const auto given = Process::run({"chown", "postgres:postgres", m_directory, first}, m_directory / "log", {}); !given)
+            return given.error();
+    const auto made = Process::run({m_programs + "initdb", "-D", m_directory / "data", "-U", "drill", "-A", "scram-sha-256", "--pwfile",
+                                    first, "-N", "-E", "UTF8", "--locale", "C"},
+                                   m_directory / "log", "postgres");
+    if (!made) return made.error();
+    m_uri = "postgresql://drill@127.0.0.1:" + std::to_string(m_port) + "/postgres?passfile=" + escaped(kept);
+    return base::Ok{};
+}
+
+Result<> PrivateServer::prepare_mariadb() {
+    // mariadb-install-db calls the second program, and Debian has that in the client's package.
+    if (!files::exists("/usr/sbin/mariadbd") || !files::exists("/usr/bin/my_print_defaults"))
+        return base::failed_precondition("MariaDB's server is not installed: apt install mariadb-server-core mariadb-client-core");
+    const auto password = security::make_token();
+    if (!password) return password.error();
+    const files::path options = m_directory / "client.cnf";
+    write(options, "[client]\npassword=" + *password + "\n");
+    // The server runs this at each start, before it takes connections.
+    write(m_directory / "first.sql", "CREATE USER IF NOT EXISTS drill@'127.0.0.1' IDENTIFIED BY '" + *password +
+                                         "';\nGRANT ALL ON *.* TO drill@'127.0.0.1' WITH GRANT OPTION;\n"
+                                         // A new server lets root in without a password, from this computer by several names.
+                                         "DELETE FROM mysql.global_priv WHERE User NOT IN ('drill', 'mariadb.sys');\nFLUSH PRIVILEGES;\n");
+    const auto made = Process::run({"mariadb-install-db", "--no-defaults", "--datadir=" + (m_directory / "data").string(), "--skip-test-db",
+                                    "--auth-root-authentication-method=normal", own_temporary_tables(m_directory)},
+                                   m_directory / "log", {});
+    if (!made) return made.error();
+    m_uri = "mariadb://drill@127.0.0.1:" + std::to_string(m_port) + "/?defaults-file=" + escaped(options);
+    return base::Ok{};
+}
+
+void PrivateServer::kill() { m_process.reset(); }
+
+Result<> PrivateServer::restart() {
+    m_process.reset();
+    const std::string data = m_directory / "data", port = std::to_string(m_port);
+    std::vector<std::string> command;
+    if (m_engine == Engine::postgresql) {
+        command = {m_programs + "postgres", "-D", data};
+        for (const std::string& setting :
+             {"port=" + port, std::string("listen_addresses=127.0.0.1"), std::string("unix_socket_directories="),
+              std::string("max_prepared_transactions=12000"), std::string("shared_buffers=32MB")})
+            command.insert(command.end(), {"-c", setting});
+    } else {
+        command = {
+            "/usr/sbin/mariadbd",           "--no-defaults", "--datadir=" + data,   "--port=" + port,
+            "--bind-address=127.0.0.1",     "--socket=s",    "--skip-name-resolve", "--init-file=" + (m_directory / "first.sql").string(),
+            "--innodb-buffer-pool-size=32M"};
+        command.push_back(own_temporary_tables(m_directory));
+        if (::geteuid() == 0) command.emplace_back("--user=root");  // it refuses to run as root unless told to
+    }
+    // PostgreSQL leaves its shared memory behind if it is killed.
+    auto process = Process::start(command, m_directory / "log", m_engine == Engine::postgresql ? "postgres" : "",
+                                  m_engine == Engine::postgresql ? SIGQUIT : SIGKILL);
+    if (!process) return process.error();
+    m_process = std::make_unique<Process>(std::move(*process));
+    const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(60);
+    for (;;) {
+        const auto answers = databases::open({.uri = m_uri});
+        if (answers) return base::Ok{};
+        if (!m_process->running() || std::chrono::steady_clock::now() > until)
+            return base::unavailable(std::string(databases::name(m_engine)) + " did not start: " + answers.error().message +
+                                     "; it says why in " + (m_directory / "log").string());
+        std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    }
+}
+
+}  // namespace indoubt::drill

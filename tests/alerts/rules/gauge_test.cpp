@@ -1,0 +1,341 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The gauge keeps sums; here every second of random lives is counted anew, slowly, over all payments.
+#include <algorithm>
+#include <optional>
+
+#include "alerts/rules/gauge.h"
+#include "alerts/rules/payments.h"
+#include "base/prng.h"
+#include "support/test_main.h"
+#include "support/transfer.h"
+#include "view/fold/turned_away.h"
+
+using namespace indoubt;
+using rules::Gauge;
+
+namespace {
+
+constexpr std::int64_t second = 1'000'000'000, begin = 1'700'000'000 * second;
+
+struct Life {
+    view::Transaction payment;  // as it is in the end; ended_hlc 0: never
+    view::Transaction at(std::int64_t now) const {
+        view::Transaction then = payment;
+        if (then.ended_hlc == 0 || then.ended_hlc >= now) {
+            then.ended_hlc = 0;
+            then.state = view::PaymentState::active;
+        }
+        then.last_hlc = std::min(then.last_hlc, now);
+        return then;
+    }
+};
+
+Life life(std::uint64_t number, std::int64_t from, std::int64_t took, bool paid, std::int64_t minor, const char* currency = "EUR") {
+    Life one;
+    one.payment.xid = {base::NodeId::of("T"), 1, number};
+    auto payment = tests::transfer("R-" + std::to_string(number), "A", "A-1", "B", "B-1", minor);
+    payment->amount.currency = base::Currency::of(currency);
+    payment->debtor.name = number % 3 == 0 ? "Mara" : "Yusuf";
+    one.payment.payment = payment;
+    one.payment.begun_hlc = from;
+    one.payment.ended_hlc = took == 0 ? 0 : from + took;
+    one.payment.last_hlc = from + took;
+    one.payment.state = took == 0 ? view::PaymentState::active : paid ? view::PaymentState::committed : view::PaymentState::aborted;
+    return one;
+}
+
+// Trouble comes in waves, so that alerts begin and end.
+std::vector<Life> lives(std::uint64_t seed, std::int64_t seconds) {
+    base::Prng random(seed);
+    std::vector<Life> all;
+    std::uint64_t number = 0;
+    for (std::int64_t at = 0; at < seconds; ++at) {
+        const bool bad = at / 150 % 2 == 1;
+        for (auto count = random.below(6); count > 0; --count) {
+            const bool stays = random.chance(2);
+            const std::int64_t took = stays ? 0 : random.between(1, bad ? 9 * second : second / 2);
+            all.push_back(life(++number, begin + at * second + random.between(0, second - 1), took, !random.chance(bad ? 700 : 50),
+                               random.between(1, 100'000), random.chance(100) ? "JPY" : "EUR"));
+        }
+    }
+    std::sort(all.begin(), all.end(), [](const Life& a, const Life& b) { return a.payment.last_hlc < b.payment.last_hlc; });
+    return all;
+}
+
+// Whether the rule's limit is passed at the end of this second.
+bool passes(const rules::Rule& rule, const std::vector<Life>& all, std::int64_t now) {
+    const auto limit = rules::read_limit(rule.when).value();
+    const auto filter = view::Filter::parse(rule.filter).value();
+    std::int64_t count = 0, hits = 0, sum = 0;
+    for (const Life& one : all) {
+        const auto& payment = one.payment;
+        if (limit.measure == rules::Measure::age) {
+            const bool open = payment.begun_hlc < (now + 1) * second && (payment.ended_hlc == 0 || payment.ended_hlc >= (now + 1) * second);
+            if (open && filter.matches(one.at((now + 1) * second), {}) && (now + 1) * second - payment.begun_hlc > limit.more_than)
+                return true;
+            continue;
+        }
+        const std::int64_t ended = payment.ended_hlc / second;
+        if (payment.ended_hlc == 0 || ended > now || ended <= now - rule.within_s || !filter.matches(payment, {})) continue;
+        const bool paid = payment.state == view::PaymentState::committed;
+        if (limit.measure == rules::Measure::took && !paid) continue;
+        if (limit.measure == rules::Measure::amount && payment.payment->amount.currency != limit.currency) continue;
+        ++count;
+        sum += payment.payment->amount.minor;
+        hits += limit.measure == rules::Measure::refused ? !paid : payment.ended_hlc - payment.begun_hlc > limit.more_than;
+    }
+    switch (limit.measure) {
+        case rules::Measure::refused:
+            return count >= 20 && hits * 10'000 > count * limit.more_than;
+        case rules::Measure::took:
+            return count >= 20 && hits * 100 > count;
+        case rules::Measure::amount:
+            return sum > limit.more_than;
+        default:
+            return count > limit.more_than;
+    }
+}
+
+}  // namespace
+
+class GaugeTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void it_says_what_a_slow_count_says_data() {
+        QTest::addColumn<QString>("when");
+        QTest::addColumn<QString>("filter");
+        QTest::addColumn<int>("within");
+        QTest::addRow("refusals") << "refused>40%"
+                                  << "" << 60;
+        QTest::addRow("refusals of some") << "refused>40%"
+                                          << "party:mara" << 120;
+        QTest::addRow("latency") << "took>5s"
+                                 << "" << 30;
+        QTest::addRow("age") << "age>20s"
+                             << "party:yusuf" << 60;
+        QTest::addRow("amount") << "amount>80000 EUR"
+                                << "" << 60;
+        QTest::addRow("count") << "count>100"
+                               << "state:aborted" << 60;
+    }
+    void it_says_what_a_slow_count_says() {
+        QFETCH(QString, when);
+        QFETCH(QString, filter);
+        QFETCH(int, within);
+        const auto rule = rules::valid({"any", filter.toStdString(), when.toStdString(), within, {}}).value();
+        int alerts = 0;
+        for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+            constexpr std::int64_t seconds = 700;
+            const auto all = lives(seed, seconds);
+            base::Prng random(seed + 100);
+            Gauge gauge(rule, begin);
+            rules::PaymentEnds ends;
+            std::vector<Gauge::Turn> turns;
+            std::size_t told = 0;
+            // Told in stretches of any length, and again and again, as a view tells what has changed.
+            for (std::int64_t now = begin; now < begin + seconds * second;) {
+                now += random.between(second / 3, second);
+                for (const Life& one : all) {
+                    if (one.payment.begun_hlc >= now) continue;
+                    const auto then = one.at(now);
+                    if (!then.open() && then.ended_hlc < now - 2 * second && !random.chance(5)) continue;
+                    const auto news = ends.look(then);
+                    rules::tell(gauge, news, then);
+                    if (news == rules::PaymentEnds::News::over) ++told;
+                }
+                ends.advance(now);
+                gauge.advance(now, [&](const Gauge::Turn& turn) { turns.push_back(turn); });
+            }
+            // The same, counted anew for each second: it rings at once, and is over when all was well for a minute.
+            std::vector<std::pair<bool, std::int64_t>> wanted;
+            std::int64_t well = 0;
+            bool rings = false;
+            for (std::int64_t now = begin / second; now < begin / second + seconds; ++now) {
+                const bool bad = passes(rule, all, now);
+                if (bad && !rings) wanted.emplace_back(rings = true, (now + 1) * second);
+                if (bad)
+                    well = 0;
+                else if (rings && well == 0)
+                    well = now;
+                if (!rings || bad || now - well < rules::quiet_s) continue;
+                wanted.emplace_back(rings = false, (now + 1) * second);
+                well = 0;
+            }
+            std::vector<std::pair<bool, std::int64_t>> said;
+            for (const auto& turn : turns) said.emplace_back(turn.rings, turn.at_ns);
+            while (!wanted.empty() && (said.size() < wanted.size()) && wanted.back().second > begin + (seconds - 1) * second)
+                wanted.pop_back();
+            QVERIFY2(said == wanted, qPrintable(QString("seed %1: %2 turns, %3 wanted").arg(seed).arg(said.size()).arg(wanted.size())));
+            alerts += static_cast<int>(said.size());
+        }
+        QVERIFY(alerts > 0);
+    }
+
+    // Whoever opens an alert finds the payments that its number is made of, whenever that is.
+    void its_filter_finds_what_it_counted_data() {
+        QTest::addColumn<QString>("when");
+        QTest::addColumn<QString>("filter");
+        for (const auto& [when, filter] :
+             {std::pair("refused>40%", ""), {"refused>40%", "party:mara or party:nobody"}, {"took>5s", ""}, {"count>100", ""}})
+            QTest::addRow("%s %s", when, filter) << when << filter;
+    }
+    void its_filter_finds_what_it_counted() {
+        QFETCH(QString, when);
+        QFETCH(QString, filter);
+        const auto rule = rules::valid({"any", filter.toStdString(), when.toStdString(), 60, {}}).value();
+        const auto measure = rules::read_limit(rule.when)->measure;
+        const auto all = lives(3, 700);
+        Gauge gauge(rule, begin);
+        for (const Life& one : all)
+            if (one.payment.ended_hlc != 0) gauge.over(one.payment);
+        int alerts = 0;
+        gauge.advance(begin + 700 * second, [&](const Gauge::Turn& turn) {
+            if (!turn.rings) return;
+            ++alerts;
+            const auto found = view::Filter::parse(rules::counted(rule, turn.since_ns)).value();
+            std::uint64_t hits = 0, payments = 0;
+            for (const Life& one : all) {
+                hits += found.matches(one.payment, {}) ? 1 : 0;
+                const bool within = one.payment.ended_hlc >= turn.since_ns - 60 * second && one.payment.ended_hlc < turn.since_ns;
+                const bool of_it = measure != rules::Measure::took || one.payment.state == view::PaymentState::committed;
+                payments += within && of_it && view::Filter::parse(rule.filter)->matches(one.payment, {}) ? 1 : 0;
+            }
+            const std::string share = std::to_string((hits * 200 + payments) / (2 * payments)) + " % of " + std::to_string(payments) + " ";
+            const std::string said = measure == rules::Measure::count ? std::to_string(hits) + " " : share;
+            QVERIFY2(turn.text.starts_with(said), (turn.text + "; found " + said).c_str());
+        });
+        QVERIFY(alerts > 0);
+    }
+
+    void it_says_why_in_words() {
+        const auto rule = rules::valid({"many refusals", "", "refused>20%", 300, {}}).value();
+        Gauge gauge(rule, begin);
+        for (std::uint64_t i = 0; i < 40; ++i) gauge.over(life(i + 1, begin, second / 2, i % 4 != 0, 100).payment);
+        std::vector<Gauge::Turn> turns;
+        const auto keep = [&](const Gauge::Turn& turn) { turns.push_back(turn); };
+        gauge.advance(begin + second, keep);
+        QCOMPARE(turns.size(), std::size_t{1});
+        QCOMPARE(turns[0].text, std::string("25 % of 40 payments were refused within 5 min"));
+        QCOMPARE(gauge.rings_since_ns(), begin + second);
+        for (std::uint64_t i = 40; i < 60; ++i) gauge.over(life(i + 1, begin + 2 * second, second / 2, false, 100).payment);
+        gauge.advance(begin + 4 * second, keep);
+        QCOMPARE(gauge.worst(), std::string("50 % of 60 payments were refused within 5 min"));
+        QCOMPARE(turns.size(), std::size_t{1});
+        gauge.advance(begin + 400 * second, keep);
+        QCOMPARE(turns.size(), std::size_t{2});
+        QVERIFY(!turns[1].rings && turns[1].since_ns == begin + second);
+        QCOMPARE(turns[1].worst, std::string("100 % of 20 payments were refused within 5 min"));  // when the first ones were too old
+        QVERIFY(gauge.worst().empty());
+        QCOMPARE(turns[1].text, std::string("no payment ended within 5 min"));
+    }
+
+    // A rule for some payments asks who they were, and their number alone says nothing to it.
+    void payments_that_nobody_took_are_refused() {
+        const auto refused = rules::valid({"refusals", "", "refused>20%", 300, {}}).value();
+        const auto of_some = rules::valid({"some", "party:mara", "refused>20%", 300, {}}).value();
+        const auto count = rules::valid({"count", "", "count>10", 300, {}}).value();
+        for (const auto& [rule, rings] : {std::pair(refused, true), {of_some, false}, {count, false}}) {
+            Gauge gauge(rule, begin);
+            gauge.turned_away(begin + second / 2, 600);
+            std::vector<Gauge::Turn> turns;
+            gauge.advance(begin + 2 * second, [&](const Gauge::Turn& turn) { turns.push_back(turn); });
+            QCOMPARE(!turns.empty(), rings);
+            if (rings)
+                QCOMPARE(turns[0].text, std::string("100 % of 600 payments were refused within 5 min, 600 of them before they began"));
+        }
+        for (const auto& [rule, says] : {std::pair(refused, "no payment ended within 5 min"),
+                                         {of_some, "100 % of 20 payments were refused within 5 min, 20 of them before they began"},
+                                         {count, "0 payments ended within 5 min"}}) {
+            Gauge gauge(rule, begin);
+            for (std::uint64_t number = 1; number <= 60; ++number)
+                gauge.turned_away(*view::turned_away_payment(life(number, begin, 1, false, 100).payment.payment, {}, base::NodeId::of("T"),
+                                                             "T was down", begin + second / 2));
+            gauge.advance(begin + 2 * second, [](const Gauge::Turn&) {});
+            QCOMPARE(gauge.reading(), std::string(says));
+        }
+    }
+
+    // A branch votes late: an aborted payment is in doubt again, until that branch has heard of the abort, too.
+    void a_payment_that_ends_twice_counts_once_and_is_open_no_more_data() {
+        QTest::addColumn<int>("reopened");
+        QTest::newRow("soon") << 2;
+        QTest::newRow("when nobody remembers its end") << 400;
+    }
+    void a_payment_that_ends_twice_counts_once_and_is_open_no_more() {
+        QFETCH(int, reopened);
+        Gauge count(rules::valid({"all", "", "count>0", 3600, {}}).value(), begin);
+        Gauge age(rules::valid({"old", "", "age>5s", 60, {}}).value(), begin);
+        rules::PaymentEnds ends;
+        using News = rules::PaymentEnds::News;
+        const auto look = [&](const view::Transaction& payment) {
+            const News news = ends.look(payment);
+            for (Gauge* gauge : {&count, &age}) rules::tell(*gauge, news, payment);
+            return news;
+        };
+        const auto pass = [&](std::int64_t until) {
+            ends.advance(until);
+            for (Gauge* gauge : {&count, &age}) gauge->advance(until, [](const Gauge::Turn&) {});
+        };
+        pass(begin + second);
+        auto payment = life(1, begin + 2 * second, second, false, 100).payment;
+        QCOMPARE(look(payment), News::over);
+        pass(begin + (2 + reopened) * second);
+        const std::int64_t ended = payment.ended_hlc;
+        payment.state = view::PaymentState::in_doubt;
+        payment.ended_hlc = 0;
+        payment.last_hlc = begin + (2 + reopened) * second;
+        QCOMPARE(look(payment), News::open);
+        pass(begin + (10 + reopened) * second);
+        QVERIFY(age.rings_since_ns() != 0);
+        payment.state = view::PaymentState::aborted;
+        payment.ended_hlc = ended + (10 + reopened) * second;
+        QCOMPARE(look(payment), News::again);
+        QCOMPARE(look(payment), News::known);
+        pass(begin + (20 + reopened) * second);
+        QCOMPARE(count.reading(), std::string("1 payments ended within 1 h"));
+        QCOMPARE(age.reading(), std::string("no payment is open"));
+    }
+
+    // The text of an alert is read minutes later, too.
+    void an_alert_about_an_age_says_no_age_that_goes_on() {
+        Gauge gauge(rules::valid({"one open", "", "age>5s", 60, {}}).value(), begin);
+        auto payment = life(1, begin, 0, false, 100).payment;
+        gauge.open(payment);
+        std::vector<Gauge::Turn> turns;
+        const auto keep = [&](const Gauge::Turn& turn) { turns.push_back(turn); };
+        gauge.advance(begin + 240 * second, keep);
+        QCOMPARE(turns.size(), std::size_t{1});
+        QCOMPARE(turns[0].text, std::string("a payment is open for longer than 5s"));
+        QCOMPARE(gauge.reading(), std::string("the oldest open payment began 4 min ago"));
+        payment.ended_hlc = begin + 240 * second;
+        payment.state = view::PaymentState::committed;
+        gauge.over(payment);
+        gauge.advance(begin + 400 * second, keep);
+        QCOMPARE(turns.size(), std::size_t{2});
+        QCOMPARE(turns[1].worst, std::string("the oldest open payment began 4 min ago"));
+    }
+
+    void few_payments_say_nothing_of_a_share() {
+        Gauge gauge(rules::valid({"any", "", "refused>20%", 300, {}}).value(), begin);
+        for (std::uint64_t i = 0; i < 19; ++i) gauge.over(life(i + 1, begin, second / 2, false, 100).payment);
+        gauge.advance(begin + second, [](const Gauge::Turn&) { QFAIL("it rings for 19 payments"); });
+        gauge.over(life(20, begin + second, second / 2, false, 100).payment);
+        int rang = 0;
+        gauge.advance(begin + 2 * second, [&](const Gauge::Turn&) { ++rang; });
+        QCOMPARE(rang, 1);
+    }
+
+    // Sums of money do not wrap, however much it is.
+    void more_money_than_a_number_holds_is_still_more() {
+        Gauge gauge(rules::valid({"any", "", "amount>1000 EUR", 60, {}}).value(), begin);
+        for (std::uint64_t i = 0; i < 9; ++i) gauge.over(life(i + 1, begin, 1, true, std::int64_t{1} << 62).payment);
+        gauge.advance(begin + second, [](const Gauge::Turn&) {});
+        QCOMPARE(gauge.rings_since_ns(), begin + second);
+        gauge.advance(begin + 200 * second, [](const Gauge::Turn&) {});
+        QCOMPARE(gauge.rings_since_ns(), std::int64_t{0});
+        QCOMPARE(gauge.reading(), std::string("0.00 EUR in 0 payments within 1 min"));
+    }
+};
+
+INDOUBT_TEST(GaugeTest);
+#include "gauge_test.moc"

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What people type as a rule is read back as the same rule; what cannot be one is refused with a way out. And the file that keeps them.
+#include "alerts/rules/book.h"
+#include "alerts/rules/told.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+class RuleTest : public QObject {
+    Q_OBJECT
+    static rules::Rule any(std::string when, std::string filter = {}) {
+        return {"many refusals", std::move(filter), std::move(when), 300, {}};
+    }
+
+  private slots:
+    void a_limit_reads_as_it_is_written_data() {
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QString>("kept");
+        for (const auto& [typed, kept] : {std::pair("refused>20%", "refused>20%"),
+                                          {" refused > 2.5 %", "refused>2.5%"},
+                                          {"took>1500ms", "took>1500ms"},
+                                          {"took>2s", "took>2s"},
+                                          {"age>10 min", "age>10m"},
+                                          {"age>90m", "age>90m"},
+                                          {"amount>100,000 EUR", "amount>100000.00 EUR"},
+                                          {"amount>5000JPY", "amount>5000 JPY"},
+                                          {"count>1000", "count>1000"}})
+            QTest::addRow("%s", typed) << typed << kept;
+    }
+    void a_limit_reads_as_it_is_written() {
+        QFETCH(QString, typed);
+        QFETCH(QString, kept);
+        const auto limit = rules::read_limit(typed.toStdString());
+        QVERIFY2(limit.ok(), limit.ok() ? "" : limit.error().message.c_str());
+        QCOMPARE(QString::fromStdString(limit->text()), kept);
+        QCOMPARE(rules::read_limit(limit->text()).value(), *limit);
+    }
+
+    void what_is_no_rule_is_refused_data() {
+        QTest::addColumn<QString>("when");
+        QTest::addColumn<QString>("filter");
+        QTest::addColumn<QString>("says");
+        for (const auto& [when, filter, says] : {std::tuple("refused", "", "write refused>20%"),
+                                                 {"refused>20", "", "needs a share"},
+                                                 {"refused>100%", "", "below 100 %"},
+                                                 {"took>2", "", "with its unit"},
+                                                 {"amount>100", "", "needs its currency"},
+                                                 {"count>many", "", "whole number"},
+                                                 {"count>1", "stat:open", "did you mean state"},
+                                                 {"count>1", "is:stuck", "\"is:stuck\" depends on when"},
+                                                 {"count>1", "party:mara or age>2s", "\"age\" depends on when"},
+                                                 {"count>1", "claimed:me", "by whom"},
+                                                 {"count>1", "kind:vote", "asks for events"}})
+            QTest::addRow("%s %s", when, filter) << when << filter << says;
+    }
+    void what_is_no_rule_is_refused() {
+        QFETCH(QString, when);
+        QFETCH(QString, filter);
+        QFETCH(QString, says);
+        const auto rule = rules::valid(any(when.toStdString(), filter.toStdString()));
+        QVERIFY(!rule.ok());
+        QVERIFY2(QString::fromStdString(rule.error().message).contains(says), rule.error().message.c_str());
+    }
+
+    void addresses_hold_nothing_that_could_be_an_order() {
+        for (const char* address : {"ops", "-oQ/tmp@example.org", "a@b\nBcc: c@d", "a b@c", "a@b,c@d", "a@"})
+            QVERIFY2(!rules::valid(rules::WaySettings{"", {address}}).ok(), address);
+        for (const char* address : {"file:///etc/passwd", "ftp://a/b", "http://a b", "example.org"})
+            QVERIFY2(!rules::valid(rules::WaySettings{address, {}}).ok(), address);
+        QVERIFY(rules::valid(rules::WaySettings{"https://example.org/hook?x=1", {"ops+night@example.org"}}).ok());
+    }
+
+    void the_file_is_read_as_it_was_written() {
+        rules::Book book;
+        QVERIFY(rules::set(book, rules::valid(any("refused>20%", "party:\"Zoë & Söhne\"")).value()).ok());
+        rules::Rule old = any("age>10m");
+        old.name = "alt";
+        old.ring = {rules::Way::mail, rules::Way::window, rules::Way::desktop};
+        QVERIFY(rules::set(book, rules::valid(old).value()).ok());
+        book.ways = {"https://example.org/hook", {"ops@example.org"}};
+        const auto read = rules::read_book(rules::written(book));
+        QVERIFY2(read.ok(), read.ok() ? "" : read.error().message.c_str());
+        QCOMPARE(*read, book);
+        QCOMPARE(read->rules.front().name, std::string("alt"));
+        QCOMPARE(read->rules.front().ring, (std::vector{rules::Way::desktop, rules::Way::mail}));
+    }
+
+    void a_copy_has_its_ways_off_and_all_else_as_it_was() {
+        rules::Book book;
+        QVERIFY(rules::set(book, rules::valid(any("refused>20%")).value()).ok());
+        book.ways = {"https://example.org/hook", {"ops@example.org"}};
+        auto copy = rules::read_book(rules::with_ways_off(rules::written(book))).value();
+        QVERIFY(copy.ways.off && copy != book);
+        QCOMPARE(rules::read_book(rules::written(copy)).value(), copy);
+        copy.ways.off = false;
+        QCOMPARE(copy, book);
+        QCOMPARE(rules::with_ways_off("{\"format\": 1"), std::string("{\"format\": 1"));
+        QVERIFY(rules::with_ways_off(R"({"format": 99, "new": 1})").find("\"new\": 1") != std::string::npos);
+    }
+
+    void who_was_told_is_read_as_it_was_written() {
+        rules::Told told;
+        told.heard("one", 5, rules::Way::mail);
+        told.heard("one", 5, rules::Way::webhook);
+        told.heard("two", 6, rules::Way::mail);
+        told.heard("two", 7, rules::Way::desktop);  // another alert
+        told.heard("three", 8, rules::Way::mail);
+        told.heard_end("three", rules::Way::mail);
+        const auto read = rules::Told::read(told.written());
+        QCOMPARE(read.ways("one", 5), (std::vector{rules::Way::mail, rules::Way::webhook}));
+        QVERIFY(read.ways("one", 6).empty() && read.ways("two", 6).empty() && read.ways("three", 8).empty());
+        QCOMPARE(read.ways("two", 7), std::vector{rules::Way::desktop});
+        QVERIFY(rules::Told::read("{").ways("one", 5).empty());
+    }
+
+    void a_damaged_file_says_what_is_wrong() {
+        const std::string whole = rules::written({{rules::valid(any("refused>20%")).value()}, {}});
+        for (std::size_t size = 0; size + 2 < whole.size(); size += 7)
+            QCOMPARE(rules::read_book(whole.substr(0, size)).error().code, base::ErrorCode::data_loss);
+        const auto replaced = [&](const char* from, const char* to) {
+            return QString::fromStdString(whole).replace(from, to).toStdString();
+        };
+        QVERIFY(rules::read_book(replaced("refused>20%", "refused>200%")).error().message.find("rule \"many refusals\": when:") !=
+                std::string::npos);
+        QCOMPARE(rules::read_book(replaced("\"within_s\": 300", "\"within_s\": \"x\"")).error().code, base::ErrorCode::data_loss);
+        const auto newer = rules::read_book(replaced("\"format\": 1", "\"format\": 2"));
+        QVERIFY(newer.error().code == base::ErrorCode::failed_precondition &&
+                newer.error().message.find("newer version") != std::string::npos);
+    }
+};
+
+INDOUBT_TEST(RuleTest);
+#include "rule_test.moc"

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Several things go wrong one after the other: each crash counts all payments that waited for it and no others, and nothing is named that
+// began after the time of the report.
+#include <array>
+
+#include "client/fake_cluster.h"
+#include "client/report/incident.h"
+#include "support/test_main.h"
+#include "support/transfer.h"
+
+using namespace indoubt;
+
+namespace {
+
+constexpr std::int64_t sec = 1'000'000'000, msec = 1'000'000, at_noon = 1'763'640'000 * sec;  // 2025-11-20T12:00:00Z
+
+class MarkedHistory : public tests::FakeCluster {
+  public:
+    base::Result<client::TransactionList> list(const std::string& filter, std::size_t) override {
+        const auto dots = filter.find("..");
+        client::TransactionList found;
+        for (const auto& payment : m_payments) {
+            const std::string begun = view::utc_text(payment->begun_hlc);
+            if (begun >= filter.substr(3, dots - 3) && begun <= filter.substr(dots + 2)) found.transactions.push_back(payment);
+        }
+        return found;
+    }
+    base::Result<client::Moment> moment(std::int64_t, std::size_t) override { return client::Moment(); }
+    base::Result<client::HistorySpan> history_span() override {
+        client::HistorySpan span;
+        span.first_hlc = at_noon;
+        span.marks = m_marks;
+        return span;
+    }
+    base::Result<client::OrderList> orders(const client::OrderQuestion&) override { return client::OrderList(); }
+
+  protected:
+    void mark(int second, events::EventKind kind, const char* node) {
+        events::Event event;
+        event.node = base::NodeId::of(node);
+        event.incarnation = 1;
+        event.hlc = event.at_ns = at_noon + second * sec;
+        event.kind = kind;
+        m_marks.push_back(std::move(event));
+    }
+    std::shared_ptr<view::Transaction> pay(int second, const char* from, const char* to) {
+        auto one = std::make_shared<view::Transaction>();
+        one->xid = {base::NodeId::of("T"), 1, m_payments.size() + 1};
+        one->payment = tests::transfer("INV-" + std::to_string(m_payments.size()), from, "1", to, "2", 100);
+        one->begun_hlc = at_noon + second * sec;
+        one->decided_at = one->xid.coordinator;
+        one->decision = events::Outcome::commit;
+        one->state = view::PaymentState::committed;
+        for (const char* name : {from, to}) {
+            view::Branch branch;
+            branch.node = base::NodeId::of(name);
+            branch.prepared_hlc = (*name == 'B' && second >= 69 && second < 100 ? at_noon + 100 * sec : one->begun_hlc) + 5 * msec;
+            branch.phase = view::BranchPhase::committed;
+            one->decided_hlc = std::max(one->decided_hlc, branch.prepared_hlc + 5 * msec);
+            one->branches.push_back(branch);
+        }
+        for (auto& branch : one->branches) {
+            const bool lost = branch.node == base::NodeId::of("A") && second >= 56 && second < 180;
+            branch.decided_hlc = (lost ? at_noon + 180 * sec : one->decided_hlc) + 5 * msec;
+            one->ended_hlc = one->last_hlc = std::max(one->ended_hlc, branch.decided_hlc);
+        }
+        m_payments.push_back(one);
+        return one;
+    }
+
+  private:
+    std::vector<view::TransactionPtr> m_payments;
+    std::vector<events::Event> m_marks;
+};
+
+// COMMIT does not get to A from 56 s to 180 s, B stands still from 69 s to 100 s, and T is down from 120 s to 130 s. Three payments begin
+// in each second: one between each two banks.
+class OneAfterTheOther : public MarkedHistory {
+  public:
+    OneAfterTheOther() {
+        mark(69, events::EventKind::suspend, "B");
+        mark(100, events::EventKind::resume, "B");
+        mark(120, events::EventKind::crash, "T");
+        mark(130, events::EventKind::restart, "T");
+        for (int second = 0; second < 240; ++second) {
+            if (second >= 120 && second < 130) continue;
+            pay(second, "A", "B");
+            pay(second, "B", "C");
+            pay(second, "C", "A");
+        }
+    }
+};
+
+// B is down from 10 s to 20 s and from 35 s to 50 s, T from 21 s to 40 s, and C from 44 s to 46 s.
+class FourCrashes : public MarkedHistory {
+  public:
+    FourCrashes() {
+        using events::EventKind;
+        mark(10, EventKind::crash, "B");
+        mark(20, EventKind::restart, "B");
+        mark(21, EventKind::crash, "T");
+        mark(35, EventKind::crash, "B");
+        mark(40, EventKind::restart, "T");
+        mark(44, EventKind::crash, "C");
+        mark(46, EventKind::restart, "C");
+        mark(50, EventKind::restart, "B");
+        for (int i = 0; i < 5; ++i) set(*pay(11 + i, "A", "B"), {11 + i, 20}, 20, {20, 20});  // B's first crash alone
+        for (int i = 0; i < 3; ++i) set(*pay(16, "A", "B"), {16, 20}, 40, {40, 50});          // that one, T's, and B's second
+        for (int i = 0; i < 2; ++i) set(*pay(19, "A", "B"), {19, 20}, 40, {40, 50});          // B was back in time: T's, and B's second
+        // T aborts it when it is back. C has never voted, and has nothing to hear: T's crash, and B's second.
+        const auto aborted = pay(20, "B", "C");
+        set(*aborted, {20, 20}, 40, {50, 50});
+        aborted->decision = events::Outcome::abort;
+        aborted->state = view::PaymentState::aborted;
+        aborted->branches[1].prepared_hlc = aborted->branches[1].decided_hlc = 0;
+    }
+
+  private:
+    // In seconds: when each branch voted, when T decided, and when each branch heard of that.
+    static void set(view::Transaction& one, std::array<int, 2> voted, int decided, std::array<int, 2> heard) {
+        one.decided_hlc = at_noon + decided * sec + 10 * msec;
+        for (const std::size_t i : {0, 1}) {
+            one.branches[i].prepared_hlc = at_noon + voted[i] * sec + 5 * msec;
+            one.branches[i].decided_hlc = at_noon + heard[i] * sec + 15 * msec;
+        }
+        one.ended_hlc = one.last_hlc = one.branches[1].decided_hlc;
+    }
+};
+
+template <class Cluster = OneAfterTheOther>
+report::Report between(int from_s, int until_s) {
+    Cluster cluster;
+    const auto made = report::of_incident(cluster, {at_noon + from_s * sec, at_noon + until_s * sec}, report::Reader{at_noon + 3600 * sec});
+    return made ? *made : report::Report{"failed: " + made.error().message, {}, {}, {}, {}};
+}
+
+QStringList wrong_then(const report::Report& report) {
+    QStringList all;
+    for (const auto& table : report.tables)
+        if (table.title == "What was wrong")
+            for (const auto& row : table.rows) all << QString::fromStdString(row[0].substr(0, 8) + ' ' + row[2] + ": " + row[3]);
+    return all;
+}
+
+}  // namespace
+
+class FirstCauseTest : public QObject {
+    Q_OBJECT
+  private slots:
+    // The suspension had all of them, and the lost decisions seemed to begin with the crash.
+    void each_cause_has_its_own_begin_and_its_own_payments() {
+        QCOMPARE(wrong_then(between(50, 200)),
+                 (QStringList{QStringLiteral("12:00:56 a decision does not reach Hafenbank: 222"),
+                              QStringLiteral("12:01:09 Banque du Lac is suspended: 60"),
+                              QStringLiteral("12:02:00 Coordinator T does not answer; new payments are turned away: 128")}));
+    }
+
+    // The first crash had all that it had touched, and the later ones next to none.
+    void each_of_several_crashes_counts_those_that_waited_for_it() {
+        const report::Report report = between<FourCrashes>(0, 100);
+        QCOMPARE(wrong_then(report), (QStringList{QStringLiteral("12:00:10 Banque du Lac does not answer: 8"),
+                                                  QStringLiteral("12:00:21 Coordinator T does not answer; new payments are turned away: 6"),
+                                                  QStringLiteral("12:00:35 Banque du Lac does not answer: 6"),
+                                                  QStringLiteral("12:00:44 Kestrel Pay does not answer: 0")}));
+        QCOMPARE(report.summary.at(0), std::string("11 payments of 11.00 EUR had to wait."));
+        QCOMPARE(report.tables.at(0).remarks,
+                 std::vector<std::string>{"6 payments waited for more than one of these, and count for each."});
+    }
+
+    void what_began_after_the_time_is_not_named() {
+        const report::Report report = between(50, 68);
+        QCOMPARE(wrong_then(report), QStringList{QStringLiteral("12:00:56 a decision does not reach Hafenbank: 22")});
+        QCOMPARE(report.facts.at(2).text, std::string("1 thing was still wrong"));
+    }
+};
+
+INDOUBT_TEST(FirstCauseTest);
+#include "first_cause_test.moc"

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Who kept decisions waiting though every vote was on a disk: the report names whom the alert has named.
+#include "client/fake_cluster.h"
+#include "client/report/incident.h"
+#include "events/message.h"
+#include "support/test_main.h"
+#include "support/transfer.h"
+
+using namespace indoubt;
+
+namespace {
+
+constexpr std::int64_t ms = 1'000'000, midday = 1'763'640'000'000 * ms;  // 2025-11-20T12:00:00Z
+
+// Payments between two banks each, decided 3.5 s after their votes were on disk. Of some it still has the messages.
+class SlowVotes : public tests::FakeCluster {
+  public:
+    std::vector<view::TransactionPtr> payments;
+    std::string slow = "B";  // its votes are long on their way; T: they come in time
+    bool messages = true;
+    std::uint64_t forgotten = 0;  // the first so many payments have none any more
+    int asked = 0;
+
+    void pay(const char* from, const char* to) {
+        auto one = std::make_shared<view::Transaction>();
+        one->xid = {base::NodeId::of("T"), 1, payments.size() + 1};
+        one->payment = tests::transfer("INV-" + std::to_string(payments.size()), from, "1", to, "2", 100);
+        one->begun_hlc = midday + static_cast<std::int64_t>(payments.size()) * 50 * ms;
+        one->decided_at = one->xid.coordinator;
+        one->decided_hlc = one->begun_hlc + 3520 * ms;
+        for (const char* name : {from, to}) {
+            view::Branch branch;
+            branch.node = base::NodeId::of(name);
+            branch.prepared_hlc = one->begun_hlc + 20 * ms;
+            branch.decided_hlc = one->decided_hlc + 10 * ms;
+            branch.phase = view::BranchPhase::committed;
+            one->branches.push_back(branch);
+        }
+        one->ended_hlc = one->last_hlc = one->decided_hlc + 10 * ms;
+        one->decision = events::Outcome::commit;
+        one->state = view::PaymentState::committed;
+        payments.push_back(std::move(one));
+    }
+
+    base::Result<client::TransactionList> list(const std::string&, std::size_t) override {
+        client::TransactionList found;
+        found.transactions = payments;
+        return found;
+    }
+    base::Result<client::Moment> moment(std::int64_t, std::size_t) override { return client::Moment(); }
+    base::Result<client::HistorySpan> history_span() override { return client::HistorySpan(); }
+    base::Result<client::OrderList> orders(const client::OrderQuestion&) override { return client::OrderList(); }
+    base::Result<std::vector<events::Event>> timeline(const base::Xid& xid, client::Coverages*) override {
+        ++asked;
+        std::vector<events::Event> events;
+        const view::Transaction& payment = *payments.at(xid.counter - 1);
+        for (const auto& branch : payment.branches) {
+            if (!messages || xid.counter <= forgotten) break;
+            if (payment.open() && branch.node == base::NodeId::of(slow)) continue;
+            auto vote = std::make_shared<events::Message>();
+            vote->kind = events::MessageKind::vote_yes;
+            events::Event event;
+            event.node = xid.coordinator;
+            event.peer = branch.node;
+            event.kind = events::EventKind::receive;
+            event.hlc = branch.node == base::NodeId::of(slow) ? payment.decided_hlc - ms : branch.prepared_hlc + ms;
+            event.xid = xid;
+            event.payload = std::shared_ptr<const events::Message>(std::move(vote));
+            events.push_back(std::move(event));
+        }
+        return events;
+    }
+};
+
+std::vector<std::string> wrong_in(SlowVotes& cluster) {
+    const auto made = report::of_incident(cluster, {midday, midday + 60'000 * ms}, report::Reader{midday + 3'600'000 * ms});
+    if (!made) return {made.error().message};
+    std::vector<std::string> all;
+    for (const auto& table : made->tables)
+        for (const auto& row : table.rows)
+            if (table.title == "What was wrong") all.push_back(row[2] + ": " + row[3]);
+    return all;
+}
+
+}  // namespace
+
+class LateVoteTest : public QObject {
+    Q_OBJECT
+    using Texts = std::vector<std::string>;
+
+  private slots:
+    // "Coordinator T answers late: 2803 payments", where YES from B to T was late.
+    void whose_votes_are_long_on_their_way_is_named() {
+        SlowVotes cluster;
+        for (int i = 0; i < 50; ++i) cluster.pay("A", "B"), cluster.pay("B", "C");
+        QCOMPARE(wrong_in(cluster), Texts{"Banque du Lac answers late: 100"});
+        QVERIFY2(cluster.asked <= 6, "a few tell of all");
+    }
+
+    // "Is up but does not answer", of a bank that had answered a thousand payments.
+    void who_is_slow_still_answers_late() {
+        SlowVotes cluster;
+        for (int i = 0; i < 50; ++i) cluster.pay("A", "B");
+        auto open = std::make_shared<view::Transaction>(*cluster.payments.back());
+        open->state = view::PaymentState::in_doubt;
+        open->decision = events::Outcome::none;
+        open->decided_hlc = open->ended_hlc = 0;
+        for (auto& branch : open->branches) branch.phase = view::BranchPhase::prepared, branch.decided_hlc = 0;
+        cluster.payments.back() = std::move(open);
+        QCOMPARE(wrong_in(cluster), Texts{"Banque du Lac answers late: 50"});
+    }
+
+    void who_has_all_votes_and_does_not_decide_is_named() {
+        SlowVotes cluster;
+        cluster.slow = "T";
+        for (int i = 0; i < 50; ++i) cluster.pay("A", "B");
+        QCOMPARE(wrong_in(cluster), Texts{"Coordinator T answers late: 50"});
+    }
+
+    void the_second_of_two_is_asked_where_the_first_cannot_tell() {
+        SlowVotes cluster;
+        cluster.forgotten = 1;
+        for (int i = 0; i < 2; ++i) cluster.pay("A", "B");
+        QCOMPARE(wrong_in(cluster), Texts{"Banque du Lac answers late: 2"});
+    }
+
+    // People act on what a report says: it does not guess.
+    void where_no_message_is_known_nobody_is_blamed() {
+        SlowVotes cluster;
+        cluster.messages = false;
+        for (int i = 0; i < 50; ++i) cluster.pay("A", "B");
+        QCOMPARE(wrong_in(cluster), Texts{"decisions of T came late: it was slow, or votes were long on their way: 50"});
+    }
+};
+
+INDOUBT_TEST(LateVoteTest);
+#include "late_vote_test.moc"

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// For how long nothing was committed: from commit to commit, and only while somebody paid.
+#include "client/report/pause.h"
+
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+namespace {
+
+constexpr std::int64_t a_second = 1'000'000'000, one_o_clock = 1'763'643'600 * a_second;  // 2025-11-20T13:00:00Z
+
+view::TransactionPtr committed(std::int64_t begun_s, std::int64_t took_s) {
+    auto one = std::make_shared<view::Transaction>();
+    one->begun_hlc = one_o_clock + begun_s * a_second;
+    one->decided_hlc = one->ended_hlc = one->last_hlc = one->begun_hlc + took_s * a_second;
+    one->decision = events::Outcome::commit;
+    one->state = view::PaymentState::committed;
+    return one;
+}
+
+QString said(const std::vector<view::TransactionPtr>& payments, bool lasts = false) {
+    const report::Span span{one_o_clock, one_o_clock + 600 * a_second};
+    return QString::fromStdString(report::pause_text({payments, {}, span.from_hlc, true, {}}, span, lasts, nullptr));
+}
+
+}  // namespace
+
+class PauseTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void it_goes_from_one_commit_to_the_next() {
+        QCOMPARE(said({committed(100, 0), committed(101, 49), committed(152, 0)}),
+                 QString("Longest without a decision to commit: 50 s, from 13:01:40.000 on."));
+        QCOMPARE(said({committed(100, 0), committed(102, 0)}), QString());
+    }
+
+    void while_nobody_pays_nothing_is_missing() {
+        QCOMPARE(said({}), QString());
+        QCOMPARE(said({committed(300, 0)}), QString());
+        QCOMPARE(said({committed(300, 0)}, true), QString("Longest without a decision to commit: 5 min, from 13:05:00.000 on."));
+    }
+
+    void a_time_without_any_commit_is_said_so() {
+        auto open = std::make_shared<view::Transaction>();
+        open->begun_hlc = one_o_clock + 5 * a_second;
+        QCOMPARE(said({open}), QString("No decision to commit was made in this time."));
+    }
+};
+
+INDOUBT_TEST(PauseTest);
+#include "pause_test.moc"

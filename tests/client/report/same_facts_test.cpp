@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Two people report the same incident and choose other ends: what was wrong began and ended at the same times in both, and none of it is
+// missing in one of them.
+#include "client/fake_cluster.h"
+#include "client/report/incident.h"
+#include "events/alert.h"
+#include "support/test_main.h"
+#include "support/transfer.h"
+
+using namespace indoubt;
+
+namespace {
+
+constexpr std::int64_t of_second = 1'000'000'000, twelve = 1'763'640'000 * of_second;  // 2025-11-20T12:00:00Z
+constexpr std::int64_t now_s = 3600;
+
+// A bad hour: C stands still, the link from T to A is cut, B is slow and later misses decisions, and a rule rings.
+class BadHour : public tests::FakeCluster {
+  public:
+    BadHour() {
+        mark(100, events::EventKind::suspend, "C");
+        mark(300, events::EventKind::resume, "C");
+        mark(320, events::EventKind::fault_on, "T", 7, "cut T to A");
+        mark(340, events::EventKind::fault_off, "T", 7, "cut T to A");
+        for (int after = 0; after < 1200; after += 2) {
+            const bool waits = after >= 100 && after < 300, slow = after >= 500 && after < 600, lost = after >= 800 && after < 950;
+            pay(after, waits ? 300 - after : slow ? 5 : 0, lost ? 950 - after : 0);
+        }
+        for (const bool rings : {true, false}) {
+            const auto note = events::note_of({"many refusals", twelve + 880 * of_second, rings, "63 % were refused", {}});
+            view::GivenOrder order;
+            order.node = base::NodeId::of("T");
+            order.hlc = twelve + (rings ? 880 : 1000) * of_second;
+            order.action = note.action;
+            order.actor = note.actor;
+            order.reason = note.reason;
+            m_orders.insert(m_orders.begin(), std::move(order));
+        }
+    }
+
+    base::Result<client::TransactionList> list(const std::string& filter, std::size_t) override {
+        const auto dots = filter.find("..");
+        client::TransactionList found;
+        for (const auto& payment : m_payments) {
+            const std::string begun = view::utc_text(payment->begun_hlc);
+            if (begun >= filter.substr(3, dots - 3) && begun <= filter.substr(dots + 2)) found.transactions.push_back(payment);
+        }
+        return found;
+    }
+    base::Result<view::TransactionPtr> show(const base::Xid& xid, client::Coverages*) override { return m_payments.at(xid.counter - 1); }
+    // Of the payments that were open then, as its records have them.
+    base::Result<client::Moment> moment(std::int64_t at, std::size_t) override {
+        client::Moment moment;
+        for (const auto& payment : m_payments) {
+            if (payment->begun_hlc >= at || payment->ended_hlc <= at) continue;
+            auto record = std::make_shared<events::Record>();
+            record->kind = events::RecordKind::begin;
+            record->coordinator = true;
+            record->xid = payment->xid;
+            record->payment = payment->payment;
+            record->enrolled = {{base::NodeId::of("A"), true, 1}, {base::NodeId::of("B"), true, 1}, {base::NodeId::of("C"), true, 1}};
+            record->protocol = {"2pc-pa", false};
+            events::Event event;
+            event.node = payment->xid.coordinator;
+            event.incarnation = 1;
+            event.hlc = event.at_ns = payment->begun_hlc;
+            event.kind = events::EventKind::append;
+            event.lsn = event.seq = payment->xid.counter;
+            event.xid = payment->xid;
+            event.payload = events::RecordPtr(std::move(record));
+            moment.state.push_back(std::move(event));
+        }
+        if (at >= twelve + 880 * of_second && at < twelve + 1000 * of_second) {
+            auto record = std::make_shared<events::Record>();
+            record->kind = events::RecordKind::order;
+            record->order = std::make_shared<const events::OperatorNote>(
+                events::note_of({"many refusals", twelve + 880 * of_second, true, "63 % were refused", {}}));
+            events::Event event;
+            event.node = base::NodeId::of("T");
+            event.incarnation = 1;
+            event.hlc = event.at_ns = twelve + 880 * of_second;
+            event.kind = events::EventKind::append;
+            event.lsn = event.seq = 10'000;
+            event.payload = events::RecordPtr(std::move(record));
+            moment.state.push_back(std::move(event));
+        }
+        return moment;
+    }
+    base::Result<client::HistorySpan> history_span() override {
+        client::HistorySpan span;
+        span.first_hlc = twelve;
+        span.marks = m_marks;
+        return span;
+    }
+    base::Result<client::OrderList> orders(const client::OrderQuestion& question) override {
+        client::OrderList found;
+        for (const auto& order : m_orders)
+            if (order.hlc >= question.from_hlc && (question.until_hlc == 0 || order.hlc < question.until_hlc))
+                found.orders.push_back(order);
+        return found;
+    }
+
+  private:
+    void mark(int after, events::EventKind kind, const char* node, std::uint64_t fault = 0, const char* rule = "") {
+        events::Event event;
+        event.node = base::NodeId::of(node);
+        event.incarnation = 1;
+        event.hlc = event.at_ns = twelve + after * of_second;
+        event.kind = kind;
+        if (fault != 0) {
+            auto note = std::make_shared<events::Note>();
+            note->count = fault;
+            note->text = rule;
+            event.payload = std::shared_ptr<const events::Note>(std::move(note));
+        }
+        m_marks.push_back(std::move(event));
+    }
+
+    // `vote_s`, `told_s`: how late B votes, and hears the decision.
+    void pay(int after, int vote_s, int told_s) {
+        auto one = std::make_shared<view::Transaction>();
+        one->xid = {base::NodeId::of("T"), 1, m_payments.size() + 1};
+        one->payment = tests::transfer("INV-" + std::to_string(after), "A", "A-1", "B", "B-1", 100);
+        one->begun_hlc = twelve + after * of_second;
+        one->decided_hlc = one->begun_hlc + vote_s * of_second + 5'000'000;
+        one->decided_at = one->xid.coordinator;
+        for (const char* name : {"A", "B", "C"}) {
+            view::Branch branch;
+            branch.node = base::NodeId::of(name);
+            const bool late = branch.node == base::NodeId::of("B");
+            branch.prepared_hlc = one->begun_hlc + (late ? vote_s * of_second : 0) + 1'000'000;
+            branch.decided_hlc = one->decided_hlc + (late ? told_s * of_second : 0) + 1'000'000;
+            branch.phase = view::BranchPhase::committed;
+            one->branches.push_back(branch);
+        }
+        one->ended_hlc = one->last_hlc = one->branches[1].decided_hlc;
+        one->decision = events::Outcome::commit;
+        one->state = view::PaymentState::committed;
+        m_payments.push_back(std::move(one));
+    }
+
+    std::vector<view::TransactionPtr> m_payments;
+    std::vector<events::Event> m_marks;
+    std::vector<view::GivenOrder> m_orders;
+};
+
+struct Fact {
+    QString since, until, what;
+    bool operator==(const Fact&) const = default;
+};
+
+report::Report hour_of(int from_s, int until_s) {
+    BadHour cluster;
+    const auto made = report::of_incident(cluster, {twelve + from_s * of_second, twelve + until_s * of_second},
+                                          report::Reader{twelve + now_s * of_second});
+    return made ? *made : report::Report{"failed: " + made.error().message, {}, {}, {}, {}};
+}
+
+const report::Table& causes_in(const report::Report& report) {
+    static const report::Table none;
+    for (const auto& table : report.tables)
+        if (table.title == "What was wrong") return table;
+    return none;
+}
+
+QList<Fact> facts_of(const report::Report& report) {
+    QList<Fact> facts;
+    for (const auto& row : causes_in(report).rows)
+        facts << Fact{QString::fromStdString(row[0]), QString::fromStdString(row[1]), QString::fromStdString(row[2])};
+    return facts;
+}
+
+QString clock_at(int after) { return QTime(12, 0).addSecs(after).toString(QStringLiteral("HH:mm:ss.zzz")); }
+
+}  // namespace
+
+class SameFactsTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void the_whole_hour_has_all_that_was_wrong() {
+        const auto facts = facts_of(hour_of(0, now_s));
+        QStringList told;
+        for (const Fact& fact : facts) told << fact.since.left(8) + u' ' + fact.until.left(8) + u' ' + fact.what;
+        QCOMPARE(told, (QStringList{QStringLiteral("12:01:40 12:05:00 Kestrel Pay is suspended"),
+                                    QStringLiteral("12:05:20 12:05:40 the link from T to A is cut: A does not hear T"),
+                                    QStringLiteral("12:08:20 12:10:03 Banque du Lac answers late"),
+                                    QStringLiteral("12:13:20 12:15:50 a decision does not reach Banque du Lac"),
+                                    QStringLiteral("12:14:40 12:16:40 many refusals: 63 % were refused")}));
+    }
+
+    void what_was_wrong_does_not_depend_on_the_stretch_data() {
+        QTest::addColumn<int>("from");
+        QTest::addColumn<int>("until");
+        QTest::newRow("inside of the first one") << 150 << 200;
+        QTest::newRow("its later half") << 200 << 310;
+        QTest::newRow("up to its first half") << 0 << 180;
+        QTest::newRow("just behind it") << 299 << 330;
+        QTest::newRow("while B is slow") << 530 << 560;
+        QTest::newRow("until B is slow") << 0 << 520;
+        QTest::newRow("since B is slow") << 590 << 1200;
+        QTest::newRow("between two that B is late for") << 551 << 552;
+        QTest::newRow("while decisions are lost") << 850 << 870;
+        QTest::newRow("while the rule rings") << 900 << 905;
+        QTest::newRow("until it rings") << 700 << 890;
+        QTest::newRow("since it rings") << 990 << 1100;
+        QTest::newRow("most of it") << 50 << 2000;
+    }
+    void what_was_wrong_does_not_depend_on_the_stretch() {
+        QFETCH(int, from);
+        QFETCH(int, until);
+        QList<Fact> expected;
+        for (const Fact& fact : facts_of(hour_of(0, now_s)))
+            if (fact.since <= clock_at(until) && fact.until >= clock_at(from)) expected << fact;
+        const auto report = hour_of(from, until);
+        const auto facts = facts_of(report);
+        QStringList told;
+        for (const Fact& fact : facts) told << fact.since + u' ' + fact.until + u' ' + fact.what;
+        QVERIFY2(facts == expected, qPrintable(told.join(u'\n')));
+    }
+
+    void only_payments_of_the_stretch_are_counted_and_it_says_so() {
+        const auto whole = hour_of(0, now_s), part = hour_of(200, 250);
+        QCOMPARE(causes_in(whole).rows.at(0)[3], std::string("100"));
+        QCOMPARE(causes_in(part).rows.at(0)[3], std::string("75"));
+        QVERIFY(causes_in(whole).remarks.empty());
+        QCOMPARE(causes_in(part).remarks,
+                 std::vector<std::string>{"Some of it began earlier or went on later; only payments of this time are counted."});
+    }
+
+    void for_how_long_nothing_was_committed_stands_in_one_place() {
+        const auto report = hour_of(50, 400);
+        const QString text = QString::fromStdString(report::plain_text(report));
+        QCOMPARE(text.count(QStringLiteral("ithout a decision to commit")), 1);
+        // From the last commit before C stood still to the first one after.
+        QVERIFY2(text.contains(QStringLiteral("Longest without a decision to commit: 3 min 22 s, from 12:01:38.005 on.")),
+                 qPrintable(text));
+    }
+};
+
+INDOUBT_TEST(SameFactsTest);
+#include "same_facts_test.moc"

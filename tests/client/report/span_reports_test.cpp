@@ -1,0 +1,378 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Reports of a stretch of time: they count every payment, and a longer stretch never has fewer.
+#include <algorithm>
+
+#include "client/fake_cluster.h"
+#include "client/report/incident.h"
+#include "events/alert.h"
+#include "events/test_alert.h"
+#include "support/test_main.h"
+#include "support/transfer.h"
+#include "view/fold/turned_away.h"
+
+using namespace indoubt;
+
+namespace {
+
+constexpr std::int64_t at_second = 1'000'000'000, noon = 1'763'640'000 * at_second;  // 2025-11-20T12:00:00Z
+
+events::Event event_at(const char* node, std::int64_t hlc, events::EventKind kind) {
+    events::Event event;
+    event.node = base::NodeId::of(node);
+    event.incarnation = 1;
+    event.hlc = event.at_ns = hlc;
+    event.kind = kind;
+    return event;
+}
+
+// Its logs know payments, who did what and what befell the nodes. A state in the past has the payments that were open then.
+class Remembering : public tests::FakeCluster {
+  public:
+    std::vector<view::TransactionPtr> payments;
+    std::vector<events::Event> marks, state;
+    client::OrderList given;
+    std::int64_t away_hlc = 0, back_hlc = 0;  // T stood still, and no log has a mark of it
+    bool shifts = false;                      // a state tells the last two minutes only
+
+    void pay(std::int64_t begun_hlc, std::int64_t took_ns, events::Outcome outcome) {
+        auto one = std::make_shared<view::Transaction>();
+        one->xid = {base::NodeId::of("T"), 1, payments.size() + 1};
+        one->payment = tests::transfer("INV-" + std::to_string(payments.size()), "A", "A-1", "B", "B-1", 100);
+        one->begun_hlc = begun_hlc;
+        one->decided_hlc = one->ended_hlc = one->last_hlc = begun_hlc + took_ns;
+        one->decision = outcome;
+        one->state = outcome == events::Outcome::commit ? view::PaymentState::committed : view::PaymentState::aborted;
+        payments.push_back(std::move(one));
+    }
+
+    base::Result<client::TransactionList> list(const std::string& filter, std::size_t) override {
+        const auto dots = filter.find("..");
+        client::TransactionList found;
+        for (const auto& payment : payments) {
+            const std::string begun = view::utc_text(payment->begun_hlc);
+            if (begun >= filter.substr(3, dots - 3) && begun <= filter.substr(dots + 2)) found.transactions.push_back(payment);
+        }
+        return found;
+    }
+    base::Result<client::Moment> moment(std::int64_t at, std::size_t) override {
+        client::Moment moment;
+        moment.state = state;
+        const std::int64_t since = shifts ? std::max(away_hlc, at - 120 * at_second) : away_hlc;
+        if (at >= away_hlc && at < back_hlc) moment.state.push_back(event_at("T", since, events::EventKind::suspend));
+        return moment;
+    }
+    base::Result<client::HistorySpan> history_span() override {
+        client::HistorySpan span;
+        span.marks = marks;
+        return span;
+    }
+    base::Result<client::OrderList> orders(const client::OrderQuestion&) override { return given; }
+};
+
+events::Event fault(const char* node, std::int64_t hlc, events::EventKind kind) {
+    auto note = std::make_shared<events::Note>();
+    note->text = "drop COMMIT always";
+    note->count = 7;
+    events::Event event = event_at(node, hlc, kind);
+    event.payload = std::shared_ptr<const events::Note>(std::move(note));
+    return event;
+}
+
+report::Report incident(client::OperatorClient& client, std::int64_t from_s, std::int64_t until_s) {
+    const report::Reader reader{noon + 3600 * at_second};
+    auto made = report::of_incident(client, {noon + from_s * at_second, noon + until_s * at_second}, reader);
+    return made ? std::move(*made) : report::Report{"failed: " + made.error().message, {}, {}, {}, {}};
+}
+
+const report::Table* table(const report::Report& report, const std::string& title) {
+    for (const auto& one : report.tables)
+        if (one.title == title) return &one;
+    return nullptr;
+}
+
+int waited(const report::Report& report) {
+    return report.summary.empty() ? -1 : QString::fromStdString(report.summary.front()).section(u' ', 0, 0).remove(u',').toInt();
+}
+
+}  // namespace
+
+class SpanReportsTest : public QObject {
+    Q_OBJECT
+  private slots:
+    // Ten aborts a second while a bank is away, each after ten seconds.
+    void every_abort_of_an_outage_is_counted_and_drawn() {
+        Remembering cluster;
+        for (int i = 0; i < 5; ++i) cluster.pay(noon + i * at_second, 5'000'000, events::Outcome::commit);
+        for (int i = 0; i < 1200; ++i) cluster.pay(noon + 10 * at_second + i * at_second / 10, 10 * at_second, events::Outcome::abort);
+        const report::Report report = incident(cluster, 0, 240);
+        QVERIFY2(!report.plots.empty(), report.title.c_str());
+        const QString caption = QString::fromStdString(report.plots[0].caption[0]);
+        QVERIFY2(caption.startsWith("Committed: 5, aborted: 1,200, from 12:00:00 "), qPrintable(caption));
+        const auto& aborted = report.plots[0].series[1].values;
+        QCOMPARE(aborted.at(10), 60.0);  // of six seconds, in the middle of it
+        QCOMPARE(waited(report), 1200);
+    }
+
+    void a_longer_time_never_has_fewer_payments() {
+        Remembering cluster;
+        for (int i = 0; i < 900; ++i) cluster.pay(noon + i * at_second, i % 3 == 0 ? 10 * at_second : 5'000'000, events::Outcome::abort);
+        int before = 0;
+        for (const int wider : {0, 60, 200, 400, 10'000}) {
+            const int now = waited(incident(cluster, 400 - wider, 460 + wider));
+            QVERIFY2(now >= before && now > 0, qPrintable(QString("%1 s more on each side: %2 after %3").arg(wider).arg(now).arg(before)));
+            before = now;
+        }
+        QCOMPARE(before, 300);
+    }
+
+    // The looks into a long time lie far apart. The payments tell where to look between them.
+    void a_short_outage_is_found_in_a_long_time_with_all_its_payments() {
+        Remembering cluster;
+        cluster.away_hlc = noon + 400 * at_second, cluster.back_hlc = noon + 420 * at_second;
+        for (int i = 0; i < 20; ++i)
+            cluster.pay(cluster.away_hlc + i * at_second / 2, 20 * at_second - i * at_second / 2, events::Outcome::commit);
+        for (const int wider : {10, 100, 2000}) {
+            const auto report = incident(cluster, 400 - wider, 420 + wider);
+            const auto* causes = table(report, "What was wrong");
+            QVERIFY2(causes && causes->rows.size() == 1, qPrintable(QString("%1 s more on each side").arg(wider)));
+            QCOMPARE(causes->rows[0][3], std::string("20"));
+        }
+    }
+
+    // The chart counts it by its decision, the tables by how it stands.
+    void what_is_committed_and_not_booked_everywhere_is_said() {
+        Remembering cluster;
+        cluster.pay(noon + at_second, 5'000'000, events::Outcome::commit);
+        QCOMPARE(incident(cluster, 0, 60).plots.at(0).caption.size(), std::size_t{2});
+        auto open = std::make_shared<view::Transaction>(*cluster.payments.back());
+        open->state = view::PaymentState::in_doubt;
+        open->ended_hlc = 0;
+        cluster.payments.back() = std::move(open);
+        QCOMPARE(incident(cluster, 0, 60).plots.at(0).caption.at(2), std::string("1 of those committed is not booked everywhere yet."));
+    }
+
+    void payments_that_nobody_took_are_counted() {
+        Remembering cluster;
+        const auto away = [&](std::int64_t at_s, std::uint64_t payments, const char* why) {
+            cluster.marks.push_back(view::turned_away_at(base::NodeId::of("T"), payments, why, noon + at_s * at_second));
+        };
+        away(-5, 1000, "T was down");  // before
+        for (int i = 0; i < 30; ++i) away(i, 40, "T was down");
+        away(200, 1, "T was suspended");
+        const report::Report report = incident(cluster, 0, 300);
+        QVERIFY2(report.summary.size() >= 3, report.title.c_str());
+        QCOMPARE(report.summary[1], std::string("1200 payments were turned away: T was down."));
+        QCOMPARE(report.summary[2], std::string("1 payment was turned away: T was suspended."));
+        const auto* steps = table(report, "What happened");
+        QVERIFY2(steps && steps->rows.size() == 2, report.title.c_str());
+        QCOMPARE(steps->rows[0][2], std::string("turned away 1200 payments"));
+    }
+
+    void each_crash_has_its_own_payments_that_were_turned_away() {
+        Remembering cluster;
+        for (const int crash : {10, 30}) {
+            cluster.marks.push_back(event_at("T", noon + crash * at_second, events::EventKind::crash));
+            cluster.marks.push_back(view::turned_away_at(base::NodeId::of("T"), 5, "T was down", noon + (crash + 2) * at_second));
+            cluster.marks.push_back(event_at("T", noon + (crash + 5) * at_second, events::EventKind::restart));
+            cluster.marks.push_back(event_at("A", noon + (crash + 6) * at_second, events::EventKind::restart));  // another one came back
+        }
+        const report::Report report = incident(cluster, 0, 60);
+        const auto* steps = table(report, "What happened");
+        QVERIFY2(steps, report.title.c_str());
+        QCOMPARE(std::count_if(steps->rows.begin(), steps->rows.end(), [](const auto& row) { return row[2] == "turned away 5 payments"; }),
+                 2);
+    }
+
+    void a_fault_ends_where_it_began() {
+        Remembering cluster;
+        cluster.marks = {fault("T", noon + at_second, events::EventKind::fault_on),
+                         fault("A", noon + 9 * at_second, events::EventKind::fault_off)};
+        const report::Report report = incident(cluster, 0, 60);
+        const auto* steps = table(report, "What happened");
+        QVERIFY2(steps && steps->rows.size() == 2, report.title.c_str());
+        QCOMPARE(steps->rows[1][2], std::string("fault ends: drop COMMIT always"));
+        QCOMPARE(steps->rows[1][1], steps->rows[0][1]);
+    }
+
+    // A delivery is ordered at each branch, and for all stuck payments at once.
+    void what_somebody_did_for_many_payments_is_one_line() {
+        Remembering cluster;
+        const auto order = [&](int payment, const std::string& action, std::int64_t second) {
+            view::GivenOrder one;
+            one.hlc = noon + second * at_second;
+            one.actor = "Ana Ruiz";
+            one.action = action;
+            one.xid = {base::NodeId::of("T"), 1, static_cast<std::uint64_t>(payment)};
+            one.payment = "INV-" + std::to_string(payment);
+            cluster.given.orders.insert(cluster.given.orders.begin(), one);  // newest first
+        };
+        for (int payment = 1; payment <= 57; ++payment)
+            for (int branch = 0; branch < 3; ++branch) order(payment, "deliver COMMIT", 10);
+        for (int branch = 0; branch < 3; ++branch) order(3, "deliver ABORT", 20);
+        order(4, "note", 30);
+        order(4, "note", 300);
+        const report::Report report = incident(cluster, 0, 600);
+        const auto* orders = table(report, "Who did what");
+        QVERIFY2(orders && orders->rows.size() == 4, report.title.c_str());
+        QCOMPARE(orders->rows[0][2], std::string("deliver COMMIT, for 57 payments"));
+        QCOMPARE(orders->rows[1][2], std::string("deliver ABORT"));
+        QCOMPARE(orders->rows[1][3], std::string("INV-3"));
+        QCOMPARE(orders->rows[3][2], std::string("note"));
+    }
+
+    // One press, and the payments went on each its way since.
+    void one_press_is_one_line_whatever_became_of_each() {
+        Remembering cluster;
+        const auto press = [&](const std::string& key, std::int64_t second) {
+            for (int payment = 1; payment <= 30; ++payment) {
+                view::GivenOrder one;
+                one.hlc = noon + (second + payment) * at_second;  // the last ones waited for a node
+                one.actor = "Ana Ruiz";
+                one.action = "deliver";
+                one.press = key;
+                one.xid = {base::NodeId::of("T"), 1, static_cast<std::uint64_t>(payment)};
+                one.outcome = payment % 2 == 0 ? "committed" : payment % 3 == 0 ? "aborted" : "committing";
+                one.result = payment <= 10 ? "without effect" : "done";
+                cluster.given.orders.insert(cluster.given.orders.begin(), one);
+            }
+        };
+        press("", 10);
+        press("a", 100);
+        press("b", 101);
+        const report::Report report = incident(cluster, 0, 600);
+        const auto* orders = table(report, "Who did what");
+        QVERIFY2(orders && orders->rows.size() == 3, report.title.c_str());
+        for (const auto& row : orders->rows) {
+            QCOMPARE(row[2], std::string("deliver, for 30 payments"));
+            QCOMPARE(row.back(), std::string("done: 20, without effect: 10"));
+        }
+    }
+
+    // Somebody delivers twice, with a look at the result between.
+    void deliveries_with_a_pause_between_are_two_rows() {
+        Remembering cluster;
+        for (const std::int64_t second : {10, 55, 100})
+            for (int payment = 1; payment <= 20; ++payment) {
+                view::GivenOrder one;
+                one.hlc = noon + second * at_second + payment;
+                one.actor = "Ana Ruiz";
+                one.action = "deliver COMMIT";
+                one.xid = {base::NodeId::of("T"), 1, static_cast<std::uint64_t>(second == 100 ? 7 : 100 * second + payment)};
+                cluster.given.orders.insert(cluster.given.orders.begin(), one);
+            }
+        const report::Report report = incident(cluster, 0, 600);
+        const auto* orders = table(report, "Who did what");
+        QVERIFY2(orders && orders->rows.size() == 3, report.title.c_str());
+        for (int row = 0; row < 2; ++row)
+            QCOMPARE(orders->rows[static_cast<std::size_t>(row)][2], std::string("deliver COMMIT, for 20 payments"));
+        QCOMPARE(orders->rows[2][2], std::string("deliver COMMIT"));
+    }
+
+    // What a later look takes for the begin may be another moment than what an earlier one did.
+    void a_cause_that_lasts_is_one_row() {
+        Remembering cluster;
+        cluster.away_hlc = noon + 100 * at_second, cluster.back_hlc = noon + 300 * at_second;
+        cluster.shifts = true;
+        for (int i = 0; i < 20; ++i)
+            cluster.pay(cluster.away_hlc + i * at_second, 200 * at_second - i * at_second, events::Outcome::commit);
+        const report::Report report = incident(cluster, 0, 600);
+        const auto* causes = table(report, "What was wrong");
+        QVERIFY2(causes, report.title.c_str());
+        QCOMPARE(causes->rows.size(), std::size_t{1});
+        QCOMPARE(causes->rows[0][0], std::string("12:01:40.000"));
+        QCOMPARE(causes->rows[0][3], std::string("20"));
+    }
+
+    // It was one of thousands, behind 25 ordinary ones.
+    void what_was_forced_stands_first_and_in_the_summary() {
+        Remembering cluster;
+        for (int i = 0; i < 1200; ++i) cluster.pay(noon + i * at_second / 100, 4 * at_second, events::Outcome::commit);
+        const auto force = [&](std::size_t which, events::Heuristic heuristic, view::BranchPhase phase) {
+            auto forced = std::make_shared<view::Transaction>(*cluster.payments[which]);
+            view::Branch branch;
+            branch.node = base::NodeId::of("B");
+            branch.heuristic = forced->heuristic = heuristic;
+            branch.damage = forced->damage = heuristic == events::Heuristic::rollback;
+            branch.damage_minor = forced->damage_minor = branch.damage ? 100 : 0;
+            branch.phase = phase;
+            branch.decided_hlc = forced->decided_hlc;
+            forced->branches = {branch};
+            forced->decision_durable = true;
+            cluster.payments[which] = std::move(forced);
+        };
+        force(700, events::Heuristic::commit, view::BranchPhase::committed);
+        force(800, events::Heuristic::rollback, view::BranchPhase::committed);  // and booked since
+        force(900, events::Heuristic::rollback, view::BranchPhase::aborted);
+        const report::Report report = incident(cluster, 0, 60);
+        const std::vector<std::string> expected{
+            "1,200 payments of 1,200.00 EUR had to wait.",
+            "1 payment of 1.00 EUR was forced against the decision: damage of 1.00 EUR.",
+            "1 payment of 1.00 EUR was forced against the decision, and that is compensated.",
+            "1 payment of 1.00 EUR was forced, without damage.",
+        };
+        QVERIFY(report.summary.size() >= expected.size());
+        QCOMPARE(std::vector(report.summary.begin(), report.summary.begin() + 4), expected);
+        const auto* payments = table(report, "One by one");
+        QVERIFY(payments && payments->rows.size() == 25);
+        QCOMPARE(payments->rows[0][0], std::string("INV-900"));
+        QCOMPARE(payments->rows[1][0], std::string("INV-700"));
+        QCOMPARE(payments->rows[2][0], std::string("INV-800"));
+        QCOMPARE(payments->rows[3][0], std::string("INV-0"));
+        const auto* ends = table(report, "Payments that had to wait");
+        QCOMPARE(ends->rows[0][1], std::string("1197"));  // as programs read it
+        QVERIFY(QString::fromStdString(report::plain_text(report)).contains(QStringLiteral("  1,197  1,197.00 EUR")));
+    }
+
+    // Its coordinator is down, and may bring either decision.
+    void nobody_calls_a_forced_payment_harmless_before_it_is_decided_data() {
+        QTest::addColumn<int>("decision");
+        QTest::addColumn<bool>("durable");
+        QTest::addColumn<std::string>("text");
+        const std::string open = "1 payment of 1.00 EUR was forced, and whether that is damage is not known yet.";
+        QTest::newRow("undecided") << int(events::Outcome::none) << false << open;
+        QTest::newRow("not on disk yet") << int(events::Outcome::abort) << false << open;
+        // The branch has not heard it, and so no node has written the damage down.
+        QTest::newRow("against") << int(events::Outcome::abort) << true
+                                 << std::string("1 payment of 1.00 EUR was forced against the decision: damage of 1.00 EUR.");
+    }
+    void nobody_calls_a_forced_payment_harmless_before_it_is_decided() {
+        QFETCH(int, decision);
+        QFETCH(bool, durable);
+        QFETCH(std::string, text);
+        Remembering cluster;
+        cluster.pay(noon, 4 * at_second, events::Outcome::commit);
+        auto forced = std::make_shared<view::Transaction>(*cluster.payments[0]);
+        view::Branch branch;
+        branch.node = base::NodeId::of("B");
+        branch.heuristic = forced->heuristic = events::Heuristic::commit;
+        branch.phase = view::BranchPhase::committed;
+        forced->branches = {branch};
+        forced->decision = static_cast<events::Outcome>(decision);
+        forced->decision_durable = durable;
+        cluster.payments[0] = std::move(forced);
+        const report::Report report = incident(cluster, 0, 60);
+        QVERIFY(report.summary.size() > 1);
+        QCOMPARE(report.summary[1], text);
+    }
+
+    void who_tries_an_alert_finds_nothing_wrong() {
+        Remembering cluster;
+        std::uint64_t lsn = 0;
+        for (const std::string& rule : {events::test_alert_rule, std::string("many refusals")}) {
+            auto record = std::make_shared<events::Record>();
+            record->kind = events::RecordKind::order;
+            record->order = std::make_shared<const events::OperatorNote>(events::note_of(events::Alert{rule, noon, true, "it rings", {}}));
+            events::Event event = event_at("T", noon + 1, events::EventKind::append);
+            event.seq = event.lsn = ++lsn;
+            event.payload = events::RecordPtr(std::move(record));
+            cluster.state.push_back(std::move(event));
+        }
+        const report::Report report = incident(cluster, 0, 60);
+        const auto* causes = table(report, "What was wrong");
+        QVERIFY2(causes && causes->rows.size() == 1, report.title.c_str());
+        QCOMPARE(causes->rows[0][2], std::string("many refusals: it rings"));
+    }
+};
+
+INDOUBT_TEST(SpanReportsTest);
+#include "span_reports_test.moc"

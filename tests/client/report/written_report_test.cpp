@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// How a report is written down: whatever people typed stays text, in a ticket and in a browser.
+#include "client/report/report.h"
+#include "client/report/words.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+namespace {
+
+const std::string hostile = "<script>x()</script> & \"Ann\"\n  State: committed\x1b[31m\xe2\x80\xae";
+
+report::Report example() {
+    using report::Of;
+    return {"Payment",
+            hostile,
+            {"Sentence " + hostile},
+            {{"state", "in doubt"}, {"payer", hostile, Of::as_is}, {"due", ""}},
+            {{"Who did what",
+              {{"Who", Of::as_is}, {"Amount", Of::number}, {"Why"}},
+              {{hostile, "1.00 EUR", "short"}, {"王小明", "1,000.00 EUR", hostile}}},
+             {"Nothing", {{"Who"}}, {}},
+             {"Money", {{"Account"}}, {}, {"not known.", "Ask T."}}}};
+}
+
+}  // namespace
+
+class WrittenReportTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void typed_text_is_no_line_of_its_own_in_a_ticket() {
+        const QString text = QString::fromStdString(report::plain_text(example()));
+        const QStringList lines = text.split('\n');
+        QCOMPARE(lines.filter(QRegularExpression("^\\s*State:")), QStringList{"State: in doubt"});
+        QVERIFY2(!text.contains('\x1b') && !text.contains(QChar(0x202e)), qPrintable(text));
+        QVERIFY2(text.contains("<script>x()</script> & \"Ann\""), qPrintable(text));  // as it was typed
+        QVERIFY2(!text.contains("Due") && !text.contains("Nothing") && text.contains("Money\n  Not known.\n  Ask T."), qPrintable(text));
+    }
+
+    void typed_text_is_no_mark_in_a_browser() {
+        const QString text = QString::fromStdString(report::html(example()));
+        QVERIFY2(!text.contains("<script") && text.contains("&lt;script&gt;x()&lt;/script&gt; &amp; &quot;Ann&quot;"), qPrintable(text));
+        QCOMPARE(text.count("&lt;script"), 6);  // title twice, sentence, fact, two cells
+        QVERIFY2(!text.contains('\x1b') && !text.contains(QChar(0x202e)), qPrintable(text));
+        QVERIFY2(!text.contains("src=") && !text.contains("href=") && !text.contains("url("), "it loads something");
+    }
+
+    // Else one column of money takes the width of the page, and the words of all others are broken.
+    void money_has_a_line_for_each_currency_where_there_is_no_room() {
+        const QString page = QString::fromStdString(report::html(
+            {"T", {}, {}, {}, {{"Sums", {{"What"}, {"Money", report::Of::number}}, {{"05:21:35.188", "16,006.54 EUR + 46,263 JPY"}}}}}));
+        QVERIFY2(page.contains(QStringLiteral(">16,006.54\u00a0EUR\u00a0+ 46,263\u00a0JPY<")), qPrintable(page));
+        QVERIFY2(page.contains("<td class=\"whole\" align=\"left\">05:21:35.188<") && !page.contains("number whole"), qPrintable(page));
+    }
+
+    void columns_stand_below_each_other() {
+        const QString text = QString::fromStdString(report::plain_text(
+            {"T", {}, {}, {}, {{"Sums", {{"Who"}, {"Amount", report::Of::number}}, {{"Ann", "1.00 EUR"}, {"王小明", "1,000.00 EUR"}}}}}));
+        QCOMPARE(text, QStringLiteral("T\n\nSums\n  Who        Amount\n  Ann      1.00 EUR\n  王小明  1,000.00 EUR\n"));
+    }
+
+    void a_long_cell_does_not_move_those_behind_it() {
+        const std::string reason(100, 'x');
+        const QString text =
+            QString::fromStdString(report::plain_text({"T",
+                                                       {},
+                                                       {},
+                                                       {},
+                                                       {{"Orders",
+                                                         {{"Who"}, {"Why", report::Of::reason}, {"Ticket", report::Of::as_is}},
+                                                         {{"Ann", reason, "CHG-1"}, {"Ben", "short", "CHG-2"}, {"Eve", reason, ""}}}}}));
+        const QStringList lines = text.split(u'\n');
+        const auto place = lines.value(3).indexOf(QStringLiteral("Ticket"));
+        QVERIFY2(place > 0, qPrintable(text));
+        for (const char* ticket : {"CHG-1", "CHG-2"})
+            QCOMPARE(lines.filter(QLatin1String(ticket)).value(0).indexOf(QLatin1String(ticket)), place);
+        QCOMPARE(lines.size(), 3 + 1 + 4 + 1);
+    }
+
+    void only_words_of_the_program_are_translated() {
+        report::Report report = example();
+        report::translate(report, [](const std::string& text) { return "[" + text + "]"; });
+        QCOMPARE(report.title, std::string("[Payment]"));
+        QCOMPARE(report.subject, hostile);
+        QCOMPARE(report.facts[0].text, std::string("[in doubt]"));
+        QCOMPARE(report.facts[1].name, std::string("[payer]"));
+        QCOMPARE(report.facts[1].text, hostile);
+        QCOMPARE(report.tables[0].rows[0], (std::vector<std::string>{hostile, "1.00 EUR", "[short]"}));
+        QCOMPARE(report.tables[2].remarks, (std::vector<std::string>{"[not known.]", "[Ask T.]"}));
+    }
+
+    // The console has words of its own where nobody was asked for a reason.
+    void a_reason_is_translated_by_who_knows_it() {
+        report::Report report{"T", {}, {}, {}, {{"Who did what", {{"Why", report::Of::reason}}, {{"asked again from the Desk"}}}}};
+        report::translate(report, [](const std::string& text) { return "[" + text + "]"; });
+        QCOMPARE(report.tables[0].rows[0][0], std::string("asked again from the Desk"));
+        report::translate(
+            report, [](const std::string& text) { return text; }, [](const std::string&) { return std::string("known"); });
+        QCOMPARE(report.tables[0].rows[0][0], std::string("known"));
+    }
+
+    void times_have_their_date_and_offset() {
+        const std::int64_t at = 1'763'626'530'221'000'000;  // 2025-11-20T08:15:30.221Z
+        QCOMPARE(report::time_text(at, nullptr), std::string("2025-11-20 08:15:30.221 +00:00"));
+        QCOMPARE(report::time_text(at, [](std::int64_t) -> std::int64_t { return 3600; }), std::string("2025-11-20 09:15:30.221 +01:00"));
+        QCOMPARE(report::time_text(at, [](std::int64_t) -> std::int64_t { return -12600; }), std::string("2025-11-20 04:45:30.221 -03:30"));
+        QCOMPARE(report::length_text(125'000'000'000), std::string("2 min 5 s"));
+        QCOMPARE(report::time_beside(at, at + 60'000'000'000, nullptr), std::string("08:15:30.221"));
+        QCOMPARE(report::time_beside(at, at + 86'400'000'000'000, nullptr), std::string("2025-11-20 08:15:30.221"));
+        QCOMPARE(report::span_text({at, at + 170'000'000'000}, nullptr), std::string("2025-11-20 08:15:30 - 08:18:20 +00:00"));
+        QCOMPARE(report::span_text({at, at + 86'400'000'000'000}, nullptr),
+                 std::string("2025-11-20 08:15:30 - 2025-11-21 08:15:30 +00:00"));
+        QCOMPARE(report::length_text(2 * 86'400'000'000'000), std::string("2 d"));
+    }
+};
+
+INDOUBT_TEST(WrittenReportTest);
+#include "written_report_test.moc"

@@ -1,0 +1,345 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A cause has a sentence, which the command line prints too (view/fold/cause_text.h), and the console's card a short title. Both tell the
+// same.
+#include <algorithm>
+#include <map>
+
+#include "console/places/timeline/timeline_scenes.h"
+#include "feed/text/cause_words.h"
+#include "feed/text/wording.h"
+#include "service/hub/folded.h"
+#include "support/test_main.h"
+#include "view/fold/cause_text.h"
+#include "view/script.h"
+
+using namespace indoubt;
+using namespace indoubt::console;
+
+namespace {
+
+using view::Cause;
+
+// What the title says, and what the sentence has to say then.
+struct SameThing {
+    Cause cause;
+    const char *title, *sentence;
+};
+
+Cause causeOf(Cause::Kind kind, const char* node = "B") {
+    Cause cause;
+    cause.kind = kind;
+    cause.node = base::NodeId::of(node);
+    cause.since_hlc = 1'700'000'000'000'000'000;
+    return cause;
+}
+
+}  // namespace
+
+class FeedCauseWordsTest : public QObject {
+    Q_OBJECT
+
+    static constexpr std::int64_t a_second = 1'000'000'000;
+
+    // The card of the only cause.
+    static feed::CauseWords cardOf(const std::vector<events::Event>& log, std::int64_t now) {
+        tests::Surroundings all;
+        const view::View view = tests::fold(log);
+        const auto causes = view.causes(now);
+        feed::CauseWords none;
+        none.title = QStringLiteral("%1 causes").arg(causes.size());
+        return causes.size() == 1 ? feed::wordsOf(view, causes.front(), now, *all.session) : none;
+    }
+    static QString clockAt(std::int64_t hlc) { return feed::timeText(hlc, feed::Zone::Local, feed::Precision::Seconds); }
+    // The state that a console is told which comes now.
+    static std::vector<events::Event> toldLate(const std::vector<events::Event>& log) {
+        operators::Folded folded;
+        for (const auto& event : log) folded.fold(events::Event(event));
+        return folded.restate();
+    }
+    static void didNotStart(tests::Script& s, base::NodeId node) {
+        events::Note note;
+        note.text = "it did not start: its disk is full";
+        s.note(events::EventKind::crash, node, {}, note);
+    }
+    // Decided, and B has not heard of it for three seconds.
+    static void missB(tests::Script& s, std::uint64_t number) {
+        const auto payment = s.payment("INV-" + std::to_string(number));
+        s.all_yes(s.xid(number), payment);
+        s.decide_commit(s.xid(number));
+        for (const auto node : {s.A, s.C})
+            s.take_commit(s.xid(number), payment, node, s.send_decision(s.xid(number), node, events::MessageKind::commit));
+        s.wait_ns(3 * a_second);
+    }
+    static void reachB(tests::Script& s, std::uint64_t number) {
+        s.take_commit(s.xid(number), s.payment("INV-" + std::to_string(number)), s.B,
+                      s.send_decision(s.xid(number), s.B, events::MessageKind::commit, true));
+        s.end(s.xid(number));
+    }
+    static void claim(tests::Script& s, std::uint64_t number, const char* actor) {
+        auto order = std::make_shared<events::OperatorNote>();
+        order->actor = actor;
+        order->action = "claim";
+        events::Record record;
+        record.kind = events::RecordKind::order;
+        record.xid = s.xid(number);
+        record.order = std::move(order);
+        s.append(s.A, std::move(record));
+        s.sync(s.A);
+    }
+
+  private slots:
+    // A console that was started later, and a look into the far past, dated it by the first payment that they had been told of.
+    void who_comes_late_does_not_claim_to_know_when_it_began() {
+        tests::Script s;
+        const std::int64_t began = s.now;
+        for (std::uint64_t number = 1; number <= 5; ++number) {
+            missB(s, number);
+            reachB(s, number);
+        }
+        const std::int64_t last = s.now;
+        missB(s, 6);
+        QCOMPARE(cardOf(s.log, s.now).title, QStringLiteral("B slow since ") + clockAt(began));
+        std::vector<events::Event> late = toldLate(s.log);
+        const auto card = cardOf(late, s.now);
+        QCOMPARE(card.title, QStringLiteral("Not delivered to B since %1 or earlier").arg(clockAt(last)));
+        QVERIFY2(card.age.endsWith(u'+'), qPrintable(card.age));
+
+        // The next one begins before its eyes.
+        s.log.clear();
+        reachB(s, 6);
+        s.wait_ns(60 * a_second);
+        const std::int64_t again = s.now;
+        missB(s, 7);
+        late.insert(late.end(), s.log.begin(), s.log.end());
+        QCOMPARE(cardOf(late, s.now).title, QStringLiteral("Not delivered to B since ") + clockAt(again));
+    }
+
+    void a_node_is_down_since_it_went_down_however_often_it_did_not_start() {
+        tests::Script s;
+        const std::int64_t began = s.now;
+        s.crash(s.C);
+        for (int i = 0; i < 300; ++i) {  // more than a service keeps for those who come late
+            s.wait_ns(a_second);
+            didNotStart(s, s.C);
+        }
+        QCOMPARE(cardOf(s.log, s.now).title, QStringLiteral("C down since ") + clockAt(began));
+        QCOMPARE(cardOf(toldLate(s.log), s.now).title, QStringLiteral("C down since ") + clockAt(began));
+    }
+
+    // Each start of the cluster gave it a new time.
+    void a_node_that_was_down_before_the_cluster_started_has_no_known_begin() {
+        tests::Script s;
+        std::erase_if(s.log, [&](const events::Event& event) { return event.node == s.C; });
+        didNotStart(s, s.C);
+        QCOMPARE(cardOf(s.log, s.now).title, QStringLiteral("C down since %1 or earlier").arg(clockAt(s.now)));
+    }
+
+    // It was as old as the oldest payment that was still in doubt, and so grew younger while people settled them.
+    void records_are_lost_since_their_node_found_that() {
+        tests::Script s;
+        s.all_yes(s.xid(1), s.payment("INV-1"));
+        s.sync(s.T);
+        s.crash(s.T);
+        s.wait_ns(600 * a_second);
+        s.restart(s.T);
+        events::Record lost;
+        lost.kind = events::RecordKind::lost;
+        lost.spans = {{1, 1}};
+        s.append(s.T, lost);
+        s.sync(s.T);
+        s.wait_ns(40 * a_second);
+        const auto card = cardOf(s.log, s.now);
+        QCOMPARE(card.title, QStringLiteral("Records of T lost"));
+        QCOMPARE(card.age, feed::ageText(40 * a_second));
+    }
+
+    // A snapshot has no times. Where the log cannot tell them, its records are told in their order alone.
+    void what_has_no_time_is_not_dated_1970() {
+        tests::Script s;
+        s.all_yes(s.xid(1), s.payment("INV-1"));
+        for (const auto node : {s.A, s.B, s.C}) s.force(s.xid(1), s.payment("INV-1"), node, events::Outcome::commit);
+        s.decide_commit(s.xid(1));
+        std::int64_t place = 0;
+        for (auto& event : s.log) event.hlc = event.at_ns = ++place;
+        const auto card = cardOf(s.log, s.now);
+        QCOMPARE(card.title, QStringLiteral("Forced outcomes since an unknown time"));
+        QCOMPARE(card.age, QStringLiteral("?"));
+    }
+
+    // "Until then 1 is undetermined" of three, and "Nothing needs forcing" once a colleague had claimed all of them.
+    void what_a_colleague_has_claimed_counts_among_the_undetermined() {
+        tests::Script s;
+        for (const std::uint64_t number : {1, 2, 3}) s.all_yes(s.xid(number), s.payment("INV-" + std::to_string(number)));
+        s.crash(s.T);
+        s.wait_ns(3 * a_second);
+        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then 3 are undetermined."));
+        for (const std::uint64_t number : {1, 2}) claim(s, number, "Ben Roth");
+        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then 3 are undetermined. Others have claimed 2 of them."));
+        QCOMPARE(cardOf(s.log, s.now).detail, QStringLiteral("1 undetermined, 2 claimed"));
+        claim(s, 3, "Cara Lind");
+        QCOMPARE(cardOf(s.log, s.now).remark, QStringLiteral("Until then 3 are undetermined. Others have claimed 3 of them."));
+    }
+
+    // "95 payments in all" beside "in doubt > 2 s: 110": the others had been answered just now.
+    void a_number_that_counts_more_than_the_causes_says_so() {
+        tests::Script s;
+        const std::int64_t second = 1'000'000'000;
+        s.all_yes(s.xid(1), s.payment("INV-1"));
+        s.wait_ns(3 * second);
+        const view::View view = tests::fold(s.log);
+        QCOMPARE(console::feed::stuckText(view, view.causes(s.now), s.now), QStringLiteral("in doubt > 2 s"));
+        s.decide_commit(s.xid(1));
+        const view::View later = tests::fold(s.log);
+        QCOMPARE(console::feed::heldUp(later.causes(s.now)), std::size_t(0));
+        QCOMPARE(console::feed::stuckText(later, later.causes(s.now), s.now), QStringLiteral("in doubt > 2 s, 1 gets on"));
+    }
+
+    void title_and_sentence_of_each_kind_tell_the_same() {
+        using Kind = Cause::Kind;
+        tests::Script s;
+        s.begin(s.xid(1), s.payment("INV-1"));  // not decided
+        const view::View view = tests::fold(s.log);
+        tests::Surroundings all;
+
+        Cause late = causeOf(Kind::no_answer), told_late = causeOf(Kind::not_delivered), cut = causeOf(Kind::cut_link),
+              rule = causeOf(Kind::rule);
+        late.late = told_late.late = true;
+        cut.peer = base::NodeId::of("C");
+        Cause both_ways = cut;
+        both_ways.both_ways = true;
+        Cause slow = causeOf(Kind::not_known, "T");
+        slow.said = "payments take 912 ms, usually 11 ms";
+        rule.rule = "Slow banks";
+        rule.said = "7 payments took longer than 10 s";
+        Cause lost_vote = causeOf(Kind::not_delivered), missed_vote = causeOf(Kind::not_delivered, "T");
+        lost_vote.payments = missed_vote.payments = {s.xid(1)};
+        std::vector<SameThing> list{{causeOf(Kind::node_down), "B down", "does not answer"},
+                                    {causeOf(Kind::node_suspended), "B suspended", "is suspended"},
+                                    {causeOf(Kind::no_answer), "No answer from B", "does not answer"},
+                                    {late, "B slow", "answers late"},
+                                    {causeOf(Kind::held_message), "Message held", "a message to %1 is held back"},
+                                    {cut, "Link B → C cut", "the link from B to C is cut"},
+                                    {both_ways, "Link B - C cut", "the link between B and C is cut"},
+                                    {causeOf(Kind::lock_wait), "behind a lock", "behind a lock"},
+                                    {causeOf(Kind::not_delivered), "Not delivered to B", "a decision does not reach %1"},
+                                    {told_late, "B slow", "answers late"},
+                                    {lost_vote, "Votes of B lost", "a vote of %1 was lost"},
+                                    {missed_vote, "Votes not received by T", "a vote has not reached %1"},
+                                    {causeOf(Kind::heuristic), "Forced outcomes", "outcomes were forced"},
+                                    {causeOf(Kind::damage), "Damage", "contradicts the decision"},
+                                    {causeOf(Kind::lost_records), "Records of B lost", "%1 has lost its records"},
+                                    {causeOf(Kind::not_known), "Cause not known", "not known"},
+                                    {slow, "Payments slow", "not known who is slow: payments take 912 ms"},
+                                    {rule, "Slow banks", "Slow banks: 7 payments"}};
+        // What was mended and is still waited for; and what is over.
+        for (auto [kind, title, sentence] : {std::tuple{Kind::node_down, "B back", "%1 is back"},
+                                             {Kind::node_suspended, "B back", "%1 goes on"},
+                                             {Kind::cut_link, "Link B - C whole", "the link between B and C is whole again"}}) {
+            Cause mended = kind == Kind::cut_link ? cut : causeOf(kind);
+            mended.mended_hlc = mended.since_hlc + 1;
+            Cause over = mended;
+            mended.payments = {s.xid(1)};
+            list.push_back({mended, title, sentence});
+            list.push_back({over, "nothing waits for B", "nothing waits for %1 any more"});
+            over.in_time = true;
+            list.push_back({over, "B in time again", "%1 answers in time again"});
+        }
+        std::map<Kind, int> seen;
+        for (const auto& [cause, title, sentence] : list) {
+            ++seen[cause.kind];
+            const auto words = feed::headOf(view, cause, cause.since_hlc + 5'000'000'000, *all.session);
+            const QString whole = QString::fromStdString(view::text(view, cause));
+            const QString name = cause.node == s.T ? QStringLiteral("Coordinator T") : QString::fromStdString(view.node(cause.node)->title);
+            QVERIFY2(words.title.contains(QString::fromUtf8(title)), qPrintable(words.title));
+            QVERIFY2(whole.contains(QString::fromUtf8(sentence).replace(QStringLiteral("%1"), name)), qPrintable(whole));
+            // The card's own sentence is that of the command line, and no third one.
+            QVERIFY2(words.sentence.startsWith(whole, Qt::CaseInsensitive), qPrintable(words.sentence + u'\n' + whole));
+        }
+        for (int kind = 0; kind <= static_cast<int>(Kind::rule); ++kind)
+            QVERIFY2(seen.contains(static_cast<Kind>(kind)), view::word(static_cast<Kind>(kind)).data());
+    }
+
+    // T is down, and COMMIT was forced at A. T may bring an ABORT: then that is damage, and nobody may say that all is well.
+    void who_waits_for_a_coordinator_reads_that_what_was_forced_is_at_risk() {
+        const auto remark = [](bool forced) {
+            tests::Script s;
+            const auto pay = s.payment("INV-1");
+            s.all_yes(s.xid(1), pay);
+            s.crash(s.T);
+            if (forced) s.force(s.xid(1), pay, s.A, events::Outcome::commit);
+            s.wait_ns(10'000'000'000);
+            const view::View view = tests::fold(s.log);
+            for (const Cause& cause : view.causes(s.now))
+                if (cause.kind == Cause::Kind::node_down) return feed::wordsOf(view, cause, s.now, *tests::Surroundings().session).remark;
+            return QString();
+        };
+        QVERIFY2(!remark(false).contains(QStringLiteral("forced, and")), qPrintable(remark(false)));
+        QCOMPARE(remark(true), QStringLiteral("1 was forced, and may turn out to be damage."));
+    }
+
+    // "2 also wait for T - B" stood on one card, and "nothing waits" on that of the link.
+    void a_link_that_payments_wait_for_besides_says_so() {
+        tests::Script s;
+        events::Note rule;
+        rule.text = "cut T and B";
+        rule.count = 7;
+        s.note(events::EventKind::fault_on, s.T, {}, rule);
+        s.all_yes(s.xid(1), s.payment("INV-1"));
+        s.decide_commit(s.xid(1));
+        s.wait_ns(3'000'000'000);
+        s.ask(s.xid(1), s.A);
+        const auto size = [&s] {
+            const view::View view = tests::fold(s.log);
+            for (const Cause& cause : view.causes(s.now))
+                if (cause.kind == Cause::Kind::cut_link) return feed::headOf(view, cause, s.now, *tests::Surroundings().session).size;
+            return QString();
+        };
+        QVERIFY2(size().startsWith(QStringLiteral("1 payment")), qPrintable(size()));
+        s.crash(s.T);
+        s.wait_ns(3'000'000'000);
+        QCOMPARE(size(), QStringLiteral("nothing waits for it alone"));
+    }
+
+    // Every COMMIT to A is lost, and A was down: "Try again now" led nowhere, for the fault was still on.
+    void who_is_back_is_tried_again_in_vain_while_a_fault_is_on() {
+        tests::Script s;
+        const auto pay = s.payment("INV-1");
+        events::Note rule;
+        rule.text = "drop COMMIT to A always";
+        rule.count = 7;
+        s.note(events::EventKind::fault_on, s.T, {}, rule);
+        s.all_yes(s.xid(1), pay);
+        s.decide_commit(s.xid(1));
+        for (const auto node : {s.B, s.C}) s.take_commit(s.xid(1), pay, node, s.send_decision(s.xid(1), node, events::MessageKind::commit));
+        s.wait_ns(3'000'000'000);
+        const auto words = [&s] {
+            const view::View view = tests::fold(s.log);
+            for (const Cause& cause : view.causes(s.now))
+                if (cause.kind == Cause::Kind::node_down) return feed::wordsOf(view, cause, s.now, *tests::Surroundings().session);
+            return feed::CauseWords();
+        };
+        const auto offers = [](const feed::CauseWords& said, const char* command) {
+            return std::any_of(said.steps.begin(), said.steps.end(),
+                               [&](const auto& step) { return step.command == QLatin1String(command); });
+        };
+        s.crash(s.A);
+        s.wait_ns(1'000'000'000);
+        const auto down = words();
+        QCOMPARE(down.best, QStringLiteral("Best next step: bring A back."));
+        QVERIFY2(down.remark.contains(QStringLiteral("A fault is on")), qPrintable(down.remark));
+        QVERIFY(offers(down, "node.restart.A") && offers(down, "fault.clear"));
+        s.restart(s.A);
+        s.wait_ns(1'000'000'000);
+        const auto back = words();
+        QVERIFY2(back.title.startsWith(QStringLiteral("A back")), qPrintable(back.title));
+        QCOMPARE(back.best, QStringLiteral("Best next step: heal all."));
+        QVERIFY2(back.remark.startsWith(QStringLiteral("A fault is on")), qPrintable(back.remark));
+        QVERIFY(offers(back, "fault.clear") && !offers(back, "cause.retry"));
+        s.note(events::EventKind::fault_off, s.T, {}, rule);
+        s.wait_ns(100'000'000);
+        QVERIFY(offers(words(), "cause.retry"));
+    }
+};
+
+INDOUBT_TEST(FeedCauseWordsTest);
+#include "feed_cause_words_test.moc"

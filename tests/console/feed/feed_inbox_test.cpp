@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Events that arrive faster than the feed folds them: whoever tells them waits. In memory they would have no bound, and the cluster knows
+// how to treat a slow viewer.
+#include <future>
+
+#include "feed/stream/feed_engine.h"
+#include "support/test_main.h"
+#include "view/script.h"
+
+using namespace indoubt;
+using console::feed::FeedEngine;
+
+class FeedInboxTest : public QObject {
+    Q_OBJECT
+
+  private slots:
+    void whoever_tells_events_waits_until_they_are_folded() {
+        std::vector<std::vector<events::Event>> told = payments(4000);
+        std::size_t all = 0;
+        for (const auto& batch : told) all += batch.size();
+        std::promise<void> busy, free;
+        std::shared_future<void> freed = free.get_future();
+        std::atomic<int> woken{0};
+        FeedEngine engine(
+            [&] {
+                if (++woken == 1) busy.set_value();
+                freed.wait();
+            },
+            0);
+        const std::size_t batches = told.size();
+        std::atomic<std::size_t> taken{0};
+        auto teller = std::async(std::launch::async, [&] {
+            for (auto& batch : told) engine.events(std::move(batch)), ++taken;
+        });
+        busy.get_future().wait();
+        const bool waits = teller.wait_for(std::chrono::milliseconds(300)) == std::future_status::timeout && taken < batches;
+        free.set_value();  // first: the engine's thread ends only then, also when this fails
+        QVERIFY(waits);
+        teller.wait();
+        console::feed::Publication shown;
+        const auto allShown = [&] {
+            (void)engine.take(shown);  // what was taken once does not come again
+            return shown.rows.size() == all;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(allShown(), 15000);
+    }
+
+  private:
+    // In batches, as a stream tells them.
+    static std::vector<std::vector<events::Event>> payments(std::uint64_t count) {
+        tests::Script s;
+        s.start();
+        std::vector<std::vector<events::Event>> batches;
+        for (std::uint64_t i = 1; i <= count; ++i) {
+            s.commit(s.xid(i), s.payment("INV-" + std::to_string(i), 100));
+            if (i % 100 == 0) batches.push_back(std::exchange(s.log, {}));
+        }
+        return batches;
+    }
+};
+
+INDOUBT_TEST(FeedInboxTest);
+#include "feed_inbox_test.moc"

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A reader that was too slow has missed how payments ended. It is told the state anew, and what that does not name waits for nobody.
+#include "feed/stream/feed.h"
+#include "service/hub/folded.h"
+#include "support/test_main.h"
+#include "view/fold/told_time.h"
+#include "view/script.h"
+
+using namespace indoubt;
+using console::feed::Feed;
+
+class FeedMissedTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void what_ended_meanwhile_is_not_stuck_data() {
+        QTest::addColumn<bool>("older");  // such a service dates the gap by its own newest event
+        QTest::newRow("this version") << false;
+        QTest::newRow("an older service") << true;
+    }
+    void what_ended_meanwhile_is_not_stuck() {
+        QFETCH(bool, older);
+        tests::Script s;
+        operators::Folded folded;
+        const auto happened = [&] {
+            for (const auto& event : s.log) folded.fold(events::Event(event));
+            return std::exchange(s.log, {});
+        };
+        const auto ends = s.payment("INV-1"), stays = s.payment("INV-2");
+        s.all_yes(s.xid(1), ends);
+        s.all_yes(s.xid(2), stays);
+        Feed feed;
+        feed.inject(happened());
+        QTRY_COMPARE(feed.view().open_transactions().size(), std::size_t{2});
+
+        s.decide_commit(s.xid(1));
+        s.all_committed(s.xid(1), ends, false);
+        for (std::uint64_t i = 3; i < 50; ++i) s.commit(s.xid(i), s.payment("INV-" + std::to_string(i)));
+        happened();  // and is not told
+        s.commit(s.xid(50), s.payment("INV-50"));
+        events::Note missed;
+        missed.count = 4000;
+        missed.text = "4000 events were left out: " + std::string(view::told_anew);
+        events::Event gap;
+        gap.kind = events::EventKind::gap;
+        gap.node = base::NodeId::of("hub");
+        gap.hlc = gap.at_ns = older ? s.log.back().hlc + 1 : s.log.front().hlc;
+        gap.payload = std::make_shared<const events::Note>(missed);
+        std::vector<events::Event> told = {gap};
+        for (auto& event : folded.restate()) told.push_back(std::move(event));
+        for (auto& event : s.log) told.push_back(std::move(event));
+        feed.inject(std::move(told));
+        QTRY_VERIFY(feed.view().find(s.xid(50)) && !feed.view().find(s.xid(50))->open());
+        QCOMPARE(feed.view().open_transactions(), std::vector{s.xid(2)});
+        QTRY_COMPARE_WITH_TIMEOUT(feed.view().gaps(), std::uint64_t{4000}, 15'000);
+        QCOMPARE(feed.view().account_count(), std::size_t{4});
+        QVERIFY(!feed.reading());
+    }
+};
+
+INDOUBT_TEST(FeedMissedTest);
+#include "feed_missed_test.moc"

@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// After a start the cluster tells its past first. Until that is over nobody knows whether all is well, and no place says so.
+#include <QLabel>
+#include <QMenu>
+#include <QRegularExpression>
+#include <QSettings>
+
+#include "client/fake_cluster.h"
+#include "console/places/desk/desk_cases.h"
+#include "console/support/pictures.h"
+#include "places/desk/advice_pane.h"
+#include "places/desk/desk_place.h"
+#include "places/lab/faults_pane.h"
+#include "places/watch/causes_pane.h"
+#include "places/watch/cluster_map.h"
+#include "places/watch/watch_place.h"
+#include "shell/startup/parts.h"
+#include "support/test_main.h"
+#include "ui/plots/time_series_plot.h"
+#include "ui/widgets/alert_bar.h"
+#include "ui/widgets/cards.h"
+#include "view/script.h"
+
+using namespace indoubt;
+
+namespace {
+
+// Tells what it is made to tell.
+class TellingCluster : public tests::FakeCluster {
+  public:
+    explicit TellingCluster(bool says) : m_says(says) {}
+    std::atomic<client::EventSink*> sink = nullptr;
+    std::unique_ptr<client::Subscription> watch(client::EventSink& to, std::uint64_t) override {
+        if (m_says) to.whole(false);
+        to.connection({});
+        sink = &to;
+        return nullptr;
+    }
+
+  private:
+    const bool m_says;  // when it has told all; an older one does not
+};
+
+// The first words that claim to know how things are now.
+QString claim(const QWidget& place) {
+    for (const auto* bar : place.findChildren<console::widgets::AlertBar*>())
+        if (bar->text().contains(QStringLiteral("No alert"))) return bar->text();
+    for (const auto* label : place.findChildren<QLabel*>())
+        for (const char* words :
+             {"Nothing is", "Nothing was", "No payment yet", "No payment is in doubt", "No payment waits", "No fault is set"})
+            if (label->isVisibleTo(&place) && label->text().startsWith(QLatin1String(words))) return label->text();
+    for (const auto* row : place.findChildren<console::widgets::CountRow*>())
+        if (row->isVisibleTo(&place) && row->accessibleName().endsWith(QStringLiteral(": 0"))) return row->accessibleName();
+    static const QRegularExpression none(QStringLiteral("(^|: |, )(0|none)( |$)"));
+    for (const auto* plot : place.findChildren<console::plots::TimeSeriesPlot*>())
+        if (plot->asText().contains(none)) return plot->asText();
+    for (const auto* map : place.findChildren<console::watch::ClusterMap*>())
+        if (map->asText().contains(none)) return map->asText();
+    for (const auto* label : place.findChildren<QLabel*>())
+        if (label->isVisibleTo(&place) && label->text() == QLatin1String("0")) return QStringLiteral("a count of 0");
+    return {};
+}
+
+}  // namespace
+
+class FeedReadingTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void init() { QSettings().clear(); }
+
+    void nothing_is_claimed_before_everything_is_read() {
+        const auto story = tests::decidedNotTold();
+        const auto half = story->takeEvents();
+        story->restart("T");
+        story->passMs(3000);
+        const auto rest = story->takeEvents();
+        const auto cluster = std::make_shared<TellingCluster>(true);
+        console::shell::Parts parts;
+        console::watch::WatchPlace watch(parts.context);
+        console::desk::DeskPlace desk(parts.context);
+        parts.feed.attach(cluster);
+        watch.resize(1368, 828);
+        desk.resize(1368, 828);
+        watch.show();
+        desk.show();
+        QTRY_VERIFY(cluster->sink != nullptr);
+        const auto look = [&] {
+            watch.activate();
+            desk.activate();
+        };
+        look();
+        QTRY_COMPARE(claim(watch), QString());
+        QTRY_COMPARE(claim(desk), QString());
+        QVERIFY(watch.findChild<console::widgets::AlertBar*>()->text().contains(QStringLiteral("still reading")));
+
+        (*cluster->sink).events(std::vector(half));
+        parts.context.selection->selectPayment(story->xid());
+        QTest::qWait(600);  // a pause is not the end
+        look();
+        QVERIFY(parts.feed.reading());
+        QCOMPARE(claim(watch), QString());
+        QCOMPARE(claim(desk), QString());
+        QCOMPARE(watch.findChild<console::widgets::AlertBar*>()->glyph(), console::theme::Glyph::Undetermined);
+        QCOMPARE(watch.findChild<console::watch::CausesPane*>()->causes(), 0);  // half of it would look like an alarm
+        const auto advises = [&] {
+            const auto labels = desk.findChild<console::desk::AdvicePane*>()->findChildren<QLabel*>();
+            return std::none_of(labels.begin(), labels.end(), [&](const QLabel* label) {
+                return label->isVisible() && label->text() == QStringLiteral("Not known yet: still reading.");
+            });
+        };
+        QVERIFY(!advises());
+        tests::keepPicture(watch.grab().toImage(), QStringLiteral("reading-watch"));
+        tests::keepPicture(desk.grab().toImage(), QStringLiteral("reading-desk"));
+        // Nor of the past, as far as it is only what has been told of now.
+        parts.feed.pause();
+        look();
+        QTest::qWait(50);
+        QCOMPARE(claim(watch), QString());
+        QCOMPARE(claim(desk), QString());
+        parts.feed.setLive();
+
+        (*cluster->sink).events(std::vector(rest));
+        (*cluster->sink).whole(true);
+        QTRY_VERIFY(!parts.feed.reading());
+        QVERIFY(parts.feed.view().find(story->xid()) && !parts.feed.view().find(story->xid())->open());
+        QTRY_COMPARE(watch.findChild<console::widgets::AlertBar*>()->text().trimmed(), QStringLiteral("No alert."));
+        QCOMPARE(watch.findChild<console::widgets::AlertBar*>()->glyph(), console::theme::Glyph::Check);
+        QTRY_VERIFY(!watch.findChild<console::plots::TimeSeriesPlot*>()->asText().contains(u'?'));
+        QTRY_VERIFY(!claim(desk).isEmpty());
+        QTRY_VERIFY(advises());
+    }
+
+    // In a low window one line stands for all queues but one.
+    void the_other_queues_are_not_called_empty_before_everything_is_read() {
+        const auto cluster = std::make_shared<TellingCluster>(true);
+        console::shell::Parts parts;
+        console::desk::DeskPlace desk(parts.context);
+        parts.feed.attach(cluster);
+        desk.resize(1016, 450);
+        desk.show();
+        desk.activate();
+        QTRY_VERIFY(cluster->sink != nullptr && parts.feed.partly());
+        (*cluster->sink).events(tests::decidedNotTold()->takeEvents());
+        const auto* others = desk.findChild<console::widgets::CountRow*>(QStringLiteral("deskOtherQueues"));
+        QTRY_VERIFY(others->isVisible());
+        emit parts.feed.secondPassed();
+        QTest::qWait(100);
+        QVERIFY(parts.feed.partly());
+        QCOMPARE(others->accessibleName(), QStringLiteral("Other queues...: ?"));
+        desk.findChild<QAbstractButton*>(QStringLiteral("deskOtherQueues"))->click();
+        auto* menu = desk.findChild<QMenu*>(QStringLiteral("queuesMenu"));
+        QVERIFY(menu);
+        for (const auto* entry : menu->actions()) QVERIFY2(entry->text().endsWith(QStringLiteral(": ?")), qPrintable(entry->text()));
+        menu->close();
+        (*cluster->sink).whole(true);
+        QTRY_VERIFY(!parts.feed.reading());
+        QTRY_VERIFY2(others->accessibleName().startsWith(others->text()) && !others->text().startsWith(QStringLiteral("Other")),
+                     qPrintable(others->accessibleName()));
+    }
+
+    // The console stays while its cluster is started anew: what the first half of the past looks like was never a cause.
+    void half_of_a_past_leaves_no_last_cause() {
+        const auto story = tests::decidedNotTold();
+        const auto half = story->takeEvents();
+        story->restart("T");
+        story->passMs(20'000);
+        const auto rest = story->takeEvents();
+        const auto cluster = std::make_shared<TellingCluster>(true);
+        console::shell::Parts parts;
+        console::watch::CausesPane pane(parts.context);
+        parts.feed.attach(cluster);
+        QTRY_VERIFY(cluster->sink != nullptr);
+        (*cluster->sink).whole(true);
+        QTRY_VERIFY(!parts.feed.reading());
+        (*cluster->sink).whole(false);
+        (*cluster->sink).events(std::vector(half));
+        QTRY_VERIFY(parts.feed.view().find(story->xid()));
+        pane.refresh();
+        (*cluster->sink).events(std::vector(rest));
+        (*cluster->sink).whole(true);
+        QTRY_VERIFY(!parts.feed.reading() && !parts.feed.view().find(story->xid())->open());
+        pane.refresh();
+        QCOMPARE(pane.causes(), 0);
+        for (const auto* label : pane.findChildren<QLabel*>())
+            QVERIFY2(!label->text().contains(QStringLiteral("Last cause")), qPrintable(label->text()));
+    }
+
+    void a_cluster_without_a_past_is_soon_known() {
+        for (const bool says : {true, false}) {
+            const auto cluster = std::make_shared<TellingCluster>(says);
+            console::feed::Feed feed;
+            feed.attach(cluster);
+            QVERIFY(feed.reading());
+            QTRY_VERIFY(cluster->sink != nullptr);
+            if (says) (*cluster->sink).whole(true);
+            QTRY_VERIFY(!feed.reading());
+        }
+    }
+
+    // The newest event of an idle cluster is some seconds old. That does not make the console late.
+    void a_past_of_a_few_seconds_is_no_delay() {
+        const auto cluster = std::make_shared<TellingCluster>(true);
+        console::feed::Feed feed;
+        feed.attach(cluster);
+        QTRY_VERIFY(cluster->sink != nullptr);
+        tests::Script s(false);
+        s.now = feed.liveHlc() - 7'000'000'000;
+        s.start();
+        (*cluster->sink).events(std::move(s.log));
+        (*cluster->sink).whole(true);
+        QTRY_VERIFY(!feed.reading());
+        QVERIFY2(feed.lagNs() < 5'000'000'000, qPrintable(QString::number(feed.lagNs())));
+    }
+
+    void faults_are_not_known_before_the_cluster_has_named_them() {
+        console::shell::Parts parts;
+        const console::lab::FaultsPane pane(parts.context, nullptr);
+        QCOMPARE(claim(pane), QString());
+    }
+};
+
+INDOUBT_TEST(FeedReadingTest);
+#include "feed_reading_test.moc"

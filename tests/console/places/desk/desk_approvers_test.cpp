@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Who may approve a forced outcome: any one of several, and none of them passes for the owner.
+#include "places/desk/request_box.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+class DeskApproversTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void any_one_of_them_is_enough_data() {
+        QTest::addColumn<QStringList>("names");
+        QTest::addColumn<QString>("text");
+        QTest::newRow("nobody else") << QStringList{"Ana Ruiz"} << "the owner of the cluster";
+        QTest::newRow("one") << QStringList{"Ana Ruiz", "Ben Roth"} << "Ben Roth or the owner of the cluster";
+        QTest::newRow("two") << QStringList{"Ana Ruiz", "Ben Roth", "Cem Kaya"} << "Ben Roth, Cem Kaya or the owner of the cluster";
+    }
+    void any_one_of_them_is_enough() {
+        QFETCH(QStringList, names);
+        QFETCH(QString, text);
+        view::People people;
+        for (const QString& name : names) people.people.push_back({name.toStdString(), true, true, false});
+        QCOMPARE(console::desk::approversText(people, "ana ruiz", false), text);
+    }
+};
+
+INDOUBT_TEST(DeskApproversTest);
+#include "desk_approvers_test.moc"

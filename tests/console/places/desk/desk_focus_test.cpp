@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=120
+// A payment that ends while somebody is about to press a button for it: the next Enter does no harm, and Tab goes on from there.
+#include <QClipboard>
+#include <QPushButton>
+
+#include "console/support/story_support.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+class DeskFocusTest : public QObject {
+    Q_OBJECT
+
+    static QString focused() { return QApplication::focusWidget() ? QApplication::focusWidget()->objectName() : QStringLiteral("nothing"); }
+
+  private slots:
+    // The focus went on to Copy, and Enter copied.
+    void enter_does_nothing_when_the_payment_has_settled_by_itself() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(console.client().add_fault("drop COMMIT from T to B always", "test").ok());
+        const auto paid = console.client().submit(tests::story_payment("FOCUS-1"), std::nullopt, client::Wait::decided);
+        QVERIFY(paid.ok());
+        console.context().navigator->openPayment(QStringLiteral("desk"), paid->xid);
+        const auto deliver = [&] { return console.find<QPushButton>(QStringLiteral("act.4")); };
+        QTRY_VERIFY_WITH_TIMEOUT(deliver() && deliver()->isEnabled(), 10'000);
+        deliver()->setFocus(Qt::TabFocusReason);
+        QCOMPARE(focused(), QStringLiteral("act.4"));
+        QVERIFY(console.client().clear_faults(std::nullopt, "test").ok());
+        QVERIFY(console.until(paid->xid, [](const view::Transaction& t) { return !t.open(); }));
+        QTRY_VERIFY(focused() != QStringLiteral("act.4") || !deliver()->isEnabled());
+        QApplication::clipboard()->setText(QStringLiteral("mine"));
+        QTRY_COMPARE(focused(), QStringLiteral("adviceReason"));
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
+        QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("mine"));
+        QCOMPARE(console.context().selection->xid(), paid->xid);
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        QVERIFY2(console.find<QWidget>(QStringLiteral("advicePane"))->isAncestorOf(QApplication::focusWidget()), qPrintable(focused()));
+    }
+    // Who has written down what the customer was told goes on by key from there.
+    void after_telling_the_customer_the_keys_go_on_beside_it() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(console.client().add_fault("drop COMMIT from T to B always", "test").ok());
+        const auto paid = console.client().submit(tests::story_payment("FOCUS-2"), std::nullopt, client::Wait::decided);
+        QVERIFY(paid.ok());
+        console.context().navigator->openPayment(QStringLiteral("desk"), paid->xid);
+        const auto told = [&] { return console.find<QPushButton>(QStringLiteral("toldCustomer")); };
+        QTRY_VERIFY_WITH_TIMEOUT(told() && told()->isEnabled(), 10'000);
+        told()->setFocus(Qt::TabFocusReason);
+        QTest::keyClick(told(), Qt::Key_Return);
+        QCOMPARE(focused(), QStringLiteral("customerTold"));  // where Enter does nothing
+        QTRY_VERIFY(console.text(QStringLiteral("customerTold")).contains(QStringLiteral("told them")));
+        QCOMPARE(focused(), QStringLiteral("customerTold"));
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        const auto* advice = console.find<QWidget>(QStringLiteral("advicePane"));
+        QVERIFY2(advice->isAncestorOf(QApplication::focusWidget()) && QApplication::focusWidget() != told(), qPrintable(focused()));
+    }
+};
+
+INDOUBT_TEST(DeskFocusTest);
+#include "desk_focus_test.moc"

@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Desk's words for payments of which a branch was forced: what may go wrong, what did, and what makes it good.
+#include <QtTest>
+
+#include "console/places/desk/desk_read.h"
+#include "places/desk/case_facts.h"
+#include "places/desk/queue_model.h"
+#include "shell/startup/parts.h"
+#include "support/test_main.h"
+#include "view/advice/remedy.h"
+
+namespace indoubt::tests {
+
+using namespace console;
+using client::Action;
+using commit::Verdict;
+using desk::Act;
+using events::Outcome;
+
+class DeskForcedTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void waiting_agrees_whatever_was_decided() {
+        auto made = undetermined();
+        const DeskRead read(*made);
+        const auto what = desk::whatIf(read.view, *read.payment, std::nullopt);
+        QVERIFY(what.known);
+        QCOMPARE(what.lines.size(), std::size_t{3});
+        QCOMPARE(eur(what.ifCommit), 0);
+        QCOMPARE(eur(what.ifRollback), 0);
+        QCOMPARE(what.lines[0].now, 248000);
+        QCOMPARE(what.lines[0].commit, 236000);
+        QCOMPARE(what.lines[0].rollback, 248000);
+    }
+
+    void a_rollback_forced_at_the_debtor_may_leave_the_amount_missing() {
+        auto made = undetermined();
+        const DeskRead read(*made);
+        const auto what = desk::whatIf(read.view, *read.payment, force("A", Outcome::abort));
+        QCOMPARE(eur(what.ifCommit), 12000);
+        QCOMPARE(eur(what.ifRollback), 0);
+        QCOMPARE(what.lines[0].commit, 248000);
+        QCOMPARE(desk::differenceText(eur(what.ifCommit), what.currency), QStringLiteral("120.00 EUR too much"));
+        QCOMPARE(desk::differenceText(eur(what.ifRollback), what.currency), QStringLiteral("all agree, 0.00"));
+        const QString words = desk::consequenceText(read.view, *read.payment, force("A", Outcome::abort), Outcome::commit);
+        QVERIFY2(words.contains(QStringLiteral("DE1 is not debited")) && words.contains(QStringLiteral("are credited")), qPrintable(words));
+    }
+
+    void a_commit_forced_at_the_debtor_may_take_and_not_give() {
+        auto made = undetermined();
+        const DeskRead read(*made);
+        const auto what = desk::whatIf(read.view, *read.payment, force("A", Outcome::commit));
+        QCOMPARE(eur(what.ifCommit), 0);
+        QCOMPARE(eur(what.ifRollback), -12000);
+        QCOMPARE(desk::differenceText(eur(what.ifRollback), what.currency), QStringLiteral("120.00 EUR too little"));
+    }
+
+    void what_was_forced_before_counts_in_the_next_preview() {
+        auto made = undetermined();
+        DeskRead read(*made);
+        made->order("A", DeskCase::Order::ForceRollback);
+        read.more(*made);
+        QCOMPARE(read.payment->branch(base::NodeId::of("A"))->heuristic, events::Heuristic::rollback);
+        QCOMPARE(eur(desk::whatIf(read.view, *read.payment, std::nullopt).ifCommit), 12000);
+        QCOMPARE(eur(desk::whatIf(read.view, *read.payment, force("B", Outcome::abort)).ifCommit), 60);
+        const auto nodes = desk::forceable(read.view, *read.payment);
+        QCOMPARE(nodes.size(), std::size_t{2});
+        const auto checked = read.checked(Action::force_rollback, "A");
+        QVERIFY(checked.final && checked.good);
+        QVERIFY2(checked.text.contains(QStringLiteral("hold released")) && checked.text.contains(QStringLiteral("still unknown")),
+                 qPrintable(checked.text));
+    }
+
+    // T may bring an ABORT, and then what was forced is damage.
+    void nothing_that_can_make_damage_of_it_is_the_first_step() {
+        auto made = undetermined();
+        DeskRead read(*made);
+        QCOMPARE(read.words().actions.front().act, Act::Restart);
+        QVERIFY(!advice::next_command(read.view, *read.payment, read.advice()).empty());
+        made->order("B", DeskCase::Order::ForceCommit);
+        read.more(*made);
+        const auto words = read.words();
+        QCOMPARE(words.actions.front().act, Act::TellMe);
+        for (const auto& action : words.actions) QCOMPARE(action.mayHarm, action.act == Act::Restart);
+        QVERIFY2(words.reason.plain().contains(
+                     QStringLiteral("What was forced at B is damage if it was decided the other way. 119.40 EUR at stake.")),
+                 qPrintable(words.reason.plain()));
+        QCOMPARE(advice::next_command(read.view, *read.payment, read.advice()), std::string());
+        QVERIFY(!advice::at_stake(*read.payment, read.advice()).empty());
+    }
+
+    void the_customer_is_told_what_was_forced_at_the_payers_bank() {
+        const auto told = [](std::initializer_list<std::pair<const char*, DeskCase::Order>> orders) {
+            auto made = undetermined();
+            for (const auto& [node, order] : orders) made->order(node, order);
+            const DeskRead read(*made);
+            return read.words().title + QStringLiteral(": ") + read.words().customer;
+        };
+        QVERIFY(told({}).contains(QStringLiteral("is reserved")));
+        // The payee's bank alone changes nothing for the payer.
+        QVERIFY(told({{"B", DeskCase::Order::ForceRollback}}).contains(QStringLiteral("is reserved")));
+        const QString released = told({{"A", DeskCase::Order::ForceRollback}});
+        QVERIFY2(released.startsWith(QStringLiteral("Undetermined")) && released.contains(QStringLiteral("no longer reserved")) &&
+                     released.contains(QStringLiteral("do not pay again")),
+                 qPrintable(released));
+        const QString all =
+            told({{"A", DeskCase::Order::ForceRollback}, {"B", DeskCase::Order::ForceRollback}, {"C", DeskCase::Order::ForceRollback}});
+        QVERIFY2(all.contains(QStringLiteral("no longer reserved")), qPrintable(all));
+        const QString taken = told({{"A", DeskCase::Order::ForceCommit}});
+        QVERIFY2(taken.contains(QStringLiteral("has been taken")) && !taken.contains(QStringLiteral("reserved")), qPrintable(taken));
+    }
+
+    void what_was_forced_against_a_proved_decision_is_said_with_its_amount_before_the_branch_hears_it() {
+        auto made = decidedNotTold();
+        DeskRead read(*made);
+        made->order("A", DeskCase::Order::ForceRollback);
+        read.more(*made);
+        QVERIFY(!read.payment->damage);  // A has not heard of the COMMIT
+        const auto said = [&] {
+            const auto words = read.words();
+            return words.title + QStringLiteral(" | ") + words.reason.plain() + QStringLiteral(" | ") + words.customer;
+        };
+        QVERIFY2(said().startsWith(QStringLiteral("Commits with damage")) && said().contains(QStringLiteral("120.00 EUR at stake")),
+                 qPrintable(said()));
+        QVERIFY2(!said().contains(QStringLiteral("going through")) && said().contains(QStringLiteral("wrong on our side")),
+                 qPrintable(said()));
+        QVERIFY(has(read.words(), Act::Deliver));  // the others still only need to be told
+        QCOMPARE(desk::evidenceRows(read.view, *read.payment, read.view.last_hlc(), feed::Session())[1].cells[4].text,
+                 QStringLiteral("contradicts the decision"));
+        QVERIFY(!read.checked(Action::force_rollback, "A").good);
+        made->order("B", DeskCase::Order::ForceCommit);
+        made->order("C", DeskCase::Order::ForceCommit);
+        read.more(*made);
+        QCOMPARE(read.advice().verdict, Verdict::settled);  // nobody is left to tell
+        QVERIFY2(said().startsWith(QStringLiteral("Damage")) && said().contains(QStringLiteral("120.00 EUR at stake")), qPrintable(said()));
+    }
+
+    void a_force_that_agrees_with_the_proved_decision_is_no_damage() {
+        auto made = decidedNotTold();
+        DeskRead read(*made);
+        made->order("A", DeskCase::Order::ForceCommit);
+        read.more(*made);
+        QCOMPARE(read.words().title, QStringLiteral("Safe to commit"));
+        QVERIFY(feed::forcedAgainst(read.view, *read.payment).branches.empty());
+    }
+
+    void a_forced_rollback_against_a_commit_is_damage_and_is_forgotten_by_order() {
+        auto made = decidedNotTold();
+        DeskRead read(*made);
+        made->order("A", DeskCase::Order::ForceRollback);
+        made->restart("T");
+        made->passMs(3000);
+        read.more(*made);
+        QVERIFY(read.payment->damage);
+        const auto words = read.words();
+        QCOMPARE(words.title, QStringLiteral("Damage"));
+        QVERIFY2(words.reason.plain().contains(QStringLiteral("120.00 EUR")), qPrintable(words.reason.plain()));
+        QVERIFY(has(words, Act::Forget));
+        made->order("A", DeskCase::Order::Forget);
+        read.more(*made);
+        QVERIFY(!has(read.words(), Act::Forget));
+        QVERIFY(read.checked(Action::forget, "A").good);
+    }
+
+    void damage_names_the_accounts_and_is_compensated_by_booking_what_was_decided() {
+        auto made = decidedNotTold();
+        DeskRead read(*made);
+        made->order("A", DeskCase::Order::ForceRollback);
+        made->restart("T");
+        made->passMs(3000);
+        read.more(*made);
+        QVERIFY2(read.words().reason.plain().contains(QStringLiteral("120.00 EUR too much.")), qPrintable(read.words().reason.plain()));
+        QVERIFY(has(read.words(), Act::Compensate));
+        QVERIFY(!read.checked(Action::compensate, "A").good);
+        made->order("A", DeskCase::Order::Compensate);
+        read.more(*made);
+        const auto words = read.words();
+        QCOMPARE(words.title, QStringLiteral("Damage compensated"));
+        QVERIFY(!has(words, Act::Compensate) && !has(words, Act::Forget));
+        QVERIFY2(words.reason.plain().contains(QStringLiteral("By Ana: customer waits.")), qPrintable(words.reason.plain()));
+        QVERIFY2(words.customer.contains(QStringLiteral("has been corrected")), qPrintable(words.customer));
+        const auto checked = read.checked(Action::compensate, "A");
+        QVERIFY2(checked.good && checked.text.contains(QStringLiteral("3 of 3 branches say committed")) &&
+                     checked.text.contains(QStringLiteral("sums agree")),
+                 qPrintable(checked.text));
+        QCOMPARE(desk::evidenceRows(read.view, *read.payment, read.view.last_hlc(), feed::Session())[1].cells[2].text,
+                 QStringLiteral("committed"));
+        QCOMPARE(read.view.counters(read.view.last_hlc()).damage, 0u);
+        QCOMPARE(read.view.counters(read.view.last_hlc()).heuristic, 0u);  // nothing is left to forget
+    }
+
+    void damage_is_compensated_while_another_branch_still_waits() {
+        auto made = decidedNotTold();
+        made->order("A", DeskCase::Order::ForceRollback);
+        made->fault("C", "crash before receive COMMIT at C");
+        made->restart("T");
+        made->passMs(3000);
+        DeskRead read(*made);
+        QVERIFY(read.payment->damage_open() && read.payment->open());
+        QCOMPARE(read.advice().verdict, Verdict::safe_to_commit);
+        const auto words = read.words();
+        QCOMPARE(words.title, QStringLiteral("Commits with damage"));
+        QVERIFY2(words.reason.plain().contains(QStringLiteral("120.00 EUR too much.")) &&
+                     !words.reason.plain().contains(QStringLiteral("as soon as the decision reaches it")),
+                 qPrintable(words.reason.plain()));
+        QVERIFY(has(words, Act::Compensate) && has(words, Act::Deliver));
+        QCOMPARE(desk::referenceRows(*read.payment, feed::Session())[1].cells[1].text, QStringLiteral("PDNG"));
+        made->order("A", DeskCase::Order::Compensate);
+        read.more(*made);
+        QVERIFY(read.payment->open());
+        QVERIFY(!has(read.words(), Act::Compensate));
+        QCOMPARE(read.words().title, QStringLiteral("Safe to commit"));
+        QVERIFY2(read.words().customer.contains(QStringLiteral("has been corrected")), qPrintable(read.words().customer));
+    }
+
+    void a_forced_branch_that_has_not_heard_the_decision_cannot_be_forgotten_yet_and_says_why() {
+        auto made = decidedNotTold();
+        DeskRead read(*made);
+        made->order("A", DeskCase::Order::ForceCommit);
+        made->fault("T", "drop COMMIT from T to A always");
+        made->restart("T");
+        made->passMs(3000);
+        read.more(*made);
+        QVERIFY(!read.payment->branch(base::NodeId::of("A"))->heard);
+        const auto whyNot = [&] {
+            for (const auto& action : read.words().actions)
+                if (action.act == Act::Forget) return action.whyNot;
+            return QStringLiteral("no button");
+        };
+        QVERIFY2(whyNot().contains(QStringLiteral("has not heard")), qPrintable(whyNot()));
+        made->heal("T");
+        made->passMs(20000);
+        read.more(*made);
+        QVERIFY(read.payment->branch(base::NodeId::of("A"))->heard);
+        QCOMPARE(whyNot(), QString());
+    }
+};
+
+}  // namespace indoubt::tests
+
+using indoubt::tests::DeskForcedTest;
+INDOUBT_TEST(DeskForcedTest);
+#include "desk_forced_test.moc"

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=120
+// What people wrote on a payment stands in the Desk's History, also when the cluster and the console were started anew since.
+#include <QSettings>
+#include <QTableView>
+
+#include "events/lapse.h"
+#include "feed/text/reasons.h"
+#include "places/desk/case_facts.h"
+#include "places/desk/desk_place.h"
+#include "shell/startup/language.h"
+#include "shell/startup/parts.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+namespace {
+
+// As a new console shows it: who, where, what and why. When is left out, for the record is written a moment after the order is taken.
+QStringList historyOf(tests::LiveCluster& cluster, const base::Xid& xid) {
+    console::shell::Parts parts;
+    console::desk::DeskPlace desk(parts.context);
+    parts.feed.attach(std::shared_ptr<client::OperatorClient>(std::shared_ptr<void>(), &cluster.client()));
+    const auto detach = qScopeGuard([&] { parts.feed.detach(); });
+    if (!QTest::qWaitFor([&] { return parts.feed.newest().account_count() >= 5 && !parts.feed.reading(); }, 15'000)) return {"never read"};
+    parts.feed.wantTrace(xid);  // as whoever opens it does
+    desk.show();
+    parts.selection.selectPayment(xid);
+    const auto* table = desk.findChild<QTableView*>(QStringLiteral("historyTable"));
+    QStringList rows;
+    (void)QTest::qWaitFor(
+        [&] {
+            desk.activate();
+            rows.clear();
+            for (int row = 0; row < table->model()->rowCount(); ++row) {
+                QStringList cells;
+                for (int column = 1; column < table->model()->columnCount(); ++column)
+                    cells << table->model()->index(row, column).data().toString();
+                rows << cells.join(u'|');
+            }
+            return rows.size() >= 2;
+        },
+        5000);
+    return rows;
+}
+
+}  // namespace
+
+class DeskHistoryTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void init() { QSettings().clear(); }
+
+    void a_note_is_there_before_and_after_a_restart_data() {
+        QTest::addColumn<int>("retold");
+        QTest::newRow("told again") << 100'000;
+        QTest::newRow("only on disk") << 0;
+    }
+    void a_note_is_there_before_and_after_a_restart() {
+        QFETCH(int, retold);
+        tests::LiveCluster cluster;
+        auto options = cluster.options();
+        options.retold_events_max = static_cast<std::size_t>(retold);
+        QVERIFY(cluster.start(options).ok());
+        const auto paid = cluster.client().submit(tests::story_payment("NOTED"), std::nullopt, client::Wait::applied);
+        QVERIFY(paid.ok());
+        client::OrderRequest note;
+        note.xid = paid->xid;
+        note.actor = "Ben Okafor";
+        for (const auto& [action, reason] : {std::pair{client::Action::note, "customer called twice"}, {client::Action::claim, ""}}) {
+            note.action = action;
+            note.reason = reason;
+            note.idempotency_key = std::string("once ") + reason;
+            QVERIFY(cluster.client().order(note).ok());
+        }
+        const QStringList before = historyOf(cluster, paid->xid);
+        QCOMPARE(before.size(), 2);
+        QVERIFY2(before.front().contains(QStringLiteral("Ben Okafor")) && before.front().contains(QStringLiteral("customer called twice")),
+                 qPrintable(before.front()));
+        cluster.stop();
+        QVERIFY(cluster.start(options).ok());
+        QCOMPARE(historyOf(cluster, paid->xid), before);
+    }
+
+    // The node tells the order, and then its record; the request itself says when it lapsed and who had asked.
+    void a_request_that_has_lapsed_is_one_line() {
+        console::shell::Parts parts;
+        view::ForceRequest request;
+        request.asked_by = "Ana Ruiz";
+        request.asked_hlc = 100;
+        request.changed = "C forced COMMIT";
+        request.changed_hlc = 200;
+        std::vector<events::Event> told;
+        const auto tell = [&](const events::OperatorNote& order) {
+            auto note = std::make_shared<const events::OperatorNote>(order);
+            events::Event event;
+            event.node = base::NodeId::of("A");
+            event.hlc = 300 + static_cast<std::int64_t>(told.size());
+            event.kind = events::EventKind::order;
+            events::Note given;
+            given.order = note;
+            event.payload = std::make_shared<const events::Note>(given);
+            told.push_back(event);
+            events::Record record;
+            record.kind = events::RecordKind::order;
+            record.order = note;
+            event.kind = events::EventKind::append;
+            event.payload = std::make_shared<const events::Record>(record);
+            told.push_back(event);
+        };
+        tell(events::note_of(events::Lapse{request.asked_hlc, request.changed}));
+        const auto rows = console::desk::historyRows(told, parts.session, &request);
+        QCOMPARE(rows.size(), 1);
+        QCOMPARE(rows.front().cells[1].text, QStringLiteral("Ana Ruiz"));
+        tell(events::note_of(events::Lapse{50, "T is up again"}));  // an earlier request: nothing else tells of its end
+        QCOMPARE(console::desk::historyRows(told, parts.session, &request).size(), 2);
+        request.end = view::ForceRequest::End::declined;  // withdrawn since: that it had lapsed only this line tells
+        QCOMPARE(console::desk::historyRows(told, parts.session, &request).size(), 2);
+    }
+    void why_it_lapsed_is_told_in_chinese_too() {
+        console::shell::speak(console::shell::Language::Chinese);
+        const auto english = qScopeGuard([] { console::shell::speak(console::shell::Language::English); });
+        events::Event event;
+        event.node = base::NodeId::of("A");
+        event.kind = events::EventKind::order;
+        events::Note given;
+        given.order = std::make_shared<const events::OperatorNote>(events::note_of(events::Lapse{50, "T came back"}));
+        event.payload = std::make_shared<const events::Note>(given);
+        const console::shell::Parts parts;
+        const auto rows = console::desk::historyRows({event}, parts.session, nullptr);
+        QCOMPARE(rows.front().cells[1].text, QStringLiteral("集群"));
+        QCOMPARE(rows.front().cells[4].text, QStringLiteral("T 恢复了运行"));
+        QCOMPARE(console::feed::factsText("C went down"), QStringLiteral("C 宕机了"));
+        QCOMPARE(console::feed::factsText("C was suspended"), QStringLiteral("C 曾被挂起"));
+        QCOMPARE(console::feed::factsText("T came back"), QStringLiteral("T 恢复了运行"));
+    }
+};
+
+INDOUBT_TEST(DeskHistoryTest);
+#include "desk_history_test.moc"

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Many payments are ended faster than the console hears of it: progress, and then one result. What is over is not offered once more.
+#include <QFocusFrame>
+#include <QPushButton>
+#include <atomic>
+
+#include "client/fake_cluster.h"
+#include "places/desk/many_pane.h"
+#include "shell/startup/parts.h"
+#include "support/test_main.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/labels.h"
+#include "view/script.h"
+
+using namespace indoubt;
+using namespace indoubt::console;
+
+namespace {
+
+class QuickCluster : public tests::FakeCluster {
+  public:
+    explicit QuickCluster(const std::vector<events::Event>& log) : m_view(tests::fold(log)) {}
+    std::atomic<int> taken = 0;
+
+    base::Result<view::TransactionPtr> show(const base::Xid& xid, client::Coverages*) override { return m_view.find(xid); }
+    base::Result<client::OrderReply> order(const client::OrderRequest&) override {
+        ++taken;
+        return client::OrderReply{"done: delivered to A, B and C", {}};
+    }
+
+  private:
+    const view::View m_view;
+};
+
+// Whether a button of the advice could have been pressed since.
+class Offers : public QObject {
+  public:
+    explicit Offers(QPushButton* button) : QObject(button) { button->installEventFilter(this); }
+    int count = 0;
+    bool eventFilter(QObject* watched, QEvent* event) override {
+        count += event->type() == QEvent::EnabledChange && static_cast<QWidget*>(watched)->isEnabled();
+        return false;
+    }
+};
+
+}  // namespace
+
+class DeskManyCalmTest : public QObject {
+    Q_OBJECT
+    static constexpr int payments = 3;
+
+    QPushButton* button() const { return m_pane->findChild<QPushButton*>(QStringLiteral("manyAct.0")); }
+    bool offers(const QString& words) const {
+        return button() && button()->isVisible() && button()->isEnabled() && button()->text() == words;
+    }
+    QString result() const { return m_pane->findChild<widgets::TextLabel*>(QStringLiteral("manyResult"))->text(); }
+    void tell() { m_parts->feed.inject(std::exchange(m_script.log, {})); }
+
+  private slots:
+    void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
+    void init() {
+        m_script = {};
+        m_xids.clear();
+        for (int i = 1; i <= payments; ++i) {
+            m_xids.push_back(m_script.xid(static_cast<std::uint64_t>(i)));
+            m_made.push_back(m_script.payment("MANY-" + std::to_string(i)));
+            m_script.all_yes(m_xids.back(), m_made.back());
+            m_script.decide_commit(m_xids.back());
+        }
+        m_cluster = std::make_shared<QuickCluster>(m_script.log);
+        m_parts = std::make_unique<shell::Parts>();
+        m_now = m_script.now + 3600'000'000'000;  // it stands still: nothing is given up because this computer is busy
+        m_parts->feed.setWallClock([this] { return m_now.load(); });
+        m_parts->executor.setClient(m_cluster);
+        tell();
+        QTRY_COMPARE(m_parts->feed.view().size(), std::size_t{payments});
+        m_pane = std::make_unique<desk::ManyPane>(m_parts->context, nullptr);
+        m_pane->resize(1000, 600);
+        m_pane->show();
+        m_pane->setPayments(m_xids);
+        QTRY_VERIFY(offers(QStringLiteral("Commit 3")));
+    }
+    void cleanup() {
+        m_pane.reset();
+        m_parts.reset();
+        m_made.clear();
+    }
+
+    void what_is_ended_is_not_offered_once_more_before_the_console_hears_of_it() {
+        const QPointer<Offers> since = new Offers(button());
+        QTest::mouseClick(button(), Qt::LeftButton);
+        QTRY_VERIFY(m_cluster->taken == payments && m_parts->executor.ordersToGo() == 0);
+        QVERIFY(!button()->isEnabled());
+        QTest::mouseDClick(button(), Qt::LeftButton);  // whoever is impatient
+        int offered = since->count;
+        for (int i = 0; i < payments; ++i) {
+            m_script.all_committed(m_xids[static_cast<std::size_t>(i)], m_made[static_cast<std::size_t>(i)], false);
+            tell();
+            QTRY_VERIFY(!m_parts->feed.view().find(m_xids[static_cast<std::size_t>(i)])->open());
+            m_pane->refresh();
+            if (since) offered = since->count;
+        }
+        QTRY_COMPARE(result(), QStringLiteral("Commit 3: 3 of 3 done."));
+        QTRY_VERIFY(!button() || !button()->isVisible());
+        QCOMPARE(offered, 0);
+        QCOMPARE(m_cluster->taken, payments);
+    }
+
+    // They were told, and one of them does not do it.
+    void what_still_waits_after_that_is_offered_again() {
+        QTest::mouseClick(button(), Qt::LeftButton);
+        QTRY_VERIFY(m_cluster->taken == payments && m_parts->executor.ordersToGo() == 0);
+        QVERIFY(!button()->isEnabled());
+        m_now += 3'000'000'000;
+        QTRY_VERIFY(offers(QStringLiteral("Commit 3")));
+        QCOMPARE(result(), QStringLiteral("Commit 3: 3 of 3 done."));
+    }
+
+    // Somebody aims at it, and the words above it say more by now.
+    void the_button_keeps_its_place_when_a_payment_ends_by_itself() {
+        const auto top = [this] { return button()->mapTo(m_pane.get(), QPoint()).y(); };
+        auto* words = m_pane->findChild<widgets::TextLabel*>(QStringLiteral("manyAdvice"));
+        QCoreApplication::processEvents();
+        const int before = top(), lines = words->heightForWidth(words->width());
+        m_script.all_committed(m_xids.front(), m_made.front(), false);
+        tell();
+        QTRY_VERIFY(!m_parts->feed.view().find(m_xids.front())->open());
+        m_pane->refresh();
+        QTRY_VERIFY(offers(QStringLiteral("Commit 2")));
+        QCoreApplication::processEvents();
+        QVERIFY2(words->heightForWidth(words->width()) >= lines && words->text().contains(QStringLiteral("left out")),
+                 qPrintable(words->text()));
+        QVERIFY(words->height() >= words->heightForWidth(words->width()));
+        QCOMPARE(top(), before);
+    }
+
+    void whoever_orders_by_key_sees_where_the_keys_go_then() {
+        m_pane->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(m_pane.get()));
+        button()->setFocus(Qt::TabFocusReason);
+        QTest::keyClick(button(), Qt::Key_Space);
+        const auto* focus = QApplication::focusWidget();
+        QVERIFY(focus && focus != button());
+        const auto* ring = m_pane->window()->findChild<QFocusFrame*>();
+        QVERIFY(ring && ring->isVisible() && ring->widget() == focus);
+    }
+
+    // "Nothing can be done about all of them together" stood above "2 of 2 done", for a colleague had claimed the third.
+    void what_was_done_is_not_denied_for_one_that_a_colleague_has() {
+        batch::Summary summary({std::nullopt, "ana"});
+        feed::ManyOrders::Results came;
+        for (int i = 0; i < payments; ++i) {
+            view::Transaction one;
+            one.xid = m_xids[static_cast<std::size_t>(i)];
+            one.state = i < 1 ? view::PaymentState::committed : view::PaymentState::in_doubt;
+            if (i == 2)
+                one.claimed_by = "ben";
+            else
+                came.push_back({{one.xid, {}, {}, 0}, {batch::End::done, "done"}});
+            summary.add({}, one);
+        }
+        QCOMPARE(desk::nothingLeftText(summary, &came),
+                 QStringLiteral("1 is over. 1 has had its order. 1 is left out, with the reason beside it."));
+        QCOMPARE(desk::nothingLeftText(summary, nullptr), QStringLiteral("1 is over. 2 are left out, with the reason beside it."));
+        // Those that only the cluster's logs know are counted beside it, too.
+        QCOMPARE(desk::nothingLeftText(summary, nullptr, 2), QStringLiteral("3 are over. 2 are left out, with the reason beside it."));
+    }
+
+    void several_reasons_are_sentences() {
+        batch::Summary summary({});
+        for (const auto state : {view::PaymentState::committed, view::PaymentState::aborted, view::PaymentState::committed}) {
+            view::Transaction over;
+            over.xid = m_script.xid(summary.payments() + 1);
+            over.state = state;
+            summary.add({}, over);
+        }
+        const auto rows = desk::verdictRows(summary, 0);
+        QCOMPARE(rows.size(), qsizetype{1});
+        QCOMPARE(rows.front().cells[3].text,
+                 QStringLiteral("2: it is committed, nothing is left to do. 1: it is aborted, nothing is left to do."));
+    }
+
+  private:
+    tests::Script m_script;
+    std::vector<base::Xid> m_xids;
+    std::vector<events::PaymentPtr> m_made;
+    std::atomic<std::int64_t> m_now = 0;
+    std::shared_ptr<QuickCluster> m_cluster;
+    std::unique_ptr<shell::Parts> m_parts;
+    std::unique_ptr<desk::ManyPane> m_pane;
+};
+
+INDOUBT_TEST(DeskManyCalmTest);
+#include "desk_many_calm_test.moc"

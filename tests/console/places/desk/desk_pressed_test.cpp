@@ -1,0 +1,297 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// After a press on the Desk: the card of a cause and the advice tell what is so now, where the hand still lies.
+#include <QApplication>
+#include <QDateTime>
+#include <QLabel>
+#include <QMenu>
+#include <QPushButton>
+#include <QScopeGuard>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QSettings>
+#include <QSignalSpy>
+#include <QTimer>
+#include <QtTest>
+#include <algorithm>
+
+#include "client/fake_cluster.h"
+#include "console/places/desk/desk_cases.h"
+#include "console/places/timeline/timeline_scenes.h"
+#include "feed/text/cause_words.h"
+#include "places/desk/advice_pane.h"
+#include "places/desk/desk_place.h"
+#include "places/desk/force_dialog.h"
+#include "places/watch/causes_pane.h"
+#include "support/test_main.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/aimed.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/labels.h"
+#include "view/script.h"
+
+namespace indoubt::tests {
+
+using namespace console;
+
+class DeskPressedTest : public QObject {
+    Q_OBJECT
+
+    static constexpr std::int64_t second = 1'000'000'000;
+
+    // T goes down before C has heard of a COMMIT; it comes back, and C goes down by then.
+    struct Restarted {
+        Restarted() {
+            all.executor->setClient(std::make_shared<FakeCluster>());
+            s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
+            s.start();
+            const auto decided = s.payment("INV-1");
+            s.all_yes(s.xid(1), decided);
+            s.decide_commit(s.xid(1));
+            for (const auto node : {s.A, s.B}) s.take_commit(s.xid(1), decided, node, s.send_decision(s.xid(1), node, MessageKind::commit));
+            s.crash(s.T);
+            s.wait_ns(3 * second);
+            tell();
+            desk = std::make_unique<desk::DeskPlace>(all.context());
+            desk->resize(1368, 828);
+            desk->show();
+            desk->activate();
+            box = desk->findChild<QWidget*>(QStringLiteral("deskCauses"));
+            box->setAttribute(Qt::WA_UnderMouse);
+        }
+        ~Restarted() { all.executor->setClient(nullptr); }
+        void tell() { all.show(Trace{std::exchange(s.log, {}), {}, 0}); }
+        void goOn() {
+            s.restart(s.T);
+            s.crash(s.C);
+            s.wait_ns(3 * second);
+            tell();
+            look();
+        }
+        void look() const {
+            emit all.feed->secondPassed();
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+            QCoreApplication::processEvents();
+        }
+        widgets::CauseCard* card() const {
+            for (auto* one : box->findChildren<widgets::CauseCard*>())
+                if (one->isVisible()) return one;
+            return nullptr;
+        }
+        bool speaksOf(const char* cause) const { return card() && card()->objectName().contains(QLatin1String(cause)); }
+        QString words() const {
+            QStringList said;
+            for (const auto* label : card()->findChildren<QLabel*>())
+                if (label->isVisible()) said << label->text();
+            return said.join(u'\n');
+        }
+        Script s{false};
+        Surroundings all;
+        std::unique_ptr<desk::DeskPlace> desk;
+        QWidget* box = nullptr;
+    };
+
+  private slots:
+    void initTestCase() {
+        theme::Theme::install(*qApp, theme::ThemeChoice::Light);
+        widgets::handRestMs() = 600'000;  // the hand never rests
+    }
+    void cleanupTestCase() { widgets::handRestMs() = 3000; }
+    void init() { QSettings().clear(); }
+
+    void a_card_that_is_over_does_not_say_that_nothing_waits_while_others_do() {
+        Restarted at;
+        QVERIFY(at.speaksOf("node-down.T"));
+        at.goOn();
+        QVERIFY(at.speaksOf("node-down.T"));  // nobody has pressed yet: its place is kept
+        QVERIFY2(at.words().contains(QStringLiteral("Over")), qPrintable(at.words()));
+        QVERIFY2(!at.words().contains(QStringLiteral("nothing waits")) && !at.words().contains(QStringLiteral("Nothing")),
+                 qPrintable(at.words()));
+    }
+
+    void a_card_that_was_pressed_makes_room_for_what_waits_by_then() {
+        Restarted at;
+        auto* restart = at.card()->actions().value(0);
+        QVERIFY(restart && restart->text() == QStringLiteral("Restart T"));
+        restart->click();
+        at.goOn();
+        QVERIFY(at.speaksOf("node-down.T"));  // a second click does not hit another's button
+        QTRY_VERIFY((at.look(), at.speaksOf("node-down.C")));
+    }
+
+    // The pointer lay on "Restart T" for a while, the card of C took that place, and the click restarted C.
+    void a_click_never_gives_another_order_than_the_one_aimed_at_data() {
+        QTest::addColumn<bool>("onWatch");
+        QTest::newRow("Desk") << false;
+        QTest::newRow("Watch") << true;
+    }
+    void a_click_never_gives_another_order_than_the_one_aimed_at() {
+        QFETCH(bool, onWatch);
+        widgets::handRestMs() = 0;  // it has rested for long
+        const auto back = qScopeGuard([] {
+            widgets::handRestMs() = 600'000;
+            QCursor::setPos(-100, -100);
+        });
+        Restarted at;
+        watch::CausesPane pane(at.all.context(), nullptr);
+        pane.resize(340, 600);
+        pane.setVisible(onWatch);
+        at.desk->setVisible(!onWatch);
+        at.look();
+        const auto button = [&](const char* text) -> QPushButton* {
+            for (auto* one : (onWatch ? &pane : at.box)->findChildren<QPushButton*>())
+                if (one->isVisible() && one->text() == QLatin1String(text)) return one;
+            return nullptr;
+        };
+        QVERIFY(button("Restart T"));
+        const QPoint aim = button("Restart T")->mapToGlobal(button("Restart T")->rect().center());
+        QCursor::setPos(aim);
+        QSignalSpy ordered(at.all.navigator.get(), &feed::Navigator::remedyRequested);
+        QSignalSpy said(at.all.navigator.get(), &feed::Navigator::noticeRequested);
+        at.look();
+        QTest::mouseClick(button("Restart T"), Qt::LeftButton);
+        QCOMPARE(ordered.size(), 1);  // it is the one that was aimed at
+        ordered.clear();
+
+        at.goOn();
+        QTest::qWait(700);
+        at.look();
+        QPushButton* other = button("Restart C");
+        QVERIFY(other);
+        const QPoint there = other->mapFromGlobal(aim + QPoint(1, 0));  // a hand shakes
+        QVERIFY(other->rect().contains(there));
+        QTest::mouseClick(other, Qt::LeftButton, {}, there);
+        QTest::mouseDClick(other, Qt::LeftButton, {}, there);
+        QTest::mouseRelease(other, Qt::LeftButton, {}, there);
+        QCOMPARE(ordered.size(), 0);
+        QVERIFY(!said.isEmpty() && said.last().at(0).toString().startsWith(QStringLiteral("Nothing was ordered")));
+        QTest::mouseClick(other, Qt::LeftButton, {}, there);  // now it is meant
+        QCOMPARE(ordered.size(), 1);
+        QCOMPARE(ordered.first().at(0).toString(), QStringLiteral("node.restart.C"));
+    }
+
+    // B hears no COMMIT, time and again, and C is down. Those that waited for B are settled, and one waits for C.
+    void what_is_settled_does_not_hide_what_waits_for_something_else() {
+        Script s{false};
+        s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000 - 20 * second;
+        s.start();
+        const auto decide = [&s](std::uint64_t number, base::NodeId missing) {
+            const auto pay = s.payment("INV-" + std::to_string(number));
+            s.all_yes(s.xid(number), pay);
+            s.decide_commit(s.xid(number));
+            for (const auto node : {s.A, s.B, s.C})
+                if (node != missing) s.take_commit(s.xid(number), pay, node, s.send_decision(s.xid(number), node, MessageKind::commit));
+        };
+        const auto tellB = [&s](std::uint64_t number) {
+            s.take_commit(s.xid(number), s.payment("INV-" + std::to_string(number)), s.B,
+                          s.send_decision(s.xid(number), s.B, MessageKind::commit));
+        };
+        decide(1, s.B);
+        s.wait_ns(4 * second);
+        s.sync(s.A);
+        tellB(1);
+        s.wait_ns(second);
+        for (const std::uint64_t number : {2, 3, 4}) decide(number, s.B);
+        decide(5, s.C);
+        s.crash(s.C);
+        s.wait_ns(4 * second);
+        s.sync(s.A);
+        Surroundings all;
+        all.feed->setWallClock([&s] { return s.now; });
+        const auto tell = [&] { all.show(Trace{std::exchange(s.log, {}), {}, 0}); };
+        tell();
+        desk::DeskPlace desk(all.context());
+        desk.resize(1368, 828);
+        desk.show();
+        desk.activate();
+        const auto text = [&](const char* name) { return desk.findChild<widgets::TextLabel*>(QLatin1String(name))->text(); };
+        const auto look = [&] {
+            tell();
+            emit all.feed->secondPassed();
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+            QCoreApplication::processEvents();
+        };
+        const auto causes = all.feed->causes();
+        const auto ofB = std::find_if(causes.begin(), causes.end(), [&](const auto& cause) { return cause.node == s.B; });
+        QVERIFY(ofB != causes.end());
+        all.context().navigator->openCause(feed::keyOf(*ofB));
+        QTRY_COMPARE(text("manyTitle"), QStringLiteral("3 payments"));
+        // One is settled and keeps its row while it is the one that is chosen: "All" does not mean it.
+        all.selection->selectPayment(s.xid(2));
+        tellB(2);
+        s.wait_ns(second / 10);
+        look();
+        auto* every = desk.findChild<QPushButton*>(QStringLiteral("deskAll"));
+        QTRY_VERIFY(every->isEnabled());
+        every->click();
+        QTRY_COMPARE(text("manyTitle"), QStringLiteral("2 payments"));
+        all.context().navigator->openCause(feed::keyOf(*ofB));
+        for (const std::uint64_t number : {3, 4}) tellB(number);
+        s.wait_ns(second / 10);
+        look();
+        QTRY_VERIFY2((look(), text("manyAdvice").contains(QStringLiteral("over"))), qPrintable(text("manyAdvice")));
+        QVERIFY2(text("manyAdvice").contains(QStringLiteral("others wait")), qPrintable(text("manyAdvice")));
+        QString card;
+        for (const auto* one : desk.findChild<QWidget*>(QStringLiteral("deskCauses"))->findChildren<widgets::CauseCard*>())
+            if (one->isVisible()) card = one->objectName();
+        QVERIFY2(card.contains(QStringLiteral("node-down.C")), qPrintable(card));
+    }
+
+    // The link stands at the foot of the advice: its head with the verdict was out of sight.
+    void what_came_of_a_force_is_read_from_the_top() {
+        auto made = undetermined();
+        Surroundings all;
+        all.executor->setClient(std::make_shared<FakeCluster>());
+        const auto gone = qScopeGuard([&] { all.executor->setClient(nullptr); });
+        all.show({made->takeEvents(), made->xid(), 0});
+        desk::AdvicePane pane(all.context(), nullptr);
+        pane.resize(260, 400);
+        pane.show();
+        auto* bar = pane.findChild<QScrollArea*>()->verticalScrollBar();
+        QTRY_VERIFY(bar->maximum() > 0);
+        bar->setValue(bar->maximum());
+        QTimer::singleShot(0, &pane, [] {
+            auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+            for (auto* entry : menu ? menu->actions() : QList<QAction*>())
+                if (entry->objectName() == QLatin1String("force.rollback.A")) entry->trigger();
+            if (menu) menu->close();
+        });
+        auto* link = pane.findChild<QPushButton*>(QStringLiteral("forceLink"));
+        link->setFocus();
+        link->click();
+        auto* dialog = pane.findChild<desk::ForceDialog*>();
+        QVERIFY(dialog);
+        for (const char* node : {"A", "B", "C"}) made->order(node, DeskCase::Order::ForceRollback);  // it was the last: the link is off
+        all.show({made->takeEvents(), made->xid(), 0});
+        emit dialog->carriedOut();
+        dialog->close();
+        QVERIFY(!link->isEnabled());
+        QTest::qWait(50);
+        QCOMPARE(bar->value(), 0);
+    }
+
+    void another_payment_is_read_from_the_top() {
+        auto made = undetermined();
+        const base::Xid first = made->xid();
+        made->restart("T");
+        made->passMs(3000);
+        made->fault("T", "crash before force COMMIT at T");
+        made->pay("INV-2043");
+        made->passMs(3000);
+        Surroundings all;
+        all.show({made->takeEvents(), first, 0});
+        desk::AdvicePane pane(all.context(), nullptr);
+        pane.resize(260, 200);
+        pane.show();
+        auto* bar = pane.findChild<QScrollArea*>()->verticalScrollBar();
+        QTRY_VERIFY(bar->maximum() > 0);
+        bar->setValue(bar->maximum());
+        all.selection->selectPayment(made->xid());
+        QCOMPARE(bar->value(), 0);
+    }
+};
+
+}  // namespace indoubt::tests
+
+using indoubt::tests::DeskPressedTest;
+INDOUBT_TEST(DeskPressedTest);
+#include "desk_pressed_test.moc"

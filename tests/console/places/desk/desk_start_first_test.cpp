@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A branch that is down hears no decision: the Desk says whom to start, and what was refused stays to be read.
+#include <QLabel>
+#include <QPushButton>
+
+#include "client/batch/summary.h"
+#include "client/fake_cluster.h"
+#include "console/places/desk/desk_cases.h"
+#include "console/places/timeline/timeline_scenes.h"
+#include "feed/text/cause_words.h"
+#include "feed/text/customer_words.h"
+#include "feed/text/evidence.h"
+#include "places/desk/advice_pane.h"
+#include "places/desk/advice_words.h"
+#include "places/desk/case_facts.h"
+#include "support/test_main.h"
+#include "view/advice/remedy.h"
+#include "view/script.h"
+
+namespace indoubt::tests {
+
+using namespace console;
+using desk::Act;
+
+namespace {
+
+class RefusesOrders : public FakeCluster {
+  public:
+    base::Result<client::OrderReply> order(const client::OrderRequest&) override {
+        return base::unavailable("node B is down; start it first: the order goes to the node that owns the branch");
+    }
+};
+
+}  // namespace
+
+class DeskStartFirstTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void a_decision_that_only_a_dead_branch_misses_needs_that_branch_first() {
+        DeskCase made;
+        made.fault("B", "crash before force COMMIT at B");
+        made.pay("INV-2042");
+        made.passMs(3000);
+        view::View view;
+        for (const auto& event : made.takeEvents()) view.fold(event);
+        const auto payment = view.find(made.xid());
+        const auto advice = feed::advise(view, *payment);
+        QCOMPARE(advice.to_tell, std::vector{base::NodeId::of("B")});
+        const auto words = desk::wordsOf(view, *payment, advice, true);
+        QCOMPARE(words.actions[0].act, Act::Restart);
+        QCOMPARE(words.actions[0].label, QStringLiteral("Restart B"));
+        QCOMPARE(words.actions[1].act, Act::Deliver);
+        QVERIFY2(words.actions[1].whyNot.contains(QStringLiteral("Start B first")), qPrintable(words.actions[1].whyNot));
+        const auto production = desk::wordsOf(view, *payment, advice, false);  // nobody restarts a node from here
+        QCOMPARE(production.actions[0].act, Act::Deliver);
+        QCOMPARE(production.actions[0].whyNot, words.actions[1].whyNot);
+    }
+
+    // "Deliver" was the main button, and reached nobody.
+    void who_is_suspended_is_resumed_first() {
+        Script s;
+        const auto payment = s.payment("INV-2043");
+        s.all_yes(s.xid(1), payment);
+        s.decide_commit(s.xid(1));
+        for (const auto node : {s.A, s.B})
+            s.take_commit(s.xid(1), payment, node, s.send_decision(s.xid(1), node, events::MessageKind::commit));
+        s.suspend(s.C);
+        const view::View view = fold(s.log);
+        const auto advice = feed::advise(view, *view.find(s.xid(1)));
+        const auto words = desk::wordsOf(view, *view.find(s.xid(1)), advice, true);
+        QCOMPARE(words.actions[0].label, QStringLiteral("Resume C"));
+        QVERIFY2(words.actions[1].whyNot.startsWith(QStringLiteral("Resume C first")), qPrintable(words.actions[1].whyNot));
+        QCOMPARE(advice::next_command(view, *view.find(s.xid(1)), advice), std::string("indoubtctl node resume C"));
+    }
+
+    // It was rolled back without C, which had nothing of it: neither C's next crash nor that of any other node brings it back.
+    void a_payment_that_is_over_stays_so_when_a_node_goes_down_later() {
+        DeskCase made;
+        made.fault("C", "crash before receive PREPARE at C");
+        made.pay("INV-2044");
+        made.passMs(30'000);
+        const auto first = made.xid();
+        view::View view;
+        const auto catchUp = [&] {
+            for (const auto& event : made.takeEvents()) view.fold(event);
+        };
+        const auto judged = [&] { return batch::judge(view, *view.find(first), {std::nullopt, "ana"}); };
+        catchUp();
+        // It was up when the payment began: what it did before it went down nobody else can tell. One of many is no better known than one.
+        QCOMPARE(view.find(first)->state, view::PaymentState::aborted);
+        QCOMPARE(feed::advise(view, *view.find(first)).verdict, commit::Verdict::safe_to_roll_back);
+        QVERIFY(judged().left == batch::Left::out_of_reach);
+        QCOMPARE(judged().start, base::NodeId::of("C"));
+        made.restart("C");
+        made.passMs(3000);
+        catchUp();
+        QCOMPARE(feed::advise(view, *view.find(first)).verdict, commit::Verdict::settled);
+        made.fault("C", "crash before receive PREPARE at C");
+        made.pay("INV-2045");
+        made.passMs(30'000);
+        catchUp();
+        QCOMPARE(view.node(base::NodeId::of("C"))->state, view::NodeState::down);
+        const auto words = desk::wordsOf(view, *view.find(first), feed::advise(view, *view.find(first)), true);
+        QCOMPARE(words.title, QStringLiteral("Rolled back"));
+        QVERIFY(words.actions.isEmpty());
+        QVERIFY(judged().left == batch::Left::over);
+        for (const auto& row : desk::evidenceRows(view, *view.find(first), view.last_hlc(), feed::Session(), false))
+            QVERIFY2(!row.cells[4].text.contains(QStringLiteral("may have voted")), qPrintable(row.cells[4].text));
+    }
+
+    // C waited for a lock when the others ended it: its part leaves no record, and is over all the same.
+    void a_branch_that_waited_for_a_lock_has_nothing_of_what_is_over() {
+        Script s;
+        const auto payment = s.payment("INV-2046");
+        const auto xid = s.xid(1);
+        s.begin(xid, payment);
+        s.prepare_all(xid, payment);
+        s.waits(xid, s.C, payment->legs.back().account, {s.xid(9)});
+        s.vote_no(xid, s.A, events::Refusal::insufficient_funds, "no cover");
+        s.decide_abort(xid, payment, events::Refusal::insufficient_funds, "A voted NO");
+        s.wait_ns(1'000'000'000);
+        s.crash(s.C);
+        const view::View view = fold(s.log);
+        QCOMPARE(view.find(xid)->state, view::PaymentState::aborted);
+        QCOMPARE(feed::advise(view, *view.find(xid)).verdict, commit::Verdict::settled);
+    }
+
+    // Its YES was under way to the disk: it may come back with it.
+    void what_a_node_was_writing_when_it_went_down_may_be_on_its_disk() {
+        Script s;
+        const auto payment = s.payment("INV-2047");
+        const auto xid = s.xid(1);
+        s.begin(xid, payment);
+        s.prepare_all(xid, payment);
+        s.vote_no(xid, s.A, events::Refusal::insufficient_funds, "no cover");
+        s.decide_abort(xid, payment, events::Refusal::insufficient_funds, "A voted NO");
+        events::Record prepared;
+        prepared.kind = events::RecordKind::prepared;
+        prepared.forced = true;
+        prepared.xid = xid;
+        prepared.payment = payment;
+        s.append(s.C, prepared);
+        Script suspended = s;  // a node that stands still has it as much
+        suspended.suspend(s.C);
+        const view::View still = fold(suspended.log);
+        QCOMPARE(feed::advise(still, *still.find(xid)).to_tell, std::vector{s.C});
+        s.crash(s.C);
+        const auto toTell = [&] {
+            const view::View view = fold(s.log);
+            return feed::advise(view, *view.find(xid)).to_tell;
+        };
+        QCOMPARE(toTell(), std::vector{s.C});
+        events::Record note;  // what somebody writes about the payment meanwhile tells nothing of C
+        note.kind = events::RecordKind::order;
+        note.forced = true;
+        note.xid = xid;
+        note.order = std::make_shared<events::OperatorNote>(events::OperatorNote{"ana", "the customer called", "", "note", "", 0});
+        s.append(s.T, note);
+        s.sync(s.T);
+        QCOMPARE(toTell(), std::vector{s.C});
+        s.restart(s.C);  // without it
+        QVERIFY(toTell().empty());
+    }
+
+    // C was down before the payment began: it has not voted, so nobody can have decided COMMIT.
+    void who_was_down_before_a_payment_began_has_not_voted() {
+        DeskCase made;
+        made.fault("C", "crash before receive PREPARE at C");
+        made.pay("INV-2048");
+        made.passMs(30'000);
+        made.fault("T", "crash after receive YES at T");
+        made.pay("INV-2049");
+        made.passMs(3000);
+        view::View view;
+        for (const auto& event : made.takeEvents()) view.fold(event);
+        const auto payment = view.find(made.xid());
+        QVERIFY(payment->open() && !feed::reached(view, base::NodeId::of("T")) && !feed::reached(view, base::NodeId::of("C")));
+        const auto advice = feed::advise(view, *payment);
+        QCOMPARE(advice.verdict, commit::Verdict::safe_once_fenced);
+        QCOMPARE(advice::next_command(view, *payment, advice),
+                 std::string("indoubtctl node restart T"));  // it has no decision, and says so
+        const auto words = desk::wordsOf(view, *payment, advice, true);
+        const QString reason = words.reason.plain();
+        QVERIFY2(reason.contains(QStringLiteral("was down before this payment began")) && !reason.contains(QStringLiteral("both endings")),
+                 qPrintable(reason));
+        QCOMPARE(words.actions[0].label, QStringLiteral("Restart T"));
+        const auto judged = batch::judge(view, *payment, {std::nullopt, "ana"});
+        QVERIFY(!judged.order && judged.left == batch::Left::out_of_reach);
+        QCOMPARE(judged.start, base::NodeId::of("T"));
+        for (const auto& row : desk::evidenceRows(view, *payment, view.last_hlc(), feed::Session(), false))
+            QVERIFY2(!row.cells[4].text.contains(QStringLiteral("may have voted")), qPrintable(row.cells[4].text));
+    }
+
+    // A suspended node reads nothing: no more can it have voted.
+    void who_was_suspended_before_a_payment_began_has_not_voted() {
+        Script s;
+        s.suspend(s.C);
+        s.wait_ns(1'000'000'000);
+        const auto payment = s.payment("INV-2051");
+        const auto xid = s.xid(1);
+        s.begin(xid, payment);
+        s.prepare_all(xid, payment);
+        s.vote_yes(xid, payment, s.A);
+        s.vote_yes(xid, payment, s.B);
+        s.crash(s.T);
+        const view::View view = fold(s.log);
+        const auto words = desk::wordsOf(view, *view.find(xid), feed::advise(view, *view.find(xid)), true);
+        QVERIFY2(words.reason.plain().contains(QStringLiteral("was suspended before this payment began")),
+                 qPrintable(words.reason.plain()));
+        const auto rows = desk::evidenceRows(view, *view.find(xid), view.last_hlc(), feed::Session(), false);
+        QCOMPARE(rows.last().cells[2].text, QStringLiteral("has not voted"));
+    }
+
+    // The payer's bank went down while it was asked: it may have the amount on hold.
+    void nobody_is_told_that_an_amount_is_released_which_may_be_on_hold() {
+        DeskCase made;
+        made.fault("A", "crash before receive PREPARE at A");
+        made.pay("INV-2050");
+        made.passMs(30'000);
+        view::View view;
+        for (const auto& event : made.takeEvents()) view.fold(event);
+        const auto payment = view.find(made.xid());
+        QCOMPARE(payment->decision, events::Outcome::abort);
+        const QString words = feed::customerWords(view, *payment);
+        QVERIFY2(words.contains(QStringLiteral("may still be reserved")) && !words.contains(QStringLiteral("may pay again")),
+                 qPrintable(words));
+    }
+
+    // Payments at the door leave no event, and "nothing waits" hid them.
+    void a_coordinator_that_is_down_is_said_to_turn_payments_away() {
+        auto made = undetermined();
+        view::View view;
+        const auto catchUp = [&] {
+            for (const auto& event : made->takeEvents()) view.fold(event);
+        };
+        catchUp();
+        const auto size = [&](const view::Cause& cause) { return feed::wordsOf(view, cause, view.last_hlc(), feed::Session()).allSize; };
+        view::Cause cause = view.causes(view.last_hlc()).front();
+        QVERIFY2(size(cause).endsWith(QStringLiteral(" on hold; new ones are turned away")), qPrintable(size(cause)));
+        cause.payments.clear();
+        cause.node = base::NodeId::of("T");
+        QVERIFY2(size(cause).endsWith(QStringLiteral("turned away")), qPrintable(size(cause)));
+        made->restart("T");
+        made->passMs(3000);
+        catchUp();
+        QCOMPARE(size(cause), QStringLiteral("nothing waits"));
+    }
+
+    void why_an_order_was_refused_stays_until_the_payment_moves_on() {
+        auto made = decidedNotTold();
+        Surroundings around;
+        around.executor->setClient(std::make_shared<RefusesOrders>());
+        around.show({made->takeEvents(), made->xid(), 0});
+        desk::AdvicePane pane(around.context(), nullptr);
+        pane.show();
+        auto* deliver = pane.findChild<QPushButton*>(QStringLiteral("act.%1").arg(int(Act::Deliver)));
+        QVERIFY(deliver && deliver->isEnabled());
+        deliver->click();
+        const auto* result = pane.findChild<QLabel*>(QStringLiteral("adviceResult"));
+        QTRY_VERIFY2(result->text().contains(QStringLiteral("start it first")), qPrintable(result->text()));
+        made->passMs(3000);  // the branches ask again, and nothing changes
+        around.show({made->takeEvents(), made->xid(), 0});
+        pane.setWatching(false);  // reads all anew
+        QVERIFY2(result->isVisible() && result->text().contains(QStringLiteral("start it first")), qPrintable(result->text()));
+        around.executor->setClient(nullptr);
+    }
+};
+
+}  // namespace indoubt::tests
+
+using indoubt::tests::DeskStartFirstTest;
+INDOUBT_TEST(DeskStartFirstTest);
+#include "desk_start_first_test.moc"

@@ -1,0 +1,339 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=120
+// The page Audit of the Log: who did what, when and why, as a person finds, sorts, filters and exports it.
+#include <QAbstractItemModelTester>
+#include <QHeaderView>
+#include <QSettings>
+
+#include "console/support/story_support.h"
+#include "places/log/audit_model.h"
+#include "places/log/audit_page.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+#include "ui/widgets/delegates.h"
+#include "ui/widgets/filter_field.h"
+
+using namespace indoubt;
+
+namespace {
+
+const auto auditTable = QStringLiteral("auditTable");
+
+// Orders `from` to `to`, the newest first; those of one press are for a payment each.
+client::OrderList given(std::uint64_t from, std::uint64_t to, const char* press, bool more) {
+    client::OrderList list;
+    for (std::uint64_t i = to; i >= from; --i) {
+        view::GivenOrder order;
+        order.node = base::NodeId::of("T");
+        order.lsn = i;
+        order.hlc = static_cast<std::int64_t>(i) * 10;
+        order.action = "deliver COMMIT";
+        order.xid = {order.node, 1, i};
+        order.press = press;
+        order.result = "done";
+        list.orders.push_back(std::move(order));
+    }
+    list.more = more;
+    return list;
+}
+
+}  // namespace
+
+class LogAuditTest : public QObject {
+    Q_OBJECT
+
+    static bool order(tests::ConsoleUnderTest& console, const base::Xid& xid, client::Action action, const char* actor,
+                      const char* reason) {
+        client::OrderRequest request;
+        request.xid = xid;
+        request.action = action;
+        request.actor = actor;
+        request.reason = reason;
+        request.idempotency_key = std::string(actor) + reason;
+        return console.client().order(request).ok();
+    }
+    static QStringList column(QTableView* table, int column) {
+        QStringList texts;
+        for (int row = 0; row < table->model()->rowCount(); ++row) texts << table->model()->index(row, column).data().toString();
+        return texts;
+    }
+
+  private slots:
+    void an_empty_page_says_what_it_is_for_and_orders_appear_as_they_are_given() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        console.context().navigator->run(QStringLiteral("log.audit"));
+        QWidget* empty = nullptr;
+        QTRY_VERIFY((empty = console.find<QWidget>(QStringLiteral("audit.empty"))));
+        console.shoot(QStringLiteral("audit-empty"));
+
+        const auto paid = console.client().submit(tests::story_payment("INV-7", 12000), std::nullopt, client::Wait::applied);
+        QVERIFY(paid.ok());
+        QVERIFY(order(console, paid->xid, client::Action::note, "ana", "=called the customer back"));
+        auto* table = console.find<QTableView>(auditTable);
+        QTRY_COMPARE(table->model()->rowCount(), 1);
+        QVERIFY(!empty->isVisible());
+        QAbstractItemModelTester tester(table->model(), QAbstractItemModelTester::FailureReportingMode::Fatal);
+        QVERIFY(order(console, paid->xid, client::Action::claim, "ben", ""));
+        QVERIFY(console.client().node(base::NodeId::of("B"), client::NodeAction::restart, "cem").ok());
+        QTRY_COMPARE(column(table, 1), (QStringList{"cem", "ben", "ana"}));
+        QCOMPARE(column(table, 2), (QStringList{"restart node B", "claim", "note"}));
+        QCOMPARE(column(table, 3), (QStringList{QString(), "INV-7", "INV-7"}));
+        QCOMPARE(column(table, 6), (QStringList{"B", "T", "T"}));  // whom it was done to, whoever wrote it down
+        QCOMPARE(column(table, 7), (QStringList{"done", "done", "done"}));
+        console.shoot(QStringLiteral("audit"));
+
+        // Sorted by a click on a head, and the other way by another.
+        const auto press = [&](int section) {
+            auto* head = table->horizontalHeader();
+            QTest::mouseClick(head->viewport(), Qt::LeftButton, {}, {head->sectionViewportPosition(section) + 20, head->height() / 2});
+        };
+        press(1);
+        QTRY_COMPARE(column(table, 1), (QStringList{"ana", "ben", "cem"}));
+        press(1);
+        QTRY_COMPARE(column(table, 1), (QStringList{"cem", "ben", "ana"}));
+
+        auto* field = console.find<console::widgets::FilterField>(QStringLiteral("auditFilter"));
+        field->setFocus();
+        QTest::keyClicks(field, QStringLiteral("ref:INV-7 by:ana"));
+        QTest::keyClick(field, Qt::Key_Return);
+        QTRY_COMPARE(column(table, 1), QStringList{"ana"});
+
+        // What somebody typed is no formula in the file.
+        QTemporaryDir directory;
+        const QString path = directory.filePath(QStringLiteral("audit.csv"));
+        console.window().findChild<console::log::AuditPage*>()->exportTo(path);
+        QTRY_VERIFY(QFile::exists(path));
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QStringList lines = QString::fromUtf8(file.readAll()).trimmed().split(u'\n');
+        QCOMPARE(lines.size(), 2);
+        QVERIFY2(lines[1].contains(QStringLiteral(",ana,note,INV-7,'=called the customer back,")), qPrintable(lines[1]));
+
+        // A click selects, in every cell of the row; the button, Enter and a double click open.
+        console.context().selection->clear();
+        table->clearSelection();
+        table->setCurrentIndex({});
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(0, 3)).center());
+        QTRY_COMPARE(console.context().selection->xid(), paid->xid);
+        QTest::qWait(QApplication::doubleClickInterval() + 50);
+        QVERIFY(table->isVisible());
+        QVERIFY(console.press(QStringLiteral("audit.open")));
+        QTRY_VERIFY(!table->isVisible());  // the timeline is in front
+    }
+
+    void one_press_on_many_payments_is_one_row_that_opens() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        for (const char* reference : {"MANY-1", "MANY-2", "MANY-3"}) {
+            const auto paid = console.client().submit(tests::story_payment(reference, 12000), std::nullopt, client::Wait::applied);
+            QVERIFY(paid.ok());
+            client::OrderRequest note;
+            note.xid = paid->xid;
+            note.action = client::Action::note;
+            note.actor = "ana";
+            note.reason = "the shop was told";
+            note.idempotency_key = "one-press/" + paid->xid.text();
+            QVERIFY(console.client().order(note).ok());
+        }
+        console.context().navigator->run(QStringLiteral("log.audit"));
+        QTRY_VERIFY(console.find<QTableView>(auditTable));
+        auto* table = console.find<QTableView>(auditTable);
+        QTRY_COMPARE(column(table, 3), QStringList{"3 payments, 360.00 EUR"});
+        QCOMPARE(column(table, 7), QStringList{"done"});
+        console.shoot(QStringLiteral("audit-press"));
+        table->setFocus();
+        table->setCurrentIndex(table->model()->index(0, 0));
+        QTest::keyClick(table, Qt::Key_Return);
+        QTRY_COMPARE(column(table, 3), (QStringList{"3 payments, 360.00 EUR", "MANY-3", "MANY-2", "MANY-1"}));
+        console.shoot(QStringLiteral("audit-press-open"));
+        QVERIFY(console.press(QStringLiteral("audit.open")));  // "Hide its payments"
+        QTRY_COMPARE(table->model()->rowCount(), 1);
+
+        QTemporaryDir directory;  // every line is in the file
+        const QString path = directory.filePath(QStringLiteral("audit.csv"));
+        console.window().findChild<console::log::AuditPage*>()->exportTo(path);
+        QTRY_VERIFY(QFile::exists(path));
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(file.readAll().count("the shop was told"), 3);
+    }
+
+    // Whoever comes back to the page is told the newest 200 orders. What lies between them and the list is asked for then.
+    void orders_that_were_given_meanwhile_leave_no_gap() {
+        using namespace console::log;
+        const auto before = auditJoined({}, given(1, 100, "", false), false, {});
+        const auto back = auditJoined(*before, given(2'901, 3'100, "k", true), false, {});
+        QVERIFY(back->more);
+        QCOMPARE(back->orders.size(), std::size_t{200});
+        const auto whole = auditJoined(*back, given(1, 2'901, "k", false), true, {});
+        QCOMPARE(whole->orders.size(), std::size_t{3'100});
+        QVERIFY(!whole->more);
+        const auto joined = auditJoined(*before, given(100, 299, "", true), false, {});  // nothing lies between
+        QCOMPARE(joined->orders.size(), std::size_t{299});
+        QVERIFY(!joined->more);
+    }
+
+    void numbers_under_the_hand_are_those_of_rows() {
+        using namespace console::log;
+        auto first = given(1, 3, "k", false);
+        for (auto& order : first.orders) order.result = "not settled yet";
+        const auto shown = auditJoined({}, first, false, {});
+        QCOMPARE(shown->heads.size(), std::size_t{1});
+        const auto next = auditJoined(*shown, given(1, 3, "k", false), false, {});
+        const auto retold = auditRetold(*shown, *next);
+        QVERIFY(retold);
+        QCOMPARE(retold->heads.front().result, std::string("done"));
+        QCOMPARE(retold->shown, shown->shown);
+        auto later = auditJoined(*shown, given(4, 3'003, "many", false), false, {});
+        QCOMPARE(auditRowsAfter(*later, shown->orders.front().hlc), 1);
+        later = auditJoined(*later, given(3'004, 3'005, "", false), false, {});
+        QCOMPARE(auditRowsAfter(*later, shown->orders.front().hlc), 3);
+    }
+
+    void orders_that_wait_are_still_told_of_when_a_row_is_opened() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        std::vector<base::Xid> paid;
+        for (const char* reference : {"MANY-1", "MANY-2"}) {
+            const auto payment = console.client().submit(tests::story_payment(reference, 12000), std::nullopt, client::Wait::applied);
+            QVERIFY(payment.ok());
+            paid.push_back(payment->xid);
+            client::OrderRequest note;
+            note.xid = payment->xid;
+            note.action = client::Action::note;
+            note.actor = "ana";
+            note.reason = "the shop was told";
+            note.idempotency_key = "one-press/" + payment->xid.text();
+            QVERIFY(console.client().order(note).ok());
+        }
+        console.context().navigator->run(QStringLiteral("log.audit"));
+        QTRY_VERIFY(console.find<QTableView>(auditTable));
+        auto* table = console.find<QTableView>(auditTable);
+        QTRY_COMPARE(column(table, 3), QStringList{"2 payments, 240.00 EUR"});
+        auto* model = qobject_cast<console::log::AuditModel*>(table->model());
+        int waiting = 0;
+        connect(model, &console::log::AuditModel::waiting, this, [&waiting](int rows) { waiting = rows; });
+        model->setHeld(true);
+        QVERIFY(order(console, paid.front(), client::Action::claim, "ben", ""));
+        QTRY_COMPARE(waiting, 1);
+        model->toggle(0);
+        QTRY_COMPARE(table->model()->rowCount(), 3);
+        QTRY_COMPARE(waiting, 1);
+        waiting = -1;
+        model->setSort({console::log::AuditColumn::Person, true});
+        QTRY_COMPARE(waiting, 1);
+        model->setHeld(false);
+        QTRY_COMPARE(table->model()->rowCount(), 4);
+        // Closed while the rows are put into another order: it is closed after that, too.
+        model->setSort({});
+        for (int row = 0; row < model->rowCount(); ++row)
+            if (model->isHead(row)) model->toggle(row);
+        QTRY_COMPARE(model->rowCount(), 2);
+    }
+
+    void who_pays_by_hand_is_named_and_generated_payments_are_not() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        console.go(6);
+        QVERIFY(console.pay(QStringLiteral("INV-8")));
+        console.context().navigator->run(QStringLiteral("log.audit"));
+        QTRY_VERIFY(console.find<QTableView>(auditTable));
+        auto* table = console.find<QTableView>(auditTable);
+        QTRY_COMPARE(column(table, 3), QStringList{"INV-8"});
+        QCOMPARE(column(table, 1), QStringList{QString::fromStdString(console.context().session->actor())});
+        QCOMPARE(column(table, 2), QStringList{"pay"});
+
+        // And while the page is looked at.
+        QVERIFY(console.client().submit(tests::story_payment("GENERATED-1", 12000), std::nullopt, client::Wait::applied).ok());
+        auto payment = tests::story_payment("INV-9", 12000);
+        payment.by = "cem";
+        QVERIFY(console.client().submit(payment, std::nullopt, client::Wait::applied).ok());
+        QTRY_COMPARE(column(table, 3), (QStringList{"INV-9", "INV-8"}));
+        QTRY_COMPARE(column(table, 7), (QStringList{"paid", "paid"}));
+        QCOMPARE(column(table, 1).front(), QStringLiteral("cem"));
+        console.shoot(QStringLiteral("audit-by-hand"));
+    }
+
+    void how_a_payment_ended_is_told_in_the_row_under_the_hand() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(console.client().add_fault("hold YES from B to T", "cem").ok());
+        auto payment = tests::story_payment("INV-10", 12000);
+        payment.by = "cem";
+        QVERIFY(console.client().submit(payment, std::nullopt, client::Wait::none).ok());
+        console.context().navigator->run(QStringLiteral("log.audit"));
+        QTRY_VERIFY(console.find<QTableView>(auditTable));
+        auto* table = console.find<QTableView>(auditTable);
+        QTRY_COMPARE(column(table, 3).value(0), QStringLiteral("INV-10"));
+        QCOMPARE(column(table, 7).value(0), QStringLiteral("not settled yet"));
+        qobject_cast<console::log::AuditModel*>(table->model())->setHeld(true);
+        console.context().navigator->run(QStringLiteral("fault.clear"));
+        QTRY_COMPARE(column(table, 7).value(0), QStringLiteral("paid"));
+        QCOMPARE(column(table, 3).value(0), QStringLiteral("INV-10"));
+    }
+
+    // Whoever presses Pay in the story or begins a drill pays by hand, too.
+    void the_first_payment_and_a_drill_name_who_began_them() {
+        tests::ConsoleUnderTest console(true);
+        QVERIFY(console.untilLive());
+        QVERIFY(console.press(QStringLiteral("story.act")));
+        console.context().navigator->run(QStringLiteral("log.audit"));
+        QTRY_VERIFY(console.find<QTableView>(auditTable));
+        const std::string person = console.context().session->actor();
+        QTRY_COMPARE(column(console.find<QTableView>(auditTable), 3), QStringList{"INV-2041"});
+        QCOMPARE(column(console.find<QTableView>(auditTable), 1), QStringList{QString::fromStdString(person)});
+        console.context().navigator->run(QStringLiteral("drill.stuck"));
+        QTRY_VERIFY(!console.feed().newest().search("DRILL-01", 1).empty());
+        const auto drill = console.feed().newest().find(console.feed().newest().search("DRILL-01", 1).front());
+        QVERIFY(drill && drill->payment);
+        QCOMPARE(drill->payment->by, person);
+    }
+
+    void a_node_was_suspended_and_not_paused_and_each_time_names_its_day() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        console.go(6);
+        console.context().navigator->run(QStringLiteral("log.audit"));
+        const auto b = base::NodeId::of("B");
+        QVERIFY(console.client().node(b, client::NodeAction::pause, "cem").ok());
+        QVERIFY(console.client().node(b, client::NodeAction::resume, "cem").ok());
+        QTRY_VERIFY(console.find<QTableView>(auditTable));
+        auto* table = console.find<QTableView>(auditTable);
+        QTRY_COMPARE(column(table, 2), (QStringList{"resume node B", "suspend node B"}));
+        for (const QSize size : {QSize(1440, 900), QSize(1024, 640)}) {
+            console.window().resize(size);
+            const auto time = table->model()->index(0, 0);
+            QVERIFY2(time.data().toString().contains(QLocale::c().toString(QDate::currentDate(), QStringLiteral("d MMM"))),
+                     qPrintable(time.data().toString()));
+            QTRY_VERIFY2(console::widgets::RowDelegate::wholeWidth(time) <= table->columnWidth(0), "and it is not cut off");
+        }
+    }
+
+    void what_was_done_is_read_to_its_end() {
+        tests::ConsoleUnderTest console(false, console::theme::ThemeChoice::Light, {1280, 720});
+        QVERIFY(console.untilLive());
+        QVERIFY(console.client().add_fault("crash before send COMMIT at T", "cem").ok());
+        console.context().navigator->run(QStringLiteral("log.audit"));
+        QTRY_VERIFY(console.find<QTableView>(auditTable));
+        auto* table = console.find<QTableView>(auditTable);
+        QTRY_COMPARE(table->model()->rowCount(), 1);
+        const auto action = table->model()->index(0, 2);
+        QVERIFY2(action.data().toString().contains(QStringLiteral("COMMIT at T")), qPrintable(action.data().toString()));
+        QTRY_VERIFY2(console::widgets::RowDelegate::wholeWidth(action) <= table->columnWidth(2), "it is cut off");
+    }
+
+    void columns_chosen_by_number_are_still_left_out() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QSettings().setValue(QStringLiteral("columns/auditTable"), QStringList{QStringLiteral("5")});
+        console.context().navigator->run(QStringLiteral("log.audit"));
+        QTRY_VERIFY(console.find<QTableView>(auditTable));
+        auto* table = console.find<QTableView>(auditTable);
+        QVERIFY(table->isColumnHidden(5));
+        QCOMPARE(table->model()->headerData(5, Qt::Horizontal).toString(), QStringLiteral("ticket"));
+    }
+};
+
+INDOUBT_TEST(LogAuditTest);
+#include "log_audit_test.moc"

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Switches of the chosen account: on record before they move.
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLineEdit>
+#include <QPointer>
+
+#include "console/feed/feed_support.h"
+#include "places/money/money_place.h"
+#include "support/test_main.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/dialog_frame.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/segmented_control.h"
+
+using namespace indoubt;
+using namespace indoubt::console;
+
+class MoneySettingsTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void initTestCase() { QVERIFY(m_fed.start()); }
+
+    void one_debit_at_a_time_is_switched_for_the_chosen_account_alone() {
+        money::MoneyPlace place(m_fed.context());
+        place.resize(1368, 828);
+        place.show();
+        place.activate();
+        auto* box = place.findChild<QCheckBox*>(QStringLiteral("alone"));
+        QVERIFY2(!box->isVisible(), "no account is chosen");
+        const auto accounts = m_fed.feed().view().accounts();
+        const auto& mara = *std::find_if(accounts.begin(), accounts.end(), [](const auto& row) { return row.holder == "Mara Lindholm"; });
+        const auto& other = *std::find_if(accounts.begin(), accounts.end(), [](const auto& row) { return row.holder == "Velo Atelier"; });
+        m_fed.selection().selectAccount(mara.node, QString::fromStdString(mara.account));
+        QVERIFY(box->isVisible() && box->isEnabled() && !box->isChecked());
+        QTest::mouseClick(box, Qt::LeftButton, {}, QPoint(8, box->height() / 2));
+        QVERIFY2(!box->isChecked(), "not before the answer");
+        QTRY_VERIFY_WITH_TIMEOUT(m_fed.feed().newest().account(mara.node, mara.account)->alone, 5000);
+        QTRY_VERIFY(box->isChecked() && box->isEnabled());
+        m_fed.selection().selectAccount(other.node, QString::fromStdString(other.account));
+        QVERIFY(!box->isChecked());
+        m_fed.selection().selectAccount(mara.node, QString::fromStdString(mara.account));
+        QTRY_VERIFY(box->isChecked());
+        QTest::mouseClick(box, Qt::LeftButton, {}, QPoint(8, box->height() / 2));
+        QTRY_VERIFY_WITH_TIMEOUT(!m_fed.feed().newest().account(mara.node, mara.account)->alone, 5000);
+        QTRY_VERIFY(!box->isChecked());
+    }
+
+    void a_wallet_is_opened_where_the_accounts_are() {
+        money::MoneyPlace place(m_fed.context());
+        place.resize(1368, 828);
+        place.show();
+        place.activate();
+        const auto open = [&](const char* number) -> QPointer<widgets::DialogFrame> {
+            QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("accounts.open")), Qt::LeftButton);
+            QPointer<widgets::DialogFrame> dialog = place.window()->findChild<widgets::DialogFrame*>(QStringLiteral("openAccountDialog"));
+            const auto type = [&](const char* field, const char* text) {
+                dialog->findChild<QLineEdit*>(QLatin1String(field))->setText(QLatin1String(text));
+            };
+            type("open.number", number);
+            type("open.holder", "Noor");
+            type("open.ceiling", "1000.00");
+            dialog->findChild<widgets::SegmentedControl*>(QStringLiteral("open.kind"))->setCurrentIndex(1);
+            QTest::mouseClick(dialog->actButton(), Qt::LeftButton);
+            return dialog;
+        };
+        const auto first = open("W-1");
+        QTRY_VERIFY_WITH_TIMEOUT(!first, 10'000);
+        const auto row = [&] { return m_fed.feed().newest().account(base::NodeId::of("A"), "W-1"); };
+        QTRY_VERIFY(row().has_value());
+        QCOMPARE(row()->kind, events::AccountKind::wallet);
+        QCOMPARE(row()->ceiling_minor, std::int64_t{100'000});
+        const auto second = open("W-1");  // money for the first would go astray
+        QTest::qWait(300);
+        QVERIFY(second);
+        QTRY_VERIFY(!second->actButton()->isEnabled());
+        delete second;
+    }
+
+    void a_frozen_account_says_first_what_that_means_and_then_who_did_it() {
+        money::MoneyPlace place(m_fed.context());
+        place.resize(1368, 828);
+        place.show();
+        place.activate();
+        const view::AccountRow mara = of("Mara Lindholm");
+        m_fed.selection().selectAccount(mara.node, QString::fromStdString(mara.account));
+        QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("account.change")), Qt::LeftButton);
+        QPointer<widgets::DialogFrame> dialog = place.window()->findChild<widgets::DialogFrame*>(QStringLiteral("changeAccountDialog"));
+        QVERIFY(dialog && !dialog->actButton()->isEnabled());
+        dialog->findChild<widgets::SegmentedControl*>(QStringLiteral("account.state"))->setCurrentIndex(2);
+        QVERIFY(
+            dialog->findChild<QLabel*>(QStringLiteral("account.consequence"))->text().contains(QStringLiteral("Nothing goes in or out.")));
+        QVERIFY2(!dialog->actButton()->isEnabled(), "a reason is wanted");
+        dialog->findChild<QLineEdit*>(QStringLiteral("account.reason"))->setText(QStringLiteral("court order 17"));
+        dialog->findChild<QLineEdit*>(QStringLiteral("account.credit"))->setText(QStringLiteral("500"));
+        QVERIFY(dialog->actButton()->isEnabled());
+        emit dialog->acted();
+        QTRY_VERIFY_WITH_TIMEOUT(!dialog, 5000);
+        QTRY_COMPARE(of("Mara Lindholm").state, events::AccountState::frozen);
+        QCOMPARE(of("Mara Lindholm").floor_minor, std::int64_t{-50'000});
+        QTRY_VERIFY(
+            place.findChild<widgets::ElidedLabel*>(QStringLiteral("account.settings"))->text().startsWith(QStringLiteral("frozen")));
+        auto* history = place.findChild<widgets::DataTable*>(QStringLiteral("accountHistoryTable"))->model();
+        const auto told = [&] {
+            for (int row = 0; row < history->rowCount(); ++row)
+                if (history->index(row, 1).data().toString().contains(QStringLiteral("court order 17"))) return true;
+            return false;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(told(), 10'000);
+    }
+
+    void a_closed_account_gives_what_is_left_to_the_one_that_was_chosen() {
+        money::MoneyPlace place(m_fed.context());
+        place.resize(1368, 828);
+        place.show();
+        place.activate();
+        const view::AccountRow velo = of("Velo Atelier");
+        m_fed.selection().selectAccount(velo.node, QString::fromStdString(velo.account));
+        QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("account.close")), Qt::LeftButton);
+        QPointer<widgets::DialogFrame> dialog = place.window()->findChild<widgets::DialogFrame*>(QStringLiteral("closeAccountDialog"));
+        QVERIFY(dialog);
+        dialog->findChild<QLineEdit*>(QStringLiteral("account.reason"))->setText(QStringLiteral("moved"));
+        QVERIFY2(!dialog->actButton()->isEnabled(), "nobody gets the money yet");
+        auto* to = dialog->findChild<QComboBox*>(QStringLiteral("account.to"));
+        QVERIFY2(to->findText(QStringLiteral("Mara Lindholm"), Qt::MatchContains) < 0, "a frozen account takes nothing");
+        to->setCurrentIndex(1);
+        QTRY_VERIFY(dialog->actButton()->isEnabled());
+        emit dialog->acted();
+        QTRY_VERIFY_WITH_TIMEOUT(!dialog, 10'000);
+        QTRY_COMPARE(of("Velo Atelier").state, events::AccountState::closed);
+        QCOMPARE(of("Velo Atelier").posted_minor, std::int64_t{0});
+        QTRY_VERIFY(!place.findChild<QPushButton*>(QStringLiteral("account.close"))->isEnabled());
+    }
+
+  private:
+    view::AccountRow of(const std::string& holder) {
+        const auto accounts = m_fed.feed().newest().accounts();
+        return *std::find_if(accounts.begin(), accounts.end(), [&](const auto& row) { return row.holder == holder; });
+    }
+    tests::FedCluster m_fed;
+};
+
+INDOUBT_TEST(MoneySettingsTest);
+#include "money_settings_test.moc"

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A payment that is over is found by Ctrl+K and opens in the Timeline: what to tell the customer is there too.
+#include <QApplication>
+#include <QClipboard>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QtTest>
+
+#include "console/places/timeline/timeline_scenes.h"
+#include "places/timeline/timeline_pane.h"
+#include "support/test_main.h"
+#include "ui/theme/theme.h"
+
+namespace indoubt::tests {
+
+using namespace console;
+
+class TimelineCustomerTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
+
+    void the_sentence_of_the_desk_is_copied_and_shown() {
+        Surroundings s;
+        const Trace trace = committed_trace();
+        s.show(trace);
+        s.selection->selectPayment(trace.xid);
+        timeline::TimelinePane pane(s.context());
+        pane.resize(952, 568);
+        pane.show();
+        pane.activate();
+        auto* tell = pane.findChild<QPushButton*>(QStringLiteral("timelineCustomer"));
+        QTRY_VERIFY(tell->isEnabled());
+        QCOMPARE(tell->visibleRegion().boundingRect(), tell->rect());
+        QSignalSpy said(s.navigator.get(), &feed::Navigator::noticeRequested);
+        QTest::mouseClick(tell, Qt::LeftButton);
+        QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("Your payment went through."));
+        QVERIFY(said.first().first().toString().contains(QStringLiteral("Your payment went through.")));
+        s.feed->pause();  // what could be said then is not told now
+        QTRY_VERIFY(!tell->isEnabled());
+    }
+
+    // Ctrl+K offered it, opened the Timeline and left the clipboard as it was: somebody else's words went to this customer.
+    void the_command_says_when_nothing_can_be_told() {
+        Surroundings s;
+        const auto* command = "timeline.customer";
+        const auto whyNot = [&] {
+            for (const auto& one : s.commands->list())
+                if (one.id == QLatin1String(command)) return one.whyNot();
+            return QStringLiteral("there is no such command");
+        };
+        timeline::TimelinePane pane(s.context());
+        pane.resize(952, 568);
+        pane.show();
+        QApplication::clipboard()->setText(QStringLiteral("of another payment"));
+        QVERIFY(!whyNot().isEmpty());
+        const Trace trace = committed_trace();
+        s.show(trace);
+        s.selection->selectPayment(trace.xid);
+        pane.activate();
+        QCOMPARE(whyNot(), QString());
+        s.feed->pause();
+        QCOMPARE(whyNot(), QStringLiteral("This is the past, read only"));
+        QVERIFY(!s.commands->run(QLatin1String(command)));
+        s.feed->setLive();
+        s.selection->selectPayment(base::Xid{trace.xid.coordinator, trace.xid.incarnation, 999'999});  // its events are yet to come
+        QSignalSpy said(s.navigator.get(), &feed::Navigator::noticeRequested);
+        QVERIFY(s.commands->run(QLatin1String(command)));
+        QCOMPARE(said.size(), 1);
+        QVERIFY2(said.first().first().toString().startsWith(QStringLiteral("Nothing is copied")),
+                 qPrintable(said.first().first().toString()));
+        QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("of another payment"));
+        s.selection->selectPayment(trace.xid);
+        QVERIFY(s.commands->run(QLatin1String(command)));
+        QCOMPARE(QApplication::clipboard()->text(), QStringLiteral("Your payment went through."));
+    }
+};
+
+}  // namespace indoubt::tests
+
+using indoubt::tests::TimelineCustomerTest;
+INDOUBT_TEST(TimelineCustomerTest);
+#include "timeline_customer_test.moc"

@@ -1,0 +1,436 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The cards of Watch: what is advised first works, and its payments are found by the cause itself.
+#include <QDateTime>
+#include <QLabel>
+#include <QRegularExpression>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QSettings>
+#include <QtTest>
+
+#include "console/places/timeline/timeline_scenes.h"
+#include "feed/filter/cause_filter.h"
+#include "feed/text/cause_words.h"
+#include "feed/text/wording.h"
+#include "places/watch/causes_pane.h"
+#include "places/watch/payments_model.h"
+#include "places/watch/payments_pane.h"
+#include "places/watch/watch_place.h"
+#include "support/test_main.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/filter_field.h"
+#include "view/script.h"
+
+namespace indoubt::tests {
+
+using namespace console;
+
+class WatchCausesTest : public QObject {
+    Q_OBJECT
+
+    static constexpr std::int64_t second = 1'000'000'000;
+
+    struct Open {
+        explicit Open(const Script& script, QSize size = {1368, 828})
+            : place((all.show(Trace{script.log, script.xid(1), 0}), all.context())) {
+            place.resize(size);
+            place.show();
+            place.activate();
+            pane = place.findChild<watch::CausesPane*>();
+        }
+        QWidget* card() const { return pane->findChild<widgets::CauseCard*>(); }
+        QStringList buttons() const {
+            QStringList names;
+            for (const auto* button : card()->findChildren<QAbstractButton*>())
+                if (button->isVisible() && button->objectName().startsWith(QStringLiteral("step."))) names << button->objectName();
+            return names;
+        }
+        Surroundings all;
+        watch::WatchPlace place;
+        watch::CausesPane* pane;
+    };
+
+    static events::Note rule(const std::string& text) {
+        events::Note note;
+        note.text = text;
+        note.count = 7;
+        return note;
+    }
+
+    // T is down, or A's votes are held back on their way to it; payments in three currencies wait for that, and all are due.
+    static Script longCause(bool down = true) {
+        Script s(false);
+        s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;  // the date of another day would need a line of its own
+        s.start();
+        std::uint64_t number = 0;
+        for (const char* currency : {"EUR", "JPY", "KWD"}) {
+            auto payment = std::make_shared<events::Payment>(*s.payment("INV-" + std::to_string(++number), 1'234'567));
+            payment->amount.currency = base::Currency::of(currency);
+            for (auto& leg : payment->legs) leg.amount.currency = payment->amount.currency;
+            payment->due_at_ns = s.now + 900 * second;
+            s.all_yes(s.xid(number), payment);
+        }
+        if (down) s.crash(s.T);
+        for (std::uint64_t each = 1; !down && each <= number; ++each) {
+            events::Message yes;
+            yes.kind = events::MessageKind::vote_yes;
+            yes.xid = s.xid(each);
+            yes.from = s.A;
+            yes.to = s.T;
+            s.message(EventKind::hold, s.T, s.A, yes, {});
+        }
+        s.wait_ns(3 * second);
+        s.ask(s.xid(1), s.A);
+        return s;
+    }
+
+  private slots:
+    void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light); }
+    void init() { QSettings().clear(); }
+
+    void the_payments_of_a_cause_are_found_by_its_name() {
+        Open watch(longCause());
+        QTRY_COMPARE(watch.pane->causes(), 1);
+        auto* payments = watch.place.payments();
+        QTest::mouseClick(watch.card()->findChild<QAbstractButton*>(QStringLiteral("step.filter")), Qt::LeftButton);
+        QCOMPARE(payments->filter(), QStringLiteral("cause:node-down.T"));
+        QTRY_COMPARE(payments->model()->matching(), quint64{3});
+    }
+
+    // Its last payment ended seconds after the link was whole again, and Watch told that time as the end of the cut.
+    void a_cause_that_is_over_ended_when_it_was_mended() {
+        Script s(false);
+        s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
+        s.start();
+        const auto payment = s.payment("INV-1");
+        s.note(EventKind::fault_on, s.T, {}, rule("cut T and B"));
+        s.begin(s.xid(1), payment);
+        s.prepare_all(s.xid(1), payment);
+        for (const auto node : {s.A, s.B, s.C}) s.vote_yes(s.xid(1), payment, node, node != s.B);
+        s.wait_ns(5 * second);
+        s.ask(s.xid(1), s.A);
+        Open watch(s);
+        QTRY_COMPARE(watch.pane->causes(), 1);
+        const auto texts = [&] {
+            QStringList words;
+            for (const auto* label : watch.pane->findChildren<QLabel*>()) words << label->text();
+            return words.join(u'\n');
+        };
+        auto told = static_cast<std::ptrdiff_t>(s.log.size());
+        const auto goOn = [&] {
+            watch.all.show(Trace{{s.log.begin() + told, s.log.end()}, s.xid(1), 0});
+            told = static_cast<std::ptrdiff_t>(s.log.size());
+        };
+        s.note(EventKind::fault_off, s.T, {}, rule("cut T and B"));
+        const QString until = QStringLiteral("until ") + feed::timeText(s.now, watch.all.session->zone(), feed::Precision::Seconds);
+        s.wait_ns(4 * second);
+        s.commit(s.xid(9), s.payment("INV-9"));
+        goOn();
+        QTRY_VERIFY2(texts().contains(QStringLiteral("whole since")), qPrintable(texts()));
+        s.decide_abort(s.xid(1), payment, events::Refusal::timeout, "no vote from B within 10000 ms");
+        for (const auto node : {s.A, s.B, s.C}) s.take_abort(s.xid(1), payment, node, s.send_decision(s.xid(1), node, MessageKind::abort));
+        s.wait_ns(second);
+        goOn();
+        QTRY_COMPARE(watch.pane->causes(), 0);
+        QVERIFY2(texts().contains(QStringLiteral("cut since")) && texts().contains(until), qPrintable(until + u'\n' + texts()));
+    }
+
+    // In the design's window; when it is first due stands on the last line.
+    void a_long_cause_is_read_without_scrolling() {
+        for (const bool down : {true, false}) {
+            const Open watch(longCause(down));
+            QTRY_COMPARE(watch.pane->causes(), 1);
+            QVERIFY(watch.card()->objectName().contains(down ? QStringLiteral("node-down") : QStringLiteral("held-message")));
+            QTRY_COMPARE(watch.pane->findChild<QScrollArea*>()->verticalScrollBar()->maximum(), 0);
+        }
+    }
+
+    // In the design's window the second cause was out of sight, and nothing but a number spoke of it.
+    void a_cause_that_is_out_of_sight_is_named_and_one_click_away() {
+        Script s = longCause();
+        s.crash(s.C);
+        s.wait_ns(3 * second);
+        const Open watch(s);
+        QTRY_COMPARE(watch.pane->causes(), 2);
+        const auto inSight = [&](const char* cause) {
+            const auto* scroll = watch.pane->findChild<QScrollArea*>();
+            for (const auto* card : watch.pane->findChildren<widgets::CauseCard*>())
+                if (card->objectName().contains(QLatin1String(cause))) {
+                    const int top = card->mapTo(scroll, QPoint()).y();
+                    return top >= 0 && top + 30 <= scroll->height();
+                }
+            return false;
+        };
+        auto* others = watch.pane->findChild<widgets::CountRow*>(QStringLiteral("causesOutOfSight"));
+        QVERIFY(inSight("node-down.T") && !inSight("node-down.C"));
+        QVERIFY(others && others->isVisible());
+        QVERIFY2(others->text().startsWith(QStringLiteral("C down since")), qPrintable(others->text()));
+        QTest::mouseClick(others, Qt::LeftButton);
+        QTRY_VERIFY(inSight("node-down.C"));
+        QVERIFY2(others->text().startsWith(QStringLiteral("T down since")), qPrintable(others->text()));
+        QTest::mouseClick(others, Qt::LeftButton);
+        QTRY_VERIFY(inSight("node-down.T"));
+    }
+
+    // More causes than there is room for: they scroll, and none is squeezed.
+    void no_line_of_many_causes_is_crushed() {
+        Script s = longCause();
+        for (const auto node : {s.A, s.B, s.C}) s.crash(node);
+        s.wait_ns(3 * second);
+        const Open watch(s, {1208, 610});
+        QTRY_COMPARE(watch.pane->causes(), 4);
+        QTRY_VERIFY(watch.pane->findChild<QScrollArea*>()->verticalScrollBar()->maximum() > 0);
+        for (const auto* words : watch.pane->findChildren<QLabel*>()) {
+            if (!words->isVisible() || words->text().isEmpty()) continue;
+            const int needed = words->hasHeightForWidth() ? words->heightForWidth(words->width()) : words->fontMetrics().height();
+            QVERIFY2(words->height() + 1 >= needed,
+                     qPrintable(QStringLiteral("%1: %2 of %3").arg(words->text()).arg(words->height()).arg(needed)));
+        }
+    }
+
+    // Three buttons were wider than the narrow pane, and the card had the height of a wider one.
+    void a_card_with_three_buttons_is_not_crushed_in_a_narrow_window() {
+        Script s = longCause(false);
+        s.note(EventKind::fault_on, s.T, {}, rule("drop COMMIT from T to B always"));
+        s.decide_commit(s.xid(1));
+        for (const auto node : {s.A, s.C})
+            s.take_commit(s.xid(1), s.payment("INV-1"), node, s.send_decision(s.xid(1), node, events::MessageKind::commit));
+        s.crash(s.T);
+        s.suspend(s.C);
+        s.wait_ns(3 * second);
+        for (const int width : {620, 648, 952, 1208}) {
+            const Open watch(s, {width, 788});
+            QTRY_COMPARE(watch.buttons().size(), 3);
+            QTest::qWait(50);
+            for (const auto* words : watch.pane->findChildren<QLabel*>())
+                if (words->isVisible() && words->hasHeightForWidth())
+                    QVERIFY2(words->height() + 1 >= words->heightForWidth(words->width()), qPrintable(words->text()));
+            for (const auto* button : watch.card()->findChildren<QAbstractButton*>())
+                QVERIFY(!button->isVisible() || watch.card()->rect().contains(button->geometry()));
+        }
+    }
+
+    // Without a cause no words wrap; the pane is as low as this for a moment whenever another page is in front.
+    void a_pane_without_room_or_causes_asks_for_no_negative_height() {
+        QTest::failOnWarning(QRegularExpression(QStringLiteral("Negative sizes")));
+        const Script s;
+        const Open watch(s);
+        QCOMPARE(watch.pane->causes(), 0);
+        watch.pane->resize(320, 20);
+    }
+
+    // A filter that the program has written goes on with a term of one's own, and a mistake in it is no good news.
+    void who_types_on_behind_a_cause_narrows_it() {
+        Open watch(longCause());
+        QTRY_COMPARE(watch.pane->causes(), 1);
+        auto* payments = watch.place.payments();
+        auto* field = payments->findChild<widgets::FilterField*>(QStringLiteral("paymentsFilter"));
+        QTest::mouseClick(watch.card()->findChild<QAbstractButton*>(QStringLiteral("step.filter")), Qt::LeftButton);
+        QTest::mouseClick(field, Qt::LeftButton, {}, QPoint(field->width() - 90, field->height() / 2));
+        QTest::keyClicks(field, QStringLiteral("amount>5"));
+        QTRY_COMPARE(payments->filter(), QStringLiteral("cause:node-down.T amount>5"));
+        QTRY_COMPARE(payments->model()->matching(), quint64{3});
+        const auto said = [&] {
+            QString words;
+            for (const auto* label : payments->findChildren<QLabel*>())
+                if (label->isVisible()) words += label->text() + u'\n';
+            return words;
+        };
+        payments->setFilter(QStringLiteral("cause:no-answer.Aamount>5"));
+        QVERIFY(!field->verdict().ok);
+        payments->setFilter(QStringLiteral("cause:node-down.Z"));
+        QTRY_VERIFY(said().contains(QStringLiteral("0 match.")));
+        payments->setFilter(QStringLiteral("cause:node-down.A"));
+        QTRY_VERIFY(said().contains(QStringLiteral("This cause has not begun.")));
+    }
+
+    // The kind that `alerts --json` tells: with a tick in place of payments somebody would go home.
+    void a_cause_that_is_named_by_its_kind_is_not_over() {
+        Script s;
+        const auto pay = s.payment("INV-1");
+        s.all_yes(s.xid(1), pay);
+        s.decide_commit(s.xid(1));
+        for (const auto node : {s.A, s.C}) s.take_commit(s.xid(1), pay, node, s.send_decision(s.xid(1), node, events::MessageKind::commit));
+        s.wait_ns(5 * second);
+        s.sync(s.A);
+        Open watch(s);
+        const auto causes = watch.all.feed->view().causes(watch.all.feed->nowHlc());
+        QCOMPARE(causes.size(), std::size_t{1});
+        QCOMPARE(causes[0].kind, view::Cause::Kind::not_delivered);
+        const QString named = QStringLiteral("cause:not-delivered.B");
+        QVERIFY(feed::askedCause(watch.all.context(), named) == feed::CauseAsked::Lasts);
+        watch.place.payments()->setFilter(named);
+        QTRY_COMPARE(watch.place.payments()->model()->matching(), quint64{1});
+    }
+
+    // B did not hear a COMMIT, and somebody looked at who waits for it. Then B went down: a tick stood in place of the payment.
+    void payments_that_wait_for_another_cause_now_are_one_click_away() {
+        Script s(false);
+        s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
+        s.start();
+        const auto pay = s.payment("INV-1");
+        s.all_yes(s.xid(1), pay);
+        s.decide_commit(s.xid(1));
+        for (const auto node : {s.A, s.C}) s.take_commit(s.xid(1), pay, node, s.send_decision(s.xid(1), node, events::MessageKind::commit));
+        s.wait_ns(5 * second);
+        s.sync(s.A);
+        Open watch(s);
+        auto* payments = watch.place.payments();
+        payments->setFilter(QStringLiteral("cause:not-delivered.B"));
+        QTRY_COMPARE(payments->model()->matching(), quint64{1});
+        const auto had = static_cast<std::ptrdiff_t>(s.log.size());
+        s.crash(s.B);
+        s.wait_ns(3 * second);
+        s.sync(s.A);
+        watch.all.show(Trace{{s.log.begin() + had, s.log.end()}, s.xid(1), 0});
+        QTRY_COMPARE(payments->model()->matching(), quint64{0});
+        auto* there = payments->findChild<QAbstractButton*>(QStringLiteral("listedNow"));
+        QTRY_VERIFY(there && there->isVisible());
+        QTest::mouseClick(there, Qt::LeftButton);
+        QCOMPARE(payments->filter(), QStringLiteral("cause:node-down.B"));
+        QTRY_COMPARE(payments->model()->matching(), quint64{1});
+    }
+
+    void a_cause_that_nobody_waits_for_is_not_called_over_while_its_fault_is_set() {
+        Script s;
+        s.note(EventKind::fault_on, s.T, {}, rule("drop COMMIT from T to B always"));
+        events::Note elsewhere = rule("drop COMMIT from T to C always");
+        elsewhere.count = 8;
+        s.note(EventKind::fault_on, s.T, {}, elsewhere);
+        const auto pay = s.payment("INV-1");
+        s.all_yes(s.xid(1), pay);
+        s.decide_commit(s.xid(1));
+        for (const auto node : {s.A, s.C}) s.take_commit(s.xid(1), pay, node, s.send_decision(s.xid(1), node, events::MessageKind::commit));
+        s.wait_ns(5 * second);
+        s.sync(s.A);
+        s.take_commit(s.xid(1), pay, s.B, s.send_decision(s.xid(1), s.B, events::MessageKind::commit));  // somebody delivered it
+        s.wait_ns(60 * second);  // it would be the same cause again before
+        s.sync(s.B);
+        Open watch(s);
+        watch.place.payments()->setFilter(QStringLiteral("cause:not-delivered.B"));
+        const auto says = [&](const char* words) {
+            const auto labels = watch.place.payments()->findChildren<QLabel*>();
+            return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) { return label->text() == QLatin1String(words); });
+        };
+        QTRY_VERIFY(says("Nothing waits for this cause any more."));
+        QVERIFY(says("Payments may get stuck again: drop COMMIT from T to B always is still set."));
+        // Of an earlier moment nobody knows whether it is.
+        watch.all.feed->scrubTo(watch.all.feed->totalEvents());
+        QTRY_VERIFY(watch.all.feed->isPast());
+        QTRY_VERIFY(!says("Payments may get stuck again: drop COMMIT from T to B always is still set."));
+        QVERIFY(says("Nothing waited for this cause any more."));
+    }
+
+    // What T has decided an order takes to B, whatever the link does. Where T still has to decide, only the link helps.
+    void what_is_advised_first_for_a_cut_link_works() {
+        for (const bool decided : {true, false}) {
+            Script s;
+            s.note(EventKind::fault_on, s.T, {}, rule(decided ? "cut T to B" : "cut B to T"));
+            const auto pay = s.payment("INV-1");
+            if (decided) {
+                s.all_yes(s.xid(1), pay);
+                s.decide_commit(s.xid(1));
+            } else {
+                s.begin(s.xid(1), pay);
+                s.prepare_all(s.xid(1), pay);
+                for (const auto node : {s.A, s.C}) s.vote_yes(s.xid(1), pay, node);
+                s.vote_yes(s.xid(1), pay, s.B, false);
+            }
+            s.wait_ns(5 * second);
+            s.ask(s.xid(1), s.A);
+            const Open watch(s);
+            QTRY_COMPARE(watch.pane->causes(), 1);
+            QCOMPARE(watch.buttons().front(), decided ? QStringLiteral("step.cause.deliver") : QStringLiteral("step.fault.clear"));
+            const auto* last = watch.card()->findChildren<QAbstractButton*>().back();
+            QVERIFY2(last->visibleRegion().boundingRect() == last->rect(), qPrintable(last->text()));
+        }
+    }
+
+    // To deliver it again helps these payments, and the next ones get stuck as they did.
+    void the_fault_that_takes_the_messages_is_named_and_healed_first() {
+        for (const char* fault : {"drop COMMIT from T to B always", "drop COMMIT to C always"}) {
+            Script s;
+            s.note(EventKind::fault_on, s.T, {}, rule(fault));
+            const auto pay = s.payment("INV-1");
+            s.all_yes(s.xid(1), pay);
+            s.decide_commit(s.xid(1));
+            for (const auto node : {s.A, s.C})
+                s.take_commit(s.xid(1), pay, node, s.send_decision(s.xid(1), node, events::MessageKind::commit));
+            s.wait_ns(5 * second);
+            s.sync(s.A);
+            Open watch(s);
+            QTRY_COMPARE(watch.pane->causes(), 1);
+            const auto& view = watch.all.feed->view();
+            const auto causes = view.causes(watch.all.feed->nowHlc());
+            QCOMPARE(causes[0].kind, view::Cause::Kind::not_delivered);
+            const auto words = feed::wordsOf(view, causes[0], watch.all.feed->nowHlc(), *watch.all.context().session);
+            const bool ofB = QLatin1String(fault).contains(QLatin1String("to B"));
+            QCOMPARE(words.remark.contains(QStringLiteral("each COMMIT from T to B gets lost")), ofB);
+            QCOMPARE(watch.buttons().front(), ofB ? QStringLiteral("step.fault.clear") : QStringLiteral("step.cause.deliver"));
+        }
+    }
+
+    // The click is aimed already: what may be done besides comes behind.
+    void a_button_stays_where_it_was_when_another_one_comes() {
+        Script s;
+        s.note(EventKind::fault_on, s.T, {}, rule("cut T and B"));
+        const auto pay = s.payment("INV-1"), other = s.payment("INV-2");
+        s.begin(s.xid(1), pay);
+        s.prepare_all(s.xid(1), pay);
+        for (const auto node : {s.A, s.C}) s.vote_yes(s.xid(1), pay, node);
+        s.vote_yes(s.xid(1), pay, s.B, false);
+        s.wait_ns(5 * second);
+        s.ask(s.xid(1), s.A);
+        Open watch(s);
+        QTRY_COMPARE(watch.pane->causes(), 1);
+        const QStringList before = watch.buttons();
+        QCOMPARE(before, (QStringList{QStringLiteral("step.fault.clear"), QStringLiteral("step.filter")}));
+        const auto had = static_cast<std::ptrdiff_t>(s.log.size());
+        s.all_yes(s.xid(2), other);
+        s.decide_commit(s.xid(2));
+        s.wait_ns(5 * second);
+        s.ask(s.xid(2), s.A);
+        watch.all.show(Trace{{s.log.begin() + had, s.log.end()}, s.xid(2), 0});
+        watch.pane->refresh();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        QCOMPARE(watch.buttons(), before + QStringList{QStringLiteral("step.cause.deliver")});
+    }
+
+    // A fourth button pushed the last one out of the card.
+    void a_new_button_takes_the_place_of_one_that_helps_no_longer() {
+        Script s;
+        s.note(EventKind::fault_on, s.T, {}, rule("cut T and B"));
+        s.all_yes(s.xid(1), s.payment("INV-1"));
+        s.decide_commit(s.xid(1));
+        s.wait_ns(5 * second);
+        s.ask(s.xid(1), s.A);
+        Open watch(s, {1208, 610});
+        QTRY_COMPARE(watch.pane->causes(), 1);
+        QCOMPARE(watch.buttons(),
+                 (QStringList{QStringLiteral("step.cause.deliver"), QStringLiteral("step.fault.clear"), QStringLiteral("step.filter")}));
+        const auto had = static_cast<std::ptrdiff_t>(s.log.size());
+        for (const std::uint64_t number : {2, 3, 4}) {  // T never hears B's vote on these: what is decided is the smaller part now
+            const auto payment = s.payment("INV-" + std::to_string(number));
+            s.begin(s.xid(number), payment);
+            s.prepare_all(s.xid(number), payment);
+            for (const auto node : {s.A, s.C}) s.vote_yes(s.xid(number), payment, node);
+            s.vote_yes(s.xid(number), payment, s.B, false);
+        }
+        s.wait_ns(5 * second);
+        s.ask(s.xid(2), s.A);
+        watch.all.show(Trace{{s.log.begin() + had, s.log.end()}, s.xid(2), 0});
+        watch.pane->refresh();
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        QCOMPARE(watch.buttons().size(), 3);
+        QVERIFY(!watch.buttons().contains(QStringLiteral("step.cause.deliver")));
+        for (const auto* button : watch.card()->findChildren<QAbstractButton*>())
+            QVERIFY2(!button->isVisible() || button->visibleRegion().boundingRect() == button->rect(), qPrintable(button->text()));
+    }
+};
+
+}  // namespace indoubt::tests
+
+using indoubt::tests::WatchCausesTest;
+INDOUBT_TEST(WatchCausesTest);
+#include "watch_causes_test.moc"

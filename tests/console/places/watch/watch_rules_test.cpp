@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=120
+// The page Rules of Watch over a live cluster: a rule is written, tried on the past, kept, rings and is removed; and each way is tried, the
+// webhook against a server of the test's own.
+#include "alerts/channels/alert_server.h"
+#include "client/api/rule_calls.h"
+#include "console/support/story_support.h"
+#include "feed/text/cause_words.h"
+#include "places/watch/payments_model.h"
+#include "places/watch/payments_pane.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+#include "ui/widgets/segmented_control.h"
+
+using namespace indoubt;
+
+class WatchRulesTest : public QObject {
+    Q_OBJECT
+
+    // By the keyboard, in the head of Watch.
+    static bool openRules(tests::ConsoleUnderTest& console) {
+        console.go(1);
+        console::widgets::SegmentedControl* pages = nullptr;
+        if (!QTest::qWaitFor([&] { return (pages = console.find<console::widgets::SegmentedControl>(QStringLiteral("watchPages"))); },
+                             5000))
+            return false;
+        pages->setFocus();
+        while (pages->currentIndex() > 0) QTest::keyClick(pages, Qt::Key_Left);
+        QTest::keyClick(pages, Qt::Key_Right);
+        return QTest::qWaitFor([&] { return console.find<QWidget>(QStringLiteral("rulesPage")) != nullptr; }, 5000);
+    }
+    // More than anybody there has: half of these are refused.
+    static bool payAndBeRefused(tests::ConsoleUnderTest& console) {
+        constexpr int payments = 24;
+        constexpr std::int64_t too_much = 900'000'000'000;
+        for (int i = 0; i < payments; ++i) {
+            const auto payment = tests::story_payment("R-" + std::to_string(i), i % 2 == 0 ? 1000 : too_much);
+            if (!console.client().submit(payment, std::nullopt, client::Wait::applied).ok()) return false;
+        }
+        const std::int64_t over = console.client().clock()->now_hlc;
+        constexpr std::int64_t whole_second = 2'000'000'000;  // a rule judges seconds that are over
+        return QTest::qWaitFor([&] { return console.feed().liveHlc() > over + whole_second; }, 15000);
+    }
+    static QAbstractButton* button(tests::ConsoleUnderTest& console, const char* name) {
+        return console.find<QAbstractButton>(QLatin1String(name));
+    }
+
+  private slots:
+    void a_rule_is_tried_kept_rings_and_is_removed() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(payAndBeRefused(console));
+        QVERIFY(openRules(console));
+        console.shoot(QStringLiteral("rules-empty"));
+        QVERIFY2(console.press(QStringLiteral("suggested.refused")), "an empty page offers the first step");
+        QVERIFY(console.find<QLineEdit>(QStringLiteral("rule.limit")));
+        QCOMPARE(console.find<QLineEdit>(QStringLiteral("rule.limit"))->text(), QStringLiteral("20%"));
+        QVERIFY(console.type(QStringLiteral("rule.name"), QStringLiteral("Mara is refused")));
+        QVERIFY(console.type(QStringLiteral("rule.filter"), QStringLiteral("party:Mara")));
+        QTest::keyClick(console.find<QLineEdit>(QStringLiteral("rule.filter")), Qt::Key_Return);
+
+        QVERIFY(console.press(QStringLiteral("rule.try")));
+        const auto answer = [&] { return console.text(QStringLiteral("trial.answer")); };
+        QTRY_VERIFY2_WITH_TIMEOUT(answer().startsWith(QStringLiteral("It would have rung once since")), qPrintable(answer()), 20000);
+        QVERIFY2(answer().contains(QStringLiteral("24 payments")), qPrintable(answer()));
+        QVERIFY(!console.find<QWidget>(QStringLiteral("trial.stop")));
+        console.shoot(QStringLiteral("rules-tried"));
+        QVERIFY(console.client().rules().list()->rules.empty());  // nothing is kept by trying
+        QVERIFY(console.press(QStringLiteral("trial.open")));
+        QTRY_VERIFY(console.feed().isPast() && console.find<QWidget>(QStringLiteral("paymentsTable")));
+        const auto filter = [&] { return console.find<QLineEdit>(QStringLiteral("paymentsFilter"))->text().trimmed(); };
+        QVERIFY2(filter().startsWith(QStringLiteral("party:Mara is:refused ended:")), qPrintable(filter()));
+
+        QVERIFY(openRules(console));
+        QVERIFY2(!button(console, "rule.keep")->isEnabled(), "nothing is changed in the past");
+        console.feed().setLive();
+        QVERIFY(console.press(QStringLiteral("rule.keep")));
+        const auto row = [&] { return console.row(QStringLiteral("rulesTable"), QStringLiteral("Mara is refused")); };
+        QTRY_VERIFY2_WITH_TIMEOUT(row().contains(QStringLiteral("| since ")), qPrintable(row()), 10000);
+        QVERIFY2(row().contains(QStringLiteral("50 % of 24 payments")), qPrintable(row()));
+        console.shoot(QStringLiteral("rules-ring"));
+
+        // It is a cause on Watch. Its card leads to the payments that it counts, of all that were made, and back to it.
+        console.context().navigator->openFiltered(QStringLiteral("watch"), {});
+        const auto* alert = console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"));
+        QTRY_VERIFY2(alert->text().contains(
+                         QRegularExpression(QStringLiteral("^Mara is refused: 50 % of 24 payments were refused within 5 min, at \\d\\d:"))),
+                     qPrintable(alert->text()));
+        auto* listed = console.find<console::watch::PaymentsPane>(QStringLiteral("paymentsPane"));
+        QVERIFY(console.press(QStringLiteral("step.filter")));
+        QTRY_COMPARE(listed->model()->matching(), quint64{12});
+        const auto causes = console.feed().newestCauses();
+        QVERIFY(console.press(QStringLiteral("together.") + console::feed::keyOf(causes.front())));
+        QTRY_VERIFY(console.find<QWidget>(QStringLiteral("queueTable")));
+        QTRY_COMPARE(console.find<QAbstractItemView>(QStringLiteral("queueTable"))->model()->rowCount(), 12);
+        QVERIFY(console.find<QAbstractItemView>(QStringLiteral("queueTable"))->hasFocus());
+        console.shoot(QStringLiteral("rules-desk"));
+        console.go(1);
+        QVERIFY(console.press(QStringLiteral("step.watch.rules")));
+        QTRY_VERIFY(console.find<QWidget>(QStringLiteral("rulesPage")));
+        QVERIFY(console.press(QStringLiteral("rules.remove")));
+        QTRY_VERIFY(console.find<QDialog>(QStringLiteral("removeRule")));
+        QTest::keyClicks(console.find<QDialog>(QStringLiteral("removeRule"))->findChildren<QLineEdit*>().first(), QStringLiteral("a test"));
+        QVERIFY(console.press(QStringLiteral("dialog.act")));
+        QTRY_VERIFY(console.find<QWidget>(QStringLiteral("rules.empty")));
+        QVERIFY(console.client().rules().list()->rules.empty());
+    }
+
+    void what_cannot_be_a_rule_is_said_before_it_is_kept() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        console.context().navigator->run(QStringLiteral("rule.new"));
+        QTRY_VERIFY(console.find<QWidget>(QStringLiteral("ruleEditor")));
+        const auto note = [&] { return console.text(QStringLiteral("rule.note")); };
+        const auto keeps = [&] { return button(console, "rule.keep")->isEnabled(); };
+        QVERIFY2(!keeps() && note().contains(QStringLiteral("a name")), qPrintable(note()));
+        QVERIFY(console.type(QStringLiteral("rule.name"), QStringLiteral("Old")));
+        QVERIFY(keeps());
+        QVERIFY(console.choose(QStringLiteral("rule.measure"), QStringLiteral("open")));
+        QVERIFY(!console.find<QComboBox>(QStringLiteral("rule.within"))->isEnabled());
+        QVERIFY(console.type(QStringLiteral("rule.limit"), QStringLiteral("ten")));
+        QVERIFY2(!keeps() && note().contains(QStringLiteral("needs a time")), qPrintable(note()));
+        QVERIFY(console.type(QStringLiteral("rule.limit"), QStringLiteral("10m")));
+        QVERIFY(console.type(QStringLiteral("rule.filter"), QStringLiteral("age>3s ")));
+        QVERIFY2(!keeps() && note().contains(QStringLiteral("depends on when")), qPrintable(note()));
+        QVERIFY(console.type(QStringLiteral("rule.filter"), {}));
+        QVERIFY(console.press(QStringLiteral("rule.keep")));
+        QTRY_VERIFY(console.row(QStringLiteral("rulesTable"), QStringLiteral("Old")).contains(QStringLiteral("over 10 min")));
+
+        // Another one of that name would take its place in silence.
+        QVERIFY(console.press(QStringLiteral("rules.new")));
+        QVERIFY(console.type(QStringLiteral("rule.name"), QStringLiteral("Old")));
+        QVERIFY2(!keeps() && note().contains(QStringLiteral("of this name")), qPrintable(note()));
+        QVERIFY(console.press(QStringLiteral("rule.cancel")));
+        QVERIFY(console.press(QStringLiteral("rules.edit")));
+        QVERIFY(console.type(QStringLiteral("rule.limit"), QStringLiteral("20m")) && console.press(QStringLiteral("rule.keep")));
+        QTRY_VERIFY(console.row(QStringLiteral("rulesTable"), QStringLiteral("Old")).contains(QStringLiteral("over 20 min")));
+    }
+
+    void a_suggested_rule_is_tried_first_and_kept_by_one_more_button() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(openRules(console));
+        QVERIFY(console.press(QStringLiteral("suggested.age")));
+        const auto answer = [&] { return console.text(QStringLiteral("trial.answer")); };
+        QTRY_VERIFY2_WITH_TIMEOUT(answer().startsWith(QStringLiteral("It would not have rung")), qPrintable(answer()), 20000);
+        QVERIFY(console.client().rules().list()->rules.empty());
+        QVERIFY(console.press(QStringLiteral("rule.keep")));
+        QTRY_VERIFY(console.row(QStringLiteral("rulesTable"), QStringLiteral("Open for long")).contains(QStringLiteral("over 2 min")));
+        QTRY_VERIFY2(!console.find<QWidget>(QStringLiteral("suggested.age")), "what is kept is suggested no more");
+        QVERIFY(console.find<QWidget>(QStringLiteral("suggested.refused")) && console.find<QWidget>(QStringLiteral("suggested.took")));
+    }
+
+    void the_alerts_of_a_restored_copy_are_let_out_by_a_button() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(console.client().rules().set(rules::WaysChange{{}, std::vector<std::string>{"ops@example.org"}, true}, {"Mara"}).ok());
+        QVERIFY(openRules(console));
+        QTRY_VERIFY(console.text(QStringLiteral("ways.off")).contains(QStringLiteral("restored from a backup")));
+        QVERIFY(!button(console, "ways.test.mail")->isEnabled());
+        console.shoot(QStringLiteral("rules-off"));
+        QVERIFY(console.press(QStringLiteral("ways.on")));
+        QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("ways.off")));
+        const auto ways = console.client().rules().list()->ways;
+        QVERIFY(!ways.off && ways.mail.size() == 1);
+    }
+
+    // What was found is the answer to what was asked then; and to try something makes no rule of it.
+    void a_trial_ends_when_the_rule_is_changed_and_needs_no_name() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(openRules(console));
+        QStringList words;
+        QTRY_VERIFY(console.find<QWidget>(QStringLiteral("suggested.refused")));
+        for (const auto* label : console.find<QWidget>(QStringLiteral("rules.empty"))->findChildren<QLabel*>()) words << label->text();
+        QVERIFY2(words.join(u' ').contains(QStringLiteral("ends with the window")), qPrintable(words.join(u' ')));
+        console.context().navigator->run(QStringLiteral("rule.new"));
+        QTRY_VERIFY(console.find<QWidget>(QStringLiteral("ruleEditor")));
+        const auto answer = [&] { return console.text(QStringLiteral("trial.answer")); };
+        const QString before = answer();
+        const auto limit = [&](const char* text) { return console.type(QStringLiteral("rule.limit"), QLatin1String(text)); };
+        const std::function<bool()> changes[] = {[&] { return console.type(QStringLiteral("rule.filter"), QStringLiteral("party:Mara")); },
+                                                 [&] { return console.choose(QStringLiteral("rule.within"), QStringLiteral("1 h")); },
+                                                 [&] { return limit("30%"); },
+                                                 [&] { return console.choose(QStringLiteral("rule.measure"), QStringLiteral("number")); }};
+        for (const auto& change : changes) {
+            QVERIFY(console.press(QStringLiteral("rule.try")));
+            QTRY_VERIFY2_WITH_TIMEOUT(answer() != before && !console.find<QWidget>(QStringLiteral("trial.stop")), qPrintable(answer()),
+                                      20000);
+            QVERIFY(change());
+            QCOMPARE(answer(), before);
+        }
+        QCOMPARE(console.find<QLineEdit>(QStringLiteral("rule.name"))->text(), QString());
+        QVERIFY(!button(console, "rule.keep")->isEnabled());
+    }
+
+    void each_way_is_tried_by_a_button_and_says_what_came_of_it() {
+        tests::AlertServer server;
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(openRules(console));
+        QVERIFY(button(console, "ways.test.webhook"));
+        QTRY_VERIFY(!button(console, "ways.test.webhook")->isEnabled());
+        QVERIFY2(!button(console, "ways.test.webhook")->toolTip().isEmpty(), "it says why");
+        const auto outcome = [&] { return console.text(QStringLiteral("ways.outcome.webhook")); };
+        QVERIFY(console.type(QStringLiteral("ways.address.webhook"), QStringLiteral("not an address")));
+        QVERIFY(console.press(QStringLiteral("ways.keep.webhook")));
+        QTRY_VERIFY2(outcome().contains(QStringLiteral("http://")), qPrintable(outcome()));
+        QVERIFY(console.type(QStringLiteral("ways.address.webhook"), QString::fromStdString(server.address())));
+        QTest::keyClick(console.find<QLineEdit>(QStringLiteral("ways.address.webhook")), Qt::Key_Return);
+        QVERIFY(console.press(QStringLiteral("ways.test.webhook")));
+        QTRY_VERIFY2(outcome().contains(QStringLiteral("has taken it")), qPrintable(outcome()));
+        QCOMPARE(server.bodies().size(), std::size_t{1});
+        QVERIFY2(server.bodies().front().find("\"test\":true") != std::string::npos, server.bodies().front().c_str());
+        server.refuse();
+        QVERIFY(console.press(QStringLiteral("ways.test.webhook")));
+        QTRY_VERIFY2(outcome().contains(QStringLiteral("did not arrive")), qPrintable(outcome()));
+        QVERIFY2(outcome().contains(QStringLiteral("503")), qPrintable(outcome()));
+
+        QVERIFY(console.press(QStringLiteral("ways.test.window")));
+        auto* alert = console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"));
+        QTRY_VERIFY2_WITH_TIMEOUT(alert->text().startsWith(QStringLiteral("Test of the window")), qPrintable(alert->text()), 10000);
+        console.shoot(QStringLiteral("rules-ways"));
+
+        console.feed().pause();
+        for (const char* name : {"rules.new", "ways.test.window", "ways.test.webhook"}) {
+            QTRY_VERIFY2(!button(console, name)->isEnabled(), name);
+            QVERIFY2(button(console, name)->toolTip().contains(QStringLiteral("past")), name);
+        }
+    }
+};
+
+INDOUBT_TEST(WatchRulesTest);
+#include "watch_rules_test.moc"

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Payments saved as a table: all that match over the whole history, page by page, and whole or not at all.
+#include <QHeaderView>
+#include <QProgressDialog>
+#include <QPushButton>
+#include <QSignalSpy>
+
+#include "console/support/told_history.h"
+#include "feed/filter/filter_language.h"
+#include "places/watch/payments_file.h"
+#include "places/watch/payments_pane.h"
+#include "shell/startup/parts.h"
+#include "support/test_main.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/export_dialog.h"
+
+using namespace indoubt;
+using tests::ToldHistory;
+
+class WatchSaveTest : public QObject {
+    Q_OBJECT
+    QString save(const QString& filter) {
+        QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
+        const auto compiled = console::feed::compilePaymentFilter(filter, m_parts->context);
+        console::feed::saveCsv(m_parts->context, &m_window, m_path,
+                               console::watch::paymentsTable(m_parts->context, compiled.matches, filter, true));
+        return said.wait(15000) ? said.front().front().toString() : QStringLiteral("nothing was said");
+    }
+    QStringList lines() const {
+        QFile file(m_path);
+        return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()).trimmed().split(QStringLiteral("\r\n")) : QStringList();
+    }
+
+  private slots:
+    // The console has seen payments 301 to 340; the logs know all since 1.
+    void init() {
+        m_path = m_directory.filePath(QStringLiteral("payments.csv"));
+        QFile::remove(m_path);
+        m_cluster = std::make_shared<ToldHistory>(300);
+        m_cluster->looked_at_most = 70;
+        m_parts = std::make_unique<console::shell::Parts>();
+        m_parts->executor.setClient(m_cluster);
+        tests::Script script;
+        script.wait_ns(3'600'000'000'000);
+        for (std::uint64_t i = 301; i <= 340; ++i) script.commit(script.xid(i), script.payment("NEW-" + std::to_string(i), 5000));
+        m_parts->feed.inject(std::move(script.log));
+        QTRY_COMPARE(m_parts->feed.view().size(), std::size_t{40});
+    }
+    void cleanup() { m_parts.reset(); }
+
+    void the_file_holds_what_the_list_has_and_all_that_only_the_logs_know() {
+        const QString said = save({});
+        QVERIFY2(said.contains(QStringLiteral("340")), qPrintable(said));
+        const QStringList rows = lines();
+        QCOMPARE(rows.size(), 341);
+        QVERIFY(rows[1].contains(QStringLiteral(",NEW-340,")));
+        QVERIFY(rows[40].contains(QStringLiteral(",NEW-301,")));
+        QVERIFY(rows[41].contains(QStringLiteral(",OLD-300,")));
+        QVERIFY(rows[340].contains(QStringLiteral(",OLD-1,")));
+    }
+
+    // A table of any length is written as it is read. Who has the list in another order is told so before.
+    void the_dialog_names_the_order_of_the_file_and_not_that_of_the_list() {
+        console::watch::PaymentsPane pane(m_parts->context, nullptr);
+        pane.resize(1368, 600);
+        pane.show();
+        auto* table = pane.findChild<console::widgets::DataTable*>(QStringLiteral("paymentsTable"));
+        QVERIFY(table);
+        const auto first = [&] { return table->model()->index(0, console::watch::PaymentsModel::Reference).data().toString(); };
+        QTRY_COMPARE(first(), QStringLiteral("NEW-340"));
+        auto* head = table->horizontalHeader();
+        QTest::mouseClick(head->viewport(), Qt::LeftButton, {},
+                          {head->sectionViewportPosition(console::watch::PaymentsModel::Reference) + 20, head->height() / 2});
+        QTRY_COMPARE(first(), QStringLiteral("NEW-301"));
+        QTest::mouseClick(pane.findChild<QPushButton*>(QStringLiteral("payments.export")), Qt::LeftButton);
+        auto* dialog = pane.findChild<console::widgets::ExportDialog*>(QStringLiteral("exportDialog"));
+        QVERIFY(dialog);
+        QVERIFY2(dialog->windowTitle().contains(QStringLiteral("newest first")), qPrintable(dialog->windowTitle()));
+        QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
+        emit dialog->chosen(m_path);
+        QVERIFY(said.wait(15000));
+        const QStringList rows = lines();
+        QCOMPARE(rows.size(), 341);
+        const auto begun = rows.first().split(u',').indexOf(QStringLiteral("started"));
+        QVERIFY2(begun >= 0, qPrintable(rows.first()));
+        for (qsizetype row = 2; row < rows.size(); ++row)
+            QVERIFY2(rows[row].section(u',', begun, begun) <= rows[row - 1].section(u',', begun, begun), qPrintable(rows[row]));
+    }
+
+    void a_filter_narrows_both() {
+        save(QStringLiteral("ref:OLD-17"));
+        QCOMPARE(lines().size(), 12);  // 17 and 170 to 179
+    }
+
+    void what_may_be_missing_is_said() {
+        m_cluster->indexed_hlc = m_cluster->begun_hlc(200);
+        const QString said = save({});
+        QVERIFY2(said.contains(QStringLiteral("indexed")), qPrintable(said));
+        QCOMPARE(lines().size(), 241);
+    }
+
+    void whoever_stops_it_finds_no_half_file() {
+        m_cluster->slow = true;
+        QSignalSpy said(&m_parts->navigator, &console::feed::Navigator::noticeRequested);
+        console::feed::saveCsv(m_parts->context, &m_window, m_path, console::watch::paymentsTable(m_parts->context, {}, {}, true));
+        QTRY_COMPARE(m_cluster->asked, 1);
+        auto* window = m_window.findChild<QProgressDialog*>(QStringLiteral("savingCsv"));
+        QVERIFY(window);
+        QTRY_VERIFY(window->isVisible());
+        QVERIFY2(window->labelText().contains(QStringLiteral("40")), qPrintable(window->labelText()));
+        window->findChild<QPushButton*>()->click();
+        QTRY_COMPARE(said.size(), 1);
+        QVERIFY(!QFile::exists(m_path));
+        QTRY_VERIFY(!m_window.findChild<QProgressDialog*>());
+    }
+
+    void without_a_cluster_it_says_that_older_ones_are_missing() {
+        m_parts->executor.setClient(nullptr);
+        const QString said = save({});
+        QCOMPARE(lines().size(), 41);
+        QVERIFY2(said.contains(QStringLiteral("Older")), qPrintable(said));
+    }
+
+  private:
+    QTemporaryDir m_directory;
+    QString m_path;
+    QWidget m_window;
+    std::shared_ptr<ToldHistory> m_cluster;
+    std::unique_ptr<console::shell::Parts> m_parts;
+};
+
+INDOUBT_TEST(WatchSaveTest);
+#include "watch_save_test.moc"

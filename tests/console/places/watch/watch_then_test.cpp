@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=120
+// What Watch shows of a moment with traffic is what it showed then, though the cluster and the console have started anew since, and hold
+// other payments. What no log tells is not known.
+#include <QLabel>
+
+#include "places/watch/cluster_map.h"
+#include "places/watch/watch_place.h"
+#include "shell/startup/parts.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+#include "ui/plots/time_series_plot.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/labels.h"
+
+using namespace indoubt;
+using namespace indoubt::console;
+
+namespace {
+
+constexpr int underWayMost = 100;  // payments on their way
+constexpr int paidThen = 2400;     // more than a stretch of the past holds
+
+// A console on the cluster, for as long as it lives.
+struct WatchOfThen {
+    explicit WatchOfThen(tests::LiveCluster& cluster) {
+        const std::shared_ptr<client::OperatorClient> client(std::shared_ptr<void>(), &cluster.client());
+        parts.executor.setClient(client);
+        parts.feed.attach(client);
+        place.resize(1440, 860);
+        place.show();
+    }
+    ~WatchOfThen() {
+        parts.feed.detach();
+        parts.executor.setClient(nullptr);
+    }
+    QString count() const { return place.findChild<widgets::TextLabel*>(QStringLiteral("paymentsCount"))->text(); }
+    QString commits() const { return place.findChild<plots::TimeSeriesPlot*>()->asText(); }
+    // Commits in the minute that the chart shows.
+    int committed() const {
+        double sum = 0;
+        for (const auto& row : place.findChild<plots::TimeSeriesPlot*>()->asTable()) sum += row.values.front().toDouble();
+        return qRound(sum);
+    }
+    QString map() const { return place.findChild<watch::ClusterMap*>()->asText(); }
+    shell::Parts parts;
+    watch::WatchPlace place{parts.context, nullptr};
+};
+
+// Some at a time, as traffic comes: most of them are over when others begin.
+bool payMany(client::OperatorClient& client, int first, int count) {
+    std::atomic<int> paid = 0;
+    const auto session = client.submit_session();
+    for (int sent = 0; sent < count;) {
+        for (const int until = std::min(count, sent + underWayMost); sent < until; ++sent)
+            session->submit(tests::story_payment("INV-" + std::to_string(first + sent), 20, 1), client::Wait::applied,
+                            [&](const auto& reply) {
+                                if (reply && reply->applied) ++paid;
+                            });
+        if (!QTest::qWaitFor([&] { return paid == sent; }, 60'000)) return false;
+    }
+    return true;
+}
+
+}  // namespace
+
+class WatchThenTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void initTestCase() { theme::Theme::install(*qApp, theme::ThemeChoice::Light)->setReducedMotion(true); }
+
+    void a_moment_with_traffic_is_shown_as_it_was_shown_then() {
+        tests::LiveCluster cluster;
+        auto options = cluster.options();
+        options.retold_events_max = 1000;  // as after a start of large logs
+        QVERIFY(cluster.start(options).ok());
+        const QString all = QStringLiteral("2,400");
+        std::int64_t at = 0;
+        int committed = 0;
+        {
+            WatchOfThen live(cluster);
+            QVERIFY(payMany(cluster.client(), 1, paidThen));
+            QTRY_COMPARE_WITH_TIMEOUT(live.count(), all, 15'000);
+            QTest::qWait(1100);  // a chart leaves out the second under way
+            at = live.parts.feed.liveHlc();
+            QTest::qWait(10);
+            live.parts.feed.scrubToTime(at);
+            QTRY_COMPARE(live.parts.feed.nowHlc(), at);
+            QVERIFY(!live.parts.feed.isFar());
+            QTest::qWait(1100);  // charts are drawn once a second
+            committed = live.committed();
+            QVERIFY(committed > 0);
+            QCOMPARE(live.count(), all);
+            QVERIFY2(live.map().contains(QStringLiteral("fsync ")), qPrintable(live.map()));
+        }
+        cluster.stop();
+        QVERIFY(cluster.start(options).ok());
+
+        WatchOfThen anew(cluster);
+        QTRY_VERIFY_WITH_TIMEOUT(anew.parts.feed.span().first_hlc != 0 && !anew.parts.feed.reading(), 15'000);
+        // Now it holds a part of them. It says so until it knows how many there are.
+        QVERIFY(anew.parts.feed.view().size() < paidThen);
+        QVERIFY2(anew.count() == all || anew.count() == QStringLiteral("?") || anew.count().startsWith(QStringLiteral("newest ")),
+                 qPrintable(anew.count()));
+        QTRY_COMPARE_WITH_TIMEOUT(anew.count(), all, 30'000);
+        QTRY_VERIFY2(!anew.commits().contains(QStringLiteral("not read")), qPrintable(anew.commits()));  // nor are its charts empty
+        QVERIFY(payMany(cluster.client(), paidThen + 1, 1));
+        QTRY_COMPARE(anew.count(), QStringLiteral("2,401"));
+
+        anew.parts.feed.scrubToTime(at);
+        QTRY_VERIFY_WITH_TIMEOUT(anew.parts.feed.isFar() && anew.parts.feed.nowHlc() == at, 15'000);
+        QVERIFY(!anew.parts.feed.stretch().first && anew.parts.feed.view().size() < paidThen);
+        QTRY_COMPARE(anew.count(), all);
+        // A log tells when a decision was written, and not when the disk had it: at the chart's edge some may stand in another second.
+        QTRY_VERIFY2_WITH_TIMEOUT(std::abs(anew.committed() - committed) <= underWayMost, qPrintable(anew.commits()), 5000);
+        QTRY_VERIFY2(anew.map().contains(QStringLiteral("fsync ?")), qPrintable(anew.map()));
+        QVERIFY2(!anew.map().contains(QStringLiteral("no fsync")), qPrintable(anew.map()));
+    }
+};
+
+INDOUBT_TEST(WatchThenTest);
+#include "watch_then_test.moc"

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: label=bench timeout=900 serial
+// 5,000 stuck payments, settled from the Desk's summary of them, in a window that watches a daemon. Times are printed, not judged; that
+// each payment has a result, or stands among those that were left out, is.
+#include <QLabel>
+#include <QPushButton>
+#include <QSettings>
+#include <QTemporaryDir>
+
+#include "cli/stuck_payments.h"
+#include "feed/text/wording.h"
+#include "shell/main_window.h"
+#include "shell/reports/report_window.h"
+#include "shell/startup/gui_stats.h"
+#include "shell/startup/options.h"
+#include "support/test_main.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/filter_field.h"
+#include "ui/widgets/labels.h"
+
+using namespace indoubt;
+
+class ShellManyBenchTest : public QObject {
+    Q_OBJECT
+
+    template <class T>
+    T* find(const char* name) const {
+        for (auto* one : m_window->findChildren<T*>(QLatin1String(name)))
+            if (one->isVisible()) return one;
+        for (auto* top : QApplication::topLevelWidgets())
+            for (auto* one : top->findChildren<T*>(QLatin1String(name)))
+                if (one->isVisible()) return one;
+        return nullptr;
+    }
+    // What fits the filter becomes one selection.
+    void choose(const QString& filter, int payments) const {
+        auto* field = find<console::widgets::FilterField>("deskFilter");
+        QVERIFY(field);
+        field->clear();
+        QTest::keyClicks(field, filter);
+        auto* table = find<console::widgets::DataTable>("queueTable");
+        QVERIFY(table);
+        QTRY_COMPARE_WITH_TIMEOUT(table->model()->rowCount(), payments, 30'000);
+        QTest::mouseClick(find<QPushButton>("deskAll"), Qt::LeftButton);
+        QTRY_VERIFY(find<console::widgets::TextLabel>("manyTitle"));
+        QCOMPARE(find<console::widgets::TextLabel>("manyTitle")->text().remove(u',').section(u' ', 0, 0).toInt(), payments);
+    }
+    QPushButton* button(const QString& words) const {
+        for (const char* name : {"manyAct.0", "manyAct.1", "manyAct.2"})
+            if (auto* one = find<QPushButton>(name); one && one->isEnabled() && one->text().remove(u',') == words) return one;
+        return nullptr;
+    }
+    // Presses it, waits for the results and adds the seconds.
+    void press(const QString& words, int payments, const QString& reason = {}) {
+        QElapsedTimer clock;
+        clock.start();
+        QTRY_VERIFY2_WITH_TIMEOUT(button(words), qPrintable(words), 30'000);
+        const double summary = static_cast<double>(clock.elapsed()) / 1000;
+        QTest::mouseClick(button(words), Qt::LeftButton);
+        if (!reason.isEmpty()) {
+            QTRY_VERIFY(find<QLineEdit>("manyReason"));
+            QTest::keyClicks(find<QLineEdit>("manyReason"), reason);
+            QTest::mouseClick(find<QPushButton>("manyConfirm"), Qt::LeftButton);
+        }
+        const auto result = [this] {
+            auto* label = find<console::widgets::TextLabel>("manyResult");
+            return label ? label->text().remove(u',') : QString();
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(
+            result(), QStringLiteral("%1: %2 of %2 done.").arg(QString(words).remove(QStringLiteral("..."))).arg(payments), 90'000);
+        const double seconds = static_cast<double>(clock.elapsed()) / 1000;
+        m_seconds += seconds;
+        QTRY_VERIFY(find<console::widgets::DataTable>("manyResults"));
+        const auto done = [model = find<console::widgets::DataTable>("manyResults")->model()] {
+            int rows = 0;
+            for (int row = 0; row < model->rowCount(); ++row) rows += model->index(row, 2).data().toString() == QStringLiteral("done");
+            return rows;
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(done(), payments, 20'000);
+        const auto busy = m_window->guiStats()->summary();
+        m_window->guiStats()->clear();
+        qInfo("%s: %.1f s, the summary %.1f s of them; window's thread busy p99 %.1f ms, worst %.1f ms", qPrintable(words), seconds,
+              summary, busy.p99Ms, busy.worstMs);
+    }
+    // Row by row what the summary says: "Undetermined: 100".
+    QStringList verdicts() const {
+        QStringList lines;
+        if (const auto* table = find<console::widgets::DataTable>("manyVerdicts"))
+            for (int row = 0; row < table->model()->rowCount(); ++row) {
+                const auto cell = [&](int column) { return table->model()->index(row, column).data().toString(); };
+                // An empty first cell: the words go on from the row above.
+                if (!cell(0).isEmpty()) lines << cell(0) + QStringLiteral(": ") + cell(1).remove(u',');
+            }
+        lines.sort();
+        return lines;
+    }
+
+  private slots:
+    void initTestCase() {
+        const QString trouble = m_stuck.make();
+        QVERIFY2(trouble.isEmpty(), qPrintable(trouble));
+        QSettings().clear();
+        QSettings().setValue(QStringLiteral("story/done"), true);
+        console::shell::Options options;
+        options.connectTarget = m_stuck.daemon.address();
+        options.tokenFile = m_stuck.daemon.token_file();
+        m_window = std::make_unique<console::shell::MainWindow>(options);
+        m_window->resize(1440, 900);
+        m_window->show();
+        const auto& feed = *m_window->context().feed;
+        QTRY_COMPARE_WITH_TIMEOUT(feed.view().open_transactions().size(), static_cast<std::size_t>(m_stuck.all), 60'000);
+        // Until then the newest of them are not late.
+        const auto newest = feed.view().find(feed.view().open_transactions().back());
+        QTRY_VERIFY_WITH_TIMEOUT(newest->age_ns(feed.liveHlc()) > 3'000'000'000, 20'000);
+        m_window->context().navigator->open(QStringLiteral("desk"));
+        m_window->guiStats()->start();
+    }
+
+    void five_thousand_in_a_report_of_two_pages() {
+        for (const char* command : {"report.incident", "report.shift"}) {
+            m_window->guiStats()->clear();
+            QElapsedTimer clock;
+            clock.start();
+            m_window->context().navigator->run(QLatin1String(command));
+            QTRY_VERIFY_WITH_TIMEOUT(find<console::shell::ReportWindow>("reportWindow"), 5000);
+            auto* report = find<console::shell::ReportWindow>("reportWindow");
+            QTRY_VERIFY_WITH_TIMEOUT(report->report(), 300'000);
+            const double seconds = static_cast<double>(clock.elapsed()) / 1000;
+            const auto text = QString::fromStdString(report::plain_text(*report->report()));
+            QVERIFY2(text.contains(console::feed::countText(static_cast<std::uint64_t>(m_stuck.all)) + QStringLiteral(" payments of ")),
+                     qPrintable(text.left(2000)));
+            QTemporaryDir directory;
+            QList<qint64> kilobytes;
+            for (const char* name : {"report.pdf", "report.html"}) {
+                report->saveAs(directory.filePath(QLatin1String(name)));
+                kilobytes << QFileInfo(directory.filePath(QLatin1String(name))).size() / 1024;
+            }
+            QFile pdf(directory.filePath(QStringLiteral("report.pdf")));
+            QVERIFY(pdf.open(QIODevice::ReadOnly));
+            const auto pages = pdf.readAll().count("/Type /Page\n");
+            QVERIFY2(pages == 1 || pages == 2, qPrintable(QString::number(pages)));
+            const auto busy = m_window->guiStats()->summary();
+            qInfo("%s: %.1f s, %lld KB of PDF on %lld pages, %lld KB of HTML; window's thread busy p99 %.1f ms, worst %.1f ms", command,
+                  seconds, kilobytes[0], static_cast<long long>(pages), kilobytes[1], busy.p99Ms, busy.worstMs);
+            report->close();
+            QTRY_VERIFY(!find<console::shell::ReportWindow>("reportWindow"));
+        }
+        m_window->guiStats()->clear();
+    }
+
+    void five_thousand_settled_from_the_desk() {
+        const auto& stuck = m_stuck;
+        // T still collects these votes, and can end them itself.
+        choose(QStringLiteral("ref:HELD-"), stuck.held);
+        if (QTest::currentTestFailed()) return;
+        press(QStringLiteral("Abort %1 at the coordinator...").arg(stuck.held), stuck.held, QStringLiteral("bench"));
+        if (QTest::currentTestFailed()) return;
+
+        // Without T nobody knows of those whose votes it had not all heard.
+        QCOMPARE(stuck.daemon.ctl({"node", "crash", "T"}).code, 0);
+        choose(QStringLiteral("is:open"), stuck.all);
+        if (QTest::currentTestFailed()) return;
+        press(QStringLiteral("Commit %1").arg(stuck.committed), stuck.committed);
+        if (QTest::currentTestFailed()) return;
+        press(QStringLiteral("Roll back %1").arg(stuck.none + stuck.held), stuck.none + stuck.held);
+        if (QTest::currentTestFailed()) return;
+        QTRY_COMPARE(verdicts(), (QStringList{QStringLiteral("Over: %1").arg(stuck.all - stuck.late),
+                                              QStringLiteral("Undetermined: %1").arg(stuck.late)}));
+
+        // Back again it holds no decision for them: they were never committed.
+        QCOMPARE(stuck.daemon.ctl({"node", "restart", "T"}).code, 0);
+        press(QStringLiteral("Roll back %1").arg(stuck.late), stuck.late);
+        if (QTest::currentTestFailed()) return;
+        QCOMPARE(stuck.daemon.ctl({"fault", "clear"}).code, 0);
+        QTRY_COMPARE_WITH_TIMEOUT(stuck.open(), 0, 60'000);
+        qInfo("%d stuck payments, none left: %.1f s (wanted: a minute)", stuck.all, m_seconds);
+    }
+
+  private:
+    tests::StuckPayments m_stuck;
+    std::unique_ptr<console::shell::MainWindow> m_window;
+    double m_seconds = 0;
+};
+
+INDOUBT_TEST(ShellManyBenchTest);
+#include "shell_many_bench_test.moc"

@@ -1,0 +1,381 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=240
+// Reports from the window: of a payment, of an incident whose ends are dragged on the time bar, of a shift; read, saved, copied, in
+// Chinese.
+#include <QClipboard>
+#include <QPrintDialog>
+#include <QPrinter>
+#include <QPushButton>
+#include <QScrollBar>
+#include <QTextBrowser>
+#include <QThread>
+#include <atomic>
+
+#include "client/fake_cluster.h"
+#include "console/support/english_left.h"
+#include "console/support/story_support.h"
+#include "feed/actions/reports.h"
+#include "shell/frame/time_bar_link.h"
+#include "shell/reports/report_commands.h"
+#include "shell/reports/report_window.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+using console::shell::ReportWindow;
+
+namespace {
+
+// Its logs take their time, until it is quiet there.
+class Busy : public tests::FakeCluster {
+  public:
+    explicit Busy(std::int64_t now_hlc) : m_now(now_hlc) {}
+    ~Busy() override { quiet = true; }
+    base::Result<client::HistorySpan> history_span() override {
+        events::Event crash;
+        crash.node = base::NodeId::of("B");
+        crash.incarnation = 1;
+        crash.hlc = m_now - 1;
+        crash.kind = events::EventKind::crash;
+        client::HistorySpan span;
+        span.marks = {crash};
+        return span;
+    }
+    base::Result<client::OrderList> orders(const client::OrderQuestion&) override { return client::OrderList(); }
+    base::Result<client::TransactionList> list(const std::string&, std::size_t) override { return client::TransactionList(); }
+    base::Result<client::Moment> moment(std::int64_t, std::size_t) override {
+        while (!quiet) QThread::msleep(1);
+        return client::Moment();
+    }
+    void end_calls() override { quiet = true; }
+    std::atomic<bool> quiet = false;
+
+  private:
+    const std::int64_t m_now;
+};
+
+}  // namespace
+
+class ShellReportTest : public QObject {
+    Q_OBJECT
+
+    static QByteArray bytes(const QString& path) {
+        QFile file(path);
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+    static int pages(const QByteArray& pdf) {
+        int count = 0;
+        for (auto at = pdf.indexOf("/Type /Page"); at >= 0; at = pdf.indexOf("/Type /Page", at + 1))
+            count += pdf.at(at + 11) == 's' ? 0 : 1;
+        return count;
+    }
+    static ReportWindow* made(tests::ConsoleUnderTest& console) {
+        ReportWindow* window = nullptr;
+        const bool there = QTest::qWaitFor(
+            [&] { return (window = console.find<ReportWindow>(QStringLiteral("reportWindow"))) && window->report(); }, 20'000);
+        return there ? window : nullptr;
+    }
+    // T is gone with a decision that nobody knows.
+    static base::Xid stuck(tests::ConsoleUnderTest& console, const std::string& reference) {
+        if (!console.client().add_fault("crash before force COMMIT at T", "test").ok()) return {};
+        const auto reply = console.client().submit(tests::story_payment(reference), std::nullopt, client::Wait::none);
+        if (!reply) return {};
+        const bool seen = console.until(
+            reply->xid, [&](const view::Transaction& t) { return t.stuck(console.feed().liveHlc()); }, 20'000);
+        return seen ? reply->xid : base::Xid{};
+    }
+    static QString textOf(const report::Report& report) { return QString::fromStdString(report::plain_text(report)); }
+    static void keep(ReportWindow& window, const QString& name) {
+        const QString directory = qEnvironmentVariable("INDOUBT_SHOTS");
+        if (directory.isEmpty()) return;
+        tests::keepPicture(window.grab().toImage(), name);
+        window.saveAs(directory + u'/' + name + QStringLiteral(".pdf"));
+    }
+
+  private slots:
+    void a_payment_is_reported_from_the_desk_and_the_timeline() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        const base::Xid xid = stuck(console, "<b>INV-7</b>");
+        QVERIFY(!xid.empty());
+        console.context().selection->selectPayment(xid);
+        for (const int place : {3, 2}) {
+            console.go(place);
+            QVERIFY(console.press(QStringLiteral("report")));
+            ReportWindow* window = made(console);
+            QVERIFY(window);
+            const QString shown = window->findChild<QTextBrowser*>()->toPlainText();
+            QVERIFY2(shown.contains(QStringLiteral("<b>INV-7</b>")) && shown.contains(QStringLiteral("Please do not pay again")),
+                     qPrintable(shown));
+            QVERIFY(console.press(QStringLiteral("reportCopy")));
+            QCOMPARE(QApplication::clipboard()->text(), textOf(*window->report()));
+            // The window behind has a place for notices, too, and this one covers it.
+            const auto* notice = window->findChild<console::widgets::Notice*>(QStringLiteral("reportNotice"));
+            QVERIFY(notice && notice->isVisible() && notice->text().contains(QStringLiteral("on the clipboard")));
+            QVERIFY(!console.find<console::widgets::Notice>(QStringLiteral("notice")));
+            if (place == 2) keep(*window, QStringLiteral("report-payment"));
+            for (const int width : {780, 805, 820, 861}) {
+                window->resize(width, 600);
+                QTRY_COMPARE(window->findChild<QTextBrowser*>()->horizontalScrollBar()->maximum(), 0);
+            }
+            QTemporaryDir directory;
+            window->saveAs(directory.filePath(QStringLiteral("case.pdf")));
+            const QByteArray pdf = bytes(directory.filePath(QStringLiteral("case.pdf")));
+            QVERIFY2(pdf.startsWith("%PDF-") && pages(pdf) >= 1 && pages(pdf) <= 2, qPrintable(QString::number(pages(pdf))));
+            window->saveAs(directory.filePath(QStringLiteral("case.html")));
+            const QByteArray html = bytes(directory.filePath(QStringLiteral("case.html")));
+            QVERIFY(html.startsWith("<!DOCTYPE html>") && html.contains("&lt;b&gt;INV-7") && !html.contains("<b>"));
+            QVERIFY(console.press(QStringLiteral("reportPrint")));
+            QPrintDialog* dialog = nullptr;
+            QTRY_VERIFY((dialog = window->findChild<QPrintDialog*>()) && dialog->isVisible());
+            const QString paper = directory.filePath(QStringLiteral("paper.pdf"));
+            auto* file = dialog->findChild<QLineEdit*>(QStringLiteral("filename"));  // where no printer is: "Print to File (PDF)"
+            if (!file || !file->isEnabled()) QSKIP("a printer is installed, which must not print this");
+            file->setText(paper);
+            dialog->accept();
+            QTRY_VERIFY(bytes(paper).startsWith("%PDF-"));
+            QCOMPARE(pages(bytes(paper)), pages(pdf));
+            QTRY_VERIFY(!window->findChild<QPrintDialog*>());
+            QVERIFY(console.press(QStringLiteral("reportClose")));
+            QTRY_VERIFY(!console.find<ReportWindow>(QStringLiteral("reportWindow")));
+        }
+        // Whatever leaves the program has account numbers shortened.
+        const std::string payer = console.feed().view().find(xid)->payment->debtor.account;
+        QVERIFY(console.context().session->unmasked() && payer.size() > 10);
+        QVERIFY(!QApplication::clipboard()->text().contains(QString::fromStdString(payer)));
+        // What Ctrl+Shift+C copies at once is the same text, as far as the console knows it.
+        const auto now = console::feed::reportNow(console.context(), xid);
+        QVERIFY(now);
+        console.keys(Qt::Key_C, Qt::ControlModifier | Qt::ShiftModifier);
+        QTRY_VERIFY(QApplication::clipboard()->text().contains(QStringLiteral("Tell the customer:")));
+        QCOMPARE(QApplication::clipboard()->text().section(u'\n', 0, 0), textOf(*now).section(u'\n', 0, 0));
+        QCOMPARE(now->tables.size(), std::size_t{4});
+        QVERIFY(!textOf(*now).contains(QString::fromStdString(payer)));
+    }
+
+    void an_incident_is_proposed_by_the_alert_and_its_ends_are_dragged() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        for (int i = 0; i < 20; ++i)
+            QVERIFY(console.client()
+                        .submit(tests::story_payment("OK-" + std::to_string(i), 1000, 10), std::nullopt, client::Wait::applied)
+                        .ok());
+        QVERIFY(!stuck(console, "INV-8").empty());
+        const auto causes = console.feed().view().causes(console.feed().nowHlc());
+        QVERIFY(!causes.empty());
+        QVERIFY(console.press(QStringLiteral("timebar.report")));
+        ReportWindow* window = made(console);
+        QVERIFY(window);
+        const QString text = textOf(*window->report());
+        QVERIFY2(text.contains(QStringLiteral("T does not answer")) && text.contains(QStringLiteral("INV-8")) &&
+                     text.contains(QStringLiteral("Payments by outcome")),
+                 qPrintable(text));
+        keep(*window, QStringLiteral("report-incident"));
+
+        // The begin is taken to the middle of the bar, long before anything happened.
+        auto* strip = console.find<QWidget>(QStringLiteral("timebar.strip"));
+        QVERIFY(strip);
+        const QString before = window->findChild<QLineEdit*>(QStringLiteral("reportFrom"))->text();
+        const auto grabbed = [&] {
+            for (int x = 0; x < strip->width(); ++x) {
+                QTest::mouseMove(strip, {x, 12});
+                if (strip->cursor().shape() == Qt::SizeHorCursor) return x + 6;
+            }
+            return -1;
+        };
+        const int x = grabbed();
+        QVERIFY(x >= 0);
+        QTest::mousePress(strip, Qt::LeftButton, {}, {x, 12});
+        QTest::mouseMove(strip, {strip->width() / 2, 12});
+        QTest::mouseRelease(strip, Qt::LeftButton, {}, {strip->width() / 2, 12});
+        QTRY_VERIFY(window->findChild<QLineEdit*>(QStringLiteral("reportFrom"))->text() != before);
+        QVERIFY2(console.feed().isLive(), "the view has not moved");
+        QVERIFY(made(console));
+        // The other end goes back to a moment before anything was wrong.
+        auto* until = window->findChild<QLineEdit*>(QStringLiteral("reportUntil"));
+        const QString began = window->findChild<QLineEdit*>(QStringLiteral("reportFrom"))->text(), ended = until->text();
+        int end = strip->width() - 1;
+        for (; end > x; --end) {
+            QTest::mouseMove(strip, {end, 12});
+            if (strip->cursor().shape() == Qt::SizeHorCursor) break;
+        }
+        QVERIFY2(end > x, "nothing to grab at the end");
+        QTest::mousePress(strip, Qt::LeftButton, {}, {end, 12});
+        QTest::mouseMove(strip, {strip->width() * 5 / 8, 12});
+        QTest::mouseRelease(strip, Qt::LeftButton, {}, {strip->width() * 5 / 8, 12});
+        QTRY_VERIFY(until->text() != ended);
+        QCOMPARE(window->findChild<QLineEdit*>(QStringLiteral("reportFrom"))->text(), began);
+        QVERIFY(made(console));
+        QVERIFY2(!textOf(*window->report()).contains(QStringLiteral("INV-8")), "that came later");
+        // By keyboard.
+        auto* from = window->findChild<QLineEdit*>(QStringLiteral("reportFrom"));
+        const QString typed = from->text();
+        from->setText(QStringLiteral("soon"));
+        emit from->editingFinished();
+        QVERIFY(!window->report());
+        QVERIFY(window->findChild<QTextBrowser*>()->toPlainText().contains(QStringLiteral("is no time")));
+        // The old time again: that is a question, too.
+        from->setText(typed);
+        emit from->editingFinished();
+        QVERIFY(made(console));
+        from->setText(QStringLiteral("20 min"));
+        emit from->editingFinished();
+        QVERIFY(made(console));
+        auto* bar = console.window().findChild<console::shell::TimeBarLink*>();
+        QVERIFY(bar);
+        QCOMPARE(bar->range(), 60);  // it had to show more
+        // The bar forgets the stretch with its report: there is nothing left to grab.
+        QVERIFY(grabbed() >= 0);
+        QVERIFY(console.press(QStringLiteral("reportClose")));
+        QTRY_VERIFY(!console.find<ReportWindow>(QStringLiteral("reportWindow")));
+        QCOMPARE(grabbed(), -1);
+        QCOMPARE(bar->range(), 15);  // as before
+
+        // Where there is no report, Enter asks again.
+        QVERIFY(console.press(QStringLiteral("timebar.report")));
+        window = made(console);
+        QVERIFY(window);
+        console.context().executor->setClient(nullptr);
+        from = window->findChild<QLineEdit*>(QStringLiteral("reportFrom"));
+        from->setText(QStringLiteral("21 min"));
+        emit from->editingFinished();
+        QTRY_VERIFY(window->findChild<QTextBrowser*>()->toPlainText().contains(QStringLiteral("There is no report")));
+        QSignalSpy asked(console.context().executor, &console::feed::Executor::started);
+        emit from->editingFinished();
+        QCOMPARE(asked.size(), 1);
+    }
+
+    // Who has seen to one since this morning writes of the one that came now.
+    void what_was_acknowledged_is_not_proposed() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        auto* commands = console.window().findChild<console::shell::ReportCommands*>();
+        QVERIFY(commands);
+        const auto sinceOf = [&](const char* node) {
+            for (const auto& cause : console.feed().newest().causes(console.feed().liveHlc()))
+                if (cause.node == base::NodeId::of(node)) return cause.since_hlc;
+            return std::int64_t{0};
+        };
+        const auto begins = [&] { return commands->proposedSpan().from_hlc + 10'000'000'000; };
+        QVERIFY(console.client().node(base::NodeId::of("B"), client::NodeAction::pause, "test").ok());
+        QTRY_VERIFY(sinceOf("B") != 0);
+        QCOMPARE(begins(), sinceOf("B"));
+        emit console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"))->acknowledged();
+        QVERIFY(console.client().node(base::NodeId::of("C"), client::NodeAction::pause, "test").ok());
+        QTRY_VERIFY(sinceOf("C") != 0);
+        QCOMPARE(console.feed().newest().causes(console.feed().liveHlc()).front().node, base::NodeId::of("B"));
+        QCOMPARE(begins(), sinceOf("C"));
+    }
+
+    void breakdowns_that_follow_one_another_are_one_incident() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        const std::int64_t begun = console.feed().liveHlc();
+        for (const char* node : {"B", "C"})
+            for (const auto action : {client::NodeAction::crash, client::NodeAction::restart})
+                QVERIFY(console.client().node(base::NodeId::of(node), action, "test").ok());
+        const auto seen = [&] {
+            const auto& marks = console.feed().marks();
+            return !marks.empty() && marks.back().node == base::NodeId::of("C") &&
+                   marks.back().kind == console::feed::TimeBarMark::Kind::Restart;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(seen(), 20'000);
+        const auto span = console.window().findChild<console::shell::ReportCommands*>()->proposedSpan();
+        QVERIFY2(span.from_hlc < begun, "the first of them is left out");
+        QVERIFY(span.until_hlc >= console.feed().marks().back().hlc);
+    }
+
+    // While a busy cluster is asked, people read what is known already.
+    void a_report_that_is_stopped_keeps_what_was_known_at_once() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        const auto busy = std::make_shared<Busy>(console.feed().liveHlc());
+        console.context().executor->setClient(busy);
+        console.context().navigator->run(QStringLiteral("report.incident"));
+        auto* window = console.find<ReportWindow>(QStringLiteral("reportWindow"));
+        QVERIFY(window);
+        const auto shown = [&] { return window->findChild<QTextBrowser*>()->toPlainText(); };
+        QTRY_VERIFY_WITH_TIMEOUT(shown().contains(QStringLiteral("went down")), 10'000);
+        QTRY_VERIFY(console.text(QStringLiteral("reportLooks")).contains(QStringLiteral("look 1 of ")));
+        QVERIFY(!window->report() && !console.find<QPushButton>(QStringLiteral("reportPdf"))->isEnabled());
+        QVERIFY(console.press(QStringLiteral("reportStop")));
+        QVERIFY(window->report() && textOf(*window->report()).contains(QStringLiteral("The reading was stopped")));
+        QVERIFY(shown().contains(QStringLiteral("went down")));
+        busy->quiet = true;
+        QVERIFY(console.press(QStringLiteral("reportStop")));  // "Read it all"
+        QVERIFY(made(console) && textOf(*window->report()).contains(QStringLiteral("What was wrong")));
+        console.context().executor->setClient(nullptr);
+        // The console ends with its report open, and the focus in a field.
+        auto* from = window->findChild<QLineEdit*>(QStringLiteral("reportFrom"));
+        from->setFocus();
+        QTRY_VERIFY(from->hasFocus());
+    }
+
+    // INDOUBT_PAYMENTS=5000 has it told of as many.
+    void hundreds_of_payments_fit_on_two_pages() {
+        const int count = qEnvironmentVariableIsSet("INDOUBT_PAYMENTS") ? qEnvironmentVariableIntValue("INDOUBT_PAYMENTS") : 300;
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(console.client().add_fault("drop COMMIT from T to B always", "test").ok());
+        {
+            const auto session = console.client().submit_session();
+            std::atomic<int> decided = 0;
+            for (int i = 0; i < count; ++i)
+                session->submit(tests::story_payment("INV-" + std::to_string(i), 20, 10), client::Wait::decided,
+                                [&](const auto&) { ++decided; });
+            QTRY_COMPARE_WITH_TIMEOUT(decided.load(), count, 60'000);
+        }
+        const auto waiting = [&] {
+            std::size_t all = 0;
+            for (const auto& cause : console.feed().newest().causes(console.feed().liveHlc())) all += cause.payments.size();
+            return all;
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(waiting(), static_cast<std::size_t>(count), 60'000);
+        for (const char* command : {"report.incident", "report.shift"}) {
+            QElapsedTimer clock;
+            clock.start();
+            console.context().navigator->run(QLatin1String(command));
+            ReportWindow* window = made(console);
+            QVERIFY2(window, command);
+            qInfo("%s of %d payments: %lld ms", command, count, clock.elapsed());
+            const QString text = textOf(*window->report());
+            QVERIFY2(text.contains(QStringLiteral("%1 payments of ").arg(count)), qPrintable(text));
+            keep(*window, QStringLiteral("%1-%2").arg(QLatin1String(command)).arg(count).replace(u'.', u'-'));
+            QTemporaryDir directory;
+            window->saveAs(directory.filePath(QStringLiteral("report.pdf")));
+            const int needs = pages(bytes(directory.filePath(QStringLiteral("report.pdf"))));
+            QVERIFY2(needs == 1 || needs == 2, qPrintable(QString::number(needs)));
+            window->close();
+            QTRY_VERIFY(!console.find<ReportWindow>(QStringLiteral("reportWindow")));
+        }
+    }
+
+    void in_chinese_nothing_of_it_is_english() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        for (int i = 0; i < 20; ++i)  // so that there are charts
+            QVERIFY(console.client()
+                        .submit(tests::story_payment("OK-" + std::to_string(i), 1000, 10), std::nullopt, client::Wait::applied)
+                        .ok());
+        const base::Xid xid = stuck(console, "INV-9");
+        QVERIFY(!xid.empty());
+        console.window().speak(console::shell::Language::Chinese);
+        console.context().selection->selectPayment(xid);
+        for (const char* command : {"report.payment", "report.incident", "report.shift"}) {
+            console.context().navigator->run(QLatin1String(command));
+            ReportWindow* window = made(console);
+            QVERIFY2(window, command);
+            QStringList left;
+            for (const QString& line : textOf(*window->report()).split(u'\n'))
+                if (!line.contains(QStringLiteral("indoubtctl")) && !tests::englishLeft(line).isEmpty()) left << line;
+            QVERIFY2(left.isEmpty(), qPrintable(left.join(u'\n')));
+            keep(*window, QStringLiteral("%1-zh").arg(QLatin1String(command)).replace(u'.', u'-'));
+            window->close();
+            QTRY_VERIFY(!console.find<ReportWindow>(QStringLiteral("reportWindow")));
+        }
+        console.window().speak(console::shell::Language::English);
+    }
+};
+
+INDOUBT_TEST(ShellReportTest);
+#include "shell_report_test.moc"

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Any time can be gone to, as people write it, and the bar spans what somebody chose.
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QSignalSpy>
+#include <QtTest>
+
+#include "console/support/painted_text.h"
+#include "console/support/past_cluster.h"
+#include "console/support/story_support.h"
+#include "feed/text/wording.h"
+#include "shell/dialogs/time_jump.h"
+#include "shell/frame/time_bar_link.h"
+#include "shell/startup/parts.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+#include "ui/widgets/time_bar.h"
+#include "view/fold/written_time.h"
+#include "view/script.h"
+
+using namespace indoubt;
+using namespace indoubt::console;
+
+namespace {
+constexpr std::int64_t a_second = 1'000'000'000, an_hour = 3600 * a_second;
+std::int64_t utc(const char* text) { return view::read_time(text)->covers.from; }
+}  // namespace
+
+class ShellTimeTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void a_time_is_read_as_people_write_it_data() {
+        QTest::addColumn<QString>("written");
+        QTest::addColumn<QString>("meant");
+        const auto row = [](const char* written, const char* meant) {
+            QTest::newRow(written) << QString::fromLatin1(written) << QString::fromLatin1(meant);
+        };
+        row("09:15", "2026-12-20T09:15:00Z");
+        row("9:15:30", "2026-12-20T09:15:30Z");
+        row("23:50", "2026-12-19T23:50:00Z");  // today it has yet to come
+        row("2026-12-18 09:15", "2026-12-18T09:15:00Z");
+        row("2026-12-18", "2026-12-18T00:00:00Z");
+        row("18 Dec 09:15", "2026-12-18T09:15:00Z");
+        row("18 Dec, 09:15", "2026-12-18T09:15:00Z");
+        row("20 min", "2026-12-20T11:40:00Z");
+        row("3 d", "2026-12-17T12:00:00Z");
+        row("12:00 +02:00", "2026-12-20T10:00:00Z");
+        row("soon", "");
+        row("25:99", "");
+    }
+    void a_time_is_read_as_people_write_it() {
+        QFETCH(QString, written);
+        QFETCH(QString, meant);
+        const auto moment = shell::momentOf(written, utc("2026-12-20T12:00:00Z"), feed::Zone::Utc);
+        QCOMPARE(moment.has_value(), !meant.isEmpty());
+        if (moment) QCOMPARE(view::utc_text(*moment), view::utc_text(utc(qPrintable(meant))));
+    }
+
+    // Ctrl+G, a time, Enter: the whole window shows that moment, and says so.
+    void ctrl_g_goes_to_a_time_and_end_comes_back() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        const auto pay = [&](const char* reference) {
+            const auto paid = console.client().submit(tests::story_payment(reference), std::nullopt, client::Wait::applied);
+            return paid.ok() && console.until(paid->xid, [](const view::Transaction& t) { return !t.open(); }) ? paid->xid : base::Xid();
+        };
+        const base::Xid before = pay("BEFORE");
+        QVERIFY(!before.empty());
+        const std::int64_t between = (console.feed().liveHlc() / a_second + 2) * a_second;  // a whole second, as it is typed
+        QTRY_VERIFY_WITH_TIMEOUT(console.feed().liveHlc() > between + a_second, 20'000);
+        const base::Xid after = pay("AFTER");
+        QVERIFY(!after.empty());
+        const auto ask = [&](const QString& words, Qt::Key end) {
+            console.keys(Qt::Key_G, Qt::ControlModifier);
+            const auto inDialog = [] {
+                const auto* focus = QApplication::focusWidget();
+                return focus && focus->window()->objectName() == QStringLiteral("timeDialog");
+            };
+            if (!QTest::qWaitFor(inDialog, 5000)) return false;
+            QTest::keyClicks(QApplication::focusWidget(), words);
+            QTest::keyClick(QApplication::focusWidget(), end);
+            return QTest::qWaitFor([&] { return !console.find<QWidget>(QStringLiteral("timeDialog")); }, 5000);
+        };
+        const QString typed = feed::timeText(between, console.context().session->zone(), feed::Precision::Seconds);
+        QVERIFY(ask(typed, Qt::Key_Escape));
+        QVERIFY(console.feed().isLive());
+        QVERIFY(ask(typed, Qt::Key_Return));
+        QVERIFY(console.feed().isPast());
+        QTRY_VERIFY(console.feed().view().find(before) && !console.feed().view().find(after));
+        const auto* bar = console.find<widgets::TimeBar>(QString());
+        QTRY_VERIFY2(bar->accessibleDescription().contains(typed), qPrintable(bar->accessibleDescription()));
+        const std::int64_t shown = console.feed().nowHlc();
+        QVERIFY(ask(QStringLiteral("soon"), Qt::Key_Return));
+        QTRY_VERIFY2(console.said().contains(QStringLiteral("\"soon\" is no time")), qPrintable(console.said()));
+        QCOMPARE(console.feed().nowHlc(), shown);  // where one was
+        console.keys(Qt::Key_End, {});
+        QVERIFY(console.feed().isLive());
+        QTRY_VERIFY(console.feed().view().find(after));
+    }
+
+    // As long as records are kept by many: a click on the bar is some hours wide, and the days below it tell where one is.
+    void ninety_days_fit_into_the_bar_and_each_can_be_gone_to() {
+        tests::Script s;
+        for (std::uint64_t i = 1; i <= 9; ++i) {
+            s.commit(s.xid(i), s.payment("INV-" + std::to_string(i), 1000));
+            s.wait_ns(10 * 24 * an_hour);
+        }
+        const std::size_t from = s.log.size();
+        s.commit(s.xid(10), s.payment("INV-10", 1000));
+        auto cluster = std::make_shared<tests::PastCluster>(s.log, from);
+        shell::Parts parts;
+        parts.feed.setWallClock([now = s.now] { return now; });
+        widgets::TimeBar bar;
+        bar.resize(1440, 40);
+        bar.show();
+        shell::TimeBarLink link(parts.context, &bar, nullptr);
+        parts.feed.attach(cluster);
+        QTRY_VERIFY(parts.feed.newest().last_hlc() == s.log.back().hlc && parts.feed.span().first_hlc != 0);
+        link.setRange(0);
+        const QStringList spoilt = tests::spoiltTexts(bar);
+        QVERIFY2(spoilt.isEmpty(), qPrintable(spoilt.join(u'\n')));
+        QStringList months;  // "14 Nov": its digits are written for themselves
+        static const QRegularExpression month(QStringLiteral("^ [A-Z][a-z]{2}$"));
+        for (const auto& text : tests::paintedTexts(bar))
+            if (month.match(text.text).hasMatch()) months << text.text.trimmed();
+        QCOMPARE(months, QStringList({QStringLiteral("Jan"), QStringLiteral("Dec"), QStringLiteral("Nov")}));  // from now on back
+        const std::int64_t first = s.log.front().hlc;
+        for (std::uint64_t i = 1; i <= 8; ++i) {  // five days after each payment, with the next one five days away
+            const double clicked = (static_cast<double>(i) - 0.5) / 9;
+            emit bar.scrubbed(clicked);
+            QTRY_VERIFY(parts.feed.isFar() && !parts.feed.loading());
+            QVERIFY(parts.feed.view().find(s.xid(i)) && !parts.feed.view().find(s.xid(i + 1)));
+            const auto wanted = first + static_cast<std::int64_t>(clicked * static_cast<double>(s.now - first));
+            QVERIFY2(std::abs(parts.feed.nowHlc() - wanted) < 60 * a_second, qPrintable(QString::number(parts.feed.nowHlc() - wanted)));
+        }
+        emit bar.liveRequested();
+        QVERIFY(parts.feed.isLive());
+        QCOMPARE(bar.findChild<QPushButton*>(QStringLiteral("timebar.range"))->text(), QStringLiteral("all"));
+    }
+
+    void the_bar_spans_the_whole_history_and_a_click_goes_there() {
+        tests::Script s;
+        for (std::uint64_t i = 1; i <= 4; ++i) {
+            s.commit(s.xid(i), s.payment("INV-" + std::to_string(i), 1000));
+            s.wait_ns(6 * an_hour);
+        }
+        const std::size_t from = s.log.size();
+        s.commit(s.xid(9), s.payment("INV-9", 1000));
+        auto cluster = std::make_shared<tests::PastCluster>(s.log, from);
+        shell::Parts parts;
+        parts.feed.setWallClock([now = s.now] { return now; });
+        widgets::TimeBar bar;
+        bar.resize(1440, 40);
+        shell::TimeBarLink link(parts.context, &bar, nullptr);
+        parts.feed.attach(cluster);
+        QTRY_VERIFY(parts.feed.newest().last_hlc() == s.log.back().hlc && parts.feed.span().first_hlc != 0);
+        auto* range = bar.findChild<QPushButton*>(QStringLiteral("timebar.range"));
+        QCOMPARE(range->text(), QStringLiteral("15 min"));
+        emit bar.zoomed(-1);
+        QCOMPARE(range->text(), QStringLiteral("1 h"));
+        link.setRange(0);
+        QCOMPARE(range->text(), QStringLiteral("all"));
+        emit bar.scrubbed(0.3);  // between the second payment and the third
+        QTRY_VERIFY(parts.feed.isFar() && !parts.feed.loading());
+        QVERIFY(parts.feed.view().find(s.xid(2)) != nullptr);
+        QVERIFY(!parts.feed.view().find(s.xid(3)));
+        QVERIFY2(bar.accessibleDescription().contains(QStringLiteral("read only")), qPrintable(bar.accessibleDescription()));
+        // That moment, and not the last one before it at which something happened, hours ago.
+        const std::int64_t first = s.log.front().hlc, clicked = first + (s.now - first) * 3 / 10;
+        QVERIFY2(std::abs(parts.feed.nowHlc() - clicked) < a_second,
+                 qPrintable(QString::number((parts.feed.nowHlc() - clicked) / a_second)));
+        emit bar.firstRequested();
+        QTRY_VERIFY(!parts.feed.loading() && !parts.feed.view().find(s.xid(1)));
+        QVERIFY(parts.feed.isFar());
+        emit bar.liveRequested();
+        QVERIFY(parts.feed.isLive());
+    }
+
+    // C was down for longer than T, and both were said to be as old as C.
+    void each_node_that_is_down_has_its_own_time() {
+        tests::Script s(false);
+        s.now = (QDateTime::currentMSecsSinceEpoch() / 1000 - 60) * a_second;  // of today: no date stands beside it
+        s.start();
+        s.commit(s.xid(1), s.payment("INV-1", 1000));
+        const std::size_t from = s.log.size();
+        const auto after = [&](std::int64_t ns, base::NodeId node) {
+            s.wait_ns(ns);
+            s.crash(node);
+            return s.log.back().hlc;
+        };
+        const std::int64_t cWent = after(a_second, s.C), tWent = after(46 * a_second, s.T);
+        s.wait_ns(a_second);
+        s.sync(s.A);
+        auto cluster = std::make_shared<tests::PastCluster>(s.log, from);
+        shell::Parts parts;
+        parts.feed.setWallClock([now = s.now] { return now; });
+        widgets::TimeBar bar;
+        bar.resize(1440, 40);
+        shell::TimeBarLink link(parts.context, &bar, nullptr);
+        parts.feed.attach(cluster);
+        QTRY_COMPARE(parts.feed.newest().last_hlc(), s.log.back().hlc);
+        const auto time = [&](std::int64_t hlc) { return feed::timeText(hlc, parts.context.session->zone(), feed::Precision::Seconds); };
+        const QString said = QStringLiteral("C as of %1, T %2").arg(time(cWent), time(tWent));
+        QTRY_COMPARE(bar.lag(), said);
+        for (const auto& text : tests::paintedTexts(bar))
+            QVERIFY2(!text.text.contains(QChar(0x2026)), qPrintable(text.text));  // it has room
+    }
+};
+
+INDOUBT_TEST(ShellTimeTest);
+#include "shell_time_test.moc"

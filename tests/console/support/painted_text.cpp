@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "console/support/painted_text.h"
+
+#include <QAbstractButton>
+#include <QAbstractScrollArea>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPaintDevice>
+#include <QPaintEngine>
+#include <QPainter>
+#include <QScrollBar>
+#include <QWidget>
+
+#include "ui/widgets/labels.h"
+
+namespace indoubt::tests {
+
+namespace {
+
+// Draws nothing, and keeps every text with the place that it would have.
+class Listener : public QPaintEngine {
+  public:
+    explicit Listener(QList<PaintedText>& heard) : QPaintEngine(QPaintEngine::AllFeatures), m_heard(heard) {}
+    bool begin(QPaintDevice*) override { return true; }
+    bool end() override { return true; }
+    Type type() const override { return User; }
+    void updateState(const QPaintEngineState&) override {}
+    void drawPixmap(const QRectF&, const QPixmap&, const QRectF&) override {}
+    void drawImage(const QRectF&, const QImage&, const QRectF&, Qt::ImageConversionFlags) override {}
+    void drawPath(const QPainterPath&) override {}
+    void drawPolygon(const QPointF*, int, PolygonDrawMode) override {}
+    void drawTextItem(const QPointF& at, const QTextItem& item) override {
+        const QTransform to = painter()->deviceTransform();
+        PaintedText text;
+        text.text = item.text().isEmpty() ? QStringLiteral("(a number)") : item.text();  // digits come as glyphs, without their text
+        text.ink =
+            to.mapRect(QRectF(at.x(), at.y() - item.ascent() * 0.75, item.width(), item.ascent() * 0.75));  // as high as a small letter
+        QRegion clip = systemClip();
+        if (painter()->hasClipping()) {
+            const QRegion own = to.map(painter()->clipRegion());
+            clip = clip.isEmpty() ? own : clip.intersected(own);
+        }
+        text.seen = clip.boundingRect();
+        m_heard << text;
+    }
+
+  private:
+    QList<PaintedText>& m_heard;
+};
+
+class Ear : public QPaintDevice {
+  public:
+    Ear(QSize size, QList<PaintedText>& heard) : m_size(size), m_engine(heard) {}
+    QPaintEngine* paintEngine() const override { return &m_engine; }
+
+  protected:
+    int metric(PaintDeviceMetric metric) const override {
+        switch (metric) {
+            case PdmWidth:
+                return m_size.width();
+            case PdmHeight:
+                return m_size.height();
+            case PdmWidthMM:
+                return m_size.width() * 254 / 960;
+            case PdmHeightMM:
+                return m_size.height() * 254 / 960;
+            case PdmDpiX:
+            case PdmDpiY:
+            case PdmPhysicalDpiX:
+            case PdmPhysicalDpiY:
+                return 96;
+            case PdmNumColors:
+                return INT_MAX;
+            case PdmDepth:
+                return 32;
+            case PdmDevicePixelRatio:
+                return 1;
+            case PdmDevicePixelRatioScaled:
+                return static_cast<int>(devicePixelRatioFScale());
+            default:
+                return 0;
+        }
+    }
+
+  private:
+    QSize m_size;
+    mutable Listener m_engine;
+};
+
+// A list or a page that scrollsAlong shows parts of its rows at its edges.
+bool scrollsAlong(const QWidget* widget, Qt::Orientation way) {
+    for (const QWidget* at = widget; at; at = at->parentWidget())
+        if (const auto* area = qobject_cast<const QAbstractScrollArea*>(at)) {
+            const QScrollBar* bar = way == Qt::Horizontal ? area->horizontalScrollBar() : area->verticalScrollBar();
+            if (bar->maximum() > bar->minimum()) return true;
+        }
+    return false;
+}
+
+QString writerOf(const QWidget* widget) {
+    for (const QWidget* at = widget; at; at = at->parentWidget())
+        if (!at->objectName().isEmpty() && !at->objectName().startsWith(QLatin1String("qt_"))) return at->objectName();
+    return {};
+}
+
+QString wordsOf(const QWidget* widget) {
+    if (const auto* label = qobject_cast<const QLabel*>(widget)) return label->text();
+    if (const auto* button = qobject_cast<const QAbstractButton*>(widget))
+        return button->text().isEmpty() ? button->accessibleName() : button->text();
+    if (const auto* elided = qobject_cast<const console::widgets::ElidedLabel*>(widget)) return elided->text();
+    return {};
+}
+
+// Nobody paints what lies wholly outside: these words can only be found by where they are.
+QStringList textsOutside(const QWidget& window) {
+    QStringList outside;
+    for (const auto* widget : window.findChildren<QWidget*>()) {
+        const QString words = wordsOf(widget).trimmed();
+        if (words.isEmpty() || !widget->isVisible() || widget->window() != &window) continue;
+        QRect seen = widget->rect();
+        for (const QWidget* at = widget; at != &window; at = at->parentWidget())
+            seen = seen.translated(at->pos()) & at->parentWidget()->rect();
+        if (!seen.isEmpty() || scrollsAlong(widget, Qt::Horizontal) || scrollsAlong(widget, Qt::Vertical)) continue;
+        const QPoint at = widget->mapTo(&window, QPoint(0, 0));
+        outside << QStringLiteral("'%1' in %2 is nowhere to be seen: at %3, %4").arg(words, writerOf(widget)).arg(at.x()).arg(at.y());
+    }
+    return outside;
+}
+
+}  // namespace
+
+QList<PaintedText> paintedTexts(QWidget& window) {
+    QList<PaintedText> texts;
+    Ear ear(window.size(), texts);
+    QPainter painter(&ear);
+    window.render(&painter);
+    painter.end();
+    for (PaintedText& text : texts) {
+        const QWidget* at = window.childAt(text.seen.center());
+        text.by = at ? at : &window;
+    }
+    return texts;
+}
+
+QStringList spoiltTexts(QWidget& window) {
+    constexpr double slack = 2.5;  // a side bearing is no word
+    QStringList spoilt = textsOutside(window);
+    const auto texts = paintedTexts(window);
+    for (qsizetype i = 0; i < texts.size(); ++i) {
+        const PaintedText& one = texts[i];
+        // Digits come without their place, and what shows nowhere at all is looked for above.
+        if (one.text.trimmed().isEmpty() || one.ink.isEmpty() || one.seen.isEmpty() || qobject_cast<const QLineEdit*>(one.by)) continue;
+        const QRectF seen(one.seen);
+        const double sideways = std::max(seen.left() - one.ink.left(), one.ink.right() - seen.right() - 1);
+        const double upright = std::max(seen.top() - one.ink.top(), one.ink.bottom() - seen.bottom() - 1);
+        if (sideways > slack && !scrollsAlong(one.by, Qt::Horizontal))
+            spoilt << QStringLiteral("'%1' in %2 is cut by %3 px").arg(one.text, writerOf(one.by)).arg(sideways, 0, 'f', 0);
+        else if (upright > slack && !scrollsAlong(one.by, Qt::Vertical))
+            spoilt << QStringLiteral("'%1' in %2 is cut by %3 px of its height").arg(one.text, writerOf(one.by)).arg(upright, 0, 'f', 0);
+        for (qsizetype j = i + 1; j < texts.size(); ++j) {
+            const PaintedText& other = texts[j];
+            const QRectF both = one.ink & other.ink;
+            if (other.by != one.by || other.text.trimmed().isEmpty() || both.width() <= slack || both.height() <= slack) continue;
+            spoilt << QStringLiteral("'%1' stands over '%2' in %3").arg(other.text, one.text, writerOf(one.by));
+        }
+    }
+    spoilt.removeDuplicates();
+    return spoilt;
+}
+
+}  // namespace indoubt::tests

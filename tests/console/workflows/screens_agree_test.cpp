@@ -1,0 +1,496 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=180
+// Two nodes are down, or a link is cut: Watch, the Desk and a selection say the same of the same payments, and count the same ones.
+#include <QDateTime>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QSettings>
+#include <QtTest>
+#include <set>
+
+#include "console/feed/feed_support.h"
+#include "console/places/timeline/timeline_scenes.h"
+#include "feed/text/cause_words.h"
+#include "places/desk/case_facts.h"
+#include "places/desk/desk_place.h"
+#include "places/desk/many_pane.h"
+#include "places/watch/causes_pane.h"
+#include "places/watch/watch_place.h"
+#include "shell/frame/time_bar_link.h"
+#include "support/test_main.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/aimed.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/dialog_frame.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/time_bar.h"
+#include "view/script.h"
+
+namespace indoubt::tests {
+
+using namespace console;
+
+class ScreensAgreeTest : public QObject {
+    Q_OBJECT
+
+    static constexpr std::int64_t second = 1'000'000'000;
+
+    static Script begun() {
+        Script s(false);
+        s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
+        s.start();
+        return s;
+    }
+
+    // COMMIT is decided and known to all but C; of two others nobody knows. Then C and T go down.
+    static Script twoAreDown() {
+        Script s = begun();
+        const auto decided = s.payment("INV-1");
+        s.all_yes(s.xid(1), decided);
+        s.decide_commit(s.xid(1));
+        for (const auto node : {s.A, s.B}) s.take_commit(s.xid(1), decided, node, s.send_decision(s.xid(1), node, MessageKind::commit));
+        for (const std::uint64_t open : {2, 3}) s.all_yes(s.xid(open), s.payment("INV-" + std::to_string(open)));
+        s.crash(s.C);
+        s.crash(s.T);
+        s.wait_ns(3 * second);
+        for (const std::uint64_t open : {2, 3}) s.ask(s.xid(open), s.A);
+        return s;
+    }
+
+    // T has decided one payment, and does not hear what B votes on three others.
+    static Script linkIsCut() {
+        Script s = begun();
+        events::Note rule;
+        rule.text = "cut T and B";
+        rule.count = 7;
+        s.note(EventKind::fault_on, s.T, {}, rule);
+        s.all_yes(s.xid(1), s.payment("INV-1"));
+        s.decide_commit(s.xid(1));
+        for (const std::uint64_t open : {2, 3, 4}) {
+            const auto pay = s.payment("INV-" + std::to_string(open));
+            s.begin(s.xid(open), pay);
+            s.prepare_all(s.xid(open), pay);
+            for (const auto node : {s.A, s.C}) s.vote_yes(s.xid(open), pay, node);
+            s.vote_yes(s.xid(open), pay, s.B, false);
+        }
+        s.wait_ns(5 * second);
+        s.ask(s.xid(2), s.A);
+        return s;
+    }
+
+    template <class Shown>
+    struct Open {
+        explicit Open(Surroundings& all) : place(all.context()) {
+            place.resize(1368, 828);
+            place.show();
+            place.activate();
+        }
+        Shown place;
+    };
+    using Desk = Open<desk::DeskPlace>;
+
+    static view::Cause firstCause(Surroundings& all) { return all.feed->view().causes(all.feed->nowHlc()).front(); }
+
+    // "Undetermined: 2", as the pane of a selection groups them.
+    static QMap<QString, int> groups(const QWidget& desk) {
+        QMap<QString, int> found;
+        const auto* verdicts = desk.findChild<widgets::DataTable*>(QStringLiteral("manyVerdicts"))->model();
+        for (int row = 0; row < verdicts->rowCount(); ++row)
+            if (const QString verdict = verdicts->index(row, 0).data().toString(); !verdict.isEmpty())  // else a reason goes on there
+                found[verdict] += verdicts->index(row, 1).data().toInt();
+        return found;
+    }
+
+    static QString wordsOn(const widgets::CauseCard* card) {
+        QString words;
+        for (const auto* label : card->findChildren<QLabel*>())
+            if (label->isVisible()) words += label->text() + u'\n';
+        return words;
+    }
+
+  private slots:
+    void initTestCase() {
+        theme::Theme::install(*qApp, theme::ThemeChoice::Light);
+        widgets::handRestMs() = 600'000;
+    }
+    void init() { QSettings().clear(); }
+
+    void watch_counts_what_the_desk_groups() {
+        Surroundings all;
+        all.show(Trace{twoAreDown().log, {}, 0});
+        const QString key = feed::keyOf(firstCause(all));
+        Open<watch::WatchPlace> watch(all);
+        const auto* card = watch.place.findChild<widgets::CauseCard*>(QStringLiteral("cause.") + key);
+        QVERIFY(card);
+        Desk desk(all);
+        all.context().navigator->openCause(key);
+        QTRY_COMPARE(groups(desk.place), (QMap<QString, int>{{QStringLiteral("Undetermined"), 2}, {QStringLiteral("Out of reach"), 1}}));
+        const QString words = wordsOn(card);
+        QVERIFY2(words.contains(QStringLiteral("2 undetermined")), qPrintable(words));
+        QVERIFY2(words.contains(QStringLiteral("1 out of reach")), qPrintable(words));
+        QVERIFY2(!words.contains(QStringLiteral("safe")), qPrintable(words));
+        const QString advice = desk.place.findChild<widgets::TextLabel*>(QStringLiteral("manyAdvice"))->text();
+        QVERIFY2(advice.endsWith(QStringLiteral("bring C, T back.")), qPrintable(advice));
+    }
+
+    // Drawing takes its time, and meanwhile more payments are stuck: the badge said 95, the alert 92 and the card 91.
+    void parts_that_are_drawn_one_after_the_other_count_the_same() {
+        Script s(false);
+        s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000 - 6 * second;
+        s.start();
+        events::Note rule;
+        rule.text = "cut T and B";
+        rule.count = 7;
+        s.note(EventKind::fault_on, s.T, {}, rule);
+        for (std::uint64_t open = 1; open <= 300; ++open) {
+            const auto pay = s.payment("INV-" + std::to_string(open));
+            s.begin(s.xid(open), pay);
+            s.prepare_all(s.xid(open), pay);
+            for (const auto node : {s.A, s.C}) s.vote_yes(s.xid(open), pay, node);
+            s.wait_ns(20'000'000);
+        }
+        Surroundings all;
+        all.show(Trace{s.log, {}, 0});
+        Open<watch::WatchPlace> watch(all);
+        const auto badge = feed::heldUp(all.feed->causes());
+        QTest::qSleep(300);
+        QCOMPARE(feed::heldUp(all.feed->newestCauses()), badge);
+        QCOMPARE(all.feed->view().counters(all.feed->nowHlc()).stuck, all.feed->newest().counters(all.feed->liveHlc()).stuck);
+        QTRY_VERIFY(feed::heldUp(all.feed->causes()) > badge);  // with the next turn they count anew
+    }
+
+    void the_desk_names_those_that_are_undetermined() {
+        Surroundings all;
+        all.show(Trace{twoAreDown().log, {}, 0});
+        Desk desk(all);
+        const auto* card = desk.place.findChild<widgets::CauseCard*>(QStringLiteral("deskCause.") + feed::keyOf(firstCause(all)));
+        QVERIFY(card);
+        const QString words = wordsOn(card);
+        QVERIFY2(words.contains(QStringLiteral("2 are undetermined")), qPrintable(words));
+        QVERIFY2(!words.contains(QStringLiteral("Nothing needs forcing")), qPrintable(words));
+    }
+
+    // The card keeps its place under the hand; the line below it went on to say that C is down.
+    void a_card_that_stands_still_lets_the_others_go() {
+        Script s = begun();
+        s.crash(s.T);
+        s.crash(s.C);
+        s.wait_ns(3 * second);
+        Surroundings all;
+        all.show(Trace{s.log, {}, 0});
+        Desk desk(all);
+        auto* box = desk.place.findChild<QWidget*>(QStringLiteral("deskCauses"));
+        const auto saysDown = [&] {
+            for (const auto* row : box->findChildren<widgets::CountRow*>())
+                if (row->isVisible() && row->text().startsWith(QStringLiteral("C down"))) return true;
+            return false;
+        };
+        QVERIFY(saysDown());
+        box->setAttribute(Qt::WA_UnderMouse);
+        const auto had = static_cast<std::ptrdiff_t>(s.log.size());
+        s.restart(s.T);
+        s.restart(s.C);
+        all.show(Trace{{s.log.begin() + had, s.log.end()}, {}, 0});
+        emit all.feed->secondPassed();
+        QVERIFY(!saysDown());
+    }
+
+    // C is down; then T goes down, too, and holds up more. The pointer was left lying on the causes.
+    void what_holds_up_most_stands_first_also_under_a_hand_that_rests() {
+        Script s = begun();
+        const auto decided = s.payment("INV-1");
+        s.all_yes(s.xid(1), decided);
+        s.decide_commit(s.xid(1));
+        for (const auto node : {s.A, s.B}) s.take_commit(s.xid(1), decided, node, s.send_decision(s.xid(1), node, MessageKind::commit));
+        s.crash(s.C);
+        s.wait_ns(3 * second);
+        Surroundings all;
+        all.show(Trace{s.log, {}, 0});
+        Open<watch::WatchPlace> watch(all);
+        Desk desk(all);
+        auto* pane = watch.place.findChild<watch::CausesPane*>();
+        auto* cards = watch.place.findChild<widgets::CauseCard*>()->parentWidget();
+        auto* box = desk.place.findChild<QWidget*>(QStringLiteral("deskCauses"));
+        const auto first = [](const QWidget* place) {
+            const widgets::CauseCard* top = nullptr;
+            for (const auto* card : place->findChildren<widgets::CauseCard*>())
+                if (card->isVisible() && (!top || card->y() < top->y())) top = card;
+            return top ? top->objectName().section(u'.', 1, 2) : QString();
+        };
+        for (auto* under : {cards, box}) under->setAttribute(Qt::WA_UnderMouse);
+        const auto had = static_cast<std::ptrdiff_t>(s.log.size());
+        for (const std::uint64_t open : {2, 3}) {
+            const auto pay = s.payment("INV-" + std::to_string(open));
+            s.begin(s.xid(open), pay);
+            s.prepare_all(s.xid(open), pay);
+            for (const auto node : {s.A, s.B}) s.vote_yes(s.xid(open), pay, node);
+        }
+        s.crash(s.T);
+        s.wait_ns(3 * second);
+        for (const std::uint64_t open : {2, 3}) s.ask(s.xid(open), s.A);
+        all.show(Trace{{s.log.begin() + had, s.log.end()}, {}, 0});
+        const auto look = [&] {
+            emit all.feed->secondPassed();
+            pane->refresh();
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+            QCoreApplication::processEvents();
+        };
+        look();
+        QCOMPARE(first(pane), QStringLiteral("node-down.C"));
+        QCOMPARE(first(box), QStringLiteral("node-down.C"));
+        widgets::handRestMs() = 0;
+        look();
+        widgets::handRestMs() = 600'000;
+        QCOMPARE(first(pane), QStringLiteral("node-down.T"));
+        QCOMPARE(first(box), QStringLiteral("node-down.T"));
+    }
+
+    // The link T to B is cut while C is down: to heal it frees nobody.
+    void a_card_says_what_else_its_payments_wait_for() {
+        Script s = begun();
+        s.crash(s.C);
+        events::Note rule;
+        rule.text = "cut T and B";
+        rule.count = 7;
+        s.note(EventKind::fault_on, s.T, {}, rule);
+        for (const std::uint64_t open : {1, 2}) {
+            const auto pay = s.payment("INV-" + std::to_string(open));
+            s.begin(s.xid(open), pay);
+            s.prepare_all(s.xid(open), pay);
+            s.vote_yes(s.xid(open), pay, s.A);
+        }
+        s.wait_ns(3 * second);
+        s.ask(s.xid(1), s.A);
+        Surroundings all;
+        all.show(Trace{s.log, {}, 0});
+        const auto said = [&] { return feed::wordsOf(all.feed->view(), firstCause(all), all.feed->nowHlc(), *all.session); };
+        QVERIFY2(said().remark.endsWith(QStringLiteral("2 also wait for C.")), qPrintable(said().remark));
+        QVERIFY(!said().spare);
+    }
+
+    // PREPARE is sent once: they were said to be tried again within seconds, and then were aborted.
+    void a_healed_link_does_not_promise_what_no_vote_will_bring() {
+        Script s = linkIsCut();
+        events::Note rule;
+        rule.text = "cut T and B";
+        rule.count = 7;
+        s.note(EventKind::fault_off, s.T, {}, rule);
+        Surroundings all;
+        all.feed->setWallClock([now = s.now] { return now; });
+        all.show(Trace{s.log, {}, 0});
+        const auto words = feed::wordsOf(all.feed->view(), firstCause(all), all.feed->nowHlc(), *all.session);
+        QCOMPARE(words.best, QStringLiteral("3 are aborted when T's time for votes runs out."));
+        QCOMPARE(words.remark, QStringLiteral("1 is decided, and told again within seconds."));
+    }
+
+    // To deliver helps one of four: the link comes first, and then the selection, which has a button for each group.
+    void a_card_recommends_what_helps_most_of_its_payments() {
+        Surroundings all;
+        all.show(Trace{linkIsCut().log, {}, 0});
+        const auto cause = firstCause(all);
+        QCOMPARE(cause.payments.size(), std::size_t(4));
+        const auto words = feed::wordsOf(all.feed->view(), cause, all.feed->nowHlc(), *all.session);
+        QStringList steps;
+        for (const auto& step : words.steps) steps << step.command;
+        QCOMPARE(steps, (QStringList{QStringLiteral("fault.clear"), QString::fromLatin1(feed::settle_at_desk), QString()}));
+    }
+
+    // One has waited for three seconds, the other for one, and asked in vain: both wait for T.
+    void the_list_of_a_cause_has_as_many_payments_as_its_card_counts() {
+        Script s = begun();
+        s.all_yes(s.xid(1), s.payment("INV-1"));
+        s.wait_ns(2 * second);
+        s.all_yes(s.xid(2), s.payment("INV-2"));
+        s.crash(s.T);
+        s.wait_ns(second);
+        for (const std::uint64_t open : {1, 2}) s.ask(s.xid(open), s.A);
+        Surroundings all;
+        all.feed->setWallClock([now = s.now] { return now; });
+        all.show(Trace{s.log, {}, 0});
+        Desk desk(all);
+        const auto cause = firstCause(all);
+        QCOMPARE(cause.payments.size(), std::size_t(2));
+        all.context().navigator->openCause(feed::keyOf(cause));
+        QCOMPARE(desk.place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"))->model()->rowCount(), 2);
+    }
+
+    void what_is_past_its_time_has_a_queue() {
+        Script s = begun();
+        for (const std::uint64_t number : {1, 2}) {
+            auto payment = std::make_shared<events::Payment>(*s.payment("INV-" + std::to_string(number)));
+            if (number == 2) payment->due_at_ns = s.now + second;
+            s.all_yes(s.xid(number), payment);
+        }
+        s.crash(s.T);
+        s.wait_ns(3 * second);
+        s.ask(s.xid(1), s.A);
+        Surroundings all;
+        all.feed->setWallClock([now = s.now] { return now; });
+        all.show(Trace{s.log, {}, 0});
+        QCOMPARE(all.feed->view().counters(all.feed->nowHlc()).past_due, std::size_t(1));
+        Desk desk(all);
+        auto* queue = desk.place.findChild<widgets::CountRow*>(QStringLiteral("queue.7"));
+        QVERIFY(queue);
+        QVERIFY2(queue->accessibleName().endsWith(QStringLiteral(": 1")), qPrintable(queue->accessibleName()));
+        QTest::mouseClick(queue, Qt::LeftButton);
+        QTRY_COMPARE(desk.place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"))->model()->rowCount(), 1);
+        QCOMPARE(all.selection->xid(), s.xid(2));
+    }
+
+    // It is aborted, and stood beside a branch that "may still refuse".
+    void nobody_refuses_what_is_over() {
+        Script s = begun();
+        const auto pay = s.payment("INV-1");
+        s.begin(s.xid(1), pay);
+        s.prepare_all(s.xid(1), pay);
+        for (const auto node : {s.A, s.C}) s.vote_yes(s.xid(1), pay, node);
+        const auto meansAtB = [&] {
+            const view::View view = fold(s.log);
+            const auto rows = desk::evidenceRows(view, *view.find(s.xid(1)), view.last_hlc(), feed::Session());
+            const auto row =
+                std::find_if(rows.begin(), rows.end(), [](const auto& one) { return one.cells[0].plate == QStringLiteral("B"); });
+            return row == rows.end() ? QStringLiteral("no row") : row->cells[4].text;
+        };
+        QCOMPARE(meansAtB(), QStringLiteral("may still refuse"));
+        s.decide_abort(s.xid(1), pay, events::Refusal::timeout, "no vote from B within 10000 ms");
+        for (const auto node : {s.A, s.C}) s.take_abort(s.xid(1), pay, node, s.send_decision(s.xid(1), node, MessageKind::abort));
+        QVERIFY(!fold(s.log).find(s.xid(1))->open());
+        QCOMPARE(meansAtB(), QString());
+    }
+
+    void each_payment_of_a_selection_can_be_opened_and_left_again() {
+        Surroundings all;
+        all.show(Trace{twoAreDown().log, {}, 0});
+        Desk desk(all);
+        connect(all.context().navigator, &feed::Navigator::paymentRequested, this,
+                [&](const QString&, const base::Xid& xid) { all.selection->selectPayment(xid); });  // as the window does
+        all.context().navigator->openCause(feed::keyOf(firstCause(all)));
+        auto* many = desk.place.findChild<QWidget*>(QStringLiteral("manyPane"));
+        auto* rows = desk.place.findChild<widgets::DataTable*>(QStringLiteral("manyResults"));
+        QTRY_VERIFY(rows->isVisible());
+        QCOMPARE(rows->model()->rowCount(), 3);
+        std::set<base::Xid> opened;
+        for (int row = 0; row < 3; ++row) {
+            rows->setCurrentIndex(rows->model()->index(row, 0));
+            QTest::keyClick(rows, Qt::Key_Return);
+            QVERIFY(!many->isVisible());
+            opened.insert(all.selection->xid());
+            auto* back = desk.place.findChild<QPushButton*>(QStringLiteral("deskBack"));
+            QTRY_VERIFY(back->isVisible());
+            QTest::mouseClick(back, Qt::LeftButton);
+            QTRY_VERIFY(many->isVisible());
+            QCOMPARE(desk.place.findChild<widgets::TextLabel*>(QStringLiteral("manyTitle"))->text(), QStringLiteral("3 payments"));
+        }
+        QCOMPARE(opened.size(), std::size_t(3));
+    }
+
+    void the_money_of_a_selection_is_told_without_what_is_older() {
+        Surroundings all;
+        all.show(Trace{twoAreDown().log, {}, 0});
+        desk::ManyPane pane(all.context(), nullptr);
+        pane.show();
+        const auto* money = pane.findChild<widgets::TextLabel*>(QStringLiteral("manyMoney"));
+        const Script ids = begun();
+        pane.setPayments({ids.xid(2), ids.xid(3)});
+        QTRY_COMPARE(QString(money->text()).replace(QChar::Nbsp, u' '), QStringLiteral("240.00 EUR"));
+        pane.setPayments({ids.xid(2), ids.xid(77)});
+        QTRY_COMPARE(QString(money->text()).replace(QChar::Nbsp, u' '), QStringLiteral("120.00 EUR without 1 older"));
+    }
+
+    void each_node_that_is_down_is_named() {
+        FedCluster fed;
+        QVERIFY(fed.start());
+        QVERIFY(!fed.pay("INV-1").empty());
+        auto& client = fed.cluster().client();
+        for (const char* node : {"C", "T"}) QVERIFY(client.node(base::NodeId::of(node), client::NodeAction::crash, "Ana").ok());
+        widgets::TimeBar bar;
+        shell::TimeBarLink link(fed.context(), &bar, nullptr);
+        static const QRegularExpression both(QStringLiteral("^(T, C|C, T) as of [0-9:]+, others "));
+        QTRY_VERIFY2_WITH_TIMEOUT(bar.lag().contains(both), qPrintable(bar.lag()), 10'000);
+        // What Ctrl+K adds to what it finds.
+        client::PageRequest request;
+        request.filter = "ref:INV-77";
+        const auto page = client.page(request);
+        QVERIFY(page.ok());
+        QCOMPARE(QString::fromStdString(page->missing).section(QStringLiteral(": "), 1), QStringLiteral("T and C are not up"));
+    }
+
+    // T collects; then somebody else ends them all.
+    void a_selection_offers_and_asks_nothing_about_what_has_ended() {
+        FedCluster fed;
+        QVERIFY(fed.start(cluster::TraceLevel::sampled, true));
+        auto& client = fed.cluster().client();
+        QVERIFY(client.add_fault("drop YES from B to T always", "Ana").ok());
+        const auto session = client.submit_session();
+        for (int i = 0; i < 3; ++i)
+            session->submit(story_payment("INV-" + std::to_string(i), 100, 10), client::Wait::none, [](const auto&) {});
+        desk::DeskPlace place(fed.context());
+        place.resize(1368, 828);
+        place.show();
+        place.activate();
+        place.setFilter(QStringLiteral("ref:INV"));
+        const auto* list = place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"))->model();
+        QTRY_COMPARE_WITH_TIMEOUT(list->rowCount(), 3, 10'000);
+        QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("deskAll")), Qt::LeftButton);
+        QPointer<QPushButton> abort;
+        QTRY_VERIFY((abort = place.findChild<QPushButton*>(QStringLiteral("manyAct.0"))) && abort->isVisible());
+        QCOMPARE(abort->text(), QStringLiteral("Abort 3 at the coordinator..."));
+        const auto begun = client.list("ref:INV", 10);
+        QVERIFY(begun.ok());
+        for (const auto& payment : begun->transactions) {
+            client::OrderRequest request;
+            request.xid = payment->xid;
+            request.action = client::Action::abort;
+            request.actor = "Ben Roth";
+            request.reason = "the customer has called";
+            request.idempotency_key = "abort/" + payment->xid.text();
+            QVERIFY(client.order(request).ok());
+        }
+        const auto over = [&] {
+            for (const auto& xid : fed.feed().newest().open_transactions())
+                if (fed.feed().newest().find(xid)) return false;
+            return true;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(over(), 20'000);
+        if (abort && abort->isVisible()) abort->click();
+        QVERIFY(!place.findChild<widgets::DialogFrame*>(QStringLiteral("manyWhy")));
+        QTRY_VERIFY(!abort || !abort->isVisible());
+        QCOMPARE(groups(place), (QMap<QString, int>{{QStringLiteral("Over"), 3}}));
+    }
+
+    void what_was_done_is_told_without_the_dots_of_its_button() {
+        FedCluster fed;
+        QVERIFY(fed.start(cluster::TraceLevel::sampled, true));
+        auto& client = fed.cluster().client();
+        QVERIFY(client.add_fault("drop YES from B to T always", "Ana").ok());
+        const auto session = client.submit_session();
+        for (int i = 0; i < 2; ++i)
+            session->submit(story_payment("INV-" + std::to_string(i), 100, 10), client::Wait::none, [](const auto&) {});
+        desk::DeskPlace place(fed.context());
+        place.resize(1368, 828);
+        place.show();
+        place.activate();
+        place.setFilter(QStringLiteral("ref:INV"));
+        QTRY_COMPARE_WITH_TIMEOUT(place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"))->model()->rowCount(), 2, 10'000);
+        QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("deskAll")), Qt::LeftButton);
+        QPushButton* abort = nullptr;
+        QTRY_VERIFY((abort = place.findChild<QPushButton*>(QStringLiteral("manyAct.0"))) && abort->isEnabled());
+        abort->click();
+        auto* dialog = place.findChild<widgets::DialogFrame*>(QStringLiteral("manyWhy"));
+        QVERIFY(dialog);
+        QTest::keyClicks(dialog->findChild<QLineEdit*>(QStringLiteral("manyReason")), QStringLiteral("B is cut off"));
+        dialog->actButton()->click();
+        const auto* result = place.findChild<widgets::TextLabel*>(QStringLiteral("manyResult"));
+        QTRY_VERIFY_WITH_TIMEOUT(result->text().endsWith(QStringLiteral("of 2 done.")), 20'000);
+        QCOMPARE(result->text(), QStringLiteral("Abort 2 at the coordinator: 2 of 2 done."));
+    }
+};
+
+}  // namespace indoubt::tests
+
+using indoubt::tests::ScreensAgreeTest;
+INDOUBT_TEST(ScreensAgreeTest);
+#include "screens_agree_test.moc"

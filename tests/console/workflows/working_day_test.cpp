@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=240
+// A payments clerk and a treasurer whose bank runs short, each through the real window.
+#include <QCheckBox>
+#include <QDialog>
+#include <QPushButton>
+#include <QScrollBar>
+
+#include "client/api/settlement_calls.h"
+#include "client/api/type_calls.h"
+#include "console/support/story_support.h"
+#include "places/desk/case_facts.h"
+#include "places/timeline/timeline_canvas.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+#include "ui/widgets/segmented_control.h"
+
+namespace indoubt::tests {
+
+class WorkingDayTest : public QObject {
+    Q_OBJECT
+    using Action = client::SettleAction;
+
+    base::Xid paid(const char* reference, const char* type = "") {
+        events::Payment payment = story_payment(reference, 12'000);
+        payment.type = type;
+        if (*type) payment.legs.clear();
+        const auto reply = m_console->client().submit(payment, std::nullopt, client::Wait::applied);
+        const bool over = reply && m_console->until(reply->xid, [](const view::Transaction& one) { return !one.open(); });
+        return over && reply->outcome == events::Outcome::commit ? reply->xid : base::Xid();
+    }
+    bool ordered(Action action, const char* bank = "") {
+        client::SettleOrder order;
+        order.action = action;
+        if (*bank) order.bank = base::NodeId::of(bank);
+        return client::settlement(m_console->client()).settle(order).ok();
+    }
+    bool opens(const char* button, const char* dialog) {
+        return m_console->press(button) && QTest::qWaitFor([&] { return m_console->find<QDialog>(dialog) != nullptr; }, 8'000);
+    }
+    bool acts(const char* dialog) {
+        return m_console->press("dialog.act") && QTest::qWaitFor([&] { return !m_console->find<QDialog>(dialog); }, 10'000);
+    }
+    QString legs() { return m_console->rows("legsPreview").join(u'\n'); }
+    QString chain() {
+        const auto* line = m_console->find<QWidget>("followUps");
+        return line ? line->accessibleName() : QString();
+    }
+    QString state() { return m_console->text("positions.state"); }
+    bool runsShort() {
+        if (!ordered(Action::agent, "C") || paid("INV-1").empty() || !ordered(Action::close_window)) return false;
+        m_console->context().navigator->run("money.positions");
+        return QTest::qWaitFor([&] { return state().contains("Hafenbank lacks 120.00 EUR"); }, 10'000);
+    }
+
+  private slots:
+    void init() {
+        m_console = std::make_unique<ConsoleUnderTest>(false);
+        QVERIFY(m_console->untilLive());
+    }
+    void cleanup() { m_console.reset(); }
+
+    void a_new_payment_shows_the_fee_of_its_type_before_it_is_made() {
+        m_console->keys(Qt::Key_N, Qt::ControlModifier);
+        QTRY_VERIFY(m_console->find<QComboBox>("newPayment.type") && m_console->find<QComboBox>("newPayment.type")->count() > 1);
+        QVERIFY(m_console->choose("newPayment.type", "Withdraw") && m_console->choose("newPayment.from", "Mara") &&
+                m_console->choose("newPayment.to", "Velo") && m_console->type("newPayment.amount", "50.00"));
+        QTRY_COMPARE(legs(), QString("Mara Lindholm | pays | 50.00 EUR\n"
+                                     "Hafenbank | gets as a fee | 0.50 EUR\n"
+                                     "Velo Atelier | gets | 49.50 EUR"));
+        QCOMPARE(m_console->text("newPayment.sum"), QString("Fees in all: 0.50 EUR."));
+        QVERIFY(!m_console->find<QAbstractButton>("newPayment.pay")->isEnabled());  // the reference is missing
+    }
+
+    void a_capture_at_the_desk_is_paid_as_it_was_shown() {
+        const base::Xid authorised = paid("BIKE-7", "card-authorise");
+        m_console->context().navigator->openPayment("desk", authorised);
+        QVERIFY(opens("follow.card-capture", "followDialog"));
+        QVERIFY(m_console->find<QAbstractButton>("follow.card-release")->text() != "Release");  // that gives up a claim here
+        QVERIFY(!m_console->find<QLineEdit>("follow.code"));                                    // nothing goes back
+        QVERIFY(m_console->type("follow.amount", "80.00"));
+        QTRY_VERIFY2(legs().contains("Mara Lindholm | gets | 40.00 EUR") && legs().endsWith("Velo Atelier | gets | 79.20 EUR"),
+                     qPrintable(legs()));
+        QCOMPARE(m_console->text("follow.fees"), QString("Fees in all: 0.80 EUR."));
+        const QStringList shown = m_console->rows("legsPreview");
+        QVERIFY(acts("followDialog"));
+        QTRY_VERIFY2(chain().contains("captured 80.00 EUR"), qPrintable(chain()));
+        const auto& made = m_console->feed().newest().find(m_console->context().selection->xid())->payment->legs;
+        QCOMPARE(made.size(), static_cast<std::size_t>(shown.size()));
+        for (std::size_t i = 0; i < made.size(); ++i)
+            QVERIFY(shown[static_cast<qsizetype>(i)].endsWith(QString::fromStdString(" " + base::text(made[i].amount))));
+        QTRY_COMPARE(cutTexts(m_console->window()), QStringList());
+    }
+
+    void a_type_of_ones_own_that_continues_another_is_a_button() {
+        const std::string line = "goodwill after transfer: debit payee amount; credit payer amount";
+        QVERIFY(m_console->client().rules().types().load(line, {"ana", "shops asked for it", "types-1"}).ok());
+        m_console->context().navigator->openPayment("timeline", paid("INV-1"));
+        QVERIFY(opens("follow.goodwill", "followDialog"));
+        QCOMPARE(m_console->find<QAbstractButton>("follow.goodwill")->text(), QString("Goodwill"));
+        QVERIFY(m_console->type("follow.amount", "5.00"));
+        QVERIFY(acts("followDialog"));
+        QTRY_VERIFY2(chain().contains("goodwill 5.00 EUR"), qPrintable(chain()));
+    }
+
+    void a_return_says_why() {
+        m_console->context().navigator->openPayment("timeline", paid("INV-1"));
+        QVERIFY(opens("follow.return", "followDialog"));
+        QVERIFY(m_console->type("follow.code", "AC4"));
+        QVERIFY(!m_console->find<QAbstractButton>("dialog.act")->isEnabled());
+        for (const char* meant : {"AC04, the account is closed", "closed"}) {  // as the list offers it, and as the hint does
+            m_console->find<QLineEdit>("follow.code")->setText(meant);
+            QVERIFY2(m_console->find<QAbstractButton>("dialog.act")->isEnabled(), meant);
+        }
+        if (auto* list = QApplication::activePopupWidget()) list->hide();
+        QVERIFY(acts("followDialog"));
+        QTRY_VERIFY2(chain().contains("returned 119.40 EUR (AC04)"), qPrintable(chain()));
+        m_console->context().navigator->open("desk");
+        const auto tabs = m_console->find<QWidget>("casePane")->findChildren<console::widgets::SegmentedControl*>();
+        for (auto* one : tabs)
+            if (one->label(3) == "References") one->setCurrentIndex(3);
+        const auto references = [&] {
+            QStringList all;
+            for (const auto* table : m_console->find<QWidget>("casePane")->findChildren<QTableView*>())
+                for (int row = 0; table->isVisible() && row < table->model()->rowCount(); ++row)
+                    all << table->model()->index(row, 1).data().toString();
+            return all;
+        };
+        QTRY_VERIFY(references().contains("AC04, the account is closed"));
+
+        // The chain of one payment does not stay above the next.
+        m_console->context().navigator->open("timeline");
+        QTRY_VERIFY(!chain().isEmpty());
+        const auto refused = m_console->client().submit(story_payment("INV-2", 900'000'000), std::nullopt, client::Wait::applied);
+        QVERIFY(refused && refused->outcome == events::Outcome::abort);
+        m_console->context().navigator->openPayment("timeline", refused->xid);
+        QTRY_COMPARE(chain(), QString());
+    }
+
+    void the_banks_own_accounts_stand_apart_from_those_of_customers() {
+        const auto customers = static_cast<qsizetype>(m_console->feed().view().account_count());
+        QVERIFY(ordered(Action::agent, "C"));
+        m_console->context().navigator->open("money");
+        using console::widgets::SegmentedControl;
+        QTRY_VERIFY(m_console->find<SegmentedControl>("accounts.whose"));
+        auto* whose = m_console->find<SegmentedControl>("accounts.whose");
+        QTRY_COMPARE(whose->label(1),
+                     QString("Banks %1").arg(static_cast<qsizetype>(m_console->feed().view().account_count()) - customers));
+        QCOMPARE(m_console->rows("accountsTable").size(), customers);
+        m_console->context().navigator->openFiltered("money", "A/clearing");
+        QVERIFY(m_console->press("accounts.elsewhere"));
+        QTRY_VERIFY2(m_console->rows("accountsTable").value(0).contains("A/clearing"),
+                     qPrintable(m_console->rows("accountsTable").join(u'\n')));
+        QCOMPARE(whose->label(0), QString("Customers 0"));
+
+        m_console->context().navigator->openFiltered("money", "state:closed");
+        const auto* other = whose->window()->findChild<QPushButton*>("accounts.elsewhere");
+        QTRY_VERIFY(other->parentWidget()->isVisible() && !other->isVisible());
+        QCOMPARE(other->parentWidget()->accessibleName(), QString("No account matches."));
+    }
+
+    void a_payment_between_banks_names_its_customers_accounts() {
+        QVERIFY(ordered(Action::agent, "C"));
+        const base::Xid xid = paid("INV-1");
+        const view::View& view = m_console->feed().newest();
+        const QString line = console::desk::accountsLine(view, *view.find(xid), false);
+        QVERIFY2(line.startsWith("DE37 .. 1108 → LU28 .. 1200  ·"), qPrintable(line));
+    }
+
+    void its_locks_tell_the_money_once() {
+        QVERIFY(ordered(Action::agent, "C"));
+        m_console->context().navigator->openPayment("timeline", paid("INV-1"));
+        const auto locks = [&] {
+            QStringList all;
+            for (const auto& span : m_console->find<console::timeline::TimelineCanvas>({})->scene().spans)
+                if (span.kind == console::timeline::SceneSpan::Kind::Lock) all << span.text;
+            all.sort();
+            return all;
+        };
+        QTRY_COMPARE(locks(), QStringList({"0.60 EUR", "119.40 EUR", "120.00 EUR"}));
+    }
+
+    void positions_fit_the_smallest_window() {
+        QVERIFY(runsShort());
+        m_console->window().resize(1024, 640);
+        QTRY_VERIFY(m_console->find<QTableView>("positionsTable")->width() < 700);
+        QTRY_COMPARE(m_console->find<QTableView>("positionsTable")->horizontalScrollBar()->maximum(), 0);
+        QCOMPARE(m_console->find<QWidget>("nettingPicture")->accessibleName(), QString("120.00 EUR are left to be paid."));
+    }
+
+    void what_a_cap_does_takes_no_room_from_its_field() {
+        QVERIFY(runsShort() && opens("positions.cap", "settlementCap") && m_console->type("settlementAmount", "0"));
+        QCoreApplication::processEvents();
+        const auto* field = m_console->find<QLineEdit>("settlementAmount");
+        QVERIFY(field->height() >= field->sizeHint().height());
+    }
+
+    void a_bank_that_is_short_is_stopped_and_pays_with_money_and_credit() {
+        QVERIFY(runsShort());
+        QVERIFY2(m_console->find<QWidget>("positionSteps")->accessibleDescription() == "A owed at most 120.00 EUR",
+                 qPrintable(m_console->find<QWidget>("positionSteps")->accessibleDescription()));
+        QVERIFY(opens("positions.cap", "settlementCap") && m_console->type("settlementAmount", "0") && acts("settlementCap"));
+        QTRY_VERIFY(m_console->text("positions.bank").contains("Hafenbank is stopped"));
+        QVERIFY(paid("INV-2").empty());
+        QVERIFY(opens("positions.fund", "settlementFund") && m_console->type("settlementAmount", "20,50") && acts("settlementFund"));
+        QTRY_VERIFY2(state().contains("lacks 99.50 EUR"), qPrintable(state()));
+        QTRY_COMPARE(cutTexts(m_console->window()), QStringList());
+        QVERIFY(opens("positions.credit", "settlementCredit") && m_console->type("settlementReason", "bonds") && acts("settlementCredit"));
+        QTRY_VERIFY2(state().contains("everybody can pay"), qPrintable(state()));
+        QVERIFY(opens("positions.settle", "settlementRun") && acts("settlementRun"));
+        QTRY_COMPARE(state(), QString("All is settled."));
+    }
+
+    void the_guarantee_fund_pays_for_it_and_is_repaid() {
+        QVERIFY(runsShort());
+        QVERIFY(opens("positions.guarantee", "settlementGuarantee") && m_console->type("settlementAmount", "500") &&
+                acts("settlementGuarantee"));
+        QTRY_VERIFY2(state().contains("fund holds 500.00 EUR"), qPrintable(state()));
+        QVERIFY(opens("positions.settle", "settlementRun"));
+        m_console->find<QCheckBox>("settlementCover")->click();
+        QVERIFY(acts("settlementRun"));
+        QTRY_COMPARE(state(),
+                     QString("All is settled. Hafenbank owes the guarantee fund 120.00 EUR. The guarantee fund holds 380.00 EUR."));
+        QVERIFY(opens("positions.fund", "settlementFund") && m_console->type("settlementAmount", "200") && acts("settlementFund"));
+        QTRY_VERIFY(m_console->text("positions.bank").contains("stands at 200.00 EUR"));
+        QVERIFY(opens("positions.repay", "settlementRepay") && acts("settlementRepay"));
+        QTRY_COMPARE(state(), QString("All is settled. The guarantee fund holds 500.00 EUR."));
+    }
+
+  private:
+    std::unique_ptr<ConsoleUnderTest> m_console;
+};
+
+}  // namespace indoubt::tests
+
+using indoubt::tests::WorkingDayTest;
+INDOUBT_TEST(WorkingDayTest);
+#include "working_day_test.moc"

@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What an account may have and do: floor, ceiling, the limit of a day, and its life from open to closed.
+#include <random>
+
+#include "engine/ledger/ledger.h"
+#include "support/test_main.h"
+
+using namespace indoubt::ledger;
+using indoubt::base::NodeId;
+using indoubt::events::AccountKind;
+using indoubt::events::AccountState;
+using indoubt::events::LegKind;
+
+class BoundsTest : public QObject {
+    Q_OBJECT
+    static constexpr indoubt::events::Day monday = 20'000;
+    static Xid xid(std::uint64_t counter) { return {NodeId::of("T"), 1, counter}; }
+    static PaymentPtr branch(LegKind kind, std::int64_t minor, const std::string& account = "it") {
+        Payment payment;
+        payment.legs = {{NodeId::of("A"), kind, account, {minor, Currency::of("EUR")}}};
+        return std::make_shared<const Payment>(std::move(payment));
+    }
+    static AccountLine line(std::int64_t minor) { return {"it", "It", Currency::of("EUR"), minor, -1}; }
+    static Ledger with(const AccountLine& line) {
+        Ledger ledger;
+        INDOUBT_CHECK(ledger.open({line, {"other", "Other", Currency::of("EUR"), 1'000'000, -1}}).ok(), "two accounts");
+        ledger.begin_day(monday);
+        return ledger;
+    }
+
+    std::vector<Touch> m_touched;
+    std::vector<Granted> m_granted;
+    std::uint64_t m_next = 0;
+    Verdict ask(Ledger& ledger, LegKind kind, std::int64_t minor) { return ledger.prepare(xid(++m_next), branch(kind, minor), m_touched); }
+    Verdict out(Ledger& ledger, std::int64_t minor) { return ask(ledger, LegKind::debit, minor); }
+    Verdict in(Ledger& ledger, std::int64_t minor) { return ask(ledger, LegKind::credit, minor); }
+    void commit(Ledger& ledger, std::uint64_t number) { ledger.apply(xid(number), m_granted); }
+    void change(Ledger& ledger, AccountState state) {
+        AccountLine after = *ledger.line("it");
+        after.state = state;
+        ledger.set("it", after, m_granted);
+    }
+    static bool may(const Ledger& ledger, AccountState state) {
+        AccountLine after = *ledger.line("it");
+        after.state = state;
+        return ledger.may_set("it", after).ok();
+    }
+
+  private slots:
+    void init() {
+        m_touched.clear();
+        m_granted.clear();
+        m_next = 0;
+    }
+
+    void a_credit_line_can_be_used_and_no_more() {
+        AccountLine card = line(100);
+        card.floor_minor = -500;
+        Ledger ledger = with(card);
+        const Verdict refused = out(ledger, 601);
+        QCOMPARE(refused.refusal, Refusal::insufficient_funds);
+        QCOMPARE(refused.text, std::string("account it has 6.00 EUR available, 6.01 EUR is asked"));
+        QCOMPARE(out(ledger, 600).vote, Vote::yes);
+        commit(ledger, 2);
+        QCOMPARE(ledger.find("it")->posted_minor, std::int64_t{-500});
+        QCOMPARE(out(ledger, 1).vote, Vote::no);
+    }
+    void a_debit_waits_where_money_on_hold_decides_whether_the_credit_line_does() {
+        AccountLine card = line(0);
+        card.floor_minor = -500;
+        Ledger ledger = with(card);
+        QCOMPARE(out(ledger, 400).vote, Vote::yes);
+        QCOMPARE(out(ledger, 200).vote, Vote::none);
+        ledger.undo(xid(1), m_granted);
+        QCOMPARE(m_granted.size(), std::size_t{1});
+        QCOMPARE(m_granted[0].verdict.vote, Vote::yes);
+    }
+    void a_credit_line_that_is_cut_below_what_is_used_lets_nothing_out_and_everything_in() {
+        AccountLine card = line(0);
+        card.floor_minor = -500;
+        Ledger ledger = with(card);
+        QCOMPARE(out(ledger, 400).vote, Vote::yes);
+        QCOMPARE(out(ledger, 200).vote, Vote::none);
+        AccountLine after = *ledger.line("it");
+        after.floor_minor = -100;
+        ledger.set("it", after, m_granted);
+        QCOMPARE(m_granted.at(0).verdict.refusal, Refusal::insufficient_funds);  // it need not wait for an answer that is certain
+        commit(ledger, 1);
+        QCOMPARE(ledger.find("it")->posted_minor, std::int64_t{-400});
+        QCOMPARE(out(ledger, 1).vote, Vote::no);
+        QCOMPARE(in(ledger, 350).vote, Vote::yes);
+    }
+    void money_comes_from_outside_without_end() {
+        AccountLine world = line(0);
+        world.kind = AccountKind::outside;
+        Ledger ledger = with(world);
+        for (int i = 0; i < 3; ++i) QCOMPARE(out(ledger, std::int64_t{1} << 58).vote, Vote::yes);
+        for (std::uint64_t i = 1; i <= 3; ++i) commit(ledger, i);
+        QVERIFY(ledger.find("it")->posted_minor < 0);
+        QCOMPARE(out(ledger, std::int64_t{1} << 61).vote, Vote::no);  // more money than there is
+    }
+    void a_ceiling_counts_what_is_on_its_way() {
+        AccountLine wallet = line(500);
+        wallet.ceiling_minor = 1000;
+        Ledger ledger = with(wallet);
+        QCOMPARE(in(ledger, 400).vote, Vote::yes);
+        QCOMPARE(out(ledger, 500).vote, Vote::yes);  // it may not go, so its room is not free
+        const Verdict refused = in(ledger, 101);
+        QCOMPARE(refused.refusal, Refusal::over_ceiling);
+        QCOMPARE(refused.text, std::string("account it may hold at most 10.00 EUR; 9.00 EUR is there or on its way, 1.01 EUR would come"));
+        QCOMPARE(in(ledger, 100).vote, Vote::yes);
+        ledger.undo(xid(1), m_granted);
+        commit(ledger, 2);
+        QCOMPARE(in(ledger, 900).vote, Vote::yes);
+    }
+    void the_limit_of_a_day_counts_what_was_prepared_on_it() {
+        AccountLine limited = line(100'000);
+        limited.day_limit_minor = 1000;
+        Ledger ledger = with(limited);
+        QCOMPARE(out(ledger, 600).vote, Vote::yes);
+        QCOMPARE(ledger.counts_on(xid(1)), monday);
+        QCOMPARE(out(ledger, 300).vote, Vote::yes);
+        const Verdict refused = out(ledger, 101);
+        QCOMPARE(refused.refusal, Refusal::over_day_limit);
+        QCOMPARE(refused.text, std::string("account it may pay at most 10.00 EUR a day; 9.00 EUR is paid or on hold, 1.01 EUR is asked"));
+        ledger.undo(xid(2), m_granted);
+        commit(ledger, 1);
+        QCOMPARE(out(ledger, 401).vote, Vote::no);
+        QCOMPARE(out(ledger, 400).vote, Vote::yes);
+        ledger.begin_day(monday + 1);
+        QCOMPARE(out(ledger, 1000).vote, Vote::yes);  // what is still on hold counts for yesterday
+        commit(ledger, 5);
+        QCOMPARE(out(ledger, 1).vote, Vote::no);
+        commit(ledger, 6);
+        QCOMPARE(out(ledger, 1).vote, Vote::no);
+    }
+    void what_was_spent_is_in_the_lines_and_what_is_on_hold_comes_back_with_its_day() {
+        AccountLine limited = line(100'000);
+        limited.day_limit_minor = 1000;
+        Ledger ledger = with(limited);
+        QCOMPARE(out(ledger, 600).vote, Vote::yes);
+        commit(ledger, 1);
+        QCOMPARE(out(ledger, 300).vote, Vote::yes);
+        Ledger again;
+        again.restore_accounts(ledger.lines());
+        again.restore(xid(2), branch(LegKind::debit, 300), ledger.counts_on(xid(2)));
+        QVERIFY(again == ledger && again.hash() == ledger.hash());
+        QCOMPARE(out(again, 101).vote, Vote::no);  // also before anybody has said which day it is
+        QCOMPARE(out(again, 100).vote, Vote::yes);
+    }
+    void a_frozen_account_moves_only_by_what_was_prepared() {
+        Ledger ledger = with(line(1000));
+        QCOMPARE(out(ledger, 700).vote, Vote::yes);
+        QCOMPARE(out(ledger, 400).vote, Vote::none);
+        change(ledger, AccountState::frozen);
+        QCOMPARE(m_granted.at(0).verdict.refusal, Refusal::account_frozen);
+        QCOMPARE(out(ledger, 1).refusal, Refusal::account_frozen);
+        QCOMPARE(in(ledger, 1).refusal, Refusal::account_frozen);
+        QCOMPARE(ask(ledger, LegKind::check, 1).refusal, Refusal::account_frozen);
+        commit(ledger, 1);
+        QCOMPARE(ledger.find("it")->posted_minor, std::int64_t{300});
+        change(ledger, AccountState::no_payments_out);
+        QCOMPARE(out(ledger, 1).refusal, Refusal::account_frozen);
+        QCOMPARE(in(ledger, 1).vote, Vote::yes);
+        change(ledger, AccountState::open);
+        QCOMPARE(out(ledger, 1).vote, Vote::yes);
+    }
+    void a_closing_account_lets_only_all_of_its_money_out() {
+        Ledger ledger = with(line(1000));
+        QCOMPARE(out(ledger, 700).vote, Vote::yes);
+        QCOMPARE(in(ledger, 50).vote, Vote::yes);
+        change(ledger, AccountState::closing);
+        QCOMPARE(in(ledger, 1).refusal, Refusal::account_closed);
+        QCOMPARE(out(ledger, 300).refusal, Refusal::account_closed);
+        commit(ledger, 1);
+        QCOMPARE(out(ledger, 300).refusal, Refusal::account_closed);  // 0.50 may still come
+        QVERIFY(!may(ledger, AccountState::closed));
+        commit(ledger, 2);
+        QCOMPARE(out(ledger, 300).refusal, Refusal::account_closed);
+        QVERIFY(!may(ledger, AccountState::closed));
+        QCOMPARE(out(ledger, 350).vote, Vote::yes);
+        QCOMPARE(out(ledger, 350).vote, Vote::no);
+        QVERIFY(!may(ledger, AccountState::closed));
+        commit(ledger, m_next - 1);
+        QVERIFY(may(ledger, AccountState::closed));
+        change(ledger, AccountState::closed);
+        QCOMPARE(in(ledger, 1).refusal, Refusal::account_closed);
+        QVERIFY(!may(ledger, AccountState::open) && !may(ledger, AccountState::closing));
+    }
+    void who_owes_money_cannot_close_the_account() {
+        AccountLine card = line(0);
+        card.floor_minor = -500;
+        Ledger ledger = with(card);
+        QCOMPARE(out(ledger, 400).vote, Vote::yes);
+        commit(ledger, 1);
+        QVERIFY(!may(ledger, AccountState::closing) && may(ledger, AccountState::frozen));
+    }
+    void what_makes_good_a_damaged_branch_is_bound_by_funds_alone() {
+        AccountLine frozen = line(1000);
+        frozen.ceiling_minor = 1000;
+        frozen.day_limit_minor = 1;
+        frozen.state = AccountState::frozen;
+        Ledger ledger = with(frozen);
+        QCOMPARE(ledger.hold_owed(xid(1), branch(LegKind::debit, 900)).vote, Vote::yes);
+        QCOMPARE(ledger.hold_owed(xid(2), branch(LegKind::credit, 900)).vote, Vote::yes);
+        QCOMPARE(ledger.hold_owed(xid(3), branch(LegKind::debit, 1900)).vote, Vote::no);
+    }
+
+    // Whatever is committed, undone and changed in whatever order: no YES leads out of the bounds as they were at that vote.
+    void no_yes_leads_out_of_bounds() {
+        std::mt19937_64 prng(7);
+        const auto below = [&](std::uint64_t n) { return static_cast<std::int64_t>(prng() % n); };
+        for (int life = 0; life < 300; ++life) {
+            AccountLine account = line(below(1000));
+            account.floor_minor = -below(600);
+            account.ceiling_minor = 1000 + below(500);
+            account.day_limit_minor = 1 + below(1500);
+            Ledger ledger = with(account);
+            std::vector<std::uint64_t> open;
+            m_next = 0;
+            std::int64_t spent = 0;
+            for (int step = 0; step < 200; ++step) {
+                m_granted.clear();
+                if (open.empty() || below(3) != 0) {
+                    const bool takes = below(2) == 0;
+                    const Verdict verdict = ask(ledger, takes ? LegKind::debit : LegKind::credit, 1 + below(400));
+                    if (verdict.vote != Vote::no) open.push_back(m_next);
+                } else {
+                    const std::size_t at = static_cast<std::size_t>(below(open.size()));
+                    const bool post = below(4) != 0;
+                    for (const Touch& touch : post ? ledger.apply(xid(open[at]), m_granted) : ledger.undo(xid(open[at]), m_granted))
+                        if (post && touch.leg == LegKind::debit) spent -= touch.amount.minor;
+                    open.erase(open.begin() + static_cast<std::ptrdiff_t>(at));
+                }
+                for (const Granted& granted : m_granted)
+                    if (granted.verdict.vote == Vote::no) std::erase(open, granted.xid.counter);
+                const Account& now = *ledger.find("it");
+                QVERIFY(now.posted_minor - now.held_minor >= account.floor_minor);
+                QVERIFY(now.posted_minor + now.expected_minor <= account.ceiling_minor);
+                QVERIFY(spent <= account.day_limit_minor && now.spent_minor == spent);
+            }
+        }
+    }
+};
+
+INDOUBT_TEST(BoundsTest);
+#include "bounds_test.moc"

@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the hub keeps of payments that nobody can end: a few of their tries, however long it takes, and how many there were.
+#include "service/hub/folded.h"
+
+#include <algorithm>
+
+#include "support/test_main.h"
+#include "view/fold/awaited.h"
+#include "view/fold/tries.h"
+#include "view/script.h"
+
+using namespace indoubt;
+using namespace indoubt::tests;
+using operators::Folded;
+
+namespace {
+
+constexpr std::uint64_t payments = 60;
+constexpr std::size_t events_each_most = 160;  // of a payment among three banks, tries and all
+
+// Committed, and B never hears of it: the coordinator tells it again and again, and B asks in vain.
+void stuck_at_b(Script& s, std::uint64_t number) {
+    const auto pay = s.payment("INV-" + std::to_string(number), 1000);
+    s.all_yes(s.xid(number), pay);
+    s.decide_commit(s.xid(number));
+    for (const auto node : {s.A, s.C}) s.take_commit(s.xid(number), pay, node, s.send_decision(s.xid(number), node, MessageKind::commit));
+}
+
+void try_again(Script& s, std::uint64_t number) {
+    s.wait_ns(8'000'000'000);
+    s.drop(s.xid(number), s.T, MessageKind::commit, s.B, s.send_decision(s.xid(number), s.B, MessageKind::commit, true));
+    s.drop(s.xid(number), s.B, MessageKind::inquiry, s.T, s.ask(s.xid(number), s.B));
+}
+
+void fold_into(Folded& folded, Script& s) {
+    for (auto& event : s.log) folded.fold(std::move(event));
+    s.log.clear();
+}
+
+}  // namespace
+
+class FoldedTest : public QObject {
+    Q_OBJECT
+
+  private slots:
+    void payments_that_stay_stuck_take_no_more_room_with_every_try() {
+        Script s;
+        Folded folded;
+        for (std::uint64_t i = 1; i <= payments; ++i) stuck_at_b(s, i);
+        for (int round = 0; round < 400; ++round) {
+            for (std::uint64_t i = 1; i <= payments; ++i) try_again(s, i);
+            fold_into(folded, s);
+            if (round > 50)
+                QVERIFY2(folded.open_events() <= payments * events_each_most, qPrintable(QString::number(folded.open_events())));
+        }
+        QVERIFY(folded.open_events() > payments * 20);  // they are all still there
+        QVERIFY2(folded.open_bytes() <= payments * events_each_most * 200, qPrintable(QString::number(folded.open_bytes())));
+    }
+
+    void a_late_subscriber_hears_how_often_and_when_last() {
+        constexpr std::uint32_t rounds = 600;
+        Script s;
+        Folded folded;
+        view::View whole;
+        for (std::uint64_t i = 1; i <= payments; ++i) stuck_at_b(s, i);
+        for (std::uint32_t round = 0; round < rounds; ++round)
+            for (std::uint64_t i = 1; i <= payments; i += round < 20 ? 1 : 20) try_again(s, i);
+        for (const auto& event : s.log) whole.fold(event);
+        fold_into(folded, s);
+
+        view::View late;
+        for (const auto& event : folded.restate()) late.fold(event);
+        for (std::uint64_t i = 1; i <= payments; i += 20) {
+            const auto told = late.find(s.xid(i)), known = whole.find(s.xid(i));
+            QVERIFY(told && known);
+            QCOMPARE(told->state, known->state);
+            QCOMPARE(told->messages, known->messages);
+            QCOMPARE(told->repeats, known->repeats);
+            QCOMPARE(told->repeats, rounds);
+            QCOMPARE(told->branch(s.B)->asks, rounds);
+            QCOMPARE(told->begun_hlc, known->begun_hlc);
+            QCOMPARE(told->last_hlc, known->last_hlc);
+            QCOMPARE(told->last_event, known->last_event);
+            QCOMPARE(told->held_minor(), known->held_minor());
+        }
+        QCOMPARE(late.gaps(), std::uint64_t{0});  // nothing is missing from the state
+        const auto events = folded.of(s.xid(1));
+        QVERIFY(events.size() <= events_each_most);
+        QCOMPARE(events.back().hlc, whole.find(s.xid(1))->last_hlc);
+        const auto gap =
+            std::find_if(events.begin(), events.end(), [](const Event& event) { return view::tried_again(event) == "COMMIT"; });
+        QVERIFY(gap != events.end() && gap->note()->count > rounds / 2 && gap->note()->duration_ns > std::int64_t{rounds} * 4'000'000'000);
+        QVERIFY(view::gap_label(*gap).ends_with(" times more: COMMIT to B"));
+    }
+
+    void an_abort_that_one_branch_never_hears_of_is_told_with_what_it_holds() {
+        Script s;
+        Folded folded;
+        const auto pay = s.payment("INV-1", 1000);
+        s.all_yes(s.xid(1), pay);
+        s.decide_abort(s.xid(1), pay, events::Refusal::timeout, "no vote in time");
+        s.end(s.xid(1));
+        for (int round = 0; round < 100; ++round) s.ask(s.xid(1), s.A);
+        fold_into(folded, s);
+        view::View late;
+        for (const auto& event : folded.restate()) late.fold(event);
+        QVERIFY(late.find(s.xid(1)) && late.find(s.xid(1))->open());
+        QCOMPARE(late.find(s.xid(1))->held_minor(), std::int64_t{1000});
+    }
+
+    // Whoever connects after its end has it on the Desk, too, until somebody has looked.
+    void a_payment_that_is_to_be_looked_at_again_is_told_after_its_end() {
+        Script s;
+        Folded folded;
+        const auto remark = [&](std::int64_t look_again_ns) {
+            events::Record record;
+            record.kind = RecordKind::order;
+            record.forced = true;
+            record.xid = s.xid(1);
+            events::OperatorNote note{"ana", "call her back", "", "note", "", 0};
+            note.look_again_ns = look_again_ns;
+            record.order = std::make_shared<events::OperatorNote>(std::move(note));
+            s.append(s.T, std::move(record));
+            s.sync(s.T);
+        };
+        const auto told = [&] {
+            fold_into(folded, s);
+            view::View late;
+            for (const auto& event : folded.restate()) late.fold(event);
+            return late.to_look_at_again();
+        };
+        const auto pay = s.payment("INV-1", 1000);
+        s.all_yes(s.xid(1), pay);
+        const std::int64_t again = s.now + 60'000'000'000;
+        remark(again);
+        s.decide_commit(s.xid(1));
+        for (const auto node : {s.A, s.B, s.C}) {
+            s.take_commit(s.xid(1), pay, node, s.send_decision(s.xid(1), node, MessageKind::commit));
+            s.ack(s.xid(1), node);
+        }
+        s.end(s.xid(1));
+        QCOMPARE(told(), std::vector{s.xid(1)});
+        s.wait_ns(120'000'000'000);
+        remark(0);
+        QVERIFY(told().empty());
+        QCOMPARE(folded.open_events(), std::size_t{0});
+    }
+
+    void of_very_many_that_wait_for_a_person_the_newest_stay() {
+        Script s;
+        Folded folded;
+        const auto pay = s.payment("INV-1", 1000);
+        const auto claim = std::make_shared<events::OperatorNote>(events::OperatorNote{"ana", "", "", "claim", "", 0});
+        for (std::uint64_t i = 1; i <= view::awaited_most + 5; ++i) {
+            s.begin(s.xid(i), pay);
+            events::Record record;
+            record.kind = RecordKind::order;
+            record.forced = true;
+            record.xid = s.xid(i);
+            record.order = claim;
+            s.append(s.T, std::move(record));
+            s.decide_abort(s.xid(i), pay, events::Refusal::operator_order, "no longer needed");
+            s.sync(s.T);
+            fold_into(folded, s);
+        }
+        for (int i = 0; i < 40'000; ++i) s.sync(s.T);  // until nobody will vote any more
+        fold_into(folded, s);
+        QVERIFY(folded.of(s.xid(5)).empty());
+        QVERIFY(!folded.of(s.xid(6)).empty());
+        view::View late;
+        for (const auto& event : folded.restate()) late.fold(event);
+        QCOMPARE(late.to_tell().size(), view::awaited_most);
+    }
+
+    // The logs of a coordinator that crashed at once hold nothing of the payment: a report on the time after that tells the damage all the
+    // same.
+    void damage_stands_also_where_the_coordinator_has_no_record_of_the_payment() {
+        Script s;
+        Folded folded;
+        const auto pay = s.payment("INV-1", 1000);
+        s.all_yes(s.xid(1), pay);
+        s.force(s.xid(1), pay, s.A, events::Outcome::commit);
+        s.damage(s.xid(1), s.A, events::Outcome::abort);
+        s.take_abort(s.xid(1), pay, s.B, s.send_decision(s.xid(1), s.B, MessageKind::abort));
+        s.sync(s.B);
+        for (const auto& event : s.log) {
+            const bool others = !event.xid.empty() && event.node != s.A && event.node != s.B;
+            if (!others && (event.kind == EventKind::append || event.kind == EventKind::sync)) folded.fold(Event(event));
+        }
+        view::View then;
+        for (const auto& event : folded.restate()) then.fold(event);
+        const auto payment = then.find(s.xid(1));
+        QVERIFY(payment && payment->damage_open());
+        const auto causes = then.causes(then.last_hlc());
+        QVERIFY(
+            std::any_of(causes.begin(), causes.end(), [](const view::Cause& cause) { return cause.kind == view::Cause::Kind::damage; }));
+    }
+
+    void what_is_told_of_a_payment_after_its_end_does_not_stay() {
+        Script s;
+        Folded folded;
+        std::vector<Event> late;
+        for (std::uint64_t i = 1; i <= payments; ++i) {
+            const std::size_t from = s.log.size();
+            s.commit(s.xid(i), s.payment("INV-" + std::to_string(i), 100));
+            for (std::size_t at = from; at < s.log.size(); ++at)
+                if (s.log[at].kind == EventKind::receive) late.push_back(s.log[at]);  // as a node does when somebody asks for its messages
+        }
+        fold_into(folded, s);
+        for (auto& event : late) folded.fold(std::move(event));
+        for (int i = 0; i < 40'000; ++i) s.sync(s.T);
+        fold_into(folded, s);
+        QCOMPARE(folded.open_events(), std::size_t{0});
+        view::View restated;
+        for (const auto& event : folded.restate()) restated.fold(event);
+        QCOMPARE(restated.size(), std::size_t{0});
+    }
+};
+
+INDOUBT_TEST(FoldedTest);
+#include "folded_test.moc"

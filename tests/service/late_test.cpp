@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Events that are late make no payment stuck: the service says how far it has told everything, and judges as of then.
+#include <grpc/grpc.h>
+#include <grpcpp/create_channel.h>
+#include <grpcpp/security/credentials.h>
+
+#include "indoubt/v1/operator_service.grpc.pb.h"
+#include "service/fake_service.h"
+#include "support/test_main.h"
+#include "view/fold/told_time.h"
+#include "wire/codec.h"
+
+using namespace indoubt;
+
+class LateTest : public QObject {
+    Q_OBJECT
+    static constexpr std::int64_t second = 1'000'000'000;
+
+  private slots:
+    void initTestCase() { grpc_init(); }  // as in PagesTest
+
+    void a_node_in_the_middle_of_its_work_ages_no_payment() {
+        tests::FakeService service;
+        service.host.feed(tests::in_doubt(1, "INV-1"));
+        const auto before = service.client->clock();
+        QVERIFY(before.ok());
+        QCOMPARE(before->told_hlc, before->now_hlc);
+        QVERIFY(before->newest_hlc != 0 && before->newest_hlc < before->told_hlc);
+        service.host.begin({});  // what ends the payment may be among what it does now
+        service.host.pass(5 * second);
+        const auto late = service.client->clock();
+        QVERIFY(late.ok());
+        QCOMPARE(late->now_hlc, before->now_hlc + 5 * second);
+        QVERIFY(late->told_hlc < before->now_hlc + second);
+        QCOMPARE(service.client->list("is:stuck", 10)->matched, std::uint64_t{0});
+        service.host.end();
+        QCOMPARE(service.client->list("is:stuck", 10)->matched, std::uint64_t{1});  // nobody has ended it
+        QTRY_COMPARE(service.client->clock()->told_hlc, service.client->clock()->now_hlc);
+    }
+
+    // Whoever comes back after too long learns that he has missed something, and from when on he has everything.
+    void what_was_missed_is_named() {
+        tests::FakeService service({.events = 40});
+        for (std::uint64_t i = 1; i <= 60; ++i) service.host.feed(tests::in_doubt(i, "INV-" + std::to_string(i)));
+        QTRY_VERIFY(service.host.hub().read(0).lost > 0);
+        const auto kept = service.host.hub().told_from();
+        auto stub = v1::OperatorService::NewStub(grpc::CreateChannel(service.address, grpc::InsecureChannelCredentials()));
+        grpc::ClientContext context;
+        context.AddMetadata("authorization", "Bearer " + std::string(64, 'a'));
+        v1::WatchRequest request;
+        request.set_resume_epoch(service.host.hub().epoch());
+        request.set_resume_index(1);
+        request.set_packed(true);
+        const auto reader = stub->Watch(&context, request);
+        v1::WatchReply reply;
+        QVERIFY(reader->Read(&reply));
+        const auto told = wire::decode_events(reply.batch().packed());
+        QVERIFY(told.ok() && !told->empty());
+        const events::Event& gap = told->front();
+        QVERIFY(gap.kind == events::EventKind::gap && gap.note() && gap.note()->text.ends_with(view::told_anew));
+        QVERIFY(gap.hlc >= kept && gap.hlc <= service.host.hub().told_from());  // old ones go on being folded away
+        context.TryCancel();
+    }
+};
+
+INDOUBT_TEST(LateTest);
+#include "late_test.moc"

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: label=bench timeout=3600 serial
+// How long a rule takes on the past of some hundred thousand payments.
+#include <QElapsedTimer>
+
+#include "service/alerts/rule_trial.h"
+#include "service/endless_logs.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+class RuleTrialBenchTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void a_share_a_latency_and_an_age_data() {
+        QTest::addColumn<QString>("when");
+        for (const char* when : {"refused>20%", "took>2s", "age>10m"}) QTest::newRow(when) << when;
+    }
+    void a_share_a_latency_and_an_age() {
+        QFETCH(QString, when);
+        rules::Rule rule;
+        rule.name = "slow";
+        rule.when = when.toStdString();
+        rule.within_s = 300;
+        for (const std::uint64_t payments : {100'000, 200'000, 400'000}) {
+            tests::EndlessLogs host(payments);
+            const operators::Keyframes keyframes(host, {});  // they follow the logs meanwhile, as in a cluster that has just begun
+            QElapsedTimer clock;
+            clock.start();
+            const auto trial = operators::try_rule(
+                host, keyframes, rules::valid(rule).value(), {}, [](double) {}, std::atomic<bool>(false));
+            const double seconds = static_cast<double>(clock.elapsed()) / 1000;
+            QVERIFY(trial.ok() && trial->missing.empty());
+            QCOMPARE(trial->payments, payments);
+            qInfo("%s on %llu payments: %.1f s, %.1f us each", qPrintable(when), static_cast<unsigned long long>(payments), seconds,
+                  seconds * 1e6 / static_cast<double>(payments));
+        }
+    }
+};
+
+INDOUBT_TEST(RuleTrialBenchTest);
+#include "rule_trial_bench_test.moc"

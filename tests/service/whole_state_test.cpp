@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A new reader is told when it has everything that was so when it came: half a state looks like an alarm.
+#include <grpc/grpc.h>
+
+#include <mutex>
+
+#include "service/fake_service.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+namespace {
+
+// What it was told of being whole, and how many events it had by then.
+class Reader : public client::EventSink {
+  public:
+    using Told = std::vector<std::pair<bool, std::size_t>>;
+    void events(std::vector<events::Event>&& batch) override {
+        const std::lock_guard lock(m_mutex);
+        m_events += batch.size();
+    }
+    void connection(const std::string&) override {}
+    void whole(bool all) override {
+        const std::lock_guard lock(m_mutex);
+        m_told.emplace_back(all, m_events);
+    }
+    Told told() const {
+        const std::lock_guard lock(m_mutex);
+        return m_told;
+    }
+    std::size_t seen() const {
+        const std::lock_guard lock(m_mutex);
+        return m_events;
+    }
+
+  private:
+    mutable std::mutex m_mutex;
+    Told m_told;
+    std::size_t m_events = 0;
+};
+
+std::vector<events::Event> payments(std::uint64_t count) {
+    std::vector<events::Event> all;
+    for (std::uint64_t i = 1; i <= count; ++i)
+        for (auto& event : tests::in_doubt(i, "INV-" + std::to_string(i))) all.push_back(std::move(event));
+    return all;
+}
+
+}  // namespace
+
+class WholeStateTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void initTestCase() { grpc_init(); }  // as in PagesTest
+
+    void a_long_past_is_whole_with_its_last_event() {
+        tests::FakeService service;
+        service.host.feed(payments(10'000));  // goes out in many batches
+        Reader reader;
+        const auto watching = service.client->watch(reader, 0);
+        QTRY_COMPARE_WITH_TIMEOUT(reader.told(), (Reader::Told{{false, 0}, {true, 30'000}}), 30'000);
+        service.host.feed(payments(1));  // what comes later is no part of it
+        QTRY_COMPARE(reader.seen(), std::size_t{30'003});
+        QCOMPARE(reader.told().size(), std::size_t{2});
+    }
+
+    // The hub tells the state in place of events that it no longer keeps: once, and then what follows.
+    void a_past_that_is_no_longer_kept_is_told_once() {
+        tests::FakeService service({.events = 40});
+        for (std::uint64_t i = 1; i <= 60; ++i) service.host.feed(tests::in_doubt(i, "INV-" + std::to_string(i)));
+        QTRY_VERIFY(service.host.hub().read(0).lost > 0);
+        Reader reader;
+        const auto watching = service.client->watch(reader, 0);
+        QTRY_COMPARE(reader.told().size(), std::size_t{2});
+        const std::size_t seen = reader.seen();
+        service.host.feed(tests::in_doubt(61, "INV-61"));
+        QTRY_COMPARE(reader.seen(), seen + 3);
+    }
+
+    void a_cluster_without_a_past_says_so() {
+        tests::FakeService service;
+        Reader reader;
+        const auto watching = service.client->watch(reader, 0);
+        QTRY_COMPARE(reader.told(), (Reader::Told{{false, 0}, {true, 0}}));
+    }
+
+    // The node had done it when the reader came, and the hub had not heard of it yet.
+    void what_a_node_is_about_to_tell_belongs_to_it() {
+        tests::FakeService service;
+        service.host.feed(payments(1));
+        service.host.begin(payments(2));
+        Reader reader;
+        const auto watching = service.client->watch(reader, 0);
+        QTRY_COMPARE(reader.seen(), std::size_t{3});
+        service.host.end();
+        QTRY_COMPARE(reader.told(), (Reader::Told{{false, 0}, {true, 9}}));
+    }
+
+    void of_several_services_all_have_to_tell() {
+        tests::FakeService one, other;
+        one.host.feed(payments(1));
+        other.host.begin(payments(2));
+        const auto both =
+            client::connect({{one.address, one.token_file.toStdString()}, {other.address, other.token_file.toStdString()}}).value();
+        Reader reader;
+        const auto watching = both->watch(reader, 0);
+        QTRY_COMPARE(reader.seen(), std::size_t{3});
+        other.host.end();
+        QTRY_COMPARE(reader.told(), (Reader::Told{{false, 0}, {true, 9}}));
+    }
+
+    // Nobody waits for one that is not there.
+    void a_service_that_does_not_answer_holds_nobody_up() {
+        tests::FakeService one, gone;
+        one.host.feed(payments(1));
+        const auto both =
+            client::connect({{one.address, one.token_file.toStdString()}, {gone.address, gone.token_file.toStdString()}}).value();
+        gone.server.reset();
+        Reader reader;
+        const auto watching = both->watch(reader, 0);
+        QTRY_COMPARE(reader.told(), (Reader::Told{{false, 0}, {true, 3}}));
+    }
+};
+
+INDOUBT_TEST(WholeStateTest);
+#include "whole_state_test.moc"

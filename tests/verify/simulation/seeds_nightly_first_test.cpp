@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: label=nightly timeout=7200
+#include "verify/simulation/seed_batch.h"
+
+class SeedsNightlyFirstTest : public QObject {
+    Q_OBJECT
+    indoubt::tests::SeedBatch m_batch;
+
+  private slots:
+    void random_lives_keep_every_invariant_data() { indoubt::tests::SeedBatch::rows(1000001, 250000); }
+    void random_lives_keep_every_invariant() { m_batch.run(); }
+    void every_fault_kind_crash_point_and_invariant_was_hit() { m_batch.verify_everything_was_hit(); }
+};
+INDOUBT_TEST(SeedsNightlyFirstTest);
+#include "seeds_nightly_first_test.moc"

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a newcomer finds in the drill: each transaction is whole, its manager is known, and the logs beside it tell what to do.
+#include <QDir>
+#include <QTemporaryFile>
+#include <QTest>
+#include <map>
+
+#include "support/test_main.h"
+#include "xa/databases/judge.h"
+#include "xa/databases/survey.h"
+#include "xa/drill/stuck.h"
+
+using namespace indoubt;
+using databases::Judgement;
+using databases::Way;
+
+class DrillTest : public QObject {
+    Q_OBJECT
+
+  private slots:
+    // MariaDB removes at its start every temporary table that it finds, also those that another server is working with.
+    void a_private_server_leaves_the_temporary_tables_of_others_alone() {
+        QTemporaryFile table(QDir::temp().filePath(QStringLiteral("#sql-temptable-XXXXXX.MAI")));
+        QVERIFY(table.open() && QFile::exists(table.fileName()));  // Qt gives it a name only when asked for one
+        const auto server = drill::PrivateServer::start(databases::Engine::mariadb);
+        QVERIFY2(server, server ? "" : server.error().message.c_str());
+        QVERIFY(QFile::exists(table.fileName()));
+    }
+
+    void every_stuck_transaction_is_explained_and_settled() {
+        auto stuck = drill::Stuck::start();
+        QVERIFY2(stuck, stuck ? "" : stuck.error().message.c_str());
+        const auto decisions = databases::Decisions::read((*stuck)->logs());
+        QVERIFY2(decisions, decisions ? "" : decisions.error().message.c_str());
+        QCOMPARE(decisions->size(), std::size_t{2});
+        auto servers = databases::survey({(*stuck)->postgres(), (*stuck)->mariadb()});
+        for (const auto& one : servers) QVERIFY2(one.look, one.look ? "" : one.look.error().message.c_str());
+
+        QStringList seen;
+        for (const auto& global : databases::together(servers)) {
+            const Judgement with = judge(global, *decisions), without = judge(global, {});
+            seen << QStringLiteral("%1 %2 %3 %4 %5")
+                        .arg(QString::fromStdString(std::string(databases::word(global.maker().manager))))
+                        .arg(global.places.size())
+                        .arg(QString::fromStdString(with.way ? std::string(word(*with.way)) : "-"),
+                             QString::fromStdString(std::string(word(with.sure))), QString::fromStdString(std::string(word(without.sure))));
+            QVERIFY(!without.way);
+            if (!with.way) continue;
+            for (const auto& place : global.places) {
+                const auto& at = place.engine == databases::Engine::postgresql ? servers[0] : servers[1];
+                const auto settled = at.server->settle(place.branch, *with.way);
+                QVERIFY2(settled.end == databases::Settled::End::done, settled.text.c_str());
+            }
+        }
+        seen.sort();
+        QCOMPARE(seen, (QStringList{"atomikos 2 COMMIT certain unknown", "bitronix 2 - unknown unknown",
+                                    "narayana 2 COMMIT certain unknown", "narayana 2 ROLLBACK likely unknown",
+                                    "sqlalchemy 1 - unknown unknown", "subscription 1 - leave alone leave alone"}));
+    }
+};
+
+INDOUBT_TEST(DrillTest);
+#include "drill_test.moc"
