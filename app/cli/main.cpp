@@ -65,7 +65,7 @@ int main(int argc, char** argv) {
 
     add_payment_commands(app, context);
     add_type_commands(app, context);
-    add_parked_commands(app, context);
+    add_scheduled_commands(app, context);
     add_transaction_commands(app, context);
     add_node_commands(app, context);
     add_alerts_command(app, context);

@@ -67,10 +67,10 @@ Cluster::Impl::~Impl() { stop(); }
 
 base::Result<> Cluster::Impl::start() {
     if (auto done = prepare(); !done) return done;
-    if (const std::string copy = told_as_restored(m_directory.path()); !copy.empty()) m_log(copy, Remark::trouble);
+    if (const std::string copy = restored_notice(m_directory.path()); !copy.empty()) m_log(copy, Remark::trouble);
     if (auto done = m_node_control.open(); !done) return done;
     m_facts.shape = m_members.shape();  // now with its identity
-    m_retelling.tell_history();
+    m_history_replay.tell_history();
     m_hub.start();
     m_node_control.run();
     for (const auto node : m_options.accept_loss) m_audit.write("start node " + node.name() + " although records are lost", m_options.accept_note, node);
@@ -80,10 +80,10 @@ base::Result<> Cluster::Impl::start() {
     if (m_members.shape().managers().size() > 1)
         m_admission = std::make_unique<KeyAdmission>(m_members, m_clock, [this](Submission admitted) { return begin_or_count(std::move(admitted)); });
     if (auto done = serve(); !done) return done;
-    m_mender = std::make_unique<Mender>(Mender::Cluster{m_members.all(), [this](const Node& lost) { return m_lost_records.witnesses_of(lost); },
+    m_repairer = std::make_unique<LogRepairer>(LogRepairer::Cluster{m_members.all(), [this](const Node& lost) { return m_lost_records.witnesses_of(lost); },
                                                         [this](base::NodeId id) { return m_members.shape().managers().size() == 1 || !m_members.shape().manages(id); },
                                                         [this](const std::string& line) { m_log(line, Remark::trouble); }});
-    if (m_retelling.lacks_claims()) m_given_orders.once_all_known([this](const SaidPlaces& said) { return m_retelling.tell_late_claims(said); });
+    if (m_history_replay.lacks_claims()) m_given_orders.once_all_known([this](const SaidPlaces& said) { return m_history_replay.tell_late_claims(said); });
     m_given_orders.start();
     m_directory.remember(m_started);  // what was refused is no preference
     m_tidied = std::async(std::launch::async, give_memory_back);  // nobody waits for it
@@ -206,10 +206,10 @@ void Cluster::Impl::stop() {
     m_databases.reset();
     if (m_admission) m_admission->stop();
     if (m_desk) m_desk->stop();
-    if (m_mender) m_mender->stop();
+    if (m_repairer) m_repairer->stop();
     m_given_orders.stop();
     m_node_control.stop();
-    m_turned_away.stop();
+    m_rejections.stop();
     m_memory.reset();
     m_hub.stop();
     m_server.reset();

@@ -36,8 +36,8 @@ base::Result<> Cluster::Impl::begin_or_count(Submission submission) {
     auto begun = begin(std::move(submission));
     if (!begun && begun.error().code == base::ErrorCode::unavailable) {
         const Node& away = m_members.coordinator();
-        m_turned_away.add(away.id(), away.id().name() + (away.life() ? " was suspended" : " was down"), asked,
-                          asked_for.value_or(m_members.shape().protocol));
+        m_rejections.add(away.id(), away.id().name() + (away.life() ? " was suspended" : " was down"), asked,
+                         asked_for.value_or(m_members.shape().protocol));
     }
     return begun;
 }
@@ -50,8 +50,8 @@ base::Result<> Cluster::Impl::begin(Submission submission) {
         // Those that are up may be too few to elect a leader, which shows only after a while.
         auto counted = [this, payment, protocol, progress = std::move(submission.progress)](const operators::Progress& step) {
             if (step.stage == operators::Progress::Stage::failed && step.refusal == events::Refusal::not_leader)
-                m_turned_away.add(m_members.coordinator().id(), "the managers had no leader", payment,
-                                  protocol.value_or(m_members.shape().protocol));
+                m_rejections.add(m_members.coordinator().id(), "the managers had no leader", payment,
+                                 protocol.value_or(m_members.shape().protocol));
             progress(step);
         };
         return m_desk->submit({std::move(payment), std::move(protocol), std::move(counted), submission.paid});
@@ -67,8 +67,8 @@ base::Result<> Cluster::Impl::begin(Submission submission) {
 
 // Whoever may begin payments keeps those that wait: the coordinator, or of a group its leader. Where that one is gone, any other manager
 // that is asked looks for a new one.
-base::Result<> Cluster::Impl::withdraw_parked(const std::string& idempotency_key, const events::OperatorNote& note,
-                                              operators::AnswerCallback answer) {
+base::Result<> Cluster::Impl::withdraw_scheduled(const std::string& idempotency_key, const events::OperatorNote& note,
+                                                 operators::AnswerCallback answer) {
     Node* keeper = &m_members.coordinator();
     std::vector<Node*> others;
     if (m_members.replicated(m_members.shape().protocol.name)) {

@@ -12,10 +12,10 @@
 #include "cluster/control/leader_desk.h"
 #include "cluster/history/log_queries.h"
 #include "cluster/config/memory.h"
-#include "cluster/repair/mender.h"
+#include "cluster/repair/log_repairer.h"
 #include "cluster/control/node_control.h"
 #include "cluster/plan.h"
-#include "cluster/control/turned_away.h"
+#include "cluster/control/rejections.h"
 #include "net/security/registry.h"
 
 namespace indoubt::operators {
@@ -42,7 +42,7 @@ class Cluster::Impl : public operators::Host {
     // ---- payments and orders go to their nodes: host.cpp ----
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                           operators::ProgressCallback progress) override;
-    base::Result<> withdraw_parked(const std::string& idempotency_key, const events::OperatorNote& note,
+    base::Result<> withdraw_scheduled(const std::string& idempotency_key, const events::OperatorNote& note,
                                    operators::AnswerCallback answer) override;
     base::Result<> order(base::NodeId node, runtime::OperatorOrder order, operators::AnswerCallback answer) override;
     base::Result<> check_order(const base::Xid& xid, events::OrderKind kind, const std::vector<base::NodeId>& nodes) override {
@@ -115,17 +115,17 @@ class Cluster::Impl : public operators::Host {
     runtime::FaultBox m_faults;
     operators::Hub m_hub;
     std::optional<MemoryKeeper> m_memory;
-    TurnedAway m_turned_away{m_hub, m_clock};
+    Rejections m_rejections{m_hub, m_clock};
     Members m_members;
     Links m_links{m_members};
     const Audit m_audit{m_members, m_log};
     LostRecords m_lost_records{m_members, m_hub, m_log};
-    Retelling m_retelling{m_members, m_hub, m_clock, m_options.retold_events_max, m_directory.orders_file(), m_options.index_wait_ms};
+    HistoryReplay m_history_replay{m_members, m_hub, m_clock, m_options.retold_events_max, m_directory.orders_file(), m_options.index_wait_ms};
     const LogQueries m_queries{m_members, m_clock, m_options.index_wait_ms};
     FaultControl m_fault_control{m_members, m_faults, m_audit};
-    NodeControl m_node_control{{m_members, m_links, m_lost_records, m_retelling, m_audit}, m_options, m_log};
+    NodeControl m_node_control{{m_members, m_links, m_lost_records, m_history_replay, m_audit}, m_options, m_log};
     GivenOrders m_given_orders{m_members, m_directory.orders_file()};
-    std::unique_ptr<Mender> m_mender;    // of nodes that have lost records
+    std::unique_ptr<LogRepairer> m_repairer;    // of nodes that have lost records
     std::unique_ptr<LeaderDesk> m_desk;  // where any of several managers may lead
     std::unique_ptr<KeyAdmission> m_admission;  // null: one coordinator knows every key
     std::unique_ptr<DatabaseNodes> m_databases;  // null: this cluster has participants of its own

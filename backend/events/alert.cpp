@@ -18,7 +18,7 @@ constexpr std::string_view counts = "; it counts\u00a0";  // with a space that n
 OperatorNote note_of(const Alert& alert) {
     OperatorNote note;
     note.actor = std::string(given_by) + alert.rule;
-    note.action = alert.rings ? begins : ends;
+    note.action = alert.firing ? begins : ends;
     note.reason = alert.text + (alert.filter.empty() ? "" : std::string(counts) + alert.filter);
     note.idempotency_key = std::to_string(alert.since_ns);
     return note;
@@ -28,7 +28,7 @@ std::optional<Alert> alert_of(const OperatorNote& note) {
     if ((note.action != begins && note.action != ends) || !note.actor.starts_with(given_by)) return std::nullopt;
     Alert alert;
     alert.rule = note.actor.substr(given_by.size());
-    alert.rings = note.action == begins;
+    alert.firing = note.action == begins;
     const char* end = note.idempotency_key.data() + note.idempotency_key.size();
     if (const auto read = std::from_chars(note.idempotency_key.data(), end, alert.since_ns); read.ec != std::errc() || read.ptr != end)
         return std::nullopt;

@@ -13,7 +13,7 @@ namespace indoubt::events {
 struct Alert {
     std::string rule;           // its name
     std::int64_t since_ns = 0;  // hlc; with the name that is the alert's identity
-    bool rings = true;          // false: it is over
+    bool firing = true;         // false: it is over
     std::string text;           // "63 % of 412 payments were refused within 5 min"
     std::string filter;         // which payments it counts; empty: all
     friend bool operator==(const Alert&, const Alert&) = default;

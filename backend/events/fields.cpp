@@ -2,8 +2,8 @@
 // What goes through the list of fields in every build: that it is whole, and equality.
 #include "events/fields.h"
 
-#include "events/same.h"
-#include "events/whole.h"
+#include "events/field_count.h"
+#include "events/field_equality.h"
 
 namespace indoubt::events {
 

@@ -241,7 +241,7 @@ template <class V>
 constexpr void visit_fields(V& v, In<V, Parking>& x) {
     v.name(1, "why", x.why);
     v.name(2, "due", x.due);
-    v.word(3, "end", x.end, parked_ends);
+    v.word(3, "end", x.end, scheduled_ends);
     v.part(4, "xid", x.xid);
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a payment is compared by, to find out whether it repeats an earlier one (service/payments/repeats.h has the rule). The index of what
-// was paid (storage/tables/repeat_index.h) and the service read it from the same payment in the same way.
+// What a payment is compared by, to find out whether it repeats an earlier one (service/payments/duplicates.h has the rule). The index of
+// what was paid (storage/tables/duplicate_index.h) and the service read it from the same payment in the same way.
 #pragma once
 #include <cstdint>
 #include <memory>
@@ -39,7 +39,7 @@ struct EarlierPayment {
     std::string file;  // that it came from
     Day paid = 0;
     bool decided = true;                           // false: its payer's bank is prepared, and it may still be paid or not
-    bool parked = false;                           // it waits for its day, `paid`, and has no XID yet
+    bool scheduled = false;                        // it waits for its day, `paid`, and has no XID yet
     std::shared_ptr<const Record> over = nullptr;  // of one that never began: how its waiting ended. `paid` is the day it had waited for
 };
 inline constexpr Day repeat_days = 5;  // so far apart may two payments be and still be one that was sent twice

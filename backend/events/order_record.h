@@ -14,14 +14,14 @@ namespace indoubt::events {
 
 constexpr bool may_tell_order(RecordKind kind) {
     return kind == RecordKind::order || kind == RecordKind::account || kind == RecordKind::account_set || kind == RecordKind::lost ||
-           kind == RecordKind::parked_over || kind == RecordKind::begin || kind == RecordKind::parked;
+           kind == RecordKind::scheduled_over || kind == RecordKind::begin || kind == RecordKind::scheduled;
 }
 
 inline bool made_by_hand(const Payment& payment) { return !payment.by.empty() && !comes_from_file(payment); }
 
 // Many accounts that are opened at once take several records, of which the last is forced: it stands for all.
 inline bool tells_order(const Record& record) {
-    if (record.kind == RecordKind::parked) return record.payment && made_by_hand(*record.payment);
+    if (record.kind == RecordKind::scheduled) return record.payment && made_by_hand(*record.payment);
     if (record.kind == RecordKind::begin)  // a dated one was told when it was taken, and begins by itself
         return record.payment && made_by_hand(*record.payment) && record.payment->execution_date.empty();
     return record.order && may_tell_order(record.kind) && (record.kind != RecordKind::account || record.forced);
@@ -29,7 +29,7 @@ inline bool tells_order(const Record& record) {
 
 // An order that a group of managers has agreed on is in each of their logs, under the same name. Empty: it is in one log alone.
 inline std::string agreed_order(const Record& record) {
-    const bool agreed = record.kind == RecordKind::parked || record.kind == RecordKind::parked_over;
+    const bool agreed = record.kind == RecordKind::scheduled || record.kind == RecordKind::scheduled_over;
     if (!agreed || record.proof_lsn == 0) return {};
     return record.idempotency_key + "/" + std::to_string(record.proof_lsn);
 }

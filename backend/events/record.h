@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "events/message.h"
-#include "events/parking.h"
+#include "events/scheduling.h"
 
 namespace indoubt::events {
 
@@ -44,10 +44,10 @@ enum class RecordKind : std::uint8_t {
     account_set = 24,    // forced: accounts that exist get these settings: `accounts` (holder, limit_minor, bank, alone), `order`
     lost = 25,           // forced: records that this node had written are gone. incarnation = the last life that may miss some,
                          // low_water = the last lsn that was durable in it, if known, `text`
-    parked = 26,         // whoever may begin payments: one that waits. idempotency_key, payment, protocol (no name: the cluster's), `parking`;
+    scheduled = 26,         // whoever may begin payments: one that waits. idempotency_key, payment, protocol (no name: the cluster's), `parking`;
                          // low_water names this waiting, for a key may wait again. Forced; where a group keeps decisions, an entry of its
                          // log that each replica writes down when it is committed: proof_lsn = its place there, not forced
-    parked_over = 27,    // its waiting is over: idempotency_key, low_water and proof_lsn as above, `parking` how, refusal and text why, `order`
+    scheduled_over = 27,    // its waiting is over: idempotency_key, low_water and proof_lsn as above, `parking` how, refusal and text why, `order`
                          // who withdrew it. Forced, unless it has started: then its key tells it too
 };
 inline constexpr int record_kinds = 27;

@@ -2,7 +2,7 @@
 // One line of words for one event. Accounts are masked here: titles go into logs, exports and presentations.
 #include "events/event.h"
 #include "events/hand_over.h"
-#include "events/in_the_way.h"
+#include "events/lock_blockers.h"
 #include "events/visit_payload.h"
 
 namespace indoubt::events {
@@ -73,7 +73,7 @@ std::string message_title(const Event& event, const Message& message) {
     return line;
 }
 
-std::string turned_away_words(const Note& note) {
+std::string rejected_words(const Note& note) {
     if (note.count == 1) return "1 payment was turned away: " + note.text;
     return std::to_string(note.count) + " payments were turned away: " + note.text;
 }
@@ -108,14 +108,14 @@ std::string note_title(const Event& event, const Note& note) {
         case EventKind::undo:
         case EventKind::lock:
         case EventKind::unlock: return with(kind, mask_account(note.account));
-        case EventKind::wait: return with(kind, mask_account(note.account)) + " behind " + text(in_the_way(note));
+        case EventKind::wait: return with(kind, mask_account(note.account)) + " behind " + text(lock_blockers(note));
         case EventKind::heuristic: return with(kind, note.outcome == Outcome::commit ? "COMMIT" : "ROLLBACK");
         case EventKind::damage: return with(kind, money(note)) + ", the decision is " + std::string(word(note.outcome));
         case EventKind::sync: return "sync of " + std::to_string(note.count) + (note.count == 1 ? " record" : " records");
         case EventKind::order: return with(kind, note.order ? order_words(*note.order) : note.text);
         case EventKind::fault_on:
         case EventKind::fault_off: return with(kind, note.text) + (note.order ? " by " + note.order->actor : "");
-        case EventKind::refuse: return note.count == 0 ? because(kind, note) : turned_away_words(note);
+        case EventKind::refuse: return note.count == 0 ? because(kind, note) : rejected_words(note);
         case EventKind::gap: return with("gap of " + std::to_string(note.count) + (note.count == 1 ? " event" : " events"), note.text);
         case EventKind::note: return with(kind, note.text.substr(0, note.text.find('\n')));  // what follows is for programs (at_server.h)
         default: return with(kind, note.text);

@@ -77,8 +77,8 @@ constexpr Kind about(RecordKind kind) {
         case RecordKind::raft_snapshot: return {"RAFT-SNAPSHOT", "what the replicated log comes to"};
         case RecordKind::account_set: return {"ACCOUNT-SET", "settings of accounts changed"};
         case RecordKind::lost: return {"LOST", "earlier records are gone"};
-        case RecordKind::parked: return {"PARKED", "a payment waits for its day"};
-        case RecordKind::parked_over: return {"PARKED-OVER", "it waits no more"};
+        case RecordKind::scheduled: return {"PARKED", "a payment waits for its day"};
+        case RecordKind::scheduled_over: return {"PARKED-OVER", "it waits no more"};
     }
     return {"UNKNOWN"};
 }
@@ -191,7 +191,7 @@ constexpr bool ends_at(int most) {
     return about(static_cast<E>(most)).word != unknown && about(static_cast<E>(most + 1)).word == unknown;
 }
 static_assert(ends_at<MessageKind>(message_kinds) && ends_at<RecordKind>(record_kinds) && ends_at<EventKind>(event_kinds));
-static_assert(ends_at<Refusal>(refusal_kinds) && ends_at<Knowledge>(knowledge_kinds) && ends_at<ParkedEnd>(parked_ends));
+static_assert(ends_at<Refusal>(refusal_kinds) && ends_at<Knowledge>(knowledge_kinds) && ends_at<ParkedEnd>(scheduled_ends));
 
 }  // namespace
 

@@ -2028,7 +2028,7 @@
     </message>
 </context>
 <context>
-    <name>Parked</name>
+    <name>Scheduled</name>
     <message>
         <source>waits</source>
         <translation>等待中</translation>
@@ -5848,7 +5848,7 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::desk::ToldBox</name>
+    <name>indoubt::console::desk::InformedBox</name>
     <message>
         <source>I told the customer this</source>
         <translation>我已将此告知客户</translation>
@@ -8471,7 +8471,7 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::money::ParkedPage</name>
+    <name>indoubt::console::money::ScheduledPage</name>
     <message>
         <source>Parked</source>
         <translation>待付</translation>
@@ -8566,7 +8566,7 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::money::ParkedRows</name>
+    <name>indoubt::console::money::ScheduledRows</name>
     <message>
         <source>state</source>
         <translation>状态</translation>
@@ -11139,7 +11139,7 @@ It is kept in the memory of this window alone.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::shell::News</name>
+    <name>indoubt::console::shell::Notifications</name>
     <message>
         <source>Open the payment that the news is about</source>
         <translation>打开消息所说的支付</translation>
@@ -11178,7 +11178,7 @@ It is kept in the memory of this window alone.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::shell::NewsList</name>
+    <name>indoubt::console::shell::NotificationList</name>
     <message>
         <source>News for you</source>
         <translation>给你的消息</translation>
@@ -11193,7 +11193,7 @@ It is kept in the memory of this window alone.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::shell::PeopleDialog</name>
+    <name>indoubt::console::shell::UsersDialog</name>
     <message>
         <source>act</source>
         <translation>操作</translation>
@@ -11443,7 +11443,7 @@ It is kept in the memory of this window alone.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::shell::RequestNews</name>
+    <name>indoubt::console::shell::ApprovalNotifier</name>
     <message>
         <source>%1 asks you to approve: %2, for %3. Why: %4</source>
         <translation>%1 请您批准：%2（%3）。理由：%4</translation>
@@ -13879,7 +13879,7 @@ It is kept in the memory of this window alone.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::watch::WaysPane</name>
+    <name>indoubt::console::watch::ChannelsPane</name>
     <message>
         <source>Where alerts go</source>
         <translation>告警发往何处</translation>

@@ -15,7 +15,7 @@ class PagedCluster : public tests::FakeCluster {
     std::int64_t of_a_page = 500, first = 1;
     bool old_service = false;  // tells all at once, whatever it is asked for
     std::int64_t fails_at = 0;
-    bool told_late = false;  // that it begins there shows only on the next page, which is empty
+    bool delivered_late = false;  // that it begins there shows only on the next page, which is empty
 
     base::Result<client::AccountHistory> older_bookings(base::NodeId, const std::string&, std::int64_t before) override {
         if (before <= fails_at) return base::unavailable("node A is down");
@@ -23,7 +23,7 @@ class PagedCluster : public tests::FakeCluster {
         const std::int64_t end = old_service ? 20'000 : before, begin = old_service ? first : std::max(first, before - of_a_page);
         for (std::int64_t n = begin; n < end; ++n)
             page.postings.push_back({n, {base::NodeId::of("T"), 1, static_cast<std::uint64_t>(n)}, n, 0});
-        const bool last = told_late ? end <= begin : begin <= first;
+        const bool last = delivered_late ? end <= begin : begin <= first;
         page.older_hlc = last ? 0 : begin;
         page.complete = last;
         return page;
@@ -82,10 +82,10 @@ class AccountBookingsTest : public QObject {
         QFETCH(std::int64_t, first);
         QFETCH(std::size_t, most);
         QFETCH(bool, more);
-        for (const bool told_late : {false, true}) {
+        for (const bool delivered_late : {false, true}) {
             PagedCluster cluster;
             cluster.first = first;
-            cluster.told_late = told_late;
+            cluster.delivered_late = delivered_late;
             cli::AccountBookings bookings;
             bookings.read(cluster, {}, before, opening + sum, most);
             QCOMPARE(bookings.more(), more);

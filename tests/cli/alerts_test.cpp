@@ -35,8 +35,8 @@ class AlertsTest : public QObject {
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         QCOMPARE(daemon.ctl({"node", "crash", "T"}).code, 0);
         QVERIFY(daemon.ctl({"submit", "--first"}).code != 0);
-        const Answer told = daemon.ctl({"alerts"});
-        QVERIFY2(told.code == 1 && told.out.contains("new payments are turned away"), told.text());
+        const Answer notified = daemon.ctl({"alerts"});
+        QVERIFY2(notified.code == 1 && notified.out.contains("new payments are turned away"), notified.text());
     }
 
     // T decides, is gone, and comes back to a link that carries nothing to B.
@@ -48,15 +48,15 @@ class AlertsTest : public QObject {
         QCOMPARE(daemon.ctl({"fault", "add", "cut T to B"}).code, 0);
         QCOMPARE(daemon.ctl({"node", "restart", "T"}).code, 0);
         QTRY_COMPARE_WITH_TIMEOUT(alerts(daemon).at(0).toObject().value("kind").toString(), QString("cut-link"), 15'000);
-        const Answer told = daemon.ctl({"alerts"});
-        QVERIFY2(told.code == 1 && told.out.contains("the link from T to B is cut: B does not hear T") &&
-                     told.out.contains("indoubtctl fault clear"),
-                 told.text());
+        const Answer notified = daemon.ctl({"alerts"});
+        QVERIFY2(notified.code == 1 && notified.out.contains("the link from T to B is cut: B does not hear T") &&
+                     notified.out.contains("indoubtctl fault clear"),
+                 notified.text());
         const QJsonObject cut = alerts(daemon).at(0).toObject();
         QVERIFY(cut.value("node") == QJsonValue("T") && cut.value("peer") == QJsonValue("B") && !cut.value("both_ways").toBool());
         QCOMPARE(cut.value("payments").toArray().size(), 1);
         // An order reaches B by itself: what is advised first works while the link is cut.
-        QVERIFY2(told.out.contains("indoubtctl tx deliver --filter cause:cut-link.T.B"), told.text());
+        QVERIFY2(notified.out.contains("indoubtctl tx deliver --filter cause:cut-link.T.B"), notified.text());
         const Answer waiting = daemon.json({"tx", "list", "--filter", "cause:" + cut.value("id").toString()});
         const QJsonArray payments = waiting.json().value("transactions").toArray();
         QVERIFY2(payments.size() == 1 && payments.at(0).toObject().value("cause") == cut.value("text"), waiting.text());
@@ -80,10 +80,10 @@ class AlertsTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(daemon.json({"tx", "list", "--filter", "is:stuck age>3s"}).json().value("transactions").toArray().size(),
                                   1, 15'000);
         QCOMPARE(daemon.ctl({"fault", "clear"}).code, 0);
-        Answer told;
+        Answer notified;
         QTRY_VERIFY2_WITH_TIMEOUT(
-            (told = daemon.ctl({"alerts"})).out.contains("wait: 1 is aborted when the coordinator's time for votes runs out"), told.text(),
-            15'000);
+            (notified = daemon.ctl({"alerts"})).out.contains("wait: 1 is aborted when the coordinator's time for votes runs out"),
+            notified.text(), 15'000);
     }
 };
 

@@ -9,23 +9,23 @@ using namespace indoubt;
 namespace {
 
 // The newest first: `presses` names the press of each.
-std::vector<view::GivenOrder> orders_of(const std::vector<std::string>& presses) {
+std::vector<view::GivenOrder> orders_of(const std::vector<std::string>& bulk_actions) {
     std::vector<view::GivenOrder> orders;
-    for (std::size_t i = 0; i < presses.size(); ++i) {
+    for (std::size_t i = 0; i < bulk_actions.size(); ++i) {
         view::GivenOrder order;
         order.node = base::NodeId::of("T");
-        order.lsn = presses.size() - i;
+        order.lsn = bulk_actions.size() - i;
         order.hlc = static_cast<std::int64_t>(order.lsn) * 10;
         order.action = "deliver COMMIT";
         order.xid = {order.node, 1, order.lsn};
-        order.press = presses[i];
+        order.press = bulk_actions[i];
         orders.push_back(std::move(order));
     }
     return orders;
 }
 
 struct Read {
-    std::vector<view::Press> rows;
+    std::vector<view::BulkAction> rows;
     std::size_t orders = 0;
 };
 
@@ -43,8 +43,8 @@ Read read(const std::vector<view::GivenOrder>& history, std::size_t rows) {
     client::OrderQuestion question;
     question.limit = rows;
     client::OrderList found = ask(question).value();
-    auto presses = cli::enough_rows(ask, question, found).value();
-    return {std::move(presses), found.orders.size()};
+    auto bulk_actions = cli::enough_rows(ask, question, found).value();
+    return {std::move(bulk_actions), found.orders.size()};
 }
 
 }  // namespace
@@ -54,25 +54,25 @@ class AuditRowsTest : public QObject {
   private slots:
     // A program that runs `tx deliver --filter` each minute presses anew each time.
     void presses_for_one_payment_each_do_not_ask_for_the_whole_history() {
-        std::vector<std::string> presses;
-        for (int i = 0; i < 20'000; ++i) presses.push_back("minute-" + std::to_string(i));
-        const Read answer = read(orders_of(presses), 200);
+        std::vector<std::string> bulk_actions;
+        for (int i = 0; i < 20'000; ++i) bulk_actions.push_back("minute-" + std::to_string(i));
+        const Read answer = read(orders_of(bulk_actions), 200);
         QVERIFY(answer.rows.size() >= 200);
         QVERIFY2(answer.orders <= 400, qPrintable(QString::number(answer.orders)));
     }
     void the_last_row_is_whole() {
-        std::vector<std::string> presses(9, "");
-        presses.insert(presses.end(), 3'000, "payroll");
-        for (int i = 0; i < 20'000; ++i) presses.push_back("minute-" + std::to_string(i));
-        const Read answer = read(orders_of(presses), 10);
+        std::vector<std::string> bulk_actions(9, "");
+        bulk_actions.insert(bulk_actions.end(), 3'000, "payroll");
+        for (int i = 0; i < 20'000; ++i) bulk_actions.push_back("minute-" + std::to_string(i));
+        const Read answer = read(orders_of(bulk_actions), 10);
         QCOMPARE(answer.rows[9].payments, std::size_t{3'000});
         QVERIFY2(answer.orders <= 6'600, qPrintable(QString::number(answer.orders)));
     }
     void two_presses_at_once_are_both_whole() {
-        std::vector<std::string> presses;
-        for (int i = 0; i < 1'001; ++i) presses.insert(presses.end(), {"ana", "ben"});
-        presses.insert(presses.end(), 2'000, "");
-        const Read answer = read(orders_of(presses), 1);
+        std::vector<std::string> bulk_actions;
+        for (int i = 0; i < 1'001; ++i) bulk_actions.insert(bulk_actions.end(), {"ana", "ben"});
+        bulk_actions.insert(bulk_actions.end(), 2'000, "");
+        const Read answer = read(orders_of(bulk_actions), 1);
         QCOMPARE(answer.rows[0].payments, std::size_t{1'001});
     }
 };

@@ -57,7 +57,7 @@ class AuditTest : public QObject {
                                  "pay"};
         const QJsonArray before = orders(daemon);
         QCOMPARE(actions(before), wanted);
-        const QJsonObject note = before.at(6).toObject(), claim = before.at(5).toObject(), parked = before.at(4).toObject();
+        const QJsonObject note = before.at(6).toObject(), claim = before.at(5).toObject(), scheduled = before.at(4).toObject();
         QCOMPARE(note.value("actor").toString(), "ana");
         QCOMPARE(note.value("reason").toString(), "=called the customer back");
         QCOMPARE(note.value("ticket").toString(), "CASE-7");
@@ -67,8 +67,8 @@ class AuditTest : public QObject {
         QCOMPARE(before.at(7).toObject().value("result").toString(), "kept until " + tomorrow);
         QCOMPARE(before.at(8).toObject().value("result").toString(), "paid");
         QCOMPARE(claim.value("actor").toString(), "ben");
-        QCOMPARE(parked.value("payment").toString(), "RENT-7");
-        QCOMPARE(parked.value("outcome").toString(), "withdrawn");
+        QCOMPARE(scheduled.value("payment").toString(), "RENT-7");
+        QCOMPARE(scheduled.value("outcome").toString(), "withdrawn");
         QCOMPARE(before.at(3).toObject().value("account").toString(), "DE37900000010000471108");
 
         daemon.kill();

@@ -3,7 +3,7 @@
 #include "cli/common/payments_at.h"
 #include "client/fake_cluster.h"
 #include "support/test_main.h"
-#include "view/fold/untold.h"
+#include "view/fold/history_gaps.h"
 
 using namespace indoubt;
 
@@ -15,7 +15,7 @@ class EarlierCluster : public tests::FakeCluster {
   public:
     std::string missing;
     std::vector<events::Event> events;
-    base::Result<client::Moment> moment(std::int64_t, std::size_t) override {
+    base::Result<client::PointInTime> moment(std::int64_t, std::size_t) override {
         auto record = std::make_shared<events::Record>();
         record->kind = events::RecordKind::account;
         record->accounts.push_back({"A-1", "Mara", base::Currency::of("EUR"), then_minor});
@@ -23,7 +23,7 @@ class EarlierCluster : public tests::FakeCluster {
         balance.node = base::NodeId::of("A");
         balance.kind = events::EventKind::balance;
         balance.payload = events::RecordPtr(std::move(record));
-        client::Moment moment;
+        client::PointInTime moment;
         moment.state.push_back(std::move(balance));
         moment.events = events;
         moment.missing = missing;
@@ -65,7 +65,7 @@ class BalancesAtTest : public QObject {
         };
         add("T", events::EventKind::crash);
         add("B", events::EventKind::suspend);
-        cluster.events.push_back(view::untold_from(base::NodeId::of("C"), 3));
+        cluster.events.push_back(view::gap_from(base::NodeId::of("C"), 3));
         add("T", events::EventKind::restart);
         const auto lost_at = [&](std::int64_t at) {
             view::Broken broken;

@@ -37,10 +37,10 @@ class DatabaseLoadTest : public QObject {
         QTest::qWait(15'000);
         const int asked = questions() - here, begun = transactions() - there;
         const int seconds = static_cast<int>(time.elapsed() / 1000) + 1;
-        const QByteArray told =
+        const QByteArray reported =
             QByteArray::number(asked) + " and " + QByteArray::number(begun) + " in " + QByteArray::number(seconds) + " s";
-        QVERIFY2(asked >= seconds / 3 && asked <= seconds + others, told);
-        QVERIFY2(begun >= seconds / 3 && begun <= seconds + others, told);
+        QVERIFY2(asked >= seconds / 3 && asked <= seconds + others, reported);
+        QVERIFY2(begun >= seconds / 3 && begun <= seconds + others, reported);
     }
 };
 

@@ -35,12 +35,12 @@ class LimitsTest : public QObject {
         QCOMPARE(::prlimit(pid, RLIMIT_FSIZE, &limit, nullptr), 0);
         daemon.ctl({"submit", "--first"});
         QString problem;
-        const auto told = [&] {
+        const auto reported = [&] {
             const Answer nodes = daemon.json({"node", "list"});
             problem = nodes.text();
             return nodes.code == 0 && nodes.out.contains("ulimit -f");
         };
-        QTRY_VERIFY2_WITH_TIMEOUT(told(), qPrintable(problem), 20'000);
+        QTRY_VERIFY2_WITH_TIMEOUT(reported(), qPrintable(problem), 20'000);
         QCOMPARE(daemon.wait_for_exit(0), -1);
         limit.rlim_cur = limit.rlim_max;
         QCOMPARE(::prlimit(pid, RLIMIT_FSIZE, &limit, nullptr), 0);

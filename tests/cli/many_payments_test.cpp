@@ -65,13 +65,13 @@ class ManyPaymentsTest : public QObject {
         for (const int i : {0, 1, 2})
             QCOMPARE(daemon.ctl({"tx", "claim", rows[i].toObject().value("xid").toString(), "--as", i < 2 ? "ben" : "cara"}).code, 0);
         for (const char* order : {"retry", "claim", "release", "abort", "refuse", "deliver"}) {
-            const Answer told = daemon.ctl({"tx", order, "--filter", still_stuck, "--yes", "--reason", "T is away"});
-            const QStringList lines = QString(told.out).trimmed().split('\n');
+            const Answer reported = daemon.ctl({"tx", order, "--filter", still_stuck, "--yes", "--reason", "T is away"});
+            const QStringList lines = QString(reported.out).trimmed().split('\n');
             const auto names_both = [](const QString& line) {
                 return line.contains("ben has claimed it (2)") && line.contains("cara has claimed it (1)");
             };
-            QVERIFY2(told.code == 1 && names_both(lines.filter("Next for 3 payments left out").value(0)), told.text());
-            if (told.out.contains(" done")) QVERIFY2(lines.last().contains(" left out: ") && names_both(lines.last()), told.text());
+            QVERIFY2(reported.code == 1 && names_both(lines.filter("Next for 3 payments left out").value(0)), reported.text());
+            if (reported.out.contains(" done")) QVERIFY2(lines.last().contains(" left out: ") && names_both(lines.last()), reported.text());
         }
     }
 

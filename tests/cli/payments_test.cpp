@@ -194,11 +194,11 @@ class PaymentsTest : public QObject {
         const qint64 listed = daemon.json({"tx", "list", "--filter", filter, "--limit", "1"}).json().value("matched").toInteger();
         static const QRegularExpression counts("by now: ([0-9]+) committed, ([0-9]+) aborted, ([0-9]+) open");
         const auto became = counts.match(said.out);
-        qint64 told = 0;
-        for (int i = 1; i <= 3; ++i) told += became.captured(i).toLongLong();
+        qint64 reported = 0;
+        for (int i = 1; i <= 3; ++i) reported += became.captured(i).toLongLong();
         // The last of them may reach T after the command has counted, or never: then the command says that, too.
-        QVERIFY2(told > 0 && listed >= told && listed <= said.out.section(' ', 0, 0).toLongLong(), said.text() + QByteArray::number(listed));
-        QVERIFY2(told == said.out.section(' ', 0, 0).toLongLong() || said.out.contains("not known to the nodes") || said.out.contains("not counted") || said.out.contains("still being indexed"), said.text());
+        QVERIFY2(reported > 0 && listed >= reported && listed <= said.out.section(' ', 0, 0).toLongLong(), said.text() + QByteArray::number(listed));
+        QVERIFY2(reported == said.out.section(' ', 0, 0).toLongLong() || said.out.contains("not known to the nodes") || said.out.contains("not counted") || said.out.contains("still being indexed"), said.text());
     }
 
     void traffic_waits_for_the_answers_to_its_last_payments() {

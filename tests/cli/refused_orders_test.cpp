@@ -83,12 +83,12 @@ class RefusedOrdersTest : public QObject {
         const Answer answer = m_daemon->ctl(words);
         QVERIFY2(answer.code != 0 && !answer.err.isEmpty() && answer.err.contains(why), answer.text());
         QTRY_COMPARE_WITH_TIMEOUT(refused().size(), before + 1, 10'000);
-        const QJsonObject told = refused().first().toObject();
-        QCOMPARE(told.value("actor").toString(), who);
-        QCOMPARE(told.value("action").toString(), "refused: " + action);
-        QCOMPARE(told.value("payment").toString(), payment);
-        QVERIFY(told.value("at").toInteger() > 0);
-        const QString reason = told.value("reason").toString();
+        const QJsonObject reported = refused().first().toObject();
+        QCOMPARE(reported.value("actor").toString(), who);
+        QCOMPARE(reported.value("action").toString(), "refused: " + action);
+        QCOMPARE(reported.value("payment").toString(), payment);
+        QVERIFY(reported.value("at").toInteger() > 0);
+        const QString reason = reported.value("reason").toString();
         QVERIFY2(!reason.isEmpty() && reason.contains(why) && answer.err.contains(reason), qPrintable(reason + "\n" + answer.err));
     }
 

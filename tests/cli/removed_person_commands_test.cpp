@@ -18,8 +18,8 @@ class RemovedPersonCommandsTest : public QObject {
         QVERIFY(following->waitForReadyRead(30'000));
         QCOMPARE(daemon.ctl({"person", "remove", "Ana Ruiz"}).code, 0);
         QVERIFY(following->waitForFinished(30'000));
-        const QByteArray told = following->readAllStandardError();
-        QVERIFY2(following->exitCode() == 2 && told.contains("Ana Ruiz was removed from the people of this cluster"), told);
+        const QByteArray reported = following->readAllStandardError();
+        QVERIFY2(following->exitCode() == 2 && reported.contains("Ana Ruiz was removed from the people of this cluster"), reported);
     }
 };
 

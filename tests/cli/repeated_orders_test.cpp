@@ -110,8 +110,8 @@ class RepeatedOrdersTest : public QObject {
         QVERIFY2(part.code == 1 && part.json().value("text").toString().startsWith("done: "), part.text());
         QCOMPARE(part.json().value("missed").toArray(), QJsonArray{"B"});
         // The key stands for what was ordered then: what was missed needs another.
-        const Answer told = m_daemon->ctl({"tx", "deliver", "INV-2042", "--key", "k-part"});
-        QVERIFY2(told.code == 1 && told.err.contains("with another --key"), told.text());
+        const Answer reported = m_daemon->ctl({"tx", "deliver", "INV-2042", "--key", "k-part"});
+        QVERIFY2(reported.code == 1 && reported.err.contains("with another --key"), reported.text());
         kill_and_start();
         const Answer again = m_daemon->json({"tx", "deliver", "INV-2042", "--key", "k-part"});
         QCOMPARE(again.json().value("text"), part.json().value("text"));

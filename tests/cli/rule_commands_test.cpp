@@ -20,7 +20,7 @@ class RuleCommandsTest : public QObject {
     }
 
   private slots:
-    void an_alert_rings_lasts_over_a_restart_and_the_past_says_the_same() {
+    void an_alert_fires_lasts_over_a_restart_and_the_past_says_the_same() {
         Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
         const Answer added = daemon.json({"rule", "add", "many refusals", "--when", "refused > 20 %", "--within", "5m", "--filter",
@@ -91,8 +91,8 @@ class RuleCommandsTest : public QObject {
         QCOMPARE(file.size(), whole.size() / 2);
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(whole) == whole.size());
         file.close();
-        const Answer mended = daemon.ctl({"rule", "list"});  // without another start
-        QVERIFY2(mended.code == 0 && mended.out.contains("slow"), mended.text());
+        const Answer repaired = daemon.ctl({"rule", "list"});  // without another start
+        QVERIFY2(repaired.code == 0 && repaired.out.contains("slow"), repaired.text());
     }
 
     // Somebody rehearses a restore beside the original: those who are on call must not hear of it.
@@ -123,7 +123,7 @@ class RuleCommandsTest : public QObject {
         QCOMPARE(rules.readAll(), before);
     }
 
-    void each_way_says_what_came_of_a_test() {
+    void each_channel_says_what_came_of_a_test() {
         Daemon daemon;
         daemon.stop();
         const QString mails = daemon.file("mails");
@@ -150,7 +150,7 @@ class RuleCommandsTest : public QObject {
     void addresses_come_from_standard_input_where_a_dash_stands_for_them() {
         const Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        const auto ways = [&](const QStringList& options, const QByteArray& input) {
+        const auto channels = [&](const QStringList& options, const QByteArray& input) {
             const auto process = daemon.begin(QStringList{"rule", "ways", "--json"} + options);
             process->write(input);
             process->closeWriteChannel();
@@ -161,14 +161,14 @@ class RuleCommandsTest : public QObject {
             return answer;
         };
         const QString hook = "https://hooks.example.org/T1/secret";
-        const Answer both = ways({"--webhook", "-", "--mail", "-"}, hook.toUtf8() + "\r\nana@example.org,ben@example.org\n");
+        const Answer both = channels({"--webhook", "-", "--mail", "-"}, hook.toUtf8() + "\r\nana@example.org,ben@example.org\n");
         QVERIFY2(both.code == 0 && both.json().value("webhook") == QJsonValue(hook), both.text());
         QCOMPARE(both.json().value("mail").toArray(), (QJsonArray{"ana@example.org", "ben@example.org"}));
-        const Answer empty = ways({"--webhook", "-"}, "\n");
+        const Answer empty = channels({"--webhook", "-"}, "\n");
         QVERIFY2(empty.code == 2 && empty.err.contains("standard input holds no line"), empty.text());
-        const Answer kept = ways({}, {});
+        const Answer kept = channels({}, {});
         QCOMPARE(kept.json().value("webhook"), QJsonValue(hook));
-        const Answer old = ways({"--webhook", "http://127.0.0.1:9/plain", "--mail", ""}, {});
+        const Answer old = channels({"--webhook", "http://127.0.0.1:9/plain", "--mail", ""}, {});
         QVERIFY2(old.json().value("webhook") == QJsonValue("http://127.0.0.1:9/plain") && old.json().value("mail").toArray().isEmpty(),
                  old.text());
     }

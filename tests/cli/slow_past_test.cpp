@@ -50,8 +50,8 @@ class SlowPastTest : public QObject {
         QVERIFY2(!alerts.waitForFinished(4000), alerts.readAllStandardOutput() + alerts.readAllStandardError());
         service.host.end();
         QVERIFY(alerts.waitForFinished());
-        const QByteArray told = alerts.readAllStandardOutput() + alerts.readAllStandardError();
-        QVERIFY2(alerts.exitCode() == 0 && told.contains("Nothing is wrong."), told);
+        const QByteArray delivered = alerts.readAllStandardOutput() + alerts.readAllStandardError();
+        QVERIFY2(alerts.exitCode() == 0 && delivered.contains("Nothing is wrong."), delivered);
     }
 
     // Else it would say of payments that a busy cluster has not told of yet that nobody knows them.
@@ -84,8 +84,8 @@ class SlowPastTest : public QObject {
         QCOMPARE(remarks(), QByteArray());
         service.host.pass(minute_ns);
         service.host.feed({});
-        const QByteArray told = remarks();
-        QVERIFY2(told.startsWith("What began after ") && told.count('\n') == 1, told);
+        const QByteArray delivered = remarks();
+        QVERIFY2(delivered.startsWith("What began after ") && delivered.count('\n') == 1, delivered);
         service.host.indexed_hlc = 0;
         service.host.all_logs_asked = false;  // one of them cannot be read to its end
         const QByteArray unread = "not every node's log could be asked: the indexes of one are not ready\n";

@@ -81,8 +81,8 @@ class TerminalHandOverTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(listed(daemon, "is:open", "ben"), QStringList(), 20'000);
         QCOMPARE(listed(daemon, "claimed:none is:look-again", "ben"), (QStringList{"INV-1", "INV-2"}));
 
-        const Answer told = daemon.ctl({"tx", "note", "INV-1", "--told", "--as", "ben"});
-        QVERIFY2(told.code == 0, told.text());
+        const Answer reported = daemon.ctl({"tx", "note", "INV-1", "--told", "--as", "ben"});
+        QVERIFY2(reported.code == 0, reported.text());
         QCOMPARE(listed(daemon, "is:look-again", "ben"), QStringList{"INV-2"});
         const Answer taken = daemon.ctl({"tx", "claim", "--filter", "claimed:none is:look-again", "--yes", "--as", "ben"});
         QVERIFY2(taken.code == 0, taken.text());

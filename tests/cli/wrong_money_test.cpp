@@ -30,7 +30,7 @@ std::vector<events::Event> ended_both_ways() {
     return list;
 }
 
-QByteArray told_by_ctl(const QStringList& arguments) {
+QByteArray printed_by_ctl(const QStringList& arguments) {
     QProcess process;
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.start(tests::program("indoubtctl"), arguments);
@@ -40,7 +40,7 @@ QByteArray told_by_ctl(const QStringList& arguments) {
 
 QByteArray conservation(const char* scenario) {
     const QString file = tests::in_source("resources/scenarios") + '/' + scenario + ".scenario.textproto";
-    for (const QByteArray& line : told_by_ctl({"simulate", file}).split('\n'))
+    for (const QByteArray& line : printed_by_ctl({"simulate", file}).split('\n'))
         if (line.startsWith("Conservation")) return line.simplified();
     return "not told";
 }
@@ -63,10 +63,10 @@ class WrongMoneyTest : public QObject {
         service.host.add_participants({base::NodeId::of("A"), base::NodeId::of("B")});
         service.host.feed(tests::in_doubt(1, "INV-1"));
         service.host.feed(ended_both_ways());
-        const QByteArray told = told_by_ctl(
+        const QByteArray reported = printed_by_ctl(
             {"--connect", QString::fromStdString(service.address), "--token-file", service.token_file, "tx", "advise", "INV-1"});
-        QVERIFY2(told.count("1.00 EUR too little") == 2, told);
-        QVERIFY2(!told.toLower().contains("settled:") && !told.contains("nothing is left to do"), told);
+        QVERIFY2(reported.count("1.00 EUR too little") == 2, reported);
+        QVERIFY2(!reported.toLower().contains("settled:") && !reported.contains("nothing is left to do"), reported);
     }
 };
 

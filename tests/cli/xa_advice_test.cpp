@@ -21,7 +21,7 @@ using namespace std::chrono_literals;
 class XaAdviceTest : public QObject {
     Q_OBJECT
     using XaId = databases::XaId;
-    using Way = databases::Way;
+    using Resolution = databases::Resolution;
     tests::StuckDatabases m_stuck;
     QTemporaryDir m_logs;
 
@@ -50,8 +50,8 @@ class XaAdviceTest : public QObject {
             30'000));
         return found;
     }
-    tests::Answer resolve(const QString& id, const char* way) {
-        return m_stuck.daemon().ctl({"branches", "resolve", id, way, "--reason", "a test"});
+    tests::Answer resolve(const QString& id, const char* resolution) {
+        return m_stuck.daemon().ctl({"branches", "resolve", id, resolution, "--reason", "a test"});
     }
 
   private slots:
@@ -71,11 +71,11 @@ class XaAdviceTest : public QObject {
         const XaId negative = drill::narayana_branch({"node1", -0x1234, 0x6b000000}, 0, 1);
         const std::string records = std::string(drill::narayana_records) + "/";
         const std::string name = "0_ffff7f000001_1234_6b000000_0";
-        const std::string commit = drill::narayana_record({id}, Way::commit, 1);
+        const std::string commit = drill::narayana_record({id}, Resolution::commit, 1);
         row("committing", id, "ObjectStore/" + records + name, commit, "COMMIT");
-        row("aborted", id, "ObjectStore/" + records + name, drill::narayana_record({id}, Way::rollback, 1), "ROLLBACK");
+        row("aborted", id, "ObjectStore/" + records + name, drill::narayana_record({id}, Resolution::rollback, 1), "ROLLBACK");
         row("negative", negative, "ObjectStore/" + records + "0_ffff7f000001_-1234_6b000000_0",
-            drill::narayana_record({negative}, Way::commit, 1), "COMMIT");
+            drill::narayana_record({negative}, Resolution::commit, 1), "COMMIT");
         row("hashed", id, "ObjectStore/" + records + "#130#/" + name, commit, "COMMIT");
         row("expired", id, "ObjectStore/" + records + "Expired/" + name, commit, "COMMIT");
         row("wildfly", id, "standalone/data/tx-object-store/" + records + name, commit, "COMMIT");
@@ -106,7 +106,8 @@ class XaAdviceTest : public QObject {
         const std::string name = "0_ffff7f000001_-7_6b000001_0";
         const QString gid = QString::fromStdString(databases::gid_of(id));
         const auto& daemon = m_stuck.daemon();
-        tests::write_log(logs("read") / "ObjectStore" / drill::narayana_records / name, drill::narayana_record({id}, Way::rollback, 1));
+        tests::write_log(logs("read") / "ObjectStore" / drill::narayana_records / name,
+                         drill::narayana_record({id}, Resolution::rollback, 1));
         QCOMPARE(daemon.ctl({"database", "decisions", m_logs.filePath("read")}).code, 0);
         QVERIFY(postgres().command(preparing(gid.toStdString())));
         const QString xid = listed(daemon, "6b000001").value("xid").toString();

@@ -121,20 +121,20 @@ class FakeCluster : public client::OperatorClient {
 
     std::unique_ptr<client::Subscription> watch(client::EventSink&, std::uint64_t) override { return nullptr; }
     base::Result<client::ClusterClock> clock() override { return unused(); }
-    base::Result<client::ParkedList> parked(const std::string&, std::size_t) override {
-        client::ParkedList list;
+    base::Result<client::ScheduledList> scheduled(const std::string&, std::size_t) override {
+        client::ScheduledList list;
         for (const auto& [key, payment] : waiting) list.payments.push_back({payment, "dated", payment->execution_date, 0, "waiting", {}, "", ""});
         list.matched = list.payments.size();
         return list;
     }
-    base::Result<client::ParkedPayment> withdraw_parked(const client::WithdrawOrder&, client::Coverages*) override { return unused(); }
+    base::Result<client::ParkedPayment> withdraw_scheduled(const client::WithdrawOrder&, client::Coverages*) override { return unused(); }
     base::Result<client::TransactionList> list(const std::string&, std::size_t) override { return unused(); }
     base::Result<client::TransactionList> page(const client::PageRequest&, std::stop_token) override { return unused(); }
     base::Result<base::Xid> resolve_reference(const std::string&) override { return unused(); }
     base::Result<view::TransactionPtr> show(const base::Xid&, client::Coverages*) override { return unused(); }
     base::Result<std::vector<events::Event>> timeline(const base::Xid&, client::Coverages*) override { return unused(); }
     base::Result<std::vector<events::Event>> records(base::NodeId, std::uint64_t, std::size_t, client::Coverages*) override { return unused(); }
-    base::Result<client::Moment> moment(std::int64_t, std::size_t) override { return unused(); }
+    base::Result<client::PointInTime> moment(std::int64_t, std::size_t) override { return unused(); }
     base::Result<client::HistorySpan> history_span() override { return unused(); }
     base::Result<view::AccountRow> set_account(const client::AccountOrder&, client::Coverages*) override { return unused(); }
     base::Result<client::OrderReply> order(const client::OrderRequest& order) override {

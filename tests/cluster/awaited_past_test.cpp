@@ -9,8 +9,8 @@
 #include "cluster/left_log.h"
 #include "cluster/node_files.h"
 #include "events/hand_over.h"
+#include "events/informed_note.h"
 #include "events/order.h"
-#include "events/told.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 
@@ -52,7 +52,7 @@ class AwaitedPastTest : public QObject {
             paid.push_back(payment->xid);
         }
         for (int i = 0; i < 3; ++i) QVERIFY(order(paid[i], client::Action::claim));
-        QVERIFY(order(paid[1], client::Action::note, events::told_note({"Your payment went through."})));
+        QVERIFY(order(paid[1], client::Action::note, events::informed_note({"Your payment went through."})));
         QVERIFY(order(paid[2], events::OrderKind::release_claim));
         const auto balance = [&] {
             const auto accounts = live.client().accounts({}, 100);
@@ -115,7 +115,7 @@ class AwaitedPastTest : public QObject {
             QVERIFY(live.start(options).ok());
             tests::FoldingSink sink;
             const auto watching = live.client().watch(sink, 0);
-            QTRY_COMPARE_WITH_TIMEOUT(sink.view().to_look_at_again(), std::vector{paid[0]}, 20'000);
+            QTRY_COMPARE_WITH_TIMEOUT(sink.view().reminder_due(), std::vector{paid[0]}, 20'000);
             QCOMPARE(live.client().list("claimed:none is:look-again", 10)->matched, std::uint64_t{1});
         }
         QVERIFY(order(paid[0], client::Action::note, "she knows"));
@@ -167,11 +167,11 @@ class AwaitedPastTest : public QObject {
         claim.actor = "Ana";
         claim.idempotency_key = "claim";
         QVERIFY(live.client().order(claim).ok());
-        const auto balances = [&](const view::View* told) {
+        const auto balances = [&](const view::View* delivered) {
             std::map<std::string, std::int64_t> all;
             const auto accounts = live.client().accounts({}, 100);
             for (const auto& row : accounts->accounts) {
-                const auto known = told ? told->account(row.node, row.account) : std::optional(row);
+                const auto known = delivered ? delivered->account(row.node, row.account) : std::optional(row);
                 all[row.node.name() + " " + row.account] = known ? known->posted_minor - known->held_minor : -1;
             }
             return all;
@@ -192,8 +192,8 @@ class AwaitedPastTest : public QObject {
         QVERIFY(known->whole_payment && known->state == view::PaymentState::committed && known->claimed_by == "Ana");
         QCOMPARE(known->payment->legs.size(), std::size_t{3});
         QVERIFY(balances(nullptr) == before);
-        const view::View told = sink.view();
-        QVERIFY(balances(&told) == before);
+        const view::View delivered = sink.view();
+        QVERIFY(balances(&delivered) == before);
         QVERIFY(sink.view().open_transactions().empty());
     }
 
@@ -284,8 +284,8 @@ class AwaitedPastTest : public QObject {
             return std::find(all.begin(), all.end(), paid[1]) != all.end();
         };
         QTRY_VERIFY_WITH_TIMEOUT(tells(), 20'000);
-        const view::View told = sink.view();
-        QCOMPARE(told.account(base::NodeId::of("A"), tests::mara_account)->posted_minor, before);
+        const view::View delivered = sink.view();
+        QCOMPARE(delivered.account(base::NodeId::of("A"), tests::mara_account)->posted_minor, before);
         QCOMPARE(live.posted(tests::mara_account), before);
     }
 
@@ -468,7 +468,7 @@ class AwaitedPastTest : public QObject {
         };
         for (std::uint64_t i = 1; i <= 3; ++i) write("T", i, note(events::OrderKind::claim));
         write("A", 2, events::release_as_written(note(events::OrderKind::release_claim)));  // T was down
-        write("T", 3, note(events::OrderKind::note, events::told_note({"Your payment went through."})));
+        write("T", 3, note(events::OrderKind::note, events::informed_note({"Your payment went through."})));
         auto later = note(events::OrderKind::note, "the bank calls back");
         later.look_again_ns = 1'000'000;
         write("T", 4, later);

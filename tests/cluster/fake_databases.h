@@ -17,7 +17,7 @@ struct FakeDatabase {
     databases::Settled settles = {databases::Settled::End::done, {}, "done"};  // without a way: that of the order
     databases::Settled ended = {databases::Settled::End::unknown, {}, "no answer"};
     std::optional<std::string> refuses = {};  // why it would settle nothing now
-    int told = 0;                             // so many branches to settle
+    int settle_calls = 0;                     // so many branches to settle
     int looks = 0, asked = 0;                 // so often: what is prepared, and what a branch holds
     databases::Held holds = {};
 
@@ -65,11 +65,11 @@ class FakeServer : public databases::Server {
         std::lock_guard lock(m_database.mutex);
         return m_database.refuses;
     }
-    databases::Settled settle(const databases::Branch& branch, databases::Way way) override {
+    databases::Settled settle(const databases::Branch& branch, databases::Resolution resolution) override {
         std::lock_guard lock(m_database.mutex);
-        ++m_database.told;
+        ++m_database.settle_calls;
         databases::Settled settled = m_database.settles;
-        if (settled.end == databases::Settled::End::done) settled.way = way;
+        if (settled.end == databases::Settled::End::done) settled.resolution = resolution;
         if (settled.end != databases::Settled::End::refused) m_database.prepared.erase(branch.listed);
         return settled;
     }
@@ -77,8 +77,8 @@ class FakeServer : public databases::Server {
         std::lock_guard lock(m_database.mutex);
         return m_database.ended;
     }
-    std::string command(const databases::Branch& branch, databases::Way way) const override {
-        return std::string(databases::word(way)) + " " + branch.listed;
+    std::string command(const databases::Branch& branch, databases::Resolution resolution) const override {
+        return std::string(databases::word(resolution)) + " " + branch.listed;
     }
 
   private:

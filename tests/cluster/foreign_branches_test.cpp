@@ -10,8 +10,8 @@
 
 using namespace indoubt;
 using client::Action;
+using databases::Resolution;
 using databases::Settled;
-using databases::Way;
 using tests::FakeDatabase;
 using view::PaymentState;
 
@@ -107,13 +107,13 @@ class ForeignBranchesTest : public QObject {
         m_orders->change([](FakeDatabase& it) {
             it.replica = true;
             it.prepared.clear();
-            it.ended = {Settled::End::before, Way::rollback, "rolled back"};
+            it.ended = {Settled::End::before, Resolution::rollback, "rolled back"};
         });
         const auto refused = order(xid, Action::force_commit);
         QVERIFY(!refused && refused.error().message.find("Nothing was sent") != std::string::npos);
         QVERIFY(looks_twice(*m_orders));
         QVERIFY(m_live->show(xid)->open());
-        QCOMPARE(m_orders->count(&FakeDatabase::told), 0);
+        QCOMPARE(m_orders->count(&FakeDatabase::settle_calls), 0);
     }
 
     void an_order_needs_an_answer_of_now() {
@@ -122,7 +122,7 @@ class ForeignBranchesTest : public QObject {
         m_orders->change([](FakeDatabase& it) { it.answers = false; });
         const auto refused = order(xid, Action::force_commit);
         QVERIFY(!refused);
-        QCOMPARE(m_orders->count(&FakeDatabase::told), 0);
+        QCOMPARE(m_orders->count(&FakeDatabase::settle_calls), 0);
         QVERIFY(m_live->show(xid)->decision == events::Outcome::none);
     }
 
@@ -132,7 +132,7 @@ class ForeignBranchesTest : public QObject {
         m_orders->change([](FakeDatabase& it) { it.prepared.clear(); });
         QVERIFY(looks_twice(*m_orders));
         QVERIFY(m_live->show(xid)->open());
-        m_orders->change([](FakeDatabase& it) { it.ended = {Settled::End::before, Way::commit, "committed"}; });
+        m_orders->change([](FakeDatabase& it) { it.ended = {Settled::End::before, Resolution::commit, "committed"}; });
         QVERIFY(ends(xid, PaymentState::committed));
     }
 
@@ -152,7 +152,7 @@ class ForeignBranchesTest : public QObject {
         const auto word = events::by_word_of(m_live->show(xid)->reason);
         QCOMPARE(word.server, std::string("orders"));
         QCOMPARE(word.reason, std::string("ana: the shop says so"));
-        QCOMPARE(m_orders->count(&FakeDatabase::told), 0);
+        QCOMPARE(m_orders->count(&FakeDatabase::settle_calls), 0);
     }
 
     // Rights, or a connection that still has the branch: nothing is done, so nothing is decided.
@@ -177,7 +177,7 @@ class ForeignBranchesTest : public QObject {
         m_stock->change([](FakeDatabase& it) { it.refuses = "its connection is still open"; });
         const auto refused = order(xid, Action::force_rollback);
         QVERIFY(!refused && refused.error().message.find("stock: its connection is still open") != std::string::npos);
-        QCOMPARE(m_orders->count(&FakeDatabase::told), 0);
+        QCOMPARE(m_orders->count(&FakeDatabase::settle_calls), 0);
         QCOMPARE(m_live->show(xid)->decision, events::Outcome::none);
     }
 
@@ -187,7 +187,7 @@ class ForeignBranchesTest : public QObject {
         m_stock->change([](FakeDatabase& it) { it.answers = false; });
         const auto refused = order(xid, Action::force_rollback);
         QVERIFY(!refused && refused.error().message.find("stock does not answer") != std::string::npos);
-        QCOMPARE(m_orders->count(&FakeDatabase::told), 0);
+        QCOMPARE(m_orders->count(&FakeDatabase::settle_calls), 0);
         m_stock->change([](FakeDatabase& it) { it.answers = it.replica = true; });
         QVERIFY(order(xid, Action::force_rollback));
     }
@@ -243,16 +243,16 @@ class ForeignBranchesTest : public QObject {
         QVERIFY(!order(xid, Action::force_rollback));
         QTemporaryDir logs;
         manager_decides(logs);
-        const int told = m_orders->count(&FakeDatabase::told);
+        const int reported = m_orders->count(&FakeDatabase::settle_calls);
         const auto deliver = order(xid, Action::deliver);
         qunsetenv("INDOUBT_DATABASES");
         QVERIFY(!deliver);
         QVERIFY2(deliver.error().message.find("its manager has decided to commit it") != std::string::npos,
                  deliver.error().message.c_str());
-        QCOMPARE(m_orders->count(&FakeDatabase::told), told);
+        QCOMPARE(m_orders->count(&FakeDatabase::settle_calls), reported);
         QCOMPARE(m_live->show(xid)->decision, events::Outcome::abort);
         // It had not, and an administrator has committed it there.
-        m_stock->change([](FakeDatabase& it) { it.ended = {Settled::End::before, Way::commit, "committed"}; });
+        m_stock->change([](FakeDatabase& it) { it.ended = {Settled::End::before, Resolution::commit, "committed"}; });
         QTRY_COMPARE_WITH_TIMEOUT(m_live->show(xid)->decision, events::Outcome::commit, 10'000);
         m_orders->change([](FakeDatabase& it) { it.settles = {Settled::End::done, {}, "done"}; });
         QVERIFY(order(xid, Action::deliver));
@@ -284,7 +284,7 @@ class ForeignBranchesTest : public QObject {
         QTRY_VERIFY_WITH_TIMEOUT(m_live->show(late)->decision == events::Outcome::commit, 10'000);
         const auto against = order(late, Action::force_rollback);
         QVERIFY(!against);
-        QCOMPARE(m_stock->count(&FakeDatabase::told), 0);
+        QCOMPARE(m_stock->count(&FakeDatabase::settle_calls), 0);
         QVERIFY(order(late, Action::deliver));
         QVERIFY(ends(late, PaymentState::committed));
     }
@@ -297,7 +297,7 @@ class ForeignBranchesTest : public QObject {
         QTRY_COMPARE_WITH_TIMEOUT(m_live->show(first)->branches.size(), std::size_t{2}, 10'000);
         m_stock->change([](FakeDatabase& it) { it.settles = {Settled::End::refused, {}, "not now"}; });
         static_cast<void>(order(first, Action::force_commit));
-        QCOMPARE(m_orders->count(&FakeDatabase::told), 1);
+        QCOMPARE(m_orders->count(&FakeDatabase::settle_calls), 1);
         m_orders->prepare("t1", "o");
         const auto again = [&] {
             const auto all = m_live->client().list("is:open ref:t1", 10);
@@ -309,7 +309,7 @@ class ForeignBranchesTest : public QObject {
         const base::Xid back = again();
         QTRY_VERIFY_WITH_TIMEOUT(m_live->show(back)->decision == events::Outcome::commit, 10'000);
         QVERIFY(order(back, Action::deliver));
-        QCOMPARE(m_orders->count(&FakeDatabase::told), 2);
+        QCOMPARE(m_orders->count(&FakeDatabase::settle_calls), 2);
         QVERIFY(ends(back, PaymentState::committed));
         QVERIFY(m_live->show(first)->open());
         m_stock->change([](FakeDatabase& it) { it.settles = {Settled::End::done, {}, "done"}; });
@@ -357,12 +357,12 @@ class ForeignBranchesTest : public QObject {
         const base::Xid xid = found("t1");
         m_orders->change([](FakeDatabase& it) {
             it.prepared.erase(it.prepared.begin());
-            it.ended = {Settled::End::before, Way::commit, "committed"};
+            it.ended = {Settled::End::before, Resolution::commit, "committed"};
         });
         QTRY_VERIFY_WITH_TIMEOUT(m_live->show(xid)->decision == events::Outcome::commit, 10'000);
         QVERIFY(!order(xid, Action::force_rollback));
         QVERIFY(order(xid, Action::deliver));
-        QCOMPARE(m_orders->count(&FakeDatabase::told), 1);
+        QCOMPARE(m_orders->count(&FakeDatabase::settle_calls), 1);
         QVERIFY(ends(xid, PaymentState::committed));
     }
 };

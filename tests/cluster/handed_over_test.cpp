@@ -68,17 +68,17 @@ class HandedOverTest : public QObject {
         client::OrderQuestion all;
         const auto audit = live.client().orders(all);
         QVERIFY(audit.ok());
-        std::vector<std::string> told;
+        std::vector<std::string> reported;
         std::string taken_from;
         int refused = 0;
         for (const auto& one : audit->orders)
             if (one.action.starts_with("refused: "))
                 ++refused;
             else if (one.action != "pay" && one.action != "open accounts") {
-                told.push_back(one.actor + " " + one.action + " " + events::take_over_of(one.reason).why);
-                if (told.size() == 1) taken_from = events::take_over_of(one.reason).from;
+                reported.push_back(one.actor + " " + one.action + " " + events::take_over_of(one.reason).why);
+                if (reported.size() == 1) taken_from = events::take_over_of(one.reason).from;
             }
-        QCOMPARE(told,
+        QCOMPARE(reported,
                  (std::vector<std::string>{"ana claim Ben is at lunch", "ben claim ", "ana release claim my shift ends", "ana claim "}));
         QCOMPARE(taken_from, std::string("ben"));
         QVERIFY2(refused >= 3, qPrintable(QString::number(refused)));  // Ben's two releases and her first claim

@@ -5,7 +5,7 @@
 #include <atomic>
 #include <future>
 
-#include "cluster/history/retelling.h"
+#include "cluster/history/history_replay.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
 #include "wire/codec.h"

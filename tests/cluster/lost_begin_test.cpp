@@ -99,18 +99,18 @@ class LostBeginTest : public QObject {
         QVERIFY(listed(live, "ref:INV* amount:11EUR").empty());
 
         // In its place, one a page.
-        std::vector<base::Xid> told;
+        std::vector<base::Xid> reported;
         client::PageRequest page;
         for (page.limit = 1;;) {
             const auto next = live.client().page(page, {});
             QVERIFY2(next.ok(), next.ok() ? "" : next.error().message.c_str());
-            for (const auto& one : next->transactions) told.push_back(one->xid);
+            for (const auto& one : next->transactions) reported.push_back(one->xid);
             page.from = next->next;
             if (page.from.empty()) break;
         }
-        const auto place = [&](const base::Xid& xid) { return std::find(told.begin(), told.end(), xid) - told.begin(); };
-        QCOMPARE(std::set<base::Xid>(told.begin(), told.end()).size(), told.size());
-        QVERIFY(place(behind) < place(lost) && place(lost) < place(before) && place(before) < std::ssize(told));
+        const auto place = [&](const base::Xid& xid) { return std::find(reported.begin(), reported.end(), xid) - reported.begin(); };
+        QCOMPARE(std::set<base::Xid>(reported.begin(), reported.end()).size(), reported.size());
+        QVERIFY(place(behind) < place(lost) && place(lost) < place(before) && place(before) < std::ssize(reported));
     }
 
     void while_a_branch_cannot_be_asked_nobody_claims_to_know_all() {

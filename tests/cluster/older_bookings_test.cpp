@@ -66,7 +66,7 @@ class OlderBookingsTest : public QObject {
                 sum += posting.amount_minor;
             }
             QCOMPARE(page->payments.size(), page->postings.size());
-            for (const auto& told : page->payments) QVERIFY(told->payment && told->payment->refs.reference.starts_with("INV-"));
+            for (const auto& listed : page->payments) QVERIFY(listed->payment && listed->payment->refs.reference.starts_with("INV-"));
             posted = page->account.posted_minor;
             before = page->older_hlc;
         }

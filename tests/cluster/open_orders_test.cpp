@@ -15,7 +15,7 @@ class OpenOrdersTest : public QObject {
     Q_OBJECT
 
     // How many orders for these a start would tell, of all nodes.
-    static std::size_t told(const tests::LiveCluster& live, const std::set<base::Xid>& open, std::uint64_t most_read) {
+    static std::size_t reported(const tests::LiveCluster& live, const std::set<base::Xid>& open, std::uint64_t most_read) {
         std::size_t orders = 0;
         for (const char* node : {"T", "A", "B", "C"}) {
             cluster::HostClock clock;
@@ -65,8 +65,8 @@ class OpenOrdersTest : public QObject {
         QCOMPARE(sink.view().find(open->xid)->claimed_by, std::string("Ana"));
 
         live.stop();
-        QCOMPARE(told(live, {open->xid}, 1'000), std::size_t{1});
-        QCOMPARE(told(live, {open->xid}, 0), std::size_t{0});  // a start does not read the whole log again
+        QCOMPARE(reported(live, {open->xid}, 1'000), std::size_t{1});
+        QCOMPARE(reported(live, {open->xid}, 0), std::size_t{0});  // a start does not read the whole log again
     }
 
     void a_record_that_cannot_be_read_hides_no_claim_on_another_payment() {
@@ -83,14 +83,14 @@ class OpenOrdersTest : public QObject {
         const auto shape = live.cluster().shape();
         live.stop();
         for (const char* node : {"T", "A", "B", "C"}) tests::take_snapshot(live.path() + "/" + node + ".db", node, shape);
-        const std::size_t all = told(live, open, 0);
+        const std::size_t all = reported(live, open, 0);
         QVERIFY(all >= 2);
         // The first record of the second payment, in every log.
         for (const char* node : {"T", "A", "B", "C"})
             QVERIFY(tests::run_sql(
                 live.path() + "/" + node + ".db",
                 "UPDATE records SET event = x'00' WHERE lsn = (SELECT min(lsn) FROM by_xid WHERE xid = (SELECT max(xid) FROM by_xid))"));
-        QCOMPARE(told(live, open, 0), all / 2);
+        QCOMPARE(reported(live, open, 0), all / 2);
     }
 
     // The others know the payment, and not who has it: that is in the log of the node that was away.

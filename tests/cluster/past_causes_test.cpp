@@ -21,7 +21,7 @@ std::int64_t wall_now() {
 }
 
 // Who was up, and what was wrong since when, for which payments.
-QStringList told_of(const view::View& view, std::int64_t at) {
+QStringList reported_of(const view::View& view, std::int64_t at) {
     QStringList lines;
     for (const auto& node : view.nodes()) lines << QString::fromStdString(node.node.name() + " " + std::string(view::word(node.state)));
     for (const auto& cause : view.causes(at)) {
@@ -80,12 +80,12 @@ class PastCausesTest : public QObject {
         const std::int64_t at = wall_now();
         // Somebody asks again: then all that was before has come.
         if (!QTest::qWaitFor([&] { return sink.view().last_hlc() > at; }, 15'000)) return {};
-        return {at, told_of(folded_to({}, sink.seen(), at), at)};
+        return {at, reported_of(folded_to({}, sink.seen(), at), at)};
     }
     static QStringList read(tests::LiveCluster& live, std::int64_t at) {
         const auto moment = live.client().moment(at, 1000);
         if (!moment) return {QString::fromStdString(moment.error().message)};
-        return told_of(folded_to(moment->state, moment->events, at), at);
+        return reported_of(folded_to(moment->state, moment->events, at), at);
     }
 
   private slots:

@@ -2,9 +2,9 @@
 // What is tried again within a minute counts once, however many come.
 #include "cluster/control/recent_keys.h"
 
-#include "cluster/control/turned_away.h"
+#include "cluster/control/rejections.h"
 #include "support/test_main.h"
-#include "view/fold/turned_away.h"
+#include "view/fold/rejections.h"
 
 using namespace indoubt;
 using namespace std::chrono_literals;
@@ -43,7 +43,7 @@ class RecentKeysTest : public QObject {
         constexpr int payments = 100'000;
         cluster::HostClock clock;
         operators::Hub hub([&] { return clock.host_ns(); });
-        cluster::TurnedAway turned_away(hub, clock);
+        cluster::Rejections turned_away(hub, clock);
         hub.start();
         for (int again = 0; again < 2; ++again)
             for (int i = 0; i < payments; ++i) {
@@ -54,7 +54,7 @@ class RecentKeysTest : public QObject {
         turned_away.stop();
         hub.stop();
         std::uint64_t counted = 0;
-        for (const auto& event : hub.take_turned_away()) counted += view::turned_away(event);
+        for (const auto& event : hub.take_rejected()) counted += view::turned_away(event);
         QCOMPARE(counted, std::uint64_t{payments});
     }
 };

@@ -72,11 +72,11 @@ class RemarkTest : public QObject {
             live.stop();
             QVERIFY(live.start(options).ok());
             if (again) QVERIFY(live.client().order(remark_on(paid->xid, Action::note, "customer called again")).ok());
-            const auto told = live.client().timeline(paid->xid);
-            QVERIFY2(told.ok(), told.ok() ? "" : told.error().message.c_str());
+            const auto reported = live.client().timeline(paid->xid);
+            QVERIFY2(reported.ok(), reported.ok() ? "" : reported.error().message.c_str());
             std::vector<std::string> notes;
             bool begun = false;
-            for (const auto& event : *told) {
+            for (const auto& event : *reported) {
                 begun = begun || (event.record() && event.record()->kind == events::RecordKind::begin);
                 const bool written = event.kind == events::EventKind::append && event.record()->kind == events::RecordKind::order;
                 if (written) notes.push_back(event.record()->order->reason);

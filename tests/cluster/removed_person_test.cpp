@@ -11,14 +11,14 @@
 #include "support/test_main.h"
 
 using namespace indoubt;
-using Change = view::PeopleOrder::Change;
+using Change = view::UserChange::Change;
 
 namespace {
 
-struct Office {
+struct ActionContext {
     bool start() { return live.start().ok() && (token = change(Change::add)).has_value(); }
     std::optional<std::string> change(Change what) {
-        const auto made = live.client().change_people({what, {"Ana Ruiz", true, false, false}, {}, "Mara", "", ""});
+        const auto made = live.client().change_users({what, {"Ana Ruiz", true, false, false}, {}, "Mara", "", ""});
         return made ? std::optional(*made) : std::nullopt;
     }
     bool write_token(const std::string& text) const {
@@ -56,7 +56,7 @@ class RemovedPersonTest : public QObject {
     void who_is_removed_or_has_a_new_token_hears_no_more_events_and_reads_why() {
         QFETCH(int, change);
         QFETCH(QString, why);
-        Office office;
+        ActionContext office;
         QVERIFY(office.start() && office.write_token(*office.token));
         tests::FoldingSink ana, mara;
         const auto client = client::connect({{office.live.cluster().address(), office.file()}}).value();
@@ -77,7 +77,7 @@ class RemovedPersonTest : public QObject {
         QVERIFY(ana.trouble().empty());
     }
     void payments_on_a_stream_and_calls_of_the_library_end_too() {
-        Office office;
+        ActionContext office;
         QVERIFY(office.start());
         const auto channel = office.channel();
         grpc::ClientContext paying, asking;
@@ -116,26 +116,26 @@ class RemovedPersonTest : public QObject {
         QCOMPARE(asked.error_message(), removed);
     }
     void who_removes_themselves_is_answered() {
-        Office office;
+        ActionContext office;
         QVERIFY(office.start() && office.write_token(*office.token));
-        QVERIFY(office.live.client().change_people({Change::set, {"Ana Ruiz", true, false, true}, {}, "Mara", "", ""}).ok());
+        QVERIFY(office.live.client().change_users({Change::set, {"Ana Ruiz", true, false, true}, {}, "Mara", "", ""}).ok());
         const auto ana = client::connect({{office.live.cluster().address(), office.file()}}).value();
-        QVERIFY(ana->change_people({Change::remove, {"Ana Ruiz"}, {}, "", "", ""}).ok());
+        QVERIFY(ana->change_users({Change::remove, {"Ana Ruiz"}, {}, "", "", ""}).ok());
         QCOMPARE(ana->info().error().code, base::ErrorCode::unauthenticated);
     }
     // Each change is written into a node's log first, so that nobody gets a right that the audit does not show.
     void while_no_node_is_up_nothing_is_changed_and_it_says_what_to_do() {
-        Office office;
+        ActionContext office;
         QVERIFY(office.start());
         for (const char* node : {"T", "A", "B", "C"})
             QVERIFY(office.live.client().node(base::NodeId::of(node), client::NodeAction::crash, "Mara").ok());
-        const auto refused = office.live.client().change_people({Change::remove, {"Ana Ruiz"}, {}, "Mara", "", "no-node"});
+        const auto refused = office.live.client().change_users({Change::remove, {"Ana Ruiz"}, {}, "Mara", "", "no-node"});
         QCOMPARE(refused.error().code, base::ErrorCode::unavailable);
         QCOMPARE(refused.error().message, std::string("no node that could write it down is up; start one first"));
         QCOMPARE(office.live.client().people()->people.size(), std::size_t{1});
         QVERIFY(office.live.client().node(base::NodeId::of("B"), client::NodeAction::restart, "Mara").ok());
         const auto again = [&] {
-            return office.live.client().change_people({Change::remove, {"Ana Ruiz"}, {}, "Mara", "", "no-node"}).ok();  // the same key
+            return office.live.client().change_users({Change::remove, {"Ana Ruiz"}, {}, "Mara", "", "no-node"}).ok();  // the same key
         };
         QTRY_VERIFY(again());
         QVERIFY(office.live.client().people()->people.empty());

@@ -22,7 +22,7 @@ class UnfitPaymentsTest : public QObject {
     static QString error(const base::Result<T>& result) {
         return result ? QString("done") : QString::fromStdString(result.error().message);
     }
-    static QString told(const Reply& reply) {
+    static QString reported(const Reply& reply) {
         if (!reply) return error(reply);
         return reply->outcome == events::Outcome::commit ? QString("paid") : QString::fromStdString(reply->text);
     }
@@ -94,22 +94,22 @@ class UnfitPaymentsTest : public QObject {
     void the_first_other_name_counts_at_once() {
         QCOMPARE(open(a, "P-1", Kind::current, 500), "done");
         QCOMPARE(open(b, "P-2", Kind::current), "done");
-        QCOMPARE(told(send(with_legs(a, "P-1", b, "P-2"))), "paid");
-        QVERIFY(told(send(with_legs(a, "P-1", b, "noor"))) != "paid");
+        QCOMPARE(reported(send(with_legs(a, "P-1", b, "P-2"))), "paid");
+        QVERIFY(reported(send(with_legs(a, "P-1", b, "noor"))) != "paid");
         events::AccountSettings named;
         named.aliases = "noor";
         QCOMPARE(set("P-2", named), "done");
-        QCOMPARE(told(send(with_legs(a, "P-1", b, "noor"))), "paid");
+        QCOMPARE(reported(send(with_legs(a, "P-1", b, "noor"))), "paid");
     }
 
     void no_row_of_a_file_and_no_other_name_takes_from_a_bank() {
-        QCOMPARE(told(send(typed("deposit", "", mara, 500))), "paid");
+        QCOMPARE(reported(send(typed("deposit", "", mara, 500))), "paid");
         events::Payment row = with_legs(a, "A/outside", a, mara, 100'000'000);
         row.refs.file = "gift.csv";
         row.refs.end_to_end_id = "GIFT-1";
         QVERIFY(events::comes_from_file(row));
         for (const auto& payment : {row, with_legs(a, "A/outside@HAFBDEH0", a, mara), with_legs(a, "A/outside", a, mara)}) {
-            const QString answer = told(send(payment));
+            const QString answer = reported(send(payment));
             QVERIFY2(answer.contains("own account"), qPrintable(answer));
         }
         events::AccountSettings till;
@@ -122,18 +122,18 @@ class UnfitPaymentsTest : public QObject {
         events::Payment labelled = with_legs(a, mara, b, shop);
         labelled.type = "card-capture";
         labelled.creditor.account = "A/outside";
-        QCOMPARE(told(send(labelled)), "paid");
-        QVERIFY(told(send(after(labelled, 1, "refund", 100))).contains("own account"));
+        QCOMPARE(reported(send(labelled)), "paid");
+        QVERIFY(reported(send(after(labelled, 1, "refund", 100))).contains("own account"));
         QCOMPARE(posted("A/outside"), -500);
     }
 
     void customers_keep_whatever_names_they_chose() {
         for (const char* name : {"shop/till", "A/for-rent", "A/fees", "A/clearing"}) {
             QCOMPARE(open(a, name, Kind::current, 1'000), "done");
-            QCOMPARE(told(send(with_legs(a, name, b, shop, 300))), "paid");
-            QCOMPARE(told(send(with_legs(b, shop, a, name, 100))), "paid");
+            QCOMPARE(reported(send(with_legs(a, name, b, shop, 300))), "paid");
+            QCOMPARE(reported(send(with_legs(b, shop, a, name, 100))), "paid");
         }
-        QCOMPARE(told(send(typed("fee", "A/for-rent", "", 50))), "paid");
+        QCOMPARE(reported(send(typed("fee", "A/for-rent", "", 50))), "paid");
         QCOMPARE(posted("A/for-rent"), 750);
         QCOMPARE(posted("A/fees"), 800);
         QCOMPARE(posted("A/fees-EUR"), 50);
@@ -143,11 +143,11 @@ class UnfitPaymentsTest : public QObject {
     void only_settlement_books_on_its_accounts_and_nobody_closes_them() {
         QCOMPARE(settle(client::SettleAction::agent, c), "done");
         QCOMPARE(settle(client::SettleAction::guarantee, {}, {100, eur}), "done");
-        QCOMPARE(told(send(typed("card-authorise", mara, shop, 100))), "paid");
+        QCOMPARE(reported(send(typed("card-authorise", mara, shop, 100))), "paid");
         for (const char* name : {"C/due-B", "C/for-A", "B/clearing", "B/at-C", "C/guarantee", "A/reserved"}) {
             const auto bank = base::NodeId::of(std::string(name, 1));
-            QVERIFY2(told(send(with_legs(a, mara, bank, name))).contains("own account"), name);
-            QVERIFY2(told(send(typed("transfer", mara, name, 100))).contains("own account"), name);
+            QVERIFY2(reported(send(with_legs(a, mara, bank, name))).contains("own account"), name);
+            QVERIFY2(reported(send(typed("transfer", mara, name, 100))).contains("own account"), name);
             QVERIFY2(close(name).contains("never closed"), name);
             for (const auto state : {events::AccountState::closing, events::AccountState::closed})
                 QVERIFY2(set_state(name, state).contains("never closed"), name);
@@ -158,40 +158,40 @@ class UnfitPaymentsTest : public QObject {
         for (const char* type : {"clearing-window", "settlement", "guarantee-cover"}) {
             events::Payment payment = with_legs(a, mara, b, shop);
             payment.type = type;
-            QVERIFY2(told(send(payment)).contains("only settlement"), type);
+            QVERIFY2(reported(send(payment)).contains("only settlement"), type);
         }
         events::Payment labelled = with_legs(a, mara, b, shop);  // it has reserved nothing
         labelled.type = "card-authorise";
-        QCOMPARE(told(send(labelled)), "paid");
-        QVERIFY(told(send(after(labelled, 1, "card-release", 0))).contains("has reserved money"));
+        QCOMPARE(reported(send(labelled)), "paid");
+        QVERIFY(reported(send(after(labelled, 1, "card-release", 0))).contains("has reserved money"));
         QCOMPARE(posted("A/reserved"), 100);
     }
 
     void an_account_is_not_closed_while_money_is_authorised() {
         const auto bike = typed("card-authorise", mara, shop, 12'000);
-        QCOMPARE(told(send(bike)), "paid");
-        QCOMPARE(told(send(after(bike, 1, "card-capture-part", 8'000))), "paid");
+        QCOMPARE(reported(send(bike)), "paid");
+        QCOMPARE(reported(send(after(bike, 1, "card-capture-part", 8'000))), "paid");
         QVERIFY2(close(mara).contains("PAY-" + QString::number(m_count) + " (40.00 EUR)"), qPrintable(close(mara)));
         QVERIFY(forget());
         QTRY_VERIFY2(close(mara).contains("(40.00 EUR)"), qPrintable(close(mara)));
         QCOMPARE(m_live->client().history(mara)->account.state, events::AccountState::open);
-        QCOMPARE(told(send(after(bike, 2, "card-release", 0))), "paid");
+        QCOMPARE(reported(send(after(bike, 2, "card-release", 0))), "paid");
         QCOMPARE(close(mara), "done");
         QCOMPARE(posted("A/reserved"), 0);
     }
 
     void a_key_belongs_to_its_payer_payee_and_day() {
         const auto first = typed("transfer", mara, shop, 100);
-        QCOMPARE(told(send(first)), "paid");
+        QCOMPARE(reported(send(first)), "paid");
         std::vector others(3, first);
         others[0].creditor.account = kestrel;
         others[1].debtor.account = kestrel;
         others[2].execution_date = "2099-01-01";
-        for (const auto& other : others) QVERIFY(told(send(other)).contains("another payment"));
+        for (const auto& other : others) QVERIFY(reported(send(other)).contains("another payment"));
         events::Payment again = first;
         again.creditor.account = "LU28 9990 0000 0047 1200";
         const auto reply = send(again);
-        QVERIFY(told(reply) == "paid" && reply->duplicate);
+        QVERIFY(reported(reply) == "paid" && reply->duplicate);
     }
 
     void one_number_at_two_banks_is_two_parties_also_for_what_follows() {
@@ -203,12 +203,12 @@ class UnfitPaymentsTest : public QObject {
         auto card = typed("card-authorise", "1234", "1234", 5'000);
         card.debtor.bic = "HAFBDEHH";
         card.creditor.bic = "LACBLULL";
-        QCOMPARE(told(send(card)), "paid");
+        QCOMPARE(reported(send(card)), "paid");
         const auto again = send(card);
-        QVERIFY2(told(again) == "paid" && again->duplicate, qPrintable(told(again)));
+        QVERIFY2(reported(again) == "paid" && again->duplicate, qPrintable(reported(again)));
         const auto capture = after(card, 1, "card-capture", 4'000);
-        QCOMPARE(told(send(capture)), "paid");
-        QCOMPARE(told(send(after(capture, 1, "refund", 1'000))), "paid");
+        QCOMPARE(reported(send(capture)), "paid");
+        QCOMPARE(reported(send(after(capture, 1, "refund", 1'000))), "paid");
         const auto rows = m_live->client().accounts("1234", 10);
         QVERIFY(rows && rows->accounts.size() == 2);
         for (const auto& row : rows->accounts) QCOMPARE(row.posted_minor, row.node == a ? 7'000 : 12'960);
@@ -216,60 +216,60 @@ class UnfitPaymentsTest : public QObject {
 
     void no_follow_up_waits_for_a_day() {
         const auto first = typed("transfer", mara, shop, 100);
-        QCOMPARE(told(send(first)), "paid");
+        QCOMPARE(reported(send(first)), "paid");
         auto later = after(first, 1, "return", 100);
         later.reason_code = "AC04";
         later.execution_date = "2099-01-01";
-        QVERIFY2(told(send(later)).contains("made at once"), qPrintable(told(send(later))));
+        QVERIFY2(reported(send(later)).contains("made at once"), qPrintable(reported(send(later))));
     }
 
     void a_follow_up_with_a_surcharge_stays_within_the_rest() {
         QCOMPARE(load("sur after transfer: debit payee amount; debit payee 10%; credit payer rest"), "done");
         const auto first = typed("transfer", mara, shop, 5'000);
-        QCOMPARE(told(send(first)), "paid");
+        QCOMPARE(reported(send(first)), "paid");
         const auto beyond = send(after(first, 1, "sur", 5'000));
-        QVERIFY2(beyond && beyond->refusal == events::Refusal::beyond_rest, qPrintable(told(beyond)));
+        QVERIFY2(beyond && beyond->refusal == events::Refusal::beyond_rest, qPrintable(reported(beyond)));
         const std::int64_t before = posted(shop);
-        QCOMPARE(told(send(after(first, 1, "sur", 4'000))), "paid");
+        QCOMPARE(reported(send(after(first, 1, "sur", 4'000))), "paid");
         const auto again = send(after(first, 1, "sur", 4'000));
-        QVERIFY2(told(again) == "paid" && again->duplicate, qPrintable(told(again)));
-        QVERIFY(told(send(after(first, 1, "sur", 4'400))) != "paid");  // that is what it took, not what was asked for
+        QVERIFY2(reported(again) == "paid" && again->duplicate, qPrintable(reported(again)));
+        QVERIFY(reported(send(after(first, 1, "sur", 4'400))) != "paid");  // that is what it took, not what was asked for
         QCOMPARE(posted(shop), before - 4'400);
     }
 
     void follow_ups_that_only_the_logs_know_are_counted() {
         const auto first = typed("transfer", mara, shop, 10'000);
-        QCOMPARE(told(send(first)), "paid");
-        QCOMPARE(told(send(after(first, 1, "return", 7'000))), "paid");
+        QCOMPARE(reported(send(first)), "paid");
+        QCOMPARE(reported(send(after(first, 1, "return", 7'000))), "paid");
         QVERIFY(forget());
-        QTRY_VERIFY(told(send(after(first, 2, "return", 3'001))).contains("only 30.00 EUR"));
-        QCOMPARE(told(send(after(first, 2, "return", 3'000))), "paid");
+        QTRY_VERIFY(reported(send(after(first, 2, "return", 3'001))).contains("only 30.00 EUR"));
+        QCOMPARE(reported(send(after(first, 2, "return", 3'000))), "paid");
     }
 
     void a_return_takes_what_the_payee_got_and_nothing_from_a_bank() {
         const std::int64_t before = posted(shop);
         const auto first = tests::story_payment("INV-1");
         const auto paid = send(first);
-        QVERIFY(told(send(after(first, 1, "return", 12'000))).contains("only 119.40 EUR"));
-        QCOMPARE(told(send(after(first, 1, "return", 0))), "paid");
+        QVERIFY(reported(send(after(first, 1, "return", 12'000))).contains("only 119.40 EUR"));
+        QCOMPARE(reported(send(after(first, 1, "return", 0))), "paid");
         QCOMPARE(posted(shop), before);
         QVERIFY(m_live->client().rules().types().chain(paid->xid)->front().types.empty());
         const auto cash = typed("cash", mara, "", 100);
-        QCOMPARE(told(send(cash)), "paid");
-        QVERIFY(told(send(after(cash, 1, "return", 100))).contains("cannot continue"));
+        QCOMPARE(reported(send(cash)), "paid");
+        QVERIFY(reported(send(after(cash, 1, "return", 100))).contains("cannot continue"));
     }
 
     void a_wallet_is_topped_up_and_withdrawn_from_and_has_no_credit() {
         QCOMPARE(open(b, "W-1", Kind::wallet), "done");
         const std::int64_t before = posted(mara);
-        QCOMPARE(told(send(typed("top-up", mara, "W-1", 8'000))), "paid");
-        QCOMPARE(told(send(typed("withdraw", "W-1", mara, 5'000))), "paid");
+        QCOMPARE(reported(send(typed("top-up", mara, "W-1", 8'000))), "paid");
+        QCOMPARE(reported(send(typed("withdraw", "W-1", mara, 5'000))), "paid");
         for (const char* type : {"top-up", "withdraw"}) {
             const auto refused = send(typed(type, mara, shop, 100));
-            QVERIFY2(refused && refused->refusal == events::Refusal::type_not_allowed, qPrintable(told(refused)));
+            QVERIFY2(refused && refused->refusal == events::Refusal::type_not_allowed, qPrintable(reported(refused)));
             events::Payment labelled = with_legs(a, mara, b, shop);
             labelled.type = type;
-            QVERIFY(told(send(labelled)).contains("makes its own"));
+            QVERIFY(reported(send(labelled)).contains("makes its own"));
         }
         QCOMPARE(posted("W-1"), 3'000);
         QCOMPARE(posted("B/fees"), 50);
@@ -282,14 +282,14 @@ class UnfitPaymentsTest : public QObject {
 
     void a_deposit_a_fee_and_a_correction_are_booked() {
         const std::int64_t before = posted(mara);
-        QCOMPARE(told(send(typed("deposit", "", mara, 20'000))), "paid");
+        QCOMPARE(reported(send(typed("deposit", "", mara, 20'000))), "paid");
         QCOMPARE(posted("A/outside"), -20'000);
-        QCOMPARE(told(send(typed("fee", mara, "", 390))), "paid");
+        QCOMPARE(reported(send(typed("fee", mara, "", 390))), "paid");
         QCOMPARE(posted("A/fees"), 390);
         const auto empty = send(typed("correct", "", mara, 700));
         QVERIFY(empty && empty->refusal == events::Refusal::insufficient_funds);
-        QCOMPARE(told(send(with_legs(b, shop, a, "A/unapplied", 1'000))), "paid");
-        QCOMPARE(told(send(typed("correct", "", mara, 700))), "paid");
+        QCOMPARE(reported(send(with_legs(b, shop, a, "A/unapplied", 1'000))), "paid");
+        QCOMPARE(reported(send(typed("correct", "", mara, 700))), "paid");
         QCOMPARE(posted("A/unapplied"), 300);
         QCOMPARE(posted(mara), before + 20'000 - 390 + 700);
     }
@@ -301,8 +301,8 @@ class UnfitPaymentsTest : public QObject {
         options.participants = 2;
         QVERIFY(m_live->start(options).ok());
         const auto bike = typed("card-authorise", mara, shop, 12'000);
-        QCOMPARE(told(send(bike)), "paid");
-        QCOMPARE(told(send(after(bike, 1, "card-capture", 8'000))), "paid");
+        QCOMPARE(reported(send(bike)), "paid");
+        QCOMPARE(reported(send(after(bike, 1, "card-capture", 8'000))), "paid");
         QCOMPARE(posted("B/fees"), 64);
     }
 

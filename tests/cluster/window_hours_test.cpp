@@ -46,9 +46,9 @@ class WindowHoursTest : public QObject {
         return reply && reply->outcome == events::Outcome::commit;
     }
     bool audit_has(const char* words) {
-        const auto told = m_live->client().orders({"by:indoubtd", 100, 0, 0});
-        return told &&
-               std::any_of(told->orders.begin(), told->orders.end(), [&](const auto& one) { return one.action.starts_with(words); });
+        const auto reported = m_live->client().orders({"by:indoubtd", 100, 0, 0});
+        return reported && std::any_of(reported->orders.begin(), reported->orders.end(),
+                                       [&](const auto& one) { return one.action.starts_with(words); });
     }
 
   private slots:

@@ -61,12 +61,12 @@ class AtServerTest : public QObject {
     void a_crowd_of_sessions_is_counted() {
         AtServer shop;
         for (int i = 0; i < 300; ++i) shop.waiters.push_back({std::to_string(i), "ana", "SELECT 1", i});
-        const std::string told = text({shop});
-        QVERIFY(told.starts_with("asked the server: 300 sessions wait for it\n"));
-        const auto known = at_server_of(told);
+        const std::string evidence = text({shop});
+        QVERIFY(evidence.starts_with("asked the server: 300 sessions wait for it\n"));
+        const auto known = at_server_of(evidence);
         QCOMPARE(known.front().waiters.size() + known.front().more_wait, std::size_t{300});
         QVERIFY(known.front().waiters.size() <= 20);
-        QCOMPARE(text(known), told);
+        QCOMPARE(text(known), evidence);
     }
 
     void time_alone_changes_nothing() {

@@ -15,7 +15,7 @@ class CompletionTest : public QObject {
 
     QString script(const QString& shell) const {
         const QString file = m_directory.filePath("indoubtctl." + shell);
-        const Told made = run_tool(program("indoubtctl"), {"completion", shell});
+        const ToolResult made = run_tool(program("indoubtctl"), {"completion", shell});
         return made.code == 0 && write_text(file, made.out) ? file : QString();
     }
 
@@ -29,14 +29,14 @@ class CompletionTest : public QObject {
         QTest::newRow("options") << "indoubtctl tx list --" << QStringList{"--filter", "--limit", "--json"} << "--rollback";
         QTest::newRow("behind an option") << "indoubtctl --json node " << QStringList{"restart", "crash"} << "submit";
     }
-    static void compare(const Told& told) {
+    static void compare(const ToolResult& answer) {
         QFETCH(QStringList, offered);
         QFETCH(QString, not_offered);
         static const QRegularExpression ends("[\\s:]");
         QStringList words;
-        for (const QString& line : told.out.split('\n', Qt::SkipEmptyParts)) words << line.section(ends, 0, 0);
-        for (const QString& word : offered) QVERIFY2(words.contains(word), told.text());
-        QVERIFY2(!words.contains(not_offered), told.text());
+        for (const QString& line : answer.out.split('\n', Qt::SkipEmptyParts)) words << line.section(ends, 0, 0);
+        for (const QString& word : offered) QVERIFY2(words.contains(word), answer.text());
+        QVERIFY2(!words.contains(not_offered), answer.text());
     }
     // The words as the shell has them: the last is the one under the cursor.
     static QStringList words_of(const QString& typed) { return typed.split(' '); }
@@ -78,13 +78,13 @@ class CompletionTest : public QObject {
 
     void the_values_that_an_option_lists_are_offered() {
         const QString daemon = run_tool(program("indoubtd"), {"--help"}).out;
-        const Told made = run_tool(program("indoubtctl"), {"completion", "bash", "--program", "indoubtd"}, {}, daemon);
+        const ToolResult made = run_tool(program("indoubtctl"), {"completion", "bash", "--program", "indoubtd"}, {}, daemon);
         QVERIFY(write_text(m_directory.filePath("indoubtd.bash"), made.out));
-        const Told told = run_tool(
+        const ToolResult answer = run_tool(
             "bash",
             {"-c", QStringLiteral("source '%1'; COMP_WORDS=(indoubtd --log-level ''); COMP_CWORD=2; _indoubtd; echo \"${COMPREPLY[@]}\"")
                        .arg(m_directory.filePath("indoubtd.bash"))});
-        QCOMPARE(told.out.trimmed(), QStringLiteral("trace debug info warn error off"));
+        QCOMPARE(answer.out.trimmed(), QStringLiteral("trace debug info warn error off"));
     }
 };
 

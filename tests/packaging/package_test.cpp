@@ -20,7 +20,7 @@ class PackageTest : public QObject {
 
   private slots:
     void initTestCase() {
-        const Told installed = run_tool("cmake", {"--install", build_directory(), "--prefix", at("opt")});
+        const ToolResult installed = run_tool("cmake", {"--install", build_directory(), "--prefix", at("opt")});
         QVERIFY2(installed.code == 0, installed.text());
     }
 
@@ -53,7 +53,7 @@ class PackageTest : public QObject {
     void man_shows_the_pages_without_a_warning() {
         if (!has_tool("man")) QSKIP("man is not installed (man-db)");
         for (const char* page : {"man1/indoubtctl.1.gz", "man1/indoubtd.1.gz", "man7/indoubt-filter.7.gz"}) {
-            const Told shown = run_tool("man", {"--warnings", "-E", "UTF-8", "-l", at(QStringLiteral("opt/share/man/") + page)});
+            const ToolResult shown = run_tool("man", {"--warnings", "-E", "UTF-8", "-l", at(QStringLiteral("opt/share/man/") + page)});
             QVERIFY2(shown.code == 0 && shown.err.isEmpty() && shown.out.size() > 1000, shown.text());
         }
     }
@@ -76,7 +76,7 @@ class PackageTest : public QObject {
         QVERIFY2(unit.contains("ExecStart=" + at("opt/bin/indoubtd") + " --data"), unit.toUtf8());
         QVERIFY(QFile::exists(at("opt/bin/indoubtd")));
         static const QRegularExpression prevents("^RestartPreventExitStatus=(\\d+)$", QRegularExpression::MultilineOption);
-        const Told refused = run_tool(at("opt/bin/indoubtd"), {"--data", at("nothing"), "--participants", "99", "--hidden"});
+        const ToolResult refused = run_tool(at("opt/bin/indoubtd"), {"--data", at("nothing"), "--participants", "99", "--hidden"});
         QCOMPARE(prevents.match(unit).captured(1), QString::number(refused.code));
         QVERIFY2(unit.contains("StartLimitBurst="), unit.toUtf8());
     }
@@ -86,14 +86,14 @@ class PackageTest : public QObject {
         for (QDirIterator all(at("opt/share/indoubt/proto"), {"*.proto"}, QDir::Files, QDirIterator::Subdirectories); all.hasNext();)
             files << all.next();
         QVERIFY(files.filter("operator_service.proto").size() == 1);
-        const Told compiled =
+        const ToolResult compiled =
             run_tool("protoc", QStringList{"-I", at("opt/share/indoubt/proto"), "--descriptor_set_out=" + at("all.pb")} + files);
         QVERIFY2(compiled.code == 0, compiled.text());
     }
 
     void the_desktop_entry_is_valid() {
         if (!has_tool("desktop-file-validate")) QSKIP("desktop-file-validate is not installed (desktop-file-utils)");
-        const Told checked = run_tool("desktop-file-validate", {in_source("packaging/indoubt.desktop")});
+        const ToolResult checked = run_tool("desktop-file-validate", {in_source("packaging/indoubt.desktop")});
         QVERIFY2(checked.code == 0 && (checked.out + checked.err).isEmpty(), checked.text());
     }
 
@@ -101,7 +101,7 @@ class PackageTest : public QObject {
         if (!has_tool("dpkg-shlibdeps")) QSKIP("packages need dpkg-shlibdeps (dpkg-dev)");
         const auto names = [] { return QDir(in_source("")).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot); };
         const QStringList before = names();
-        const Told packed =
+        const ToolResult packed =
             run_tool("cpack", {"--config", build_directory() + "/CPackConfig.cmake", "-D", "CPACK_PACKAGE_DIRECTORY=" + at("packages")},
                      in_source(""));
         QVERIFY2(packed.code == 0, packed.text());
@@ -116,7 +116,7 @@ class PackageTest : public QObject {
         if (!has_tool("lintian")) QSKIP("lintian is not installed; the packages were built, and not judged");
         QStringList arguments{"--allow-root", "--fail-on", "error,warning"};
         for (const QString& package : packages) arguments << at("packages/" + package);
-        const Told judged = run_tool("lintian", arguments);
+        const ToolResult judged = run_tool("lintian", arguments);
         QVERIFY2(judged.code == 0, judged.text());
     }
 };

@@ -14,7 +14,7 @@ class SubprojectTest : public QObject {
     QTemporaryDir m_directory;
     QString at(const QString& name) const { return m_directory.filePath(name); }
 
-    Told configure(const QString& build, const QStringList& options = {}) const {
+    ToolResult configure(const QString& build, const QStringList& options = {}) const {
         return run_tool(
             "cmake", QStringList{"-S", at("bank"), "-B", at(build), "-G", "Ninja", "-DINDOUBT_CONSOLE=OFF", "-DINDOUBT_PCH=OFF"} + options);
     }
@@ -42,21 +42,21 @@ class SubprojectTest : public QObject {
     }
 
     void it_configures_builds_and_stops_at_no_warning() {
-        const Told configured = configure("plain");
+        const ToolResult configured = configure("plain");
         QVERIFY2(configured.code == 0, configured.text());
         const QString cache = text_of(at("plain/CMakeCache.txt"));
         QVERIFY2(cache.contains("INDOUBT_TESTS:BOOL=OFF") && cache.contains("INDOUBT_WERROR:BOOL=OFF"), cache.toUtf8().right(3000));
-        const Told built = run_tool("cmake", {"--build", at("plain"), "--target", "teller"});
+        const ToolResult built = run_tool("cmake", {"--build", at("plain"), "--target", "teller"});
         QVERIFY2(built.code == 0 && (built.out + built.err).contains("warning: unused variable"), built.text());
         QVERIFY(QFile::exists(at("plain/teller")));
-        const Told shared = run_tool("cmake", {"--build", at("plain"), "--target", "counter"});
+        const ToolResult shared = run_tool("cmake", {"--build", at("plain"), "--target", "counter"});
         QVERIFY2(shared.code == 0, shared.text());
     }
 
     void warnings_are_errors_on_request() {
-        const Told configured = configure("strict", {"-DINDOUBT_WERROR=ON"});
+        const ToolResult configured = configure("strict", {"-DINDOUBT_WERROR=ON"});
         QVERIFY2(configured.code == 0, configured.text());
-        const Told built = run_tool("cmake", {"--build", at("strict"), "--target", "teller"});
+        const ToolResult built = run_tool("cmake", {"--build", at("strict"), "--target", "teller"});
         QVERIFY2(built.code != 0 && (built.out + built.err).contains("error: unused variable"), built.text());
     }
 };

@@ -12,27 +12,27 @@
 
 namespace indoubt::tests {
 
-struct Told {
+struct ToolResult {
     int code = -1;
     QString out, err;
     QByteArray text() const { return QStringLiteral("exit %1\n%2\n%3").arg(code).arg(out.right(6000), err.right(6000)).toUtf8(); }
 };
 
-inline Told run_tool(const QString& name, const QStringList& arguments, const QString& directory = {}, const QString& input = {},
-                     int ms = 500'000) {
+inline ToolResult run_tool(const QString& name, const QStringList& arguments, const QString& directory = {}, const QString& input = {},
+                           int ms = 500'000) {
     QProcess process;
     if (!directory.isEmpty()) process.setWorkingDirectory(directory);
     process.start(name, arguments);
     process.write(input.toUtf8());
     process.closeWriteChannel();
-    Told told;
+    ToolResult answer;
     if (process.waitForFinished(ms) && process.exitStatus() == QProcess::NormalExit)
-        told.code = process.exitCode();
+        answer.code = process.exitCode();
     else
         process.kill();
-    told.out = QString::fromUtf8(process.readAllStandardOutput());
-    told.err = QString::fromUtf8(process.readAllStandardError());
-    return told;
+    answer.out = QString::fromUtf8(process.readAllStandardOutput());
+    answer.err = QString::fromUtf8(process.readAllStandardError());
+    return answer;
 }
 
 inline bool has_tool(const QString& name) { return !QStandardPaths::findExecutable(name).isEmpty(); }

@@ -5,7 +5,7 @@
 #include <thread>
 
 #include "service/fake_host.h"
-#include "service/fake_office.h"
+#include "service/fake_action_context.h"
 #include "service/host/once.h"
 #include "support/test_main.h"
 

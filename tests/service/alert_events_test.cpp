@@ -11,7 +11,7 @@ class AlertEventsTest : public QObject {
     Q_OBJECT
     std::uint64_t m_lsn = 0;
 
-    events::Event told(const events::Alert& alert, bool on_disk = true) {
+    events::Event delivered(const events::Alert& alert, bool on_disk = true) {
         auto record = std::make_shared<events::Record>();
         record->kind = events::RecordKind::order;
         record->order = std::make_shared<const events::OperatorNote>(events::note_of(alert));
@@ -34,8 +34,8 @@ class AlertEventsTest : public QObject {
   private slots:
     void what_is_written_is_read_back() {
         for (const char* filter : {"", "party:\"a; it counts b\"", "account:471108 not state:aborted"})
-            for (const bool rings : {true, false}) {
-                const events::Alert alert{"many refusals", 17, rings, "25 % of 40 payments were refused within 5 min", filter};
+            for (const bool firing : {true, false}) {
+                const events::Alert alert{"many refusals", 17, firing, "25 % of 40 payments were refused within 5 min", filter};
                 QCOMPARE(events::alert_of(events::note_of(alert)).value(), alert);
             }
         QVERIFY(!events::alert_of({"ana", "the customer called", "", "note", "17", 0}));
@@ -44,17 +44,17 @@ class AlertEventsTest : public QObject {
 
     void an_alert_is_a_cause_until_it_is_over() {
         view::View view;
-        view.fold(told({"slow", 5, true, "9 % took longer", "party:mara"}));
-        view.fold(told({"many refusals", 7, true, "25 % were refused", ""}));
+        view.fold(delivered({"slow", 5, true, "9 % took longer", "party:mara"}));
+        view.fold(delivered({"many refusals", 7, true, "25 % were refused", ""}));
         const auto causes = view.causes(view.last_hlc());
         const auto* slow = rule(causes, "slow");
         QVERIFY(slow && rule(causes, "many refusals"));
         QCOMPARE(slow->id(), std::string("rule.slow.5"));
         QCOMPARE(view::text(view, *slow), std::string("slow: 9 % took longer"));
         QCOMPARE(slow->filter, std::string("party:mara"));
-        view.fold(told({"slow", 5, true, "9 % took longer", "party:mara"}));  // said again after a restart
+        view.fold(delivered({"slow", 5, true, "9 % took longer", "party:mara"}));  // said again after a restart
         QCOMPARE(rule(view.causes(view.last_hlc()), "slow")->id(), std::string("rule.slow.5"));
-        view.fold(told({"slow", 5, false, "all is well", ""}));
+        view.fold(delivered({"slow", 5, false, "all is well", ""}));
         QVERIFY(!rule(view.causes(view.last_hlc()), "slow") && rule(view.causes(view.last_hlc()), "many refusals"));
     }
 
@@ -62,22 +62,22 @@ class AlertEventsTest : public QObject {
     void what_a_slow_disk_tells_late_is_no_news() {
         view::View view;
         const events::Alert first{"slow", 5, true, "9 % took longer", ""}, second{"slow", 9, true, "12 % took longer", ""};
-        view.fold(told(first));
-        view.fold(told({"slow", 5, false, "all is well", ""}));
-        view.fold(told(first));
+        view.fold(delivered(first));
+        view.fold(delivered({"slow", 5, false, "all is well", ""}));
+        view.fold(delivered(first));
         QVERIFY(!rule(view.causes(view.last_hlc()), "slow"));
-        view.fold(told(second));
-        view.fold(told(first));
-        view.fold(told({"slow", 5, false, "all is well", ""}));
+        view.fold(delivered(second));
+        view.fold(delivered(first));
+        view.fold(delivered({"slow", 5, false, "all is well", ""}));
         QCOMPARE(rule(view.causes(view.last_hlc()), "slow")->id(), std::string("rule.slow.9"));
     }
 
     // The hub and the keyframes of the history tell a state in place of old events.
     void a_state_that_is_told_anew_has_it() {
         operators::Folded folded;
-        folded.fold(told({"slow", 5, true, "9 % took longer", "party:mara"}));
-        folded.fold(told({"over", 6, true, "25 % were refused", ""}));
-        folded.fold(told({"over", 6, false, "all is well", ""}));
+        folded.fold(delivered({"slow", 5, true, "9 % took longer", "party:mara"}));
+        folded.fold(delivered({"over", 6, true, "25 % were refused", ""}));
+        folded.fold(delivered({"over", 6, false, "all is well", ""}));
         view::View late;
         for (const auto& event : folded.restate()) late.fold(event);
         const auto causes = late.causes(late.last_hlc());

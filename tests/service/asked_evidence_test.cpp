@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Whoever asks for a second person is told on which facts the request rests: those that were written down with it.
+#include "service/fake_action_context.h"
 #include "service/fake_host.h"
-#include "service/fake_office.h"
 #include "support/test_main.h"
 #include "view/script.h"
 
@@ -40,8 +40,9 @@ class AskedEvidenceTest : public QObject {
         host.script.sync(host.script.T);
         host.script.crash(host.script.T);
         host.tell_all();
-        tests::FakeOffice office(host);
-        QVERIFY(office.people.change({view::PeopleOrder::Change::second, {}, {100, base::Currency::of("EUR")}, "Mara", "", "once"}).ok());
+        tests::FakeActionContext action_context(host);
+        QVERIFY(action_context.people.change({view::UserChange::Change::second, {}, {100, base::Currency::of("EUR")}, "Mara", "", "once"})
+                    .ok());
         v1::OrderRequest request;
         request.mutable_xid()->set_coordinator("T");
         request.mutable_xid()->set_incarnation(xid.incarnation);
@@ -52,11 +53,11 @@ class AskedEvidenceTest : public QObject {
         request.set_reason("the customer waits");
         request.set_idempotency_key("once");
         v1::OrderReply reply;
-        const auto answer = office.order(request, reply);
-        const std::string told = answer.error_message();
+        const auto answer = action_context.order(request, reply);
+        const std::string received = answer.error_message();
         QVERIFY2(host.evidence.find("A prepared") != std::string::npos && host.evidence.find("B down") == std::string::npos,
-                 (host.evidence + " / " + told).c_str());
-        QVERIFY2(told.ends_with("changes: " + host.evidence), told.c_str());
+                 (host.evidence + " / " + received).c_str());
+        QVERIFY2(received.ends_with("changes: " + host.evidence), received.c_str());
     }
 };
 

@@ -2,7 +2,7 @@
 // Somebody corrects a row of a payment file that was paid, and imports the file again: whatever field was added, mended or left out, and
 // whether the row has ids or not, it is not paid a second time without a question. Today is the 20th of December 2026.
 #include "base/hash.h"
-#include "service/payments/repeats.h"
+#include "service/payments/duplicates.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -78,8 +78,10 @@ QString letters_of(const std::vector<Payment>& file, std::vector<events::Earlier
     for (const Payment& one : file) rows.push_back(events::likeness_of(one));
     operators::RepeatedFiles repeats;
     QString text;
-    for (const auto& verdict : operators::find_repeats(rows, made, *events::day_of("2026-12-20"), repeats))
-        text += verdict.repeat == operators::Repeat::paid_before ? 'P' : verdict.repeat == operators::Repeat::suspected ? 'S' : 'N';
+    for (const auto& verdict : operators::find_duplicates(rows, made, *events::day_of("2026-12-20"), repeats))
+        text += verdict.repeat == operators::DuplicateKind::paid_before ? 'P'
+                : verdict.repeat == operators::DuplicateKind::suspected ? 'S'
+                                                                        : 'N';
     return text;
 }
 
@@ -142,7 +144,7 @@ class CorrectionsTest : public QObject {
     }
 
     // Without ids the reference alone names an invoice. That it was mended shows in the rest of the file.
-    void a_reference_that_was_mended_without_ids_is_known_by_the_other_rows() {
+    void a_reference_that_was_repaired_without_ids_is_known_by_the_other_rows() {
         const Change typo = [](Payment& p) { p.refs.reference = "Invioce 17"; };
         const Change other = [](Payment& p) { p.refs.reference = "Invoice 3", p.amount.minor = 500; };
         const std::vector made{was_paid(corrected_row(false, "M-1", typo, no_change)),

@@ -5,7 +5,7 @@
 #include <map>
 #include <mutex>
 
-#include "events/second_person.h"
+#include "events/approval.h"
 #include "service/host/host.h"
 #include "support/transfer.h"
 
@@ -148,7 +148,7 @@ class FakeHost : public operators::Host {
         answer({});
         return base::Ok{};
     }
-    Result<> withdraw_parked(const std::string&, const events::OperatorNote&, operators::AnswerCallback answer) override {
+    Result<> withdraw_scheduled(const std::string&, const events::OperatorNote&, operators::AnswerCallback answer) override {
         ++acts;
         answer({});
         return base::Ok{};
@@ -198,12 +198,12 @@ class FakeHost : public operators::Host {
         found.indexed_hlc = indexed_hlc;
         found.unread = !all_logs_asked;
         found.complete = all_logs_asked && found.indexed_hlc == 0;
-        std::map<NodeId, std::size_t> told;
+        std::map<NodeId, std::size_t> delivered;
         for (auto one = past.rbegin(); one != past.rend(); ++one) {
             const base::Xid& xid = one->first;
-            if ((!before.empty() && !(xid < before)) || told[xid.coordinator] == most) continue;
+            if ((!before.empty() && !(xid < before)) || delivered[xid.coordinator] == most) continue;
             found.xids.push_back(xid);
-            if (++told[xid.coordinator] == most) found.more_below = std::max(found.more_below, xid);
+            if (++delivered[xid.coordinator] == most) found.more_below = std::max(found.more_below, xid);
         }
         std::erase_if(found.xids, [&](const auto& xid) { return xid < found.more_below; });
         return found;

@@ -6,7 +6,7 @@
 
 #include "support/test_main.h"
 #include "view/fold/awaited.h"
-#include "view/fold/tries.h"
+#include "view/fold/retries.h"
 #include "view/script.h"
 
 using namespace indoubt;
@@ -15,7 +15,7 @@ using operators::Folded;
 
 namespace {
 
-constexpr std::uint64_t payments = 60;
+constexpr std::uint64_t folded_payments = 60;
 constexpr std::size_t events_each_most = 160;  // of a payment among three banks, tries and all
 
 // Committed, and B never hears of it: the coordinator tells it again and again, and B asks in vain.
@@ -46,15 +46,15 @@ class FoldedTest : public QObject {
     void payments_that_stay_stuck_take_no_more_room_with_every_try() {
         Script s;
         Folded folded;
-        for (std::uint64_t i = 1; i <= payments; ++i) stuck_at_b(s, i);
+        for (std::uint64_t i = 1; i <= folded_payments; ++i) stuck_at_b(s, i);
         for (int round = 0; round < 400; ++round) {
-            for (std::uint64_t i = 1; i <= payments; ++i) try_again(s, i);
+            for (std::uint64_t i = 1; i <= folded_payments; ++i) try_again(s, i);
             fold_into(folded, s);
             if (round > 50)
-                QVERIFY2(folded.open_events() <= payments * events_each_most, qPrintable(QString::number(folded.open_events())));
+                QVERIFY2(folded.open_events() <= folded_payments * events_each_most, qPrintable(QString::number(folded.open_events())));
         }
-        QVERIFY(folded.open_events() > payments * 20);  // they are all still there
-        QVERIFY2(folded.open_bytes() <= payments * events_each_most * 200, qPrintable(QString::number(folded.open_bytes())));
+        QVERIFY(folded.open_events() > folded_payments * 20);  // they are all still there
+        QVERIFY2(folded.open_bytes() <= folded_payments * events_each_most * 200, qPrintable(QString::number(folded.open_bytes())));
     }
 
     void a_late_subscriber_hears_how_often_and_when_last() {
@@ -62,26 +62,26 @@ class FoldedTest : public QObject {
         Script s;
         Folded folded;
         view::View whole;
-        for (std::uint64_t i = 1; i <= payments; ++i) stuck_at_b(s, i);
+        for (std::uint64_t i = 1; i <= folded_payments; ++i) stuck_at_b(s, i);
         for (std::uint32_t round = 0; round < rounds; ++round)
-            for (std::uint64_t i = 1; i <= payments; i += round < 20 ? 1 : 20) try_again(s, i);
+            for (std::uint64_t i = 1; i <= folded_payments; i += round < 20 ? 1 : 20) try_again(s, i);
         for (const auto& event : s.log) whole.fold(event);
         fold_into(folded, s);
 
         view::View late;
         for (const auto& event : folded.restate()) late.fold(event);
-        for (std::uint64_t i = 1; i <= payments; i += 20) {
-            const auto told = late.find(s.xid(i)), known = whole.find(s.xid(i));
-            QVERIFY(told && known);
-            QCOMPARE(told->state, known->state);
-            QCOMPARE(told->messages, known->messages);
-            QCOMPARE(told->repeats, known->repeats);
-            QCOMPARE(told->repeats, rounds);
-            QCOMPARE(told->branch(s.B)->asks, rounds);
-            QCOMPARE(told->begun_hlc, known->begun_hlc);
-            QCOMPARE(told->last_hlc, known->last_hlc);
-            QCOMPARE(told->last_event, known->last_event);
-            QCOMPARE(told->held_minor(), known->held_minor());
+        for (std::uint64_t i = 1; i <= folded_payments; i += 20) {
+            const auto received = late.find(s.xid(i)), known = whole.find(s.xid(i));
+            QVERIFY(received && known);
+            QCOMPARE(received->state, known->state);
+            QCOMPARE(received->messages, known->messages);
+            QCOMPARE(received->repeats, known->repeats);
+            QCOMPARE(received->repeats, rounds);
+            QCOMPARE(received->branch(s.B)->asks, rounds);
+            QCOMPARE(received->begun_hlc, known->begun_hlc);
+            QCOMPARE(received->last_hlc, known->last_hlc);
+            QCOMPARE(received->last_event, known->last_event);
+            QCOMPARE(received->held_minor(), known->held_minor());
         }
         QCOMPARE(late.gaps(), std::uint64_t{0});  // nothing is missing from the state
         const auto events = folded.of(s.xid(1));
@@ -123,11 +123,11 @@ class FoldedTest : public QObject {
             s.append(s.T, std::move(record));
             s.sync(s.T);
         };
-        const auto told = [&] {
+        const auto received = [&] {
             fold_into(folded, s);
             view::View late;
             for (const auto& event : folded.restate()) late.fold(event);
-            return late.to_look_at_again();
+            return late.reminder_due();
         };
         const auto pay = s.payment("INV-1", 1000);
         s.all_yes(s.xid(1), pay);
@@ -139,10 +139,10 @@ class FoldedTest : public QObject {
             s.ack(s.xid(1), node);
         }
         s.end(s.xid(1));
-        QCOMPARE(told(), std::vector{s.xid(1)});
+        QCOMPARE(received(), std::vector{s.xid(1)});
         s.wait_ns(120'000'000'000);
         remark(0);
-        QVERIFY(told().empty());
+        QVERIFY(received().empty());
         QCOMPARE(folded.open_events(), std::size_t{0});
     }
 
@@ -200,7 +200,7 @@ class FoldedTest : public QObject {
         Script s;
         Folded folded;
         std::vector<Event> late;
-        for (std::uint64_t i = 1; i <= payments; ++i) {
+        for (std::uint64_t i = 1; i <= folded_payments; ++i) {
             const std::size_t from = s.log.size();
             s.commit(s.xid(i), s.payment("INV-" + std::to_string(i), 100));
             for (std::size_t at = from; at < s.log.size(); ++at)

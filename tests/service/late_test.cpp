@@ -7,7 +7,7 @@
 #include "indoubt/v1/operator_service.grpc.pb.h"
 #include "service/fake_service.h"
 #include "support/test_main.h"
-#include "view/fold/told_time.h"
+#include "view/fold/watermark_clock.h"
 #include "wire/codec.h"
 
 using namespace indoubt;
@@ -43,7 +43,7 @@ class LateTest : public QObject {
         tests::FakeService service({.events = 40});
         for (std::uint64_t i = 1; i <= 60; ++i) service.host.feed(tests::in_doubt(i, "INV-" + std::to_string(i)));
         QTRY_VERIFY(service.host.hub().read(0).lost > 0);
-        const auto kept = service.host.hub().told_from();
+        const auto kept = service.host.hub().delivered_from();
         auto stub = v1::OperatorService::NewStub(grpc::CreateChannel(service.address, grpc::InsecureChannelCredentials()));
         grpc::ClientContext context;
         context.AddMetadata("authorization", "Bearer " + std::string(64, 'a'));
@@ -54,11 +54,11 @@ class LateTest : public QObject {
         const auto reader = stub->Watch(&context, request);
         v1::WatchReply reply;
         QVERIFY(reader->Read(&reply));
-        const auto told = wire::decode_events(reply.batch().packed());
-        QVERIFY(told.ok() && !told->empty());
-        const events::Event& gap = told->front();
-        QVERIFY(gap.kind == events::EventKind::gap && gap.note() && gap.note()->text.ends_with(view::told_anew));
-        QVERIFY(gap.hlc >= kept && gap.hlc <= service.host.hub().told_from());  // old ones go on being folded away
+        const auto delivered = wire::decode_events(reply.batch().packed());
+        QVERIFY(delivered.ok() && !delivered->empty());
+        const events::Event& gap = delivered->front();
+        QVERIFY(gap.kind == events::EventKind::gap && gap.note() && gap.note()->text.ends_with(view::delivered_anew));
+        QVERIFY(gap.hlc >= kept && gap.hlc <= service.host.hub().delivered_from());  // old ones go on being folded away
         context.TryCancel();
     }
 };

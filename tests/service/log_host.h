@@ -18,7 +18,7 @@ class LogHost : public FakeHost {
     // Of the trace of a life: its records as they stand in the logs when it is over.
     explicit LogHost(const std::vector<events::Event>& trace) {
         for (const auto& event : trace) {
-            if (operators::only_told_once(event)) node_events.push_back(event);
+            if (operators::only_delivered_once(event)) node_events.push_back(event);
             auto& log = m_logs[event.node];
             if (event.kind == events::EventKind::restart) std::erase_if(log, [&](const auto& record) { return record.lsn > event.lsn; });
             if (event.kind == events::EventKind::append && event.lsn != 0) log.push_back(event);

@@ -60,7 +60,7 @@ class PastPagesTest : public QObject {
         FakeHost host;
         host.add_managers({NodeId::of("T2"), NodeId::of("T3")});
         const char* const managers[] = {"T2", "T", "T3"};  // who led, by turns
-        std::vector<std::uint64_t> wanted, told;
+        std::vector<std::uint64_t> wanted, delivered;
         for (std::uint64_t i = 1; i <= count; ++i) {
             keep(host, tests::committed(i, "INV-" + std::to_string(i), managers[i / 35 % 3]),
                  long_ago_ns + static_cast<std::int64_t>(i) * 1000);
@@ -71,11 +71,11 @@ class PastPagesTest : public QObject {
         for (std::uint64_t pages = 0; pages <= count + 1; ++pages) {
             v1::ListTransactionsReply reply;
             QVERIFY(operators::list_transactions(host, request, reply).ok());
-            for (const std::uint64_t counter : counters_of(reply)) told.push_back(counter);
+            for (const std::uint64_t counter : counters_of(reply)) delivered.push_back(counter);
             if (reply.next_page_token().empty()) break;
             request.set_page_token(reply.next_page_token());
         }
-        QCOMPARE(told, wanted);
+        QCOMPARE(delivered, wanted);
     }
 
     void a_total_is_exact_or_flagged_data() {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Earlier versions could open an account under another account's alias. Payments to that name must not reach it silently.
 #include "service/fake_host.h"
-#include "service/payments/account_desk.h"
+#include "service/payments/account_resolver.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -12,7 +12,7 @@ class ShadowedAliasTest : public QObject {
     static QString destination(const char* node, events::AccountState state, const std::string& follows = "") {
         const std::string alias = "mail:noor@example.org";
         const base::Amount amount{500, base::Currency::of("EUR")};
-        const auto told = [](const char* at, const std::string& account, const std::string& aliases, events::AccountState now) {
+        const auto delivered = [](const char* at, const std::string& account, const std::string& aliases, events::AccountState now) {
             events::Event event = tests::opened(at, account.c_str());
             auto record = std::make_shared<events::Record>(*event.record());
             record->accounts.front().aliases = aliases;
@@ -21,9 +21,9 @@ class ShadowedAliasTest : public QObject {
             return event;
         };
         view::View view;
-        view.fold(told("A", "PAYER-1", "", events::AccountState::open));
-        view.fold(told("B", "WALLET-7", alias, events::AccountState::open));
-        view.fold(told(node, alias, "", state));
+        view.fold(delivered("A", "PAYER-1", "", events::AccountState::open));
+        view.fold(delivered("B", "WALLET-7", alias, events::AccountState::open));
+        view.fold(delivered(node, alias, "", state));
         auto payment = std::make_shared<events::Payment>();
         payment->follows = follows;
         payment->legs = {{base::NodeId::of("A"), events::LegKind::debit, "PAYER-1", amount},

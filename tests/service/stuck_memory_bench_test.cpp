@@ -15,7 +15,7 @@ using namespace indoubt::tests;
 namespace {
 
 constexpr std::uint64_t stuck_payments = 5000;
-constexpr std::int64_t try_every_s = 8, told_every_s = 300, told = 4;
+constexpr std::int64_t try_every_s = 8, report_every_s = 300, reported = 4;
 constexpr std::size_t events_kept = 200'000;  // the hub keeps more, and takes longer to be full
 
 double resident_mb() {
@@ -48,14 +48,14 @@ class StuckMemoryBenchTest : public QObject {
             if (i % 500 == 0) take();
         }
         std::vector<double> memory;
-        for (std::int64_t second = 0; second < told * told_every_s; second += try_every_s) {
+        for (std::int64_t second = 0; second < reported * report_every_s; second += try_every_s) {
             s.wait_ns(try_every_s * 1'000'000'000);
             for (std::uint64_t i = 1; i <= stuck_payments; ++i) {
                 s.drop(s.xid(i), s.T, MessageKind::commit, s.B, s.send_decision(s.xid(i), s.B, MessageKind::commit, true));
                 s.ask(s.xid(i), s.B);
                 if (i % 500 == 0) take();
             }
-            if ((second + try_every_s) / told_every_s == second / told_every_s) continue;
+            if ((second + try_every_s) / report_every_s == second / report_every_s) continue;
             memory.push_back(resident_mb());
             qInfo("%3lld min: %.0f MB", static_cast<long long>((second + try_every_s) / 60), memory.back());
         }

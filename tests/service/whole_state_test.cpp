@@ -14,7 +14,7 @@ namespace {
 // What it was told of being whole, and how many events it had by then.
 class Reader : public client::EventSink {
   public:
-    using Told = std::vector<std::pair<bool, std::size_t>>;
+    using Deliveries = std::vector<std::pair<bool, std::size_t>>;
     void events(std::vector<events::Event>&& batch) override {
         const std::lock_guard lock(m_mutex);
         m_events += batch.size();
@@ -22,11 +22,11 @@ class Reader : public client::EventSink {
     void connection(const std::string&) override {}
     void whole(bool all) override {
         const std::lock_guard lock(m_mutex);
-        m_told.emplace_back(all, m_events);
+        m_delivered.emplace_back(all, m_events);
     }
-    Told told() const {
+    Deliveries delivered() const {
         const std::lock_guard lock(m_mutex);
-        return m_told;
+        return m_delivered;
     }
     std::size_t seen() const {
         const std::lock_guard lock(m_mutex);
@@ -35,7 +35,7 @@ class Reader : public client::EventSink {
 
   private:
     mutable std::mutex m_mutex;
-    Told m_told;
+    Deliveries m_delivered;
     std::size_t m_events = 0;
 };
 
@@ -58,10 +58,10 @@ class WholeStateTest : public QObject {
         service.host.feed(payments(10'000));  // goes out in many batches
         Reader reader;
         const auto watching = service.client->watch(reader, 0);
-        QTRY_COMPARE_WITH_TIMEOUT(reader.told(), (Reader::Told{{false, 0}, {true, 30'000}}), 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT(reader.delivered(), (Reader::Deliveries{{false, 0}, {true, 30'000}}), 30'000);
         service.host.feed(payments(1));  // what comes later is no part of it
         QTRY_COMPARE(reader.seen(), std::size_t{30'003});
-        QCOMPARE(reader.told().size(), std::size_t{2});
+        QCOMPARE(reader.delivered().size(), std::size_t{2});
     }
 
     // The hub tells the state in place of events that it no longer keeps: once, and then what follows.
@@ -71,7 +71,7 @@ class WholeStateTest : public QObject {
         QTRY_VERIFY(service.host.hub().read(0).lost > 0);
         Reader reader;
         const auto watching = service.client->watch(reader, 0);
-        QTRY_COMPARE(reader.told().size(), std::size_t{2});
+        QTRY_COMPARE(reader.delivered().size(), std::size_t{2});
         const std::size_t seen = reader.seen();
         service.host.feed(tests::in_doubt(61, "INV-61"));
         QTRY_COMPARE(reader.seen(), seen + 3);
@@ -81,7 +81,7 @@ class WholeStateTest : public QObject {
         tests::FakeService service;
         Reader reader;
         const auto watching = service.client->watch(reader, 0);
-        QTRY_COMPARE(reader.told(), (Reader::Told{{false, 0}, {true, 0}}));
+        QTRY_COMPARE(reader.delivered(), (Reader::Deliveries{{false, 0}, {true, 0}}));
     }
 
     // The node had done it when the reader came, and the hub had not heard of it yet.
@@ -93,7 +93,7 @@ class WholeStateTest : public QObject {
         const auto watching = service.client->watch(reader, 0);
         QTRY_COMPARE(reader.seen(), std::size_t{3});
         service.host.end();
-        QTRY_COMPARE(reader.told(), (Reader::Told{{false, 0}, {true, 9}}));
+        QTRY_COMPARE(reader.delivered(), (Reader::Deliveries{{false, 0}, {true, 9}}));
     }
 
     void of_several_services_all_have_to_tell() {
@@ -106,7 +106,7 @@ class WholeStateTest : public QObject {
         const auto watching = both->watch(reader, 0);
         QTRY_COMPARE(reader.seen(), std::size_t{3});
         other.host.end();
-        QTRY_COMPARE(reader.told(), (Reader::Told{{false, 0}, {true, 9}}));
+        QTRY_COMPARE(reader.delivered(), (Reader::Deliveries{{false, 0}, {true, 9}}));
     }
 
     // Nobody waits for one that is not there.
@@ -118,7 +118,7 @@ class WholeStateTest : public QObject {
         gone.server.reset();
         Reader reader;
         const auto watching = both->watch(reader, 0);
-        QTRY_COMPARE(reader.told(), (Reader::Told{{false, 0}, {true, 3}}));
+        QTRY_COMPARE(reader.delivered(), (Reader::Deliveries{{false, 0}, {true, 3}}));
     }
 };
 

@@ -302,15 +302,15 @@ class SearchIndexTest : public QObject {
         WaitedLog log(path("pages.db"), options());
         log.log().index_payments();
         QVERIFY(write(log, 1, payments, 0) != 0 && log.log().catch_up_search(20'000));
-        std::vector<std::uint64_t> told;
+        std::vector<std::uint64_t> reported;
         base::Xid below;
         do {
             const auto page = log.log().search(text("hafenbank"), below, 70);
             QVERIFY(page.ok() && page->complete && page->xids.size() <= 70);
-            for (const auto number : numbers(*page)) told.push_back(number);
+            for (const auto number : numbers(*page)) reported.push_back(number);
             below = page->more_below;
         } while (!below.empty());
-        QCOMPARE(told, those([](auto) { return true; }));
+        QCOMPARE(reported, those([](auto) { return true; }));
     }
 
     // Whoever has turned many pages: else each would cost more than the one before.

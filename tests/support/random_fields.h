@@ -5,7 +5,7 @@
 #include "base/limits.h"
 #include "base/prng.h"
 #include "events/fields.h"
-#include "events/in_the_way.h"
+#include "events/lock_blockers.h"
 
 namespace indoubt::tests {
 
@@ -95,7 +95,7 @@ class RandomFields : public events::ByType<RandomFields> {
                 break;
         }
     }
-    void set(events::InTheWay& x) {
+    void set(events::LockBlockers& x) {
         x.xids.clear();
         for (std::uint64_t i = m_random.below(4); i > 0; --i) x.xids.push_back(make<base::Xid>());
         x.count = x.xids.empty() ? 0 : x.xids.size() + m_random.below(3);

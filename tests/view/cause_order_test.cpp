@@ -14,7 +14,7 @@ using view::Cause;
 class CauseOrderTest : public QObject {
     Q_OBJECT
 
-    static void ring(Script& s) {
+    static void fire_alert(Script& s) {
         events::Record record;
         record.kind = RecordKind::order;
         record.order = std::make_shared<const events::OperatorNote>(
@@ -218,7 +218,7 @@ class CauseOrderTest : public QObject {
     void a_rule_stands_between_what_holds_up_payments_and_what_hurts_nobody() {
         Script s;
         s.crash(s.C);
-        ring(s);
+        fire_alert(s);
         const QString down = QStringLiteral("node-down.C"), rule = QStringLiteral("rule.many refusals");
         QCOMPARE(order_of(s), (QStringList{rule, down}));
         const auto pay = s.payment("INV-1");
@@ -253,7 +253,7 @@ class CauseOrderTest : public QObject {
     // The least urgent of those that keep money on hold, against a rule that has rung for longer.
     void a_forced_outcome_stands_before_a_rule() {
         Script s;
-        ring(s);
+        fire_alert(s);
         const auto pay = s.payment("INV-1");
         s.all_yes(s.xid(1), pay);
         s.force(s.xid(1), pay, s.A, events::Outcome::commit);

@@ -204,9 +204,9 @@ static std::string miscounted(const View& view, const Cause& cause, std::int64_t
 static bool begins_with(const Cause& cause, const Trouble& trouble) {
     constexpr std::int64_t slack = 200 * ms;
     const std::int64_t since = cause.since_hlc - simulation::epoch_ns;
-    const bool told =
+    const bool delivered =
         cause.kind == Cause::Kind::node_down || cause.kind == Cause::Kind::node_suspended || cause.kind == Cause::Kind::cut_link;
-    return since >= trouble.from - slack && since <= (told ? trouble.from + slack : trouble.until + aftermath);
+    return since >= trouble.from - slack && since <= (delivered ? trouble.from + slack : trouble.until + aftermath);
 }
 
 // What is found wrong in a life; empty: nothing.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/fold/force_request.h"
 
-#include "events/lapse.h"
+#include "events/approval_expiry.h"
 #include "support/test_main.h"
 #include "view/filter/filter.h"
 #include "view/script.h"
@@ -43,12 +43,13 @@ struct Asked {
         s.append(node, std::move(record));
         s.sync(node);
     }
-    void lapse(std::int64_t asked_hlc, const std::string& changed) {  // as a node writes any order down: the event, then its record
+    void approval_expiry(std::int64_t asked_hlc,
+                         const std::string& changed) {  // as a node writes any order down: the event, then its record
         events::Record record;
         record.kind = RecordKind::order;
         record.forced = true;
         record.xid = xid;
-        record.order = std::make_shared<events::OperatorNote>(events::note_of(events::Lapse{asked_hlc, changed}));
+        record.order = std::make_shared<events::OperatorNote>(events::note_of(events::Expiry{asked_hlc, changed}));
         events::Note given;
         given.order = record.order;
         s.note(EventKind::order, s.B, xid, given);
@@ -127,26 +128,26 @@ class ForceRequestTest : public QObject {
         QFETCH(bool, crashes);
         Asked asked;
         crashes ? asked.s.crash(asked.s.C) : asked.s.suspend(asked.s.C);
-        const ForceRequest lapsed = asked.request();
-        QVERIFY(!lapsed.stands());
+        const ForceRequest invalidated = asked.request();
+        QVERIFY(!invalidated.stands());
         crashes ? asked.s.restart(asked.s.C) : asked.s.resume(asked.s.C);
-        QVERIFY(asked.request() == lapsed);
+        QVERIFY(asked.request() == invalidated);
         asked.order(asked.s.A, "ana", events::text(events::Asked{OrderKind::force_rollback, asked.s.A}), asked.facts());
         QVERIFY(asked.request().stands());  // who still wants it has asked again
     }
     // After a restart of the whole cluster nobody knows any more that C was down.
     void a_lapse_that_is_written_down_lasts_whatever_the_facts_are() {
         Asked asked;
-        asked.lapse(asked.request().asked_hlc, "C is down");  // as it was written once: by now C may be up
-        const ForceRequest lapsed = asked.request();
-        QVERIFY(!lapsed.stands());
-        QCOMPARE(lapsed.changed, std::string("C went down"));
+        asked.approval_expiry(asked.request().asked_hlc, "C is down");  // as it was written once: by now C may be up
+        const ForceRequest invalidated = asked.request();
+        QVERIFY(!invalidated.stands());
+        QCOMPARE(invalidated.changed, std::string("C went down"));
         QCOMPARE(asked.view().find(asked.xid)->order->actor, std::string("ana"));  // the cluster is nobody who orders
         asked.s.crash(asked.s.B);
-        QVERIFY(asked.request() == lapsed);
+        QVERIFY(asked.request() == invalidated);
         asked.order(asked.s.A, "ana", events::text(events::Asked{OrderKind::force_rollback, asked.s.A}), asked.facts());
         QVERIFY(asked.request().stands());
-        asked.lapse(lapsed.asked_hlc, "C is down");  // told late, of the request before
+        asked.approval_expiry(invalidated.asked_hlc, "C is down");  // told late, of the request before
         QVERIFY(asked.request().stands());
     }
     void a_vote_that_was_not_yet_there_makes_it_lapse() {

@@ -15,8 +15,8 @@ using view::Cause;
 
 namespace {
 
-constexpr std::int64_t ms = 1'000'000, second = 1000 * ms;
-constexpr std::int64_t breaks_at = 5 * second, healed_at = 35 * second, over_at = 60 * second;
+constexpr std::int64_t lasting_causes_ms = 1'000'000, lasting_causes_second = 1000 * lasting_causes_ms;
+constexpr std::int64_t breaks_at = 5 * lasting_causes_second, healed_at = 35 * lasting_causes_second, over_at = 60 * lasting_causes_second;
 
 // A fault as people type it, or a disk that takes so long for each sync; with neither it is every disk.
 struct Broken {
@@ -27,7 +27,7 @@ struct Broken {
 };
 
 struct Traffic {
-    std::int64_t every_ns = 100 * ms;
+    std::int64_t every_ns = 100 * lasting_causes_ms;
     int together = 1;    // payments each time
     int burst = 0;       // and so many more once, right after it broke
     bool alone = false;  // an account takes one payment at a time
@@ -38,28 +38,29 @@ class SteadyTraffic {
     SteadyTraffic(Broken broken, std::int64_t payment_every_ns) : SteadyTraffic(std::move(broken), Traffic{payment_every_ns}) {}
     SteadyTraffic(Broken broken, const Traffic& traffic) : m_broken(std::move(broken)), m_traffic(traffic), m_world(setup()) {
         for (const NodeId node : m_world.nodes()) m_world.start(node);
-        m_world.run_until(50 * ms);
+        m_world.run_until(50 * lasting_causes_ms);
         for (const NodeId node : m_world.participants()) {
             auto lines = simulation::seed_accounts(node);
             for (auto& line : lines) line.alone = m_traffic.alone;
             m_world.open_accounts(node, lines);
         }
-        m_world.run_until(second);
+        m_world.run_until(lasting_causes_second);
     }
 
     // `look` sees the causes ten times a second.
     void run(const std::function<void(std::int64_t now, const Cause&, const std::string& text)>& look) {
         view::View view;
         std::size_t folded = 0;
-        for (std::int64_t now = second; now < over_at; now += 100 * ms) {
+        for (std::int64_t now = lasting_causes_second; now < over_at; now += 100 * lasting_causes_ms) {
             if (now == breaks_at) turn(true);
             if (now == breaks_at + m_broken.for_ns) turn(false);
             int due = now % m_traffic.every_ns == 0 ? m_traffic.together : 0;
             if (now == breaks_at) due += m_traffic.burst;
             while (due-- > 0) pay();
-            m_world.run_until(now + 100 * ms);
+            m_world.run_until(now + 100 * lasting_causes_ms);
             for (; folded < m_world.trace().size(); ++folded) view.fold(m_world.trace()[folded]);
-            for (const Cause& cause : view.causes(simulation::epoch_ns + now + 100 * ms)) look(now, cause, view::text(view, cause));
+            for (const Cause& cause : view.causes(simulation::epoch_ns + now + 100 * lasting_causes_ms))
+                look(now, cause, view::text(view, cause));
         }
     }
 
@@ -125,17 +126,19 @@ class LastingCausesTest : public QObject {
         std::set<std::string> ids;
         std::string wrong;
         std::int64_t first = 0, last = 0;
-        SteadyTraffic({fault.toStdString(), {}}, payment_every_ms * ms)
+        SteadyTraffic({fault.toStdString(), {}}, payment_every_ms * lasting_causes_ms)
             .run([&](std::int64_t now, const Cause& cause, const std::string& text) {
                 ids.insert(cause.id());
                 if (cause.over() && now > healed_at) return;
                 if (first == 0) first = now;
                 last = now;
-                if (wrong.empty() && (text != said.toStdString() || cause.late)) wrong = std::to_string(now / ms) + " ms: " + text;
+                if (wrong.empty() && (text != said.toStdString() || cause.late))
+                    wrong = std::to_string(now / lasting_causes_ms) + " ms: " + text;
             });
         QVERIFY2(wrong.empty(), wrong.c_str());
         QCOMPARE(ids.size(), std::size_t{1});
-        QVERIFY(first < breaks_at + 10 * second && last >= healed_at - 100 * ms && last < over_at - 5 * second);
+        QVERIFY(first < breaks_at + 10 * lasting_causes_second && last >= healed_at - 100 * lasting_causes_ms &&
+                last < over_at - 5 * lasting_causes_second);
     }
 
     void a_slow_place_is_one_cause_data() {
@@ -158,12 +161,12 @@ class LastingCausesTest : public QObject {
         std::set<std::string> ids;
         std::string wrong;
         bool late = false;
-        const Broken broken{fault.toStdString(), disk.isEmpty() ? NodeId{} : NodeId::of(disk.toStdString()), sync_ms * ms};
-        SteadyTraffic(broken, 100 * ms).run([&](std::int64_t now, const Cause& cause, const std::string& text) {
+        const Broken broken{fault.toStdString(), disk.isEmpty() ? NodeId{} : NodeId::of(disk.toStdString()), sync_ms * lasting_causes_ms};
+        SteadyTraffic(broken, 100 * lasting_causes_ms).run([&](std::int64_t now, const Cause& cause, const std::string& text) {
             ids.insert(cause.id());
             // Once it has answered late it is slow, and no longer silent.
             if (wrong.empty() && (cause.node.name() != place.toStdString() || (late && !cause.late)))
-                wrong = std::to_string(now / ms) + " ms: " + text;
+                wrong = std::to_string(now / lasting_causes_ms) + " ms: " + text;
             late = cause.late;
         });
         QVERIFY2(wrong.empty(), wrong.c_str());
@@ -197,40 +200,42 @@ class LastingCausesTest : public QObject {
         std::set<std::string> ids;
         std::string wrong;
         std::int64_t first = 0, last = 0;
-        const Broken broken{fault.toStdString(), disk.isEmpty() ? NodeId{} : NodeId::of(disk.toStdString()), 450 * ms};
-        SteadyTraffic(broken, payment_every_ms * ms).run([&](std::int64_t now, const Cause& cause, const std::string& text) {
+        const Broken broken{fault.toStdString(), disk.isEmpty() ? NodeId{} : NodeId::of(disk.toStdString()), 450 * lasting_causes_ms};
+        SteadyTraffic(broken, payment_every_ms * lasting_causes_ms).run([&](std::int64_t now, const Cause& cause, const std::string& text) {
             ids.insert(cause.id());
             if (first == 0) first = now;
             if (cause.over()) return;
             last = now;
-            const QString told = QString::fromStdString(text);
-            if (wrong.empty() && (!told.startsWith(said) || !told.contains(QStringLiteral(", usually "))))
-                wrong = std::to_string(now / ms) + " ms: " + text;
+            const QString delivered = QString::fromStdString(text);
+            if (wrong.empty() && (!delivered.startsWith(said) || !delivered.contains(QStringLiteral(", usually "))))
+                wrong = std::to_string(now / lasting_causes_ms) + " ms: " + text;
         });
         QVERIFY2(wrong.empty(), wrong.c_str());
         QCOMPARE(ids.size(), std::size_t{1});
-        QVERIFY2(first < breaks_at + 15 * second && last >= healed_at - 100 * ms && last < healed_at + 5 * second,
-                 qPrintable(QStringLiteral("%1 to %2 ms").arg(first / ms).arg(last / ms)));
+        QVERIFY2(first < breaks_at + 15 * lasting_causes_second && last >= healed_at - 100 * lasting_causes_ms &&
+                     last < healed_at + 5 * lasting_causes_second,
+                 qPrintable(QStringLiteral("%1 to %2 ms").arg(first / lasting_causes_ms).arg(last / lasting_causes_ms)));
     }
 
     void what_is_a_little_slower_raises_nothing_data() {
         QTest::addColumn<Broken>("broken");
         QTest::addColumn<Traffic>("traffic");
         const NodeId a = NodeId::of("A");
-        const Traffic steady{100 * ms};
-        QTest::newRow("a disk that is a little slower") << Broken{{}, a, 20 * ms} << steady;
+        const Traffic steady{100 * lasting_causes_ms};
+        QTest::newRow("a disk that is a little slower") << Broken{{}, a, 20 * lasting_causes_ms} << steady;
         QTest::newRow("the way to A") << Broken{"delay 60ms COMMIT from T to A", {}} << steady;
         QTest::newRow("the way to all") << Broken{"delay 60ms PREPARE from T", {}} << steady;
-        QTest::newRow("one write of a second") << Broken{{}, a, second, 100 * ms} << steady;
-        QTest::newRow("a queue at an account") << Broken{{}, {}, 20 * ms} << Traffic{second, 8, 0, true};
-        QTest::newRow("a burst of 200 payments") << Broken{{}, {}, 200 * ms, second} << Traffic{100 * ms, 1, 200};
+        QTest::newRow("one write of a second") << Broken{{}, a, lasting_causes_second, 100 * lasting_causes_ms} << steady;
+        QTest::newRow("a queue at an account") << Broken{{}, {}, 20 * lasting_causes_ms} << Traffic{lasting_causes_second, 8, 0, true};
+        QTest::newRow("a burst of 200 payments")
+            << Broken{{}, {}, 200 * lasting_causes_ms, lasting_causes_second} << Traffic{100 * lasting_causes_ms, 1, 200};
     }
     void what_is_a_little_slower_raises_nothing() {
         QFETCH(Broken, broken);
         QFETCH(Traffic, traffic);
         std::string wrong;
         SteadyTraffic(broken, traffic).run([&](std::int64_t now, const Cause&, const std::string& text) {
-            if (wrong.empty()) wrong = std::to_string(now / ms) + " ms: " + text;
+            if (wrong.empty()) wrong = std::to_string(now / lasting_causes_ms) + " ms: " + text;
         });
         QVERIFY2(wrong.empty(), wrong.c_str());
     }
@@ -242,17 +247,18 @@ class LastingCausesTest : public QObject {
     }
     void what_is_over_says_so_as_soon_as_that_is_known() {
         QFETCH(int, payment_every_ms);
-        constexpr std::int64_t delay = 2500 * ms;
+        constexpr std::int64_t delay = 2500 * lasting_causes_ms;
         std::string wrong;
         std::set<std::string> afterwards;
-        SteadyTraffic({"delay 2500ms COMMIT from T to A", {}}, payment_every_ms * ms)
+        SteadyTraffic({"delay 2500ms COMMIT from T to A", {}}, payment_every_ms * lasting_causes_ms)
             .run([&](std::int64_t now, const Cause& cause, const std::string& text) {
-                const std::string said = std::to_string(now / ms) + " ms: " + text;
+                const std::string said = std::to_string(now / lasting_causes_ms) + " ms: " + text;
                 const bool always_late = payment_every_ms == 100 && now > breaks_at + 2 * delay && now < healed_at;
                 if (cause.over() && (always_late || !cause.payments.empty())) wrong = "not over, " + said;
-                if (now <= healed_at + delay + second) return;
+                if (now <= healed_at + delay + lasting_causes_second) return;
                 afterwards.insert(text);
-                if (!cause.over() || cause.mended_hlc > simulation::epoch_ns + healed_at + delay + second) wrong = "over, " + said;
+                if (!cause.over() || cause.mended_hlc > simulation::epoch_ns + healed_at + delay + lasting_causes_second)
+                    wrong = "over, " + said;
                 if (simulation::epoch_ns + now > cause.leaves_hlc) wrong = "it was to leave, " + said;
             });
         QVERIFY2(wrong.empty(), wrong.c_str());

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Each order about a payment is in the log of one node, and a node that was away tells its own late. What people said last counts.
+#include "events/approval.h"
 #include "events/hand_over.h"
-#include "events/second_person.h"
-#include "events/told.h"
+#include "events/informed_note.h"
 #include "support/test_main.h"
 #include "view/script.h"
 #include "view/store/history.h"
@@ -15,12 +15,12 @@ namespace {
 constexpr std::int64_t an_hour = 3'600'000'000'000;
 
 // What T wrote of people's orders is told when everything else has been.
-struct ToldLate {
+struct DeliveredLate {
     Script s;
     base::Xid xid = s.xid(1);
     std::vector<Event> late;
 
-    ToldLate() { s.all_yes(xid, s.payment("INV-2042")); }
+    DeliveredLate() { s.all_yes(xid, s.payment("INV-2042")); }
     std::int64_t order(base::NodeId node, const std::string& actor, const std::string& action, const std::string& reason = {},
                        std::int64_t look_again_ns = 0) {
         events::Record record;
@@ -58,7 +58,7 @@ class LateOrdersTest : public QObject {
     Q_OBJECT
   private slots:
     void who_claimed_it_last_has_it() {
-        ToldLate at;
+        DeliveredLate at;
         at.order(at.s.T, "ana", "claim");
         at.order(at.s.A, "ben", "claim", events::text(events::TakeOver{"ana", "she is at lunch"}));
         QCOMPARE(at.seen().claimed_by, std::string("ben"));
@@ -67,14 +67,14 @@ class LateOrdersTest : public QObject {
         QCOMPARE(at.seen().claimed_by, std::string());
     }
     void a_note_that_came_later_is_no_claim() {
-        ToldLate at;
+        DeliveredLate at;
         at.order(at.s.T, "ana", "claim");
         at.order(at.s.A, "ben", "note", "the shop called");
         QCOMPARE(at.seen().claimed_by, std::string("ana"));
         QCOMPARE(at.seen().order->actor, std::string("ben"));
     }
     void the_last_reminder_stands_until_somebody_has_looked() {
-        ToldLate at;
+        DeliveredLate at;
         const std::int64_t early = at.s.now + an_hour, late = at.s.now + 3 * an_hour;
         at.order(at.s.T, "ana", "note", "", early);
         QCOMPARE(at.seen().look_again_ns, early);
@@ -88,7 +88,7 @@ class LateOrdersTest : public QObject {
         QCOMPARE(at.seen().look_again_ns, std::int64_t{0});
     }
     void what_a_colleague_has_taken_is_handed_over_to_nobody() {
-        ToldLate at;
+        DeliveredLate at;
         at.order(at.s.T, "ana", "claim");
         at.order(at.s.T, "ana", "release claim", "Ben takes it");
         const auto end = at.s;
@@ -109,14 +109,14 @@ class LateOrdersTest : public QObject {
         QCOMPARE(at.seen().claimed_by, std::string("ben"));
     }
     void the_customer_was_told_when_they_last_were() {
-        ToldLate at;
-        const std::string told = events::told_note({"We are looking into it."});
-        at.order(at.s.T, "ana", "note", told);
-        const std::int64_t last = at.order(at.s.A, "ben", "note", told);
+        DeliveredLate at;
+        const std::string received = events::informed_note({"We are looking into it."});
+        at.order(at.s.T, "ana", "note", received);
+        const std::int64_t last = at.order(at.s.A, "ben", "note", received);
         QCOMPARE(at.seen().told_hlc, last);
     }
     void a_request_that_was_declined_does_not_stand_again() {
-        ToldLate at;
+        DeliveredLate at;
         at.order(at.s.T, "ana", events::text(events::Asked{events::OrderKind::force_rollback, at.s.A}));
         QVERIFY(at.seen().request);
         at.order(at.s.A, "ben", std::string(events::word(events::OrderKind::decline_request)));

@@ -4,7 +4,7 @@
 
 #include "support/test_main.h"
 #include "view/script.h"
-#include "view/fold/untold.h"
+#include "view/fold/history_gaps.h"
 #include "view/fold/view.h"
 
 using namespace indoubt;
@@ -84,7 +84,7 @@ class LinkAndFlowTest : public QObject {
         QCOMPARE(fold(s.log).causes(s.now)[0].kind, Cause::Kind::no_answer);
         for (const base::NodeId node : {s.T, s.A, s.B}) {
             std::vector<Event> log = s.log;
-            log.push_back(view::untold_from(node, s.now));
+            log.push_back(view::gap_from(node, s.now));
             const View then = fold(log);
             QCOMPARE(then.node(node)->state, view::NodeState::unknown);
             const auto causes = then.causes(s.now + one_second);

@@ -95,9 +95,9 @@ class LostDecisionTest : public QObject {
         delivered.forced = true;
         delivered.xid = xid;
         delivered.outcome = Outcome::abort;
-        const auto told = s.append(s.A, delivered);
+        const auto received = s.append(s.A, delivered);
         s.sync(s.A);
-        s.durable(s.A, told);
+        s.durable(s.A, received);
         QCOMPARE(reads(), std::string("C voted NO: asked to refuse by ana; RJCT DS02"));
         s.restart(s.T);
         s.decide_abort(xid, payment, events::Refusal::coordinator_restart, "the coordinator restarted before it decided: presumed abort");

@@ -80,20 +80,20 @@ class OrderFilterTest : public QObject {
 
     void a_payment_is_told_if_a_person_made_it_by_hand() {
         events::Payment payment = *m_script.payment("INV-9", 12000);
-        const auto told = [&](events::RecordKind kind) {
+        const auto received = [&](events::RecordKind kind) {
             auto event = record_of(kind, "", kind == events::RecordKind::begin ? m_script.xid(9) : base::Xid());
             auto record = std::make_shared<events::Record>(*event.record());
             record->order = nullptr;
             record->payment = std::make_shared<const events::Payment>(payment);
-            if (kind == events::RecordKind::parked)
+            if (kind == events::RecordKind::scheduled)
                 record->parking =
                     std::make_shared<const events::Parking>(events::Parking{"dated", "2026-12-24", events::ParkedEnd::none, {}});
             event.payload = events::RecordPtr(std::move(record));
             return view::given_order(event);
         };
-        QVERIFY(!told(events::RecordKind::begin));  // traffic, and whoever had an older client
+        QVERIFY(!received(events::RecordKind::begin));  // traffic, and whoever had an older client
         payment.by = "ana";
-        const auto paid = told(events::RecordKind::begin);
+        const auto paid = received(events::RecordKind::begin);
         QVERIFY(paid);
         QCOMPARE(paid->action, std::string("pay"));
         QCOMPARE(paid->actor, std::string("ana"));
@@ -102,16 +102,16 @@ class OrderFilterTest : public QObject {
         QVERIFY(!fits("by:ben", *paid));
 
         payment.execution_date = "2026-12-24";  // told when it was taken, and not again when it begins by itself
-        QVERIFY(!told(events::RecordKind::begin));
-        const auto kept = told(events::RecordKind::parked);
+        QVERIFY(!received(events::RecordKind::begin));
+        const auto kept = received(events::RecordKind::scheduled);
         QVERIFY(kept);
         QCOMPARE(kept->actor, std::string("ana"));
         QCOMPARE(kept->outcome, std::string("kept until 2026-12-24"));
 
         payment.refs.file = "payroll.csv";  // one order stands for all its rows
-        QVERIFY(!told(events::RecordKind::parked));
+        QVERIFY(!received(events::RecordKind::scheduled));
         payment.execution_date.clear();
-        QVERIFY(!told(events::RecordKind::begin));
+        QVERIFY(!received(events::RecordKind::begin));
     }
 
     // What is done to a node stands in the log of another, here T's.

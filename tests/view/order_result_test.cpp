@@ -2,7 +2,7 @@
 // What became of an order: that of a payment which was paid may have been refused all the same.
 #include "view/audit/order_result.h"
 
-#include "events/second_person.h"
+#include "events/approval.h"
 #include "support/test_main.h"
 #include "view/filter/order_filter.h"
 #include "view/script.h"

@@ -107,7 +107,7 @@ class AttachingTest : public QObject {
         for (const Branch& branch : look->branches) {
             QCOMPARE(branch.listed, "in " + branch.database);
             QVERIFY(server->held(branch));
-            const Settled settled = server->settle(branch, Way::rollback);
+            const Settled settled = server->settle(branch, Resolution::rollback);
             QVERIFY2(settled.end == Settled::End::done, settled.text.c_str());
         }
     }
@@ -135,10 +135,10 @@ class AttachingTest : public QObject {
         const auto few = postgres->held(branch);
         QVERIFY2(few, few ? "" : few.error().message.c_str());
         QVERIFY(says(few->missing, "GRANT drill TO low"));
-        const Settled refused = postgres->settle(branch, Way::rollback);
+        const Settled refused = postgres->settle(branch, Resolution::rollback);
         QVERIFY2(refused.text.find("GRANT drill TO low") != std::string::npos, refused.text.c_str());
         at_postgres("GRANT drill TO low");
-        QVERIFY(postgres->settle(branch, Way::rollback).end == Settled::End::done);
+        QVERIFY(postgres->settle(branch, Resolution::rollback).end == Settled::End::done);
 
         at_mariadb({"XA START 'x'", "INSERT INTO shop.t VALUES (1)", "XA END 'x'", "XA PREPARE 'x'"});
         const std::string here = "mariadb://low@127.0.0.1:" + std::to_string(m_mariadb->port());
@@ -154,7 +154,7 @@ class AttachingTest : public QObject {
         at_mariadb({grant});
         const auto mariadb = opened(here, "low");
         QVERIFY(mariadb->about().warnings.empty());
-        const Settled settled = mariadb->settle(mariadb->look()->branches.front(), Way::rollback);
+        const Settled settled = mariadb->settle(mariadb->look()->branches.front(), Resolution::rollback);
         QVERIFY2(settled.end == Settled::End::done, settled.text.c_str());
     }
 

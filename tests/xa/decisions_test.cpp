@@ -27,13 +27,16 @@ class DecisionsTest : public QObject {
     std::filesystem::path record_file(const XaId& id) const {
         return root() / "ObjectStore" / drill::narayana_records / maker_of(id).record;
     }
-    static std::string record(const XaId& id, Way way = Way::commit) { return drill::narayana_record({id}, way, 1); }
+    static std::string record(const XaId& id, Resolution resolution = Resolution::commit) {
+        return drill::narayana_record({id}, resolution, 1);
+    }
     static std::string line(const XaId& id, const char* state) { return drill::atomikos_line(id.global, state, 1, "shop"); }
     QString advice(const XaId& id) const {
         const auto logs = Decisions::read(root());
         if (!logs) return "no log";
         const Judgement judgement = judge(maker_of(id), *logs);
-        return QString::fromStdString((judgement.way ? std::string(word(*judgement.way)) + " " : "") + std::string(word(judgement.sure)));
+        return QString::fromStdString((judgement.resolution ? std::string(word(*judgement.resolution)) + " " : "") +
+                                      std::string(word(judgement.sure)));
     }
 
   private slots:
@@ -86,7 +89,7 @@ class DecisionsTest : public QObject {
     void a_subordinate_record_does_not_decide_for_its_superior() {
         tests::write_log(record_file(m_branch), record(m_branch));
         const XaId subordinate = drill::narayana_branch({"node2", 1, 2}, 3, 4);
-        tests::write_log(record_file(subordinate), drill::narayana_record({subordinate, m_absent}, Way::commit, 1));
+        tests::write_log(record_file(subordinate), drill::narayana_record({subordinate, m_absent}, Resolution::commit, 1));
         QCOMPARE(advice(m_absent), "unknown");
     }
 
@@ -151,10 +154,10 @@ class DecisionsTest : public QObject {
 
     void contradicting_records_offer_no_statement() {
         tests::write_log(record_file(m_branch), record(m_branch));
-        tests::write_log(root() / "copy", record(m_branch, Way::rollback));
+        tests::write_log(root() / "copy", record(m_branch, Resolution::rollback));
         const Judgement judgement = judge(maker_of(m_branch), *Decisions::read(root()));
         QCOMPARE(judgement.sure, Judgement::Sure::unknown);
-        QVERIFY(!judgement.offers(Way::commit) && !judgement.offers(Way::rollback));
+        QVERIFY(!judgement.offers(Resolution::commit) && !judgement.offers(Resolution::rollback));
     }
 };
 

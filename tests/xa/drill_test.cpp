@@ -12,7 +12,7 @@
 
 using namespace indoubt;
 using databases::Judgement;
-using databases::Way;
+using databases::Resolution;
 
 class DrillTest : public QObject {
     Q_OBJECT
@@ -42,13 +42,13 @@ class DrillTest : public QObject {
             seen << QStringLiteral("%1 %2 %3 %4 %5")
                         .arg(QString::fromStdString(std::string(databases::word(global.maker().manager))))
                         .arg(global.places.size())
-                        .arg(QString::fromStdString(with.way ? std::string(word(*with.way)) : "-"),
+                        .arg(QString::fromStdString(with.resolution ? std::string(word(*with.resolution)) : "-"),
                              QString::fromStdString(std::string(word(with.sure))), QString::fromStdString(std::string(word(without.sure))));
-            QVERIFY(!without.way);
-            if (!with.way) continue;
+            QVERIFY(!without.resolution);
+            if (!with.resolution) continue;
             for (const auto& place : global.places) {
                 const auto& at = place.engine == databases::Engine::postgresql ? servers[0] : servers[1];
-                const auto settled = at.server->settle(place.branch, *with.way);
+                const auto settled = at.server->settle(place.branch, *with.resolution);
                 QVERIFY2(settled.end == databases::Settled::End::done, settled.text.c_str());
             }
         }

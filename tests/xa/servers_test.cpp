@@ -90,16 +90,16 @@ class ServersTest : public QObject {
         const auto at = server(kind);
         QVERIFY(at->about().warnings.size() <= 1);
         const auto before = std::stoll(cents(kind));
-        for (const Way way : {Way::rollback, Way::commit}) {
+        for (const Resolution resolution : {Resolution::rollback, Resolution::commit}) {
             prepare(kind, kind == Engine::postgresql ? "42_b3JkZXItNzc=_cGctYQ==" : "'order-77','pg-a',42");
             const Branch branch = only(*at);
             QCOMPARE(branch.maker.global, std::string("order-77"));
-            const Settled settled = at->settle(branch, way);
+            const Settled settled = at->settle(branch, resolution);
             QVERIFY2(settled.end == End::done, settled.text.c_str());
-            QCOMPARE(*settled.way, way);
+            QCOMPARE(*settled.resolution, resolution);
             QCOMPARE(at->look()->branches.size(), std::size_t{0});
-            QCOMPARE(std::stoll(cents(kind)), way == Way::commit ? before - 5 : before);
-            const Settled again = at->settle(branch, way);
+            QCOMPARE(std::stoll(cents(kind)), resolution == Resolution::commit ? before - 5 : before);
+            const Settled again = at->settle(branch, resolution);
             QVERIFY2(again.end == End::before, again.text.c_str());
         }
     }
@@ -110,12 +110,12 @@ class ServersTest : public QObject {
             prepare(Engine::postgresql, name);
             const Branch branch = only(*at);
             QCOMPARE(branch.listed, std::string(name));
-            const Settled settled = at->settle(branch, Way::rollback);
+            const Settled settled = at->settle(branch, Resolution::rollback);
             QVERIFY2(settled.end == End::done, settled.text.c_str());
         }
         // What is shown to be copied does the same.
         prepare(Engine::postgresql, "line\nbreak and O'Brien\\");
-        QVERIFY(postgres().command(at->command(only(*at), Way::rollback)));
+        QVERIFY(postgres().command(at->command(only(*at), Resolution::rollback)));
         QCOMPARE(at->look()->branches.size(), std::size_t{0});
     }
 
@@ -147,7 +147,7 @@ class ServersTest : public QObject {
         QCOMPARE(held.tables.size(), std::size_t{1});
         QVERIFY(held.tables.front().name.find("account") != std::string::npos);
         if (kind == Engine::postgresql) QCOMPARE(held.tables.front().rows.value_or(0), std::uint64_t{1});
-        QVERIFY(at->settle(branch, Way::rollback).end == End::done);
+        QVERIFY(at->settle(branch, Resolution::rollback).end == End::done);
     }
 
     // To count rows reads the table, and would have to wait behind that session.
@@ -165,19 +165,19 @@ class ServersTest : public QObject {
         QCOMPARE(held.waiters.size(), std::size_t{1});
         QCOMPARE(held.tables.size(), std::size_t{1});
         QVERIFY(!held.tables.front().rows);
-        QVERIFY(at->settle(branch, Way::rollback).end == End::done);
+        QVERIFY(at->settle(branch, Resolution::rollback).end == End::done);
     }
 
     void a_name_that_came_back_is_another_branch() {
         const auto at = server(Engine::postgresql);
         prepare(Engine::postgresql, "again");
         const Branch first = only(*at);
-        QVERIFY(at->settle(first, Way::rollback).end == End::done);
+        QVERIFY(at->settle(first, Resolution::rollback).end == End::done);
         prepare(Engine::postgresql, "again");
-        const Settled settled = at->settle(first, Way::commit);
+        const Settled settled = at->settle(first, Resolution::commit);
         QVERIFY(settled.end == End::before);
-        QCOMPARE(*settled.way, Way::rollback);
-        QVERIFY(at->settle(only(*at), Way::rollback).end == End::done);
+        QCOMPARE(*settled.resolution, Resolution::rollback);
+        QVERIFY(at->settle(only(*at), Resolution::rollback).end == End::done);
     }
 
     // An application that is between its two phases, or has forgotten the second.
@@ -187,7 +187,7 @@ class ServersTest : public QObject {
         for (const char* query :
              {"XA START 'open'", "UPDATE shop.account SET cents = cents - 5 WHERE id = 2", "XA END 'open'", "XA PREPARE 'open'"})
             ask(connection, query);
-        const Settled settled = at->settle(only(*at), Way::commit);
+        const Settled settled = at->settle(only(*at), Resolution::commit);
         QVERIFY(settled.end == End::refused);
         QVERIFY2(settled.text.find("still open") != std::string::npos, settled.text.c_str());
         ask(connection, "XA ROLLBACK 'open'");
@@ -229,12 +229,12 @@ class ServersTest : public QObject {
         QVERIFY(!at->refuses(ours));
         auto second = mariadb();
         ask(second, "XA ROLLBACK 'other'");  // meanwhile
-        const Settled settled = at->settle(ours, Way::commit);
+        const Settled settled = at->settle(ours, Resolution::commit);
         busy.join();
         QVERIFY2(settled.end == End::unknown, settled.text.c_str());
         m_mariadb->kill();
         QVERIFY(m_mariadb->restart());
-        QVERIFY(at->settle(only(*at), Way::rollback).end == End::done);
+        QVERIFY(at->settle(only(*at), Resolution::rollback).end == End::done);
     }
 
     // The server answers OK to this one, and does nothing.
@@ -251,7 +251,7 @@ class ServersTest : public QObject {
         {
             const auto connection = reset();
             const Branch branch = only(*at);
-            const Settled settled = at->settle(branch, Way::commit);
+            const Settled settled = at->settle(branch, Resolution::commit);
             QVERIFY2(settled.end == End::refused || settled.end == End::hidden, settled.text.c_str());
         }
         m_mariadb->kill();
@@ -259,7 +259,7 @@ class ServersTest : public QObject {
         QVERIFY2(up, up ? "" : up.error().message.c_str());
         const Branch back = only(*at);
         QCOMPARE(back.listed, std::string("'reset'"));
-        const Settled settled = at->settle(back, Way::rollback);
+        const Settled settled = at->settle(back, Resolution::rollback);
         QVERIFY2(settled.end == End::done, settled.text.c_str());
     }
 
@@ -272,12 +272,12 @@ class ServersTest : public QObject {
         const Branch branch = only(*at);
         auto& machine = kind == Engine::postgresql ? m_postgres : m_mariadb;
         machine->kill();
-        const Settled refused = at->settle(branch, Way::commit);
+        const Settled refused = at->settle(branch, Resolution::commit);
         QVERIFY2(refused.end == End::refused, refused.text.c_str());
         QVERIFY(!at->look());
         const auto up = machine->restart();
         QVERIFY2(up, up ? "" : up.error().message.c_str());
-        const Settled settled = at->settle(only(*at), Way::rollback);
+        const Settled settled = at->settle(only(*at), Resolution::rollback);
         QVERIFY2(settled.end == End::done, settled.text.c_str());
     }
 
@@ -288,9 +288,9 @@ class ServersTest : public QObject {
         const auto kind = static_cast<Engine>(engine);
         const auto at = server(kind);
         auto& machine = kind == Engine::postgresql ? m_postgres : m_mariadb;
-        for (const Way way : {Way::rollback, Way::commit}) {
+        for (const Resolution resolution : {Resolution::rollback, Resolution::commit}) {
             prepare(kind, kind == Engine::postgresql ? "over" : "'over'");
-            const Settled settled = at->settle(only(*at), way);
+            const Settled settled = at->settle(only(*at), resolution);
             machine->kill();
             QVERIFY2(settled.end == End::done, settled.text.c_str());
             QVERIFY(machine->restart());
@@ -307,12 +307,12 @@ class ServersTest : public QObject {
         auto at = databases::open({.uri = uri, .password = [](const std::string&) { return "r"; }});
         QVERIFY2(at, at ? "" : at.error().message.c_str());
         const Branch branch = only(**at);
-        const Settled settled = (*at)->settle(branch, Way::commit);
+        const Settled settled = (*at)->settle(branch, Resolution::commit);
         QVERIFY(settled.end == End::refused);
         QVERIFY2(settled.text.find("GRANT") != std::string::npos, settled.text.c_str());
         // A member of the owner's role takes that role to settle it.
         QVERIFY(postgres().command("GRANT drill TO reader"));
-        const Settled member = (*at)->settle(branch, Way::rollback);
+        const Settled member = (*at)->settle(branch, Resolution::rollback);
         QVERIFY2(member.end == End::done, member.text.c_str());
     }
 };

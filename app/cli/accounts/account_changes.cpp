@@ -107,7 +107,7 @@ Json plan_json(const client::ClosePlan& plan) {
     return {{"account", plan.account.account},
             {"to", plan.to ? Json(plan.to->account) : Json()},
             {"under_way", plan.under_way},
-            {"parked", plan.parked}};
+            {"parked", plan.scheduled}};
 }
 
 void close(Context& context, const ChangeOptions& options) {
@@ -117,7 +117,7 @@ void close(Context& context, const ChangeOptions& options) {
     if (!client) return;
     auto plan = client::plan_to_close(*client, order->account, order->node, options.to);
     if (!context.take(plan)) return;
-    for (const auto& reference : plan->parked) context.message(reference + " waits for its day, and will be refused then.");
+    for (const auto& reference : plan->scheduled) context.message(reference + " waits for its day, and will be refused then.");
     auto closed = client::close_account(*client, *plan, *order);
     if (!context.take(closed)) return;
     if (context.json) {

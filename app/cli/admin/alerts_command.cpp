@@ -17,7 +17,7 @@
 #include "view/fold/cause_text.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/other_program.h"
-#include "view/fold/turned_away.h"
+#include "view/fold/rejections.h"
 
 namespace indoubt::cli {
 
@@ -117,7 +117,7 @@ Json alert_json(const view::View& view, const view::Cause& cause, const std::str
 // The cluster has judged it already. Several services together, and an older one, tell their events only.
 base::Result<client::WhatIsWrong> what_is_wrong(Context& context, client::OperatorClient& client) {
     if (context.targets().size() <= 1)
-        if (auto told = client.rules().what_is_wrong(); told || told.error().code != base::ErrorCode::unimplemented) return told;
+        if (auto answer = client.rules().what_is_wrong(); answer || answer.error().code != base::ErrorCode::unimplemented) return answer;
     const std::int64_t now = now_ns_of(client);
     client::WhatIsWrong wrong;
     if (const auto read = read_state(client, 0, [&](events::Event&& event) { wrong.known.fold(event); }); !read) return read.error();

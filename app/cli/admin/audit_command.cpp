@@ -8,8 +8,8 @@
 #include "cli/common/json.h"
 #include "cli/common/json_fields.h"
 #include "cli/common/render.h"
+#include "view/audit/bulk_actions.h"
 #include "view/audit/order_result.h"
-#include "view/audit/presses.h"
 #include "view/export/csv_tables.h"
 #include "view/export/fields.h"
 #include "view/filter/order_filter.h"
@@ -80,14 +80,15 @@ void list_audit(Context& context, const AuditOptions& options) {
         say("{}\n", options.filter.empty() ? "Nobody has ordered anything yet." : "No such order was given.");
         return;
     }
-    auto presses = options.each ? base::Result<std::vector<view::Press>>(std::vector<view::Press>(found->orders.size()))
-                                : enough_rows([&](const auto& older) { return client->orders(older); }, question, *found);
-    if (!context.take(presses)) return;
+    auto bulk_actions = options.each ? base::Result<std::vector<view::BulkAction>>(std::vector<view::BulkAction>(found->orders.size()))
+                                     : enough_rows([&](const auto& older) { return client->orders(older); }, question, *found);
+    if (!context.take(bulk_actions)) return;
     if (options.each)
-        for (std::size_t i = 0; i < presses->size(); ++i) (*presses)[i].orders = {static_cast<std::uint32_t>(i)};
-    const bool more = found->more || presses->size() > question.limit;
-    if (presses->size() > question.limit) presses->resize(question.limit);
-    const bool many = std::any_of(presses->begin(), presses->end(), [](const view::Press& press) { return press.payments > 0; });
+        for (std::size_t i = 0; i < bulk_actions->size(); ++i) (*bulk_actions)[i].orders = {static_cast<std::uint32_t>(i)};
+    const bool more = found->more || bulk_actions->size() > question.limit;
+    if (bulk_actions->size() > question.limit) bulk_actions->resize(question.limit);
+    const bool many =
+        std::any_of(bulk_actions->begin(), bulk_actions->end(), [](const view::BulkAction& press) { return press.payments > 0; });
     Table table({{"TIME"},
                  {"PERSON", Align::left, 20},
                  {"ACTION", Align::left, 40},
@@ -96,7 +97,7 @@ void list_audit(Context& context, const AuditOptions& options) {
                  {"TICKET", Align::left, 16},
                  {"NODE"},
                  {"OUTCOME", Align::left, 40}});
-    for (const auto& press : *presses) {
+    for (const auto& press : *bulk_actions) {
         const view::GivenOrder& order = found->orders[press.orders.front()];
         const bool alone = press.payments == 0;
         table.row({local_time(order.hlc), order.actor, order.action, alone ? order_subject(order) : view::subject_of(press),
@@ -105,7 +106,7 @@ void list_audit(Context& context, const AuditOptions& options) {
     }
     table.print();
     if (many) say("{}\n", "What was ordered for many payments at once is one line; --each has one for each payment");
-    if (more) say("The newest {}; more with --limit\n", count_text(presses->size()));
+    if (more) say("The newest {}; more with --limit\n", count_text(bulk_actions->size()));
 }
 
 }  // namespace

@@ -14,11 +14,11 @@ constexpr std::size_t step_least = 200;  // orders of one question
 constexpr std::size_t in_turn = 100;     // orders of two presses at once take turns, so that one alone proves no end
 
 // Whether older orders add nothing to the first `rows`: none of the last ones that are known is of a press that is among them.
-bool are_whole(const std::vector<view::Press>& presses, std::size_t rows, const std::vector<view::GivenOrder>& orders) {
-    if (presses.size() < rows) return false;
+bool are_whole(const std::vector<view::BulkAction>& bulk_actions, std::size_t rows, const std::vector<view::GivenOrder>& orders) {
+    if (bulk_actions.size() < rows) return false;
     std::set<std::pair<std::string, std::string>> shown;
     for (std::size_t i = 0; i < rows; ++i)
-        if (const auto& order = orders[presses[i].orders.front()]; !order.press.empty()) shown.emplace(order.press, order.action);
+        if (const auto& order = orders[bulk_actions[i].orders.front()]; !order.press.empty()) shown.emplace(order.press, order.action);
     return std::none_of(orders.end() - static_cast<std::ptrdiff_t>(std::min(in_turn, orders.size())), orders.end(),
                         [&](const view::GivenOrder& order) {
                             return shown.contains({order.press, order.action});
@@ -27,13 +27,13 @@ bool are_whole(const std::vector<view::Press>& presses, std::size_t rows, const 
 
 }  // namespace
 
-base::Result<std::vector<view::Press>> enough_rows(const AskOrders& ask, client::OrderQuestion question, client::OrderList& found) {
+base::Result<std::vector<view::BulkAction>> enough_rows(const AskOrders& ask, client::OrderQuestion question, client::OrderList& found) {
     std::set<std::pair<base::NodeId, std::uint64_t>> known;
     for (const auto& order : found.orders) known.emplace(order.node, order.lsn);
     const std::size_t rows = question.limit;
     for (;;) {
-        auto presses = view::presses_in(found.orders);
-        if (!found.more || found.orders.empty() || are_whole(presses, rows, found.orders)) return presses;
+        auto bulk_actions = view::bulk_actions_in(found.orders);
+        if (!found.more || found.orders.empty() || are_whole(bulk_actions, rows, found.orders)) return bulk_actions;
         // All are looked through again after each step: as many as there are keep that short, however long a press is.
         question.limit = std::max(step_least, found.orders.size());
         question.until_hlc = found.orders.back().hlc + 1;

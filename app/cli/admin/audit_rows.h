@@ -4,7 +4,7 @@
 #include <functional>
 
 #include "client/api/operator_client.h"
-#include "view/audit/presses.h"
+#include "view/audit/bulk_actions.h"
 
 namespace indoubt::cli {
 
@@ -12,6 +12,6 @@ using AskOrders = std::function<base::Result<client::OrderList>(const client::Or
 
 // `found` answers `question`. Older orders join it until there are as many rows as orders were asked for, and each of these is whole. The
 // rows may be more.
-base::Result<std::vector<view::Press>> enough_rows(const AskOrders& ask, client::OrderQuestion question, client::OrderList& found);
+base::Result<std::vector<view::BulkAction>> enough_rows(const AskOrders& ask, client::OrderQuestion question, client::OrderList& found);
 
 }  // namespace indoubt::cli

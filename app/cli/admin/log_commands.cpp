@@ -18,11 +18,11 @@
 namespace indoubt::cli {
 
 std::function<void(std::uint64_t)> tell_progress(const Context& context, const std::string& what) {
-    const auto told = std::make_shared<std::chrono::steady_clock::time_point>(std::chrono::steady_clock::now());
-    return [&context, told, what](std::uint64_t records) {
+    const auto delivered = std::make_shared<std::chrono::steady_clock::time_point>(std::chrono::steady_clock::now());
+    return [&context, delivered, what](std::uint64_t records) {
         const auto now = std::chrono::steady_clock::now();
-        if (now - *told < std::chrono::seconds(5)) return;
-        *told = now;
+        if (now - *delivered < std::chrono::seconds(5)) return;
+        *delivered = now;
         context.message(fmt::format("{} {}", counted(records, "record"), what));
     };
 }

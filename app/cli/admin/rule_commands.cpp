@@ -18,13 +18,13 @@ namespace {
 
 struct RuleOptions {
     rules::Rule rule;
-    std::string within = "5m", since, reason, way;
-    std::vector<std::string> ring;
-    rules::WaySettings ways;
+    std::string within = "5m", since, reason, channel_kind;
+    std::vector<std::string> notify_via;
+    rules::ChannelSettings channels;
     bool on = false;
 };
 
-constexpr const char* ways_off =
+constexpr const char* channels_off =
     "this cluster is a restored copy: its alerts stay in the windows until `indoubtctl channel set --enable` lets them out";
 
 std::string span_text(std::int64_t seconds) {
@@ -33,17 +33,23 @@ std::string span_text(std::int64_t seconds) {
     return std::to_string(seconds) + "s";
 }
 
-std::vector<std::string> words_of(const std::vector<rules::Way>& ways) {
+std::vector<std::string> words_of(const std::vector<rules::ChannelKind>& channels) {
     std::vector<std::string> words{"window"};
-    for (const rules::Way way : ways) words.emplace_back(rules::word(way));
+    for (const rules::ChannelKind channel_kind : channels) words.emplace_back(rules::word(channel_kind));
     return words;
 }
 
 Json rule_json(const rules::Rule& rule) {
-    return {{"name", rule.name}, {"filter", rule.filter}, {"when", rule.when}, {"within_s", rule.within_s}, {"ring", words_of(rule.ring)}};
+    return {{"name", rule.name},
+            {"filter", rule.filter},
+            {"when", rule.when},
+            {"within_s", rule.within_s},
+            {"ring", words_of(rule.notify_via)}};
 }
 
-Json ways_json(const rules::WaySettings& ways) { return {{"webhook", ways.webhook}, {"mail", ways.mail}, {"off", ways.off}}; }
+Json channels_json(const rules::ChannelSettings& channels) {
+    return {{"webhook", channels.webhook}, {"mail", channels.mail}, {"off", channels.off}};
+}
 
 // The options as a rule; the service judges what they say.
 base::Result<rules::Rule> rule_given(const RuleOptions& options) {
@@ -51,10 +57,10 @@ base::Result<rules::Rule> rule_given(const RuleOptions& options) {
     const auto within = view::written_duration_ns(options.within);
     if (!within) return base::invalid_argument("--within: \"" + options.within + "\" is no span of time; write 30s, 5m or 1h");
     rule.within_s = std::max<std::int64_t>(*within / 1'000'000'000, 1);
-    for (const auto& name : options.ring) {
-        const auto way = rules::way_of(name);
-        if (!way) return base::invalid_argument("--notify: " + way.error().message);
-        rule.ring.push_back(*way);
+    for (const auto& name : options.notify_via) {
+        const auto channel_kind = rules::channel_of(name);
+        if (!channel_kind) return base::invalid_argument("--notify: " + channel_kind.error().message);
+        rule.notify_via.push_back(*channel_kind);
     }
     return rules::valid(std::move(rule));
 }
@@ -65,7 +71,7 @@ void list_rules(Context& context) {
     auto list = client->rules().list();
     if (!context.take(list)) return;
     context.message(list->trouble);
-    if (list->ways.off) context.message(ways_off);
+    if (list->channels.off) context.message(channels_off);
     if (context.json) {
         const auto one = [](const client::RuleState& state) {
             Json json = rule_json(state.rule);
@@ -75,7 +81,7 @@ void list_rules(Context& context) {
             return json;
         };
         return context.print(with_coverage(
-            {{"rules", list_of(list->rules, one)}, {"ways", ways_json(list->ways)}, {"trouble", list->trouble}}, list->coverage));
+            {{"rules", list_of(list->rules, one)}, {"ways", channels_json(list->channels)}, {"trouble", list->trouble}}, list->coverage));
     }
     if (list->rules.empty())
         return say(
@@ -91,18 +97,19 @@ void list_rules(Context& context) {
                  {"NOW", Align::left, 0}});
     for (const auto& [rule, since, says] : list->rules)
         table.row({rule.name, since == 0 ? Coloured("no") : Coloured("since " + local_time(since), "1;31"), rule.when,
-                   span_text(rule.within_s), rule.filter.empty() ? "all payments" : rule.filter, join(words_of(rule.ring), ", "), says});
+                   span_text(rule.within_s), rule.filter.empty() ? "all payments" : rule.filter, join(words_of(rule.notify_via), ", "),
+                   says});
     table.print();
 }
 
 // A rule may name a way that leads nowhere yet.
-void warn_of_ways(Context& context, client::OperatorClient& client, const rules::Rule& rule) {
+void warn_of_channels(Context& context, client::OperatorClient& client, const rules::Rule& rule) {
     const auto list = client.rules().list();
     if (!list) return;
-    for (const rules::Way way : rule.ring) {
-        if (way == rules::Way::mail && list->ways.mail.empty())
+    for (const rules::ChannelKind channel_kind : rule.notify_via) {
+        if (channel_kind == rules::ChannelKind::mail && list->channels.mail.empty())
             context.message("nobody gets a mail yet; `indoubtctl channel set --mail` sets who does");
-        if (way == rules::Way::webhook && list->ways.webhook.empty())
+        if (channel_kind == rules::ChannelKind::webhook && list->channels.webhook.empty())
             context.message("no webhook is set yet; `indoubtctl channel set --webhook` sets one");
     }
 }
@@ -114,7 +121,7 @@ void add_rule(Context& context, const RuleOptions& options) {
     if (!client) return;
     auto kept = client->rules().set(*rule, {context.actor, options.reason});
     if (!context.take(kept)) return;
-    warn_of_ways(context, *client, *kept);
+    warn_of_channels(context, *client, *kept);
     if (context.json) return context.print(rule_json(*kept));
     say("Rule \"{}\" rings when {} within {}. `indoubtctl alert-rule try` tells what it would have said of the past.\n", kept->name,
         kept->when, span_text(kept->within_s));
@@ -231,10 +238,11 @@ void suggest_rules(Context& context) {
     for (const std::string& command : commands) say("  {}\n", command);
 }
 
-void print_ways(Context& context, const rules::WaySettings& ways) {
-    if (ways.off) context.message(ways_off);
-    if (context.json) return context.print(ways_json(ways));
-    say("webhook  {}\nmail     {}\n", ways.webhook.empty() ? "none" : ways.webhook, ways.mail.empty() ? "none" : join(ways.mail, ", "));
+void print_channels(Context& context, const rules::ChannelSettings& channels) {
+    if (channels.off) context.message(channels_off);
+    if (context.json) return context.print(channels_json(channels));
+    say("webhook  {}\nmail     {}\n", channels.webhook.empty() ? "none" : channels.webhook,
+        channels.mail.empty() ? "none" : join(channels.mail, ", "));
 }
 
 // "-": a line of standard input, for every user of this machine can read a command line. The next "-" takes the next line.
@@ -263,17 +271,17 @@ std::vector<std::string> parts_of(const std::string& list) {
 
 // `given`: which of the two are to be changed.
 void set_ways(Context& context, const RuleOptions& options, bool webhook, bool mail) {
-    auto address = line_of("--webhook", options.ways.webhook);
+    auto address = line_of("--webhook", options.channels.webhook);
     if (!context.take(address)) return;
-    auto people = line_of("--mail", join(options.ways.mail, ","));
+    auto people = line_of("--mail", join(options.channels.mail, ","));
     if (!context.take(people)) return;
     auto* client = context.client();
     if (!client) return;
     if (!webhook && !mail && !options.on) {
         const auto list = client->rules().list();
-        return list ? print_ways(context, list->ways) : context.fail(list.error());
+        return list ? print_channels(context, list->channels) : context.fail(list.error());
     }
-    rules::WaysChange change;
+    rules::ChannelsChange change;
     if (webhook) change.webhook = *address;
     if (mail) {
         change.mail = parts_of(*people);
@@ -282,18 +290,18 @@ void set_ways(Context& context, const RuleOptions& options, bool webhook, bool m
     if (options.on) change.off = false;
     auto kept = client->rules().set(change, {context.actor, options.reason});
     if (!context.take(kept)) return;
-    print_ways(context, *kept);
+    print_channels(context, *kept);
 }
 
-void test_way(Context& context, const RuleOptions& options) {
-    auto way = rules::way_of(options.way);
-    if (!context.take(way)) return;
+void test_channel(Context& context, const RuleOptions& options) {
+    auto channel_kind = rules::channel_of(options.channel_kind);
+    if (!context.take(channel_kind)) return;
     auto* client = context.client();
     if (!client) return;
-    auto told = client->rules().test(*way, {context.actor});
-    if (!context.take(told)) return;
-    if (context.json) return context.print({{"way", options.way}, {"text", *told}});
-    say("Sent: {}.\n", *told);
+    auto answer = client->rules().test(*channel_kind, {context.actor});
+    if (!context.take(answer)) return;
+    if (context.json) return context.print({{"way", options.channel_kind}, {"text", *answer}});
+    say("Sent: {}.\n", *answer);
 }
 
 void describe_rule(CLI::App& command, RuleOptions& options) {
@@ -312,12 +320,12 @@ void add_channel_commands(CLI::App& app, Context& context, const std::shared_ptr
 
     auto* change = channel->add_subcommand("set", "set the webhook URL or the mail recipients, and show the result");
     auto* webhook = change
-                        ->add_option("--webhook", options->ways.webhook,
+                        ->add_option("--webhook", options->channels.webhook,
                                      "an http or https URL that receives a JSON POST; '' removes it; - reads it from standard input, "
                                      "which hides it from other users of this machine")
                         ->type_name("URL");
     auto* mail = change
-                     ->add_option("--mail", options->ways.mail,
+                     ->add_option("--mail", options->channels.mail,
                                   "comma-separated recipients of mail sent through the local sendmail; '' removes them; - reads them "
                                   "from standard input")
                      ->type_name("ADDRESSES")
@@ -328,10 +336,10 @@ void add_channel_commands(CLI::App& app, Context& context, const std::shared_ptr
     change->callback([&context, options, webhook, mail] { set_ways(context, *options, webhook->count() > 0, mail->count() > 0); });
 
     auto* test = channel->add_subcommand("test", "send a test notification and report the result");
-    test->add_option("channel", options->way, "window (the console), desktop, webhook or mail")
+    test->add_option("channel", options->channel_kind, "window (the console), desktop, webhook or mail")
         ->required()
         ->check(CLI::IsMember({"window", "desktop", "webhook", "mail"}));
-    test->callback([&context, options] { test_way(context, *options); });
+    test->callback([&context, options] { test_channel(context, *options); });
 }
 
 }  // namespace
@@ -348,7 +356,8 @@ void add_rule_commands(CLI::App& app, Context& context) {
     add->add_option("name", options->rule.name, "the name of the rule")->required();
     add->add_option("--when", options->rule.when, limits)->type_name("CONDITION")->required();
     describe_rule(*add, *options);
-    add->add_option("--notify", options->ring, "comma-separated channels to notify in addition to the console: desktop, webhook, mail")
+    add->add_option("--notify", options->notify_via,
+                    "comma-separated channels to notify in addition to the console: desktop, webhook, mail")
         ->type_name("CHANNELS")
         ->delimiter(',')
         ->allow_extra_args(false);

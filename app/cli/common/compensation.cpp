@@ -5,7 +5,7 @@
 
 #include "cli/common/render.h"
 #include "view/fold/damage.h"
-#include "view/fold/off_by.h"
+#include "view/fold/discrepancy.h"
 
 namespace indoubt::cli {
 

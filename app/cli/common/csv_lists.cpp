@@ -23,19 +23,19 @@ void print_payments_csv(Context& context, client::OperatorClient& client, const 
     client::PageRequest request;
     request.filter = filter;
     std::unordered_set<base::Xid, base::IdHash>
-        told;  // between two pages a payment may leave the service's memory, and its log tells it again
+        listed;  // between two pages a payment may leave the service's memory, and its log tells it again
     std::string missing, unindexed;
     do {
-        request.limit = most == 0 ? page_most : std::min(page_most, most - told.size());
+        request.limit = most == 0 ? page_most : std::min(page_most, most - listed.size());
         auto page = client.page(request);
         if (!context.take(page)) return;
         if (request.from.empty()) say("{}\n", view::csv_row(view::payment_heads()));
         for (const auto& payment : page->transactions)
-            if (told.insert(payment->xid).second) say("{}\n", view::csv_row(view::payment_cells(*payment, local_times)));
+            if (listed.insert(payment->xid).second) say("{}\n", view::csv_row(view::payment_cells(*payment, local_times)));
         request.from = page->next;
         if (!page->missing.empty()) missing = page->missing;
         if (unindexed.empty()) unindexed = still_indexed(page->indexed_hlc, page->now_hlc);
-    } while (!request.from.empty() && (most == 0 || told.size() < most));
+    } while (!request.from.empty() && (most == 0 || listed.size() < most));
     context.message(missing);
     context.message(unindexed);
     if (!request.from.empty()) context.message("The export stopped at --limit; more payments may match.");
@@ -71,12 +71,12 @@ void print_all_events_csv(Context& context, client::OperatorClient& client, cons
     question.actor = context.actor;
     question.zone = view::local_zone;
     // Messages are in no log: what the cluster still has of them comes from its memory.
-    auto told = client::recent_events(client, 0, [](const events::Event& event) { return event.kind != events::EventKind::balance; });
-    std::sort(told.begin(), told.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
+    auto listed = client::recent_events(client, 0, [](const events::Event& event) { return event.kind != events::EventKind::balance; });
+    std::sort(listed.begin(), listed.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
     std::size_t next = 0;
     say("{}\n", view::csv_row(view::event_heads()));
     auto missing = client::find_events(
-        client, question, [&] { return next < told.size() ? std::optional(std::move(told[next++])) : std::nullopt; },
+        client, question, [&] { return next < listed.size() ? std::optional(std::move(listed[next++])) : std::nullopt; },
         [](const events::Event& event, const view::PaymentPtr& payment) {
             say("{}\n", view::csv_row(view::event_cells(event, payment, local_times)));
             return true;

@@ -42,7 +42,7 @@ base::Result<Candidates> named_exactly(client::OperatorClient& client, const std
 }
 
 bool is_scheduled(client::OperatorClient& client, const std::string& name) {
-    const auto scheduled = client.parked(quoted(name), 1);
+    const auto scheduled = client.scheduled(quoted(name), 1);
     return scheduled && !scheduled->payments.empty();
 }
 

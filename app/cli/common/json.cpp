@@ -53,24 +53,24 @@ Json to_json(const client::Coverages& coverage) {
 Json to_json(const events::References& refs) { return fields_of(refs, true); }
 Json to_json(const events::Party& party) { return fields_of(party, true); }
 
-Json to_json(const client::ParkedPayment& parked) {
-    const events::Payment& payment = *parked.payment;
+Json to_json(const client::ParkedPayment& scheduled) {
+    const events::Payment& payment = *scheduled.payment;
     Json json{{"key", payment.idempotency_key},
               {"refs", to_json(payment.refs)},
               {"debtor", to_json(payment.debtor)},
               {"creditor", to_json(payment.creditor)},
               {"amount_minor", payment.amount.minor},
               {"currency", payment.amount.currency.code()},
-              {"why", parked.why},
-              {"due", parked.due},
-              {"state", parked.state},
-              {"xid", parked.xid.empty() ? Json() : Json(parked.xid.text())},
-              {"parked_at", nullable(parked.parked_ns)},
-              {"over_at", nullable(parked.over_ns)},
-              {"actor", parked.actor},
-              {"reason", parked.reason}};
+              {"why", scheduled.why},
+              {"due", scheduled.due},
+              {"state", scheduled.state},
+              {"xid", scheduled.xid.empty() ? Json() : Json(scheduled.xid.text())},
+              {"parked_at", nullable(scheduled.parked_ns)},
+              {"over_at", nullable(scheduled.over_ns)},
+              {"actor", scheduled.actor},
+              {"reason", scheduled.reason}};
     if (!payment.by.empty()) json["by"] = payment.by;
-    add_fields(json, parked, false, {"payment", "parked_ns", "over_ns"});
+    add_fields(json, scheduled, false, {"payment", "parked_ns", "over_ns"});
     return json;
 }
 

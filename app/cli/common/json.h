@@ -20,7 +20,7 @@ Json to_json(const events::Event& event);
 Json to_json(const client::NodeStatus& node);
 Json to_json(const view::AccountRow& account);
 Json to_json(const client::Fault& fault);
-Json to_json(const client::ParkedPayment& parked);
+Json to_json(const client::ParkedPayment& scheduled);
 Json to_json(const std::vector<checks::CheckResult>& invariants);
 Json nullable(std::int64_t value);  // 0 -> null
 

@@ -69,7 +69,7 @@ struct JsonFields : events::ByType<JsonFields> {
     void field(int, const char* name, const base::Xid& x) {
         if (!x.empty()) json[name] = x.text();
     }
-    void field(int, const char* name, const events::InTheWay& x) {
+    void field(int, const char* name, const events::LockBlockers& x) {
         for (const auto& xid : x.xids) json[name].push_back(xid.text());
     }
     void field(int, const char* name, const base::Amount& x) {

@@ -47,19 +47,19 @@ base::Result<client::TransactionList> payments_at(client::OperatorClient& client
     context.view = &then;
     context.now_hlc = at;
     context.zone = view::local_zone;
-    std::size_t untold = 0;
+    std::size_t unreported = 0;
     for (std::size_t i = then.size(); i-- > 0;) {
         auto payment = then.find(then.at(i).xid);
         if (!payment || !wanted->matches(*payment, context)) continue;
         if (may_have_been_over(*payment, moment->coverage)) {
-            ++untold;
+            ++unreported;
             continue;
         }
         ++list.matched;
         if (list.transactions.size() < limit) list.transactions.push_back(std::move(payment));
     }
-    if (untold > 0)
-        list.missing += (list.missing.empty() ? "" : ". ") + std::to_string(untold) + (untold == 1 ? " payment" : " payments") +
+    if (unreported > 0)
+        list.missing += (list.missing.empty() ? "" : ". ") + std::to_string(unreported) + (unreported == 1 ? " payment" : " payments") +
                         " left out: without the log of the node that managed them nobody knows whether they were over";
     return list;
 }

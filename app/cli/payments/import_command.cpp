@@ -117,11 +117,11 @@ Json result_json(const workload::PaymentOrder& order, const workload::OrderResul
 }
 
 void print_line(const workload::PaymentOrder& order, const workload::OrderResult& result) {
-    const bool paid_before = result.duplicate && result.outcome != workload::OrderOutcome::parked;
+    const bool paid_before = result.duplicate && result.outcome != workload::OrderOutcome::scheduled;
     const std::string outcome = paid_before ? "paid before" : result.suspected ? "suspected duplicate" : std::string(workload::word(result.outcome));
     std::string why = result.reason.empty() || paid_before ? result.remark : result.reason;
     if (paid_before && result.earlier) why = paid_then(*result.earlier) + (why.empty() ? "" : "; " + why);
-    if (result.outcome == workload::OrderOutcome::parked && !result.reason.empty() && !result.remark.empty()) why += "; " + result.remark;
+    if (result.outcome == workload::OrderOutcome::scheduled && !result.reason.empty() && !result.remark.empty()) why += "; " + result.remark;
     if (!result.code.empty()) why = result.code + " " + why;
     say("{:>6}  {:<19}  {:>18}  {:<35}  {}  {}\n", order.position, outcome, money(order.amount.minor, order.amount.currency),
                known_as(order), result.xid.empty() ? "          " : result.xid.short_text(), why);
@@ -168,7 +168,7 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
                       {"suspected", report.suspected},
                       {"unknown", report.unknown},
                       {"not_begun", not_begun},
-                      {"parked", report.parked},
+                      {"parked", report.scheduled},
                       {"accounts_opened", report.accounts_opened},
                       {"remarks", file.remarks},
                       {"results", results}};
@@ -181,7 +181,7 @@ void finish(Context& context, const ImportWords& words, const workload::PaymentF
     if (not_begun > 0) say("{} not begun, for the import was stopped: import the file again, nothing is paid twice\n", not_begun);
     if (report.suspected > 0)
         say("{} of the rejected may have been paid before. Look at the payments named beside them; what is to be paid all the same is paid with --allow-duplicates\n", report.suspected);
-    if (report.parked > 0) say("{} kept until the day that the file names, and paid then: indoubtctl scheduled list\n", report.parked);
+    if (report.scheduled > 0) say("{} kept until the day that the file names, and paid then: indoubtctl scheduled list\n", report.scheduled);
     if (report.accounts_opened > 0) say("{} opened with {} each\n", report.accounts_opened == 1 ? "1 account" : count_text(report.accounts_opened) + " accounts", words.open_accounts);
     const auto strangers = std::count_if(report.results.begin(), report.results.end(), [](const workload::OrderResult& result) { return result.code == "AC01" && !result.xid.empty(); });
     if (strangers > 0 && words.open_accounts.empty())
@@ -212,7 +212,7 @@ void import(Context& context, const ImportWords& words) {
         progress.begin(stage, payments);
     };
     how.progress = [&](const workload::PaymentOrder& order, const workload::OrderResult& result) {
-        const bool ordinary = result.outcome == workload::OrderOutcome::committed || (result.outcome == workload::OrderOutcome::parked && result.remark.empty());
+        const bool ordinary = result.outcome == workload::OrderOutcome::committed || (result.outcome == workload::OrderOutcome::scheduled && result.remark.empty());
         if (!context.json && !result.not_begun && (all_lines || !ordinary)) {
             progress.clear();
             print_line(order, result);

@@ -203,10 +203,10 @@ void submit(Context& context, SubmitOptions options) {
     auto reply = options.payment.idempotency_key.empty() ? submit_numbered(*client, *options.continued, options.payment, protocol, *wait)
                                                          : client->submit(options.payment, protocol, *wait);
     if (!context.take(reply)) return;
-    const bool parked = !reply->parked_until.empty();
-    const bool undecided = reply->outcome == events::Outcome::none && *wait != client::Wait::none && !parked;  // it was waited for, in vain
+    const bool scheduled = !reply->parked_until.empty();
+    const bool undecided = reply->outcome == events::Outcome::none && *wait != client::Wait::none && !scheduled;  // it was waited for, in vain
     if (reply->outcome == events::Outcome::abort || undecided) context.fail_expectation();
-    const char* outcome = parked                                     ? "parked"
+    const char* outcome = scheduled                                     ? "parked"
                           : reply->outcome == events::Outcome::commit  ? "committed"
                           : reply->outcome == events::Outcome::abort ? "aborted"
                                                                      : "in-doubt";
@@ -224,7 +224,7 @@ void submit(Context& context, SubmitOptions options) {
                               {"type", options.payment.type},
                               {"follows", options.payment.follows},
                               {"follows_xid", options.continued ? Json(options.continued->xid.text()) : Json()}});
-    if (parked) {
+    if (scheduled) {
         say("{}  {}  until {}\n{}\n", money(options.payment.amount.minor, options.payment.amount.currency), state_colour(outcome), reply->parked_until, reply->text);
         say("Until then: indoubtctl scheduled cancel {} --reason TEXT\n", options.payment.idempotency_key);
         return;
@@ -316,13 +316,13 @@ Became became_now(client::OperatorClient& client, const std::string& run) {
 Became became_of(Context& context, client::OperatorClient& client, const std::string& run) {
     const auto start = std::chrono::steady_clock::now();
     const auto ended = client.clock();  // an older service has none
-    for (bool told = false;;) {
+    for (bool reported = false;;) {
         const auto clock = client.clock();
         Became now = became_now(client, run);
         now.indexing |= ended && clock && clock->told_hlc < ended->now_hlc;
         if (!now.indexing || g_stopped || std::chrono::steady_clock::now() - start > std::chrono::minutes(1)) return now;
-        if (!told) context.message("Waiting until the payments are indexed; Ctrl+C ends it.");
-        told = true;
+        if (!reported) context.message("Waiting until the payments are indexed; Ctrl+C ends it.");
+        reported = true;
         std::this_thread::sleep_for(std::chrono::milliseconds(500));
     }
 }

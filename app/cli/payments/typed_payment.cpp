@@ -8,9 +8,9 @@
 #include "cli/common/find_payment.h"
 #include "cli/common/render.h"
 #include "client/api/type_calls.h"
-#include "payments/types/asked_for.h"
 #include "payments/types/bank_books.h"
 #include "payments/types/file.h"
+#include "payments/types/request_limits.h"
 #include "payments/types/type.h"
 #include "payments/types/words.h"
 

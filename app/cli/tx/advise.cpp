@@ -7,7 +7,7 @@
 
 #include "view/advice/evidence.h"
 #include "view/advice/remedy.h"
-#include "view/advice/told.h"
+#include "view/advice/customer_informed.h"
 #include "cli/tx/advise_foreign.h"
 #include "cli/common/compensation.h"
 #include "client/batch/other_attempts.h"
@@ -17,7 +17,7 @@
 #include "cli/common/render.h"
 #include "view/fold/damage.h"
 #include "view/fold/foreign.h"
-#include "view/fold/off_by.h"
+#include "view/fold/discrepancy.h"
 
 namespace indoubt::cli {
 
@@ -101,15 +101,15 @@ std::optional<Known> ask(Context& context, const base::Xid& xid) {
 
 }  // namespace
 
-std::optional<std::string> told_reason(Context& context, const std::string& reference, const std::string& words, const std::string& key) {
-    if (!words.empty()) return advice::told_note({words});
+std::optional<std::string> informed_reason(Context& context, const std::string& reference, const std::string& words, const std::string& key) {
+    if (!words.empty()) return advice::informed_note({words});
     auto* client = context.client();
     if (!client) return std::nullopt;
     auto xid = find_payment(context, *client, reference, For::annotating, key);
     if (!context.take(xid)) return std::nullopt;
     const auto asked = ask(context, *xid);
     if (!asked) return std::nullopt;
-    return advice::told_note(advice::customer_words(asked->view, *asked->payment, asked->attempts));
+    return advice::informed_note(advice::customer_words(asked->view, *asked->payment, asked->attempts));
 }
 
 void advise(Context& context, const base::Xid& xid) {

@@ -11,6 +11,6 @@ namespace indoubt::cli {
 void advise(Context& context, const base::Xid& xid);
 // The reason of a note that says what the customer was told: these words, or without any those that `tx advise` has for them. Nothing: the
 // context was told why.
-std::optional<std::string> told_reason(Context& context, const std::string& reference, const std::string& words, const std::string& key);
+std::optional<std::string> informed_reason(Context& context, const std::string& reference, const std::string& words, const std::string& key);
 
 }  // namespace indoubt::cli

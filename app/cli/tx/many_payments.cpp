@@ -196,7 +196,7 @@ Results carry_out(Context& context, client::OperatorClient& client, view::View n
     for (const batch::Group& group : summary.groups()) {
         if (!group.order) continue;
         std::vector<bool> heard(group.payments.size());
-        const auto told = [&](std::size_t index, const batch::Outcome& outcome) {
+        const auto on_progress = [&](std::size_t index, const batch::Outcome& outcome) {
             heard[index] = true;
             ++over;
             const bool shown = all_lines || !batch::is_settled(outcome, group.order->order);
@@ -205,7 +205,8 @@ Results carry_out(Context& context, client::OperatorClient& client, view::View n
             const auto since = ProgressLine::Clock::now() - began;
             if (line.is_old()) line.show(progress_text(over, all, std::chrono::duration_cast<std::chrono::milliseconds>(since)));
         };
-        const auto outcomes = batch::run(client, surroundings, summary.wanted(), group, intent, told, [] { return g_many_ended_by == 0; });
+        const auto outcomes =
+            batch::run(client, surroundings, summary.wanted(), group, intent, on_progress, [] { return g_many_ended_by == 0; });
         line.clear();
         for (std::size_t i = 0; i < outcomes.size(); ++i)  // those that nobody came to
             if (!heard[i]) add(results, context, group, i, outcomes[i], all_lines);

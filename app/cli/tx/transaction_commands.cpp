@@ -27,7 +27,7 @@
 #include "cli/common/time_given.h"
 #include "cli/payments/typed_payment.h"
 #include "view/fold/damage.h"
-#include "view/fold/forced_ways.h"
+#include "view/fold/forced_outcomes.h"
 #include "view/filter/filter.h"
 #include "view/queries/iso_status.h"
 #include "view/timeline/timeline_model.h"
@@ -39,7 +39,7 @@ namespace {
 
 struct PaymentOptions {
     std::string filter, reference, branch, reason, ticket, key, at, due;
-    bool commit = false, rollback = false, yes = false, csv = false, told = false;
+    bool commit = false, rollback = false, yes = false, csv = false, informed = false;
     std::size_t limit = 100;
     std::int64_t asked_at = 0;
 };
@@ -79,7 +79,7 @@ void list(Context& context, const PaymentOptions& options) {
         static const events::Payment none;
         const auto& payment = tx->payment ? *tx->payment : none;
         std::string forced;  // not the sum of what all branches did: nobody can force "mixed"
-        for (const auto& way : view::forced_ways(*tx)) forced += way.outcome == events::Outcome::commit ? " H:commit" : " H:rollback";
+        for (const auto& way : view::forced_outcomes(*tx)) forced += way.outcome == events::Outcome::commit ? " H:commit" : " H:rollback";
         table.row({tx->xid.short_text(), events::best_reference(payment), parties(payment),
                    money(payment.amount.minor, payment.amount.currency),
                    state_colour(std::string(view::word(tx->state))) + forced + damage_word(*tx),
@@ -424,15 +424,15 @@ void add_transaction_commands(CLI::App& app, Context& context) {
     add_order(tx, context, options, "refuse", "have a branch that has not voted force its refusal", client::Action::refuse, true);
     auto* note = on_payment(tx, options, "note", "write a remark on a payment into the log, under your name; nothing else happens");
     note->add_option("words", options->reason, "the remark")->type_name("TEXT");
-    note->add_flag("--customer-informed", options->told, "record that the customer was informed; the note defaults to the wording from `tx advise`");
+    note->add_flag("--customer-informed", options->informed, "record that the customer was informed; the note defaults to the wording from `tx advise`");
     note->add_option("--ticket", options->ticket, "the case it belongs to");
     note->add_option("--key", options->key, "idempotency key of the order (default: a new one)");
     note->callback([&context, options] {
         if (!options->filter.empty() && options->reason.empty()) std::swap(options->reason, options->reference);  // the only word is the remark
-        if (options->told && (!options->reason.empty() || !options->reference.empty())) {
-            const auto told = told_reason(context, options->reference, options->reason, options->key);
-            if (!told) return;
-            options->reason = *told;
+        if (options->informed && (!options->reason.empty() || !options->reference.empty())) {
+            const auto informed = informed_reason(context, options->reference, options->reason, options->key);
+            if (!informed) return;
+            options->reason = *informed;
         }
         if (options->reason.empty() && options->due.empty()) return context.fail(base::invalid_argument("a note needs words behind the payment, or behind --filter EXPR"));
         order(context, *options, client::Action::note);

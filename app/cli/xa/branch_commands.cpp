@@ -21,7 +21,7 @@ namespace {
 
 using databases::Global;
 using databases::Judgement;
-using databases::Way;
+using databases::Resolution;
 
 struct BranchOptions {
     std::string id, server, reason, ticket, filter;
@@ -56,13 +56,14 @@ Judgement judged(const Global& global, const AllPrepared& all) {
         const RecordedDecision& recorded = entry->second;
         const auto covered = [&](const databases::Place& place) { return recorded.servers.contains(place.server); };
         if (std::none_of(global.places.begin(), global.places.end(), covered)) continue;
-        const Way way = recorded.commits ? Way::commit : Way::rollback;
-        const std::string why = std::string(word(way)) + " is the recorded decision (" + recorded.reason + ")";
-        if (judgement.sure == Sure::certain && judgement.way != way) return {Sure::unknown, {}, why + ", but " + judgement.why, true};
+        const Resolution resolution = recorded.commits ? Resolution::commit : Resolution::rollback;
+        const std::string why = std::string(word(resolution)) + " is the recorded decision (" + recorded.reason + ")";
+        if (judgement.sure == Sure::certain && judgement.resolution != resolution)
+            return {Sure::unknown, {}, why + ", but " + judgement.why, true};
         if (judgement.sure == Sure::certain) continue;
         if (!std::all_of(global.places.begin(), global.places.end(), covered))
             return {Sure::unknown, {}, why + " for only some of these branches; the others may belong to a later use of the id", true};
-        judgement = {Sure::certain, way, why};
+        judgement = {Sure::certain, resolution, why};
     }
     return judgement;
 }
@@ -106,7 +107,7 @@ std::string whose(const databases::Maker& maker) {
 }
 
 std::string advice(const Judgement& judgement) {
-    return (judgement.way ? std::string(word(*judgement.way)) + ", " : std::string()) + std::string(word(judgement.sure));
+    return (judgement.resolution ? std::string(word(*judgement.resolution)) + ", " : std::string()) + std::string(word(judgement.sure));
 }
 
 const databases::Surveyed& server_of(const AllPrepared& all, const databases::Place& place) {
@@ -122,8 +123,11 @@ Json branch_json(const databases::Place& place, const databases::Server& server,
               {"owner", branch.owner},
               {"prepared_at", nullable(branch.prepared_ms * 1'000'000)},
               {"transactions_since", branch.horizon_age}};
-    const auto command = [&](Way way) { return judgement.offers(way) ? Json(server.command(branch, way)) : Json(); };
-    if (!branch.maker.leave_alone) json["commands"] = {{"commit", command(Way::commit)}, {"rollback", command(Way::rollback)}};
+    const auto command = [&](Resolution resolution) {
+        return judgement.offers(resolution) ? Json(server.command(branch, resolution)) : Json();
+    };
+    if (!branch.maker.leave_alone)
+        json["commands"] = {{"commit", command(Resolution::commit)}, {"rollback", command(Resolution::rollback)}};
     return json;
 }
 
@@ -165,7 +169,7 @@ Json transaction_json(const Global& global, const AllPrepared& all, bool whole) 
             {"global_id", global.maker().global},
             {"since", nullable(global.since_ms * 1'000'000)},
             {"branches", list_of(global.places, branch)},
-            {"advice", judgement.way ? Json(word(*judgement.way)) : Json()},
+            {"advice", judgement.resolution ? Json(word(*judgement.resolution)) : Json()},
             {"sure", word(judgement.sure)},
             {"why", judgement.why},
             {"decision", {{"kept", kept.where}, {"absent_means", kept.absent}, {"settles_itself", kept.by_itself}}}};
@@ -226,11 +230,12 @@ void show_place(const databases::Place& place, const databases::Surveyed& at, co
             say("  session {} of {} waits for it, {}: {}\n", waiter.session, waiter.user,
                 waiter.waits_ms ? age(*waiter.waits_ms * 1'000'000) : "not known for how long", waiter.query);
         if (held->waiters.empty()) say("  {}\n", held->known ? "nobody waits for it" : "who waits for it is not known");
-        for (const auto& session : held->connected) say("  still connected: {}\n", databases::told(session));
+        for (const auto& session : held->connected) say("  still connected: {}\n", databases::session_text(session));
         for (const auto& missing : held->missing) say("  ({})\n", missing);
     }
-    for (const Way way : {Way::commit, Way::rollback})
-        if (judgement.offers(way) && judgement.way.value_or(way) == way) say("  {}\n", at.server->command(branch, way));
+    for (const Resolution resolution : {Resolution::commit, Resolution::rollback})
+        if (judgement.offers(resolution) && judgement.resolution.value_or(resolution) == resolution)
+            say("  {}\n", at.server->command(branch, resolution));
 }
 
 // The one that the options name; null: the user was told.
@@ -349,7 +354,7 @@ void resolve_branch(Context& context, const BranchOptions& options) {
     // The service may read another list of log directories than this command does.
     const Judgement logged = judge(*found, all->decisions);
     if (transaction.decision == events::Outcome::none && logged.sure == Judgement::Sure::certain &&
-        !logged.offers(options.commit ? Way::commit : Way::rollback))
+        !logged.offers(options.commit ? Resolution::commit : Resolution::rollback))
         return context.fail(base::failed_precondition("no branch was resolved: " + logged.why));
     if (options.server.empty())
         if (const auto covered = covers_all_servers(transaction, *found, *all); !covered) return context.fail(covered.error());

@@ -27,8 +27,8 @@
 #include "shell/notifications/handed_to.h"
 #include "shell/frame/layout_keeper.h"
 #include "shell/dialogs/new_payment_dialog.h"
-#include "shell/notifications/news.h"
-#include "shell/notifications/request_news.h"
+#include "shell/notifications/notifications.h"
+#include "shell/notifications/approval_notifier.h"
 #include "shell/palette.h"
 #include "shell/frame/place_stack.h"
 #include "shell/places.h"
@@ -143,8 +143,8 @@ void MainWindow::build() {
     m_firstRun = new FirstRun(context(), m_places, m_body);
     middle->addWidget(m_firstRun->reminder());
     middle->addWidget(room, 1);
-    auto* newsRoom = new QWidget(m_body);
-    middle->addWidget(newsRoom);
+    auto* notificationRoom = new QWidget(m_body);
+    middle->addWidget(notificationRoom);
     row->addWidget(m_firstRun->card());
     m_front->addWidget(m_body);
     m_timeBar = new widgets::TimeBar(root);
@@ -161,16 +161,16 @@ void MainWindow::build() {
     m_palette->addProvider(m_commands.get());
     m_notice = new widgets::Notice(m_front);
     m_notice->setObjectName(QStringLiteral("notice"));
-    auto* news = new News(context(), m_front);
-    news->standIn(newsRoom);
+    auto* news = new Notifications(context(), m_front);
+    news->standIn(notificationRoom);
     m_notice->standOver(news->notice());
-    connect(news, &News::togetherRequested, this, [this, queues = m_places->findChild<desk::QueuesPane*>()](const std::vector<base::Xid>& payments) {
+    connect(news, &Notifications::togetherRequested, this, [this, queues = m_places->findChild<desk::QueuesPane*>()](const std::vector<base::Xid>& payments) {
         openPlace(QStringLiteral("desk"));
         queues->showTogether(payments);
     });
-    connect(new TakenOver(context(), m_front), &TakenOver::told, news, &News::tell);
-    connect(new HandedTo(context(), m_front), &HandedTo::told, news, &News::tell);
-    new RequestNews(context(), news);
+    connect(new TakenOver(context(), m_front), &TakenOver::notified, news, &Notifications::tell);
+    connect(new HandedTo(context(), m_front), &HandedTo::notified, news, &Notifications::tell);
+    new ApprovalNotifier(context(), news);
     m_traffic = new Traffic(context(), this);
     new ClusterCommands(context(), this);
     new Drill(context(), this);
@@ -368,7 +368,7 @@ void MainWindow::newPayment() {
     connect(dialog, &NewPaymentDialog::submitted, this, &MainWindow::sayOutcome);
     connect(dialog, &QDialog::accepted, this, [this, dialog] { m_lastPaid = dialog->accounts(); });
     connect(dialog, &NewPaymentDialog::fileWanted, this, &MainWindow::chooseFile);
-    connect(dialog, &NewPaymentDialog::parked, this, [this](const QString& reference, const QString& day) {
+    connect(dialog, &NewPaymentDialog::scheduled, this, [this](const QString& reference, const QString& day) {
         offer(tr("%1 is kept, and paid on %2.").arg(reference, day), theme::Glyph::Clock, tr("Show it"), [this] { m_parts->navigator.run(QStringLiteral("money.parked")); });
     });
     dialog->open();

@@ -12,9 +12,9 @@
 #include "shell/tour/first_run.h"
 #include "shell/dialogs/keys_sheet.h"
 #include "shell/main_window.h"
-#include "shell/notifications/news.h"
+#include "shell/notifications/notifications.h"
 #include "shell/palette.h"
-#include "shell/dialogs/people_dialog.h"
+#include "shell/dialogs/users_dialog.h"
 #include "shell/frame/place_stack.h"
 #include "shell/dialogs/time_jump.h"
 #include "shell/startup/zoom.h"
@@ -176,7 +176,7 @@ void MainWindow::addPersonMenu() {
     named(QStringLiteral("person.ben"), QStringLiteral("Ben Roth"), feed::Role::Operator);
     m_parts->commands.add(this, {QStringLiteral("person.other"), tr("Change the person to somebody else..."), {}, {}, theme::Glyph::None, [this] { askForPerson(); }, alone});
     m_parts->commands.add(this, {QStringLiteral("people.rights"), tr("People and rights"), tr("and above which amount a forced outcome takes two"), {}, theme::Glyph::None,
-                                 [this] { (new PeopleDialog(context(), this))->open(); }, [this] { return m_live ? QString() : tr("no cluster"); }});
+                                 [this] { (new UsersDialog(context(), this))->open(); }, [this] { return m_live ? QString() : tr("no cluster"); }});
     const auto showPeople = [this, people] { people->setVisible(m_parts->session.personCanBeChosen()); };
     connect(&m_parts->session, &feed::Session::clusterChanged, people, showPeople);
     showPeople();
@@ -208,9 +208,9 @@ void MainWindow::addPersonMenu() {
         }
     });
     m_band->setPersonMenu(menu);
-    auto* news = m_front->findChild<News*>();  // its bell stands beside the name
-    connect(news, &News::anyChanged, m_band, &widgets::EnvironmentBand::setNewsVisible);
-    connect(m_band, &widgets::EnvironmentBand::newsRequested, news, [this] { m_parts->navigator.run(QStringLiteral("news.list")); });
+    auto* news = m_front->findChild<Notifications*>();  // its bell stands beside the name
+    connect(news, &Notifications::anyChanged, m_band, &widgets::EnvironmentBand::setNotificationsVisible);
+    connect(m_band, &widgets::EnvironmentBand::notificationsRequested, news, [this] { m_parts->navigator.run(QStringLiteral("news.list")); });
 }
 
 }  // namespace indoubt::console::shell

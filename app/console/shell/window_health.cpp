@@ -44,8 +44,8 @@ QString MainWindow::answersText() const {
         return silent.size() == 1 ? tr("%1 does not answer").arg(names) : tr("%1 do not answer").arg(names);
     }
     const QString at = feed::timeText(feed.nowHlc(), m_parts->session.zone(), feed::Precision::Seconds);
-    const bool told = std::any_of(nodes.begin(), nodes.end(), [](const auto& node) { return node.state != view::NodeState::unknown; });
-    if (!told) return tr("%1: known from the logs").arg(at);
+    const bool reported = std::any_of(nodes.begin(), nodes.end(), [](const auto& node) { return node.state != view::NodeState::unknown; });
+    if (!reported) return tr("%1: known from the logs").arg(at);
     if (silent.isEmpty())
         return nodes.size() == 1 ? tr("%1: the node answered").arg(at) : tr("%1: all %2 nodes answered").arg(at).arg(nodes.size());
     return tr("%1: %2 did not answer", "a time, then nodes").arg(at, names);
@@ -75,7 +75,7 @@ void MainWindow::showHealth() {
                                           : tr("%1 of %2").arg(up).arg(all));
     if (lost) {
         const QString at = feed::timeText(feed.liveHlc(), m_parts->session.zone(), feed::Precision::Seconds);
-        if (feed.turnedAway())
+        if (feed.rejectedCount())
             m_noContact->setText(tr("The cluster no longer lets you in."), feed::said(feed.connection()));
         else
             m_noContact->setText(tr("No contact with the cluster."),

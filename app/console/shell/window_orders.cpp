@@ -17,12 +17,12 @@ void MainWindow::askToLeaveOrders() {
         return tr("%1 are getting their orders. What is under way is carried out; the others get none.")
             .arg(feed::counted(executor.ordersToGo(), tr("1 payment"), tr("%1 payments")));
     };
-    auto* told = dialog->addWords(words());
+    auto* reported = dialog->addWords(words());
     dialog->setSafeButton(tr("Go on"));
     dialog->setActButton(tr("Stop and close"), false);
-    connect(&executor, &feed::Executor::ordersChanged, dialog, [&executor, dialog, told, words] {
+    connect(&executor, &feed::Executor::ordersChanged, dialog, [&executor, dialog, reported, words] {
         if (executor.ordersToGo() == 0) return dialog->reject();
-        told->setMarkup(words());
+        reported->setMarkup(words());
     });
     connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, &executor] {
         disconnect(&executor, nullptr, dialog, nullptr);

@@ -34,7 +34,7 @@ base::Result<> notify_desktop(const Message& message) {
     // Program, which one it replaces, icon, title, body, actions, hints, how long: as that desktop has it.
     if (done >= 0)
         done = sd_bus_message_append(made, "susssasa{sv}i", "Indoubt", 0U, "indoubt", title(message).c_str(), as_markup(message).c_str(), 0,
-                                     1, "urgency", "y", static_cast<int>(message.alert.rings && !message.test ? critical : 1), -1);
+                                     1, "urgency", "y", static_cast<int>(message.alert.firing && !message.test ? critical : 1), -1);
     if (done >= 0) done = sd_bus_call(bus.get(), made, desktop_most_us, &said, nullptr);
     const std::string why = said.message ? said.message : done < 0 ? std::strerror(-done) : "";
     sd_bus_error_free(&said);

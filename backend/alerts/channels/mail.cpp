@@ -21,7 +21,7 @@ namespace indoubt::channels {
 
 namespace {
 
-using Clock = std::chrono::steady_clock;
+using MailClock = std::chrono::steady_clock;
 
 // Where Debian and others have it; a service often has no /usr/sbin in its PATH.
 std::string find_sendmail() {
@@ -61,10 +61,10 @@ pid_t start(const std::string& program, int input) {
     return error == 0 ? child : -1;
 }
 
-bool write_all(int socket, std::string_view text, Clock::time_point until, const std::atomic<bool>& stop) {
+bool write_all(int socket, std::string_view text, MailClock::time_point until, const std::atomic<bool>& stop) {
     while (!text.empty()) {
         pollfd ready{socket, POLLOUT, 0};
-        if (stop || Clock::now() > until) return false;
+        if (stop || MailClock::now() > until) return false;
         if (::poll(&ready, 1, 100) <= 0) continue;
         const ssize_t sent = ::send(socket, text.data(), text.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
         if (sent < 0 && errno != EAGAIN && errno != EINTR) return false;
@@ -84,13 +84,13 @@ base::Result<> mail(const std::vector<std::string>& to, const Message& message, 
         return base::unavailable("mail: " + std::string(std::strerror(errno)));
     const pid_t child = start(program, ends[1]);
     ::close(ends[1]);
-    const auto until = Clock::now() + std::chrono::seconds(answer_most_s);
+    const auto until = MailClock::now() + std::chrono::seconds(answer_most_s);
     const bool written = child > 0 && write_all(ends[0], as_mail(message, to), until, stop);
     ::close(ends[0]);
     if (child <= 0) return base::unavailable("mail: " + program + " cannot be started");
     int status = 0;
     while (::waitpid(child, &status, WNOHANG) == 0) {
-        if (stop || Clock::now() > until) {
+        if (stop || MailClock::now() > until) {
             ::kill(child, SIGKILL);
             ::waitpid(child, &status, 0);
             if (stop) return base::unavailable("mail: the cluster is stopping");

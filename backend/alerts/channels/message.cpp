@@ -47,13 +47,13 @@ std::string header(std::string_view text) {
 
 std::string title(const Message& message) {
     if (message.test) return "Indoubt: a test";
-    return "Indoubt: " + message.alert.rule + (message.alert.rings ? "" : " is over");
+    return "Indoubt: " + message.alert.rule + (message.alert.firing ? "" : " is over");
 }
 
 std::string body(const Message& message) {
     if (message.test) return message.alert.text + "\nCluster: " + message.cluster + "\n";
     std::string text =
-        message.alert.text + "\n" + (message.alert.rings ? "Since: " : "It had begun: ") + utc(message.alert.since_ns) + "\n";
+        message.alert.text + "\n" + (message.alert.firing ? "Since: " : "It had begun: ") + utc(message.alert.since_ns) + "\n";
     if (!message.alert.filter.empty()) text += "Payments: " + message.alert.filter + "\n";
     return text + "Cluster: " + message.cluster + "\n";
 }
@@ -62,7 +62,7 @@ std::string as_json(const Message& message) {
     const nlohmann::ordered_json json = {{"kind", "alert"},
                                          {"test", message.test},
                                          {"rule", message.alert.rule},
-                                         {"rings", message.alert.rings},
+                                         {"rings", message.alert.firing},
                                          {"text", message.alert.text},
                                          {"filter", message.alert.filter},
                                          {"since", utc(message.alert.since_ns)},

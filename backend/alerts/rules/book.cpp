@@ -15,9 +15,9 @@ constexpr const char* off_key = "ways_off";
 base::Error damaged(const std::string& why) { return base::data_loss(std::string(book_file) + " cannot be read: " + why); }
 
 Json to_json(const Rule& rule) {
-    Json ring = Json::array();
-    for (const Way way : rule.ring) ring.push_back(std::string(word(way)));
-    return {{"name", rule.name}, {"filter", rule.filter}, {"when", rule.when}, {"within_s", rule.within_s}, {"ring", ring}};
+    Json notify_via = Json::array();
+    for (const ChannelKind channel : rule.notify_via) notify_via.push_back(std::string(word(channel)));
+    return {{"name", rule.name}, {"filter", rule.filter}, {"when", rule.when}, {"within_s", rule.within_s}, {"ring", notify_via}};
 }
 
 // Throws what nlohmann's library throws for a member that is missing or of another type.
@@ -27,7 +27,7 @@ Rule rule_of(const Json& json) {
     rule.filter = json.value("filter", std::string());
     rule.when = json.at("when").get<std::string>();
     rule.within_s = json.value("within_s", rule.within_s);
-    for (const auto& name : json.value("ring", Json::array())) rule.ring.push_back(way_of(name.get<std::string>()).value());
+    for (const auto& name : json.value("ring", Json::array())) rule.notify_via.push_back(channel_of(name.get<std::string>()).value());
     return rule;
 }
 
@@ -40,17 +40,17 @@ base::Result<Book> book_of(const Json& json) {
     Book book;
     for (const auto& one : json.at("rules")) {
         for (const auto& name : one.value("ring", Json::array()))
-            if (auto way = way_of(name.get<std::string>()); !way) return damaged(way.error().message);
+            if (auto channel = channel_of(name.get<std::string>()); !channel) return damaged(channel.error().message);
         auto rule = valid(rule_of(one));
         if (!rule) return damaged("rule \"" + one.at("name").get<std::string>() + "\": " + rule.error().message);
         if (auto kept = set(book, std::move(rule).value()); !kept) return kept.error();
     }
-    book.ways.webhook = json.value("webhook", std::string());
-    book.ways.mail = json.value("mail", std::vector<std::string>());
-    book.ways.off = json.value(off_key, false);
-    auto ways = valid(book.ways);
-    if (!ways) return damaged(ways.error().message);
-    book.ways = std::move(ways).value();
+    book.channels.webhook = json.value("webhook", std::string());
+    book.channels.mail = json.value("mail", std::vector<std::string>());
+    book.channels.off = json.value(off_key, false);
+    auto channels = valid(book.channels);
+    if (!channels) return damaged(channels.error().message);
+    book.channels = std::move(channels).value();
     return book;
 }
 
@@ -59,12 +59,12 @@ base::Result<Book> book_of(const Json& json) {
 std::string written(const Book& book) {
     Json rules = Json::array();
     for (const Rule& rule : book.rules) rules.push_back(to_json(rule));
-    Json all = {{"format", book_format}, {"rules", rules}, {"webhook", book.ways.webhook}, {"mail", book.ways.mail}};
-    if (book.ways.off) all[off_key] = true;
+    Json all = {{"format", book_format}, {"rules", rules}, {"webhook", book.channels.webhook}, {"mail", book.channels.mail}};
+    if (book.channels.off) all[off_key] = true;
     return all.dump(2) + "\n";
 }
 
-std::string with_ways_off(const std::string& text) {
+std::string with_channels_off(const std::string& text) {
     Json all = Json::parse(text, nullptr, false);
     if (!all.is_object()) return text;
     all[off_key] = true;

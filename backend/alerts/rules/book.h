@@ -15,14 +15,14 @@ inline constexpr int book_format = 1;  // counted up by whoever changes what the
 
 struct Book {
     std::vector<Rule> rules;  // by name
-    WaySettings ways;
+    ChannelSettings channels;
     friend bool operator==(const Book&, const Book&) = default;
 };
 
 std::string written(const Book& book);
 // The same file for a copy of the cluster, whose alerts are to stay in its windows. What a newer version wrote stays; what cannot be read
 // is left as it is.
-std::string with_ways_off(const std::string& text);
+std::string with_channels_off(const std::string& text);
 // DATA_LOSS says what is wrong and where; FAILED_PRECONDITION: a newer version of this program has written it.
 base::Result<Book> read_book(std::string_view text);
 

@@ -8,49 +8,49 @@ void to_message(const rules::Rule& rule, v1::AlertRule& out) {
     out.set_filter(rule.filter);
     out.set_when(rule.when);
     out.set_within_s(static_cast<std::uint32_t>(rule.within_s));
-    for (const rules::Way way : rule.ring) out.add_ring(std::string(rules::word(way)));
+    for (const rules::ChannelKind channel : rule.notify_via) out.add_ring(std::string(rules::word(channel)));
 }
 
 base::Result<rules::Rule> from_message(const v1::AlertRule& message) {
     rules::Rule rule{message.name(), message.filter(), message.when(), message.within_s(), {}};
     for (const auto& name : message.ring()) {
-        const auto way = rules::way_of(name);
-        if (!way) return base::invalid_argument("ring: " + way.error().message);
-        rule.ring.push_back(*way);
+        const auto channel = rules::channel_of(name);
+        if (!channel) return base::invalid_argument("ring: " + channel.error().message);
+        rule.notify_via.push_back(*channel);
     }
     return rule;
 }
 
-void to_message(const rules::WaySettings& ways, v1::AlertWays& out) {
-    out.set_webhook(ways.webhook);
-    for (const auto& address : ways.mail) out.add_mail(address);
-    out.set_off(ways.off);
+void to_message(const rules::ChannelSettings& channels, v1::AlertWays& out) {
+    out.set_webhook(channels.webhook);
+    for (const auto& address : channels.mail) out.add_mail(address);
+    out.set_off(channels.off);
 }
 
-rules::WaySettings from_message(const v1::AlertWays& message) {
+rules::ChannelSettings from_message(const v1::AlertWays& message) {
     return {message.webhook(), {message.mail().begin(), message.mail().end()}, message.off()};
 }
 
-void to_message(const rules::WaysChange& change, v1::SetRuleRequest& out) {
-    rules::WaySettings ways;
-    rules::change(ways, change);
-    to_message(ways, *out.mutable_ways());
+void to_message(const rules::ChannelsChange& change, v1::SetRuleRequest& out) {
+    rules::ChannelSettings channels;
+    rules::change(channels, change);
+    to_message(channels, *out.mutable_ways());
     if (change.webhook) out.add_changes("webhook");
     if (change.mail) out.add_changes("mail");
     if (change.off) out.add_changes("off");
 }
 
-base::Result<rules::WaysChange> ways_change(const v1::SetRuleRequest& request) {
-    const rules::WaySettings ways = from_message(request.ways());
-    if (request.changes().empty()) return rules::WaysChange{ways.webhook, ways.mail, {}};  // as earlier versions ask
-    rules::WaysChange change;
+base::Result<rules::ChannelsChange> channels_change(const v1::SetRuleRequest& request) {
+    const rules::ChannelSettings channels = from_message(request.ways());
+    if (request.changes().empty()) return rules::ChannelsChange{channels.webhook, channels.mail, {}};  // as earlier versions ask
+    rules::ChannelsChange change;
     for (const auto& field : request.changes()) {
         if (field == "webhook")
-            change.webhook = ways.webhook;
+            change.webhook = channels.webhook;
         else if (field == "mail")
-            change.mail = ways.mail;
+            change.mail = channels.mail;
         else if (field == "off")
-            change.off = ways.off;
+            change.off = channels.off;
         else
             return base::invalid_argument("changes: \"" + field + "\" is none of webhook, mail and off");
     }

@@ -8,9 +8,9 @@ namespace indoubt::wire {
 
 void to_message(const rules::Rule& rule, v1::AlertRule& out);
 base::Result<rules::Rule> from_message(const v1::AlertRule& message);  // an error: a way that this program does not know
-void to_message(const rules::WaySettings& ways, v1::AlertWays& out);
-rules::WaySettings from_message(const v1::AlertWays& message);
-void to_message(const rules::WaysChange& change, v1::SetRuleRequest& out);
-base::Result<rules::WaysChange> ways_change(const v1::SetRuleRequest& request);
+void to_message(const rules::ChannelSettings& channels, v1::AlertWays& out);
+rules::ChannelSettings from_message(const v1::AlertWays& message);
+void to_message(const rules::ChannelsChange& change, v1::SetRuleRequest& out);
+base::Result<rules::ChannelsChange> channels_change(const v1::SetRuleRequest& request);
 
 }  // namespace indoubt::wire

@@ -111,7 +111,7 @@ void Gauge::over(const view::Transaction& payment) {
         if (!m_begun.contains(payment.xid) && payment.begun_hlc >= (m_judged + 1) * ns_of_second) open(payment);  // nobody has seen it open
         over_again(payment);
     }
-    if (payment.repeats_another() || !m_filter.matches(payment, as_of(payment.ended_hlc))) return;
+    if (payment.duplicates_another() || !m_filter.matches(payment, as_of(payment.ended_hlc))) return;
     if (ended >= m_from) ++m_counted;
     if (ended <= m_judged - m_rule.within_s) return;
     const bool paid = payment.state == view::PaymentState::committed;
@@ -218,7 +218,7 @@ std::string Gauge::reading() const {
 }
 
 // This text stands in the log and beside the alert for as long as it rings. An age would be wrong a second later.
-std::string Gauge::why_it_rings() const {
+std::string Gauge::firing_reason() const {
     return m_limit.measure == Measure::age ? "a payment is open for longer than " + more_than_text(m_limit) : reading();
 }
 
@@ -232,7 +232,7 @@ void Gauge::judge(std::int64_t now, const Tell& tell) {
         }
         if (m_since_ns != 0) return;
         m_since_ns = at_ns;
-        return tell({true, m_since_ns, at_ns, why_it_rings(), {}});
+        return tell({true, m_since_ns, at_ns, firing_reason(), {}});
     }
     if (m_since_ns == 0) return;
     if (m_well_since == 0) m_well_since = now;
@@ -244,8 +244,8 @@ void Gauge::judge(std::int64_t now, const Tell& tell) {
     tell(turn);
 }
 
-void Gauge::advance(std::int64_t told_ns, const Tell& tell) {
-    const std::int64_t last = told_ns / ns_of_second - 1;  // the last one that is over
+void Gauge::advance(std::int64_t watermark_ns, const Tell& tell) {
+    const std::int64_t last = watermark_ns / ns_of_second - 1;  // the last one that is over
     while (m_judged < last) {
         const std::int64_t now = ++m_judged;
         while (!m_seconds.empty() && m_seconds.front().second <= now - m_rule.within_s) {

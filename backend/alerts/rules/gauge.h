@@ -31,28 +31,28 @@ class Gauge {
     void over_again(const view::Transaction& payment);
     // Nobody took so many payments: a share of refusals counts them, of a rule for all payments.
     void turned_away(std::int64_t at_ns, std::uint64_t payments);
-    // The same of one payment (view/fold/turned_away.h), for a rule for some: its filter is asked.
+    // The same of one payment (view/fold/rejections.h), for a rule for some: its filter is asked.
     void turned_away(const view::Transaction& payment);
     // Such a rule cannot tell from their number alone which of them it is for.
     bool asks_who_was_turned_away() const { return m_limit.measure == Measure::refused && !m_filter.empty(); }
 
     struct Turn {
-        bool rings = true;          // false: it is over
+        bool firing = true;         // false: it is over
         std::int64_t since_ns = 0;  // since when it rings or rang: with the rule's name, which alert
         std::int64_t at_ns = 0;
         std::string text;   // why it begins, in words that stay true while it rings; at the end, what the gauge reads now
         std::string worst;  // at the end: the most that it read
     };
     using Tell = std::function<void(const Turn&)>;
-    // Everything that ended before `told_ns` has been taken. Judges each second up to there.
-    void advance(std::int64_t told_ns, const Tell& tell);
+    // Everything that ended before `watermark_ns` has been taken. Judges each second up to there.
+    void advance(std::int64_t watermark_ns, const Tell& tell);
 
     // It rang before this process began, or before the stretch of logs that is read.
     void resume(std::int64_t since_ns) { m_since_ns = since_ns; }
-    std::int64_t rings_since_ns() const { return m_since_ns; }  // 0: it does not
-    std::string reading() const;                                // in words
-    const std::string& worst() const { return m_worst_text; }   // the most that it has read while it rings; empty: it does not
-    std::uint64_t counted() const { return m_counted; }         // payments that matched and ended since it judges
+    std::int64_t firing_since_ns() const { return m_since_ns; }  // 0: it does not
+    std::string reading() const;                                 // in words
+    const std::string& worst() const { return m_worst_text; }    // the most that it has read while it rings; empty: it does not
+    std::uint64_t counted() const { return m_counted; }          // payments that matched and ended since it judges
 
   private:
     // Of money, too much for 64 bits: many payments, each of what a payment may have at most.
@@ -81,7 +81,7 @@ class Gauge {
     void judge(std::int64_t second, const Tell& tell);
     bool passes() const;
     std::uint64_t excess() const;  // how bad it is, to know the worst
-    std::string why_it_rings() const;
+    std::string firing_reason() const;
 
     Rule m_rule;
     Limit m_limit;

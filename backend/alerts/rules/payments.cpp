@@ -23,9 +23,9 @@ PaymentEnds::News PaymentEnds::look(const view::Transaction& payment) {
     return again ? News::again : News::over;
 }
 
-void PaymentEnds::advance(std::int64_t told_ns) {
-    if (m_first_ns == 0) m_first_ns = told_ns;
-    m_forgotten_ns = std::max(m_forgotten_ns, told_ns - remembered_ns);
+void PaymentEnds::advance(std::int64_t watermark_ns) {
+    if (m_first_ns == 0) m_first_ns = watermark_ns;
+    m_forgotten_ns = std::max(m_forgotten_ns, watermark_ns - remembered_ns);
     for (; !m_ended.empty() && m_ended.front().first < m_forgotten_ns; m_ended.pop_front()) m_over.erase(m_ended.front().second);
 }
 

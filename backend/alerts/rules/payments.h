@@ -20,7 +20,7 @@ class PaymentEnds {
     // Whether look() has said, or would say, that it is over before now.
     bool knows(const view::Transaction& payment) const;
     // Everything that ended before has been looked at.
-    void advance(std::int64_t told_ns);
+    void advance(std::int64_t watermark_ns);
 
   private:
     static constexpr std::int64_t remembered_ns = 120'000'000'000;  // so late an end may be told of a payment that was never seen open

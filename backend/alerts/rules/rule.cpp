@@ -17,7 +17,7 @@ namespace indoubt::rules {
 namespace {
 
 constexpr std::string_view measures[] = {"refused", "took", "age", "amount", "count"};
-constexpr std::string_view ways[] = {"window", "desktop", "webhook", "mail"};
+constexpr std::string_view channels[] = {"window", "desktop", "webhook", "mail"};
 constexpr std::int64_t second_ns = 1'000'000'000;
 constexpr std::int64_t percent = 100;  // of what Limit::more_than counts for a share
 
@@ -82,13 +82,13 @@ bool is_mail_address(std::string_view text) {
 }  // namespace
 
 std::string_view word(Measure measure) { return measures[static_cast<std::size_t>(measure)]; }
-std::string_view word(Way way) { return ways[static_cast<std::size_t>(way)]; }
+std::string_view word(ChannelKind channel) { return channels[static_cast<std::size_t>(channel)]; }
 
-base::Result<Way> way_of(std::string_view text) {
-    const auto* found = std::find(std::begin(ways), std::end(ways), trimmed(text));
-    if (found == std::end(ways))
+base::Result<ChannelKind> channel_of(std::string_view text) {
+    const auto* found = std::find(std::begin(channels), std::end(channels), trimmed(text));
+    if (found == std::end(channels))
         return base::invalid_argument("\"" + std::string(text) + "\" is no way to ring; there are window, desktop, webhook and mail");
-    return static_cast<Way>(found - std::begin(ways));
+    return static_cast<ChannelKind>(found - std::begin(channels));
 }
 
 std::string Limit::text() const {
@@ -170,9 +170,9 @@ base::Result<Rule> valid(Rule rule) {
     if (rule.within_s < within_s_least || rule.within_s > within_s_most)
         return base::invalid_argument("within: a rule looks at 10 seconds to 24 hours, not at " + std::to_string(rule.within_s) +
                                       " seconds");
-    std::sort(rule.ring.begin(), rule.ring.end());
-    rule.ring.erase(std::unique(rule.ring.begin(), rule.ring.end()), rule.ring.end());
-    std::erase(rule.ring, Way::window);
+    std::sort(rule.notify_via.begin(), rule.notify_via.end());
+    rule.notify_via.erase(std::unique(rule.notify_via.begin(), rule.notify_via.end()), rule.notify_via.end());
+    std::erase(rule.notify_via, ChannelKind::window);
     return rule;
 }
 
@@ -205,7 +205,7 @@ std::string counted(const Rule& rule, std::int64_t since_ns) {
     return view::Filter::parse(rule.filter).value().with(view::Filter::parse(terms).value()).to_text();
 }
 
-base::Result<WaySettings> valid(WaySettings settings) {
+base::Result<ChannelSettings> valid(ChannelSettings settings) {
     settings.webhook = trimmed(settings.webhook);
     const bool http = settings.webhook.starts_with("http://") || settings.webhook.starts_with("https://");
     const bool clean = std::all_of(settings.webhook.begin(), settings.webhook.end(), [](char c) { return c > 0x20 && c < 0x7f; });
@@ -220,10 +220,10 @@ base::Result<WaySettings> valid(WaySettings settings) {
     return settings;
 }
 
-void change(WaySettings& ways, const WaysChange& change) {
-    if (change.webhook) ways.webhook = *change.webhook;
-    if (change.mail) ways.mail = *change.mail;
-    if (change.off) ways.off = *change.off;
+void change(ChannelSettings& channels, const ChannelsChange& change) {
+    if (change.webhook) channels.webhook = *change.webhook;
+    if (change.mail) channels.mail = *change.mail;
+    if (change.off) channels.off = *change.off;
 }
 
 std::string server_of(const std::string& address) {

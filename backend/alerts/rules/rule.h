@@ -19,10 +19,10 @@
 namespace indoubt::rules {
 
 enum class Measure : std::uint8_t { refused, took, age, amount, count };
-enum class Way : std::uint8_t { window, desktop, webhook, mail };  // the window shows every alert
+enum class ChannelKind : std::uint8_t { window, desktop, webhook, mail };  // the window shows every alert
 std::string_view word(Measure measure);
-std::string_view word(Way way);
-base::Result<Way> way_of(std::string_view word);
+std::string_view word(ChannelKind channel);
+base::Result<ChannelKind> channel_of(std::string_view word);
 
 struct Limit {
     Measure measure = Measure::count;
@@ -36,10 +36,10 @@ base::Result<Limit> read_limit(std::string_view text);
 
 struct Rule {
     std::string name;
-    std::string filter;           // empty: all payments
-    std::string when;             // a limit
-    std::int64_t within_s = 300;  // over payments that ended in so many seconds; not of an age
-    std::vector<Way> ring;        // beside the window
+    std::string filter;                   // empty: all payments
+    std::string when;                     // a limit
+    std::int64_t within_s = 300;          // over payments that ended in so many seconds; not of an age
+    std::vector<ChannelKind> notify_via;  // beside the window
     friend bool operator==(const Rule&, const Rule&) = default;
 };
 // As it is kept: each part in its canonical spelling. INVALID_ARGUMENT names the part that is wrong, and says what would be right.
@@ -50,22 +50,22 @@ base::Result<Rule> valid(Rule rule);
 // that were turned away before they began are in no list. Of a valid rule.
 std::string counted(const Rule& rule, std::int64_t since_ns);
 
-struct WaySettings {
+struct ChannelSettings {
     std::string webhook;            // an http or https address; empty: none
     std::vector<std::string> mail;  // addresses
     bool off = false;               // alerts stay in the windows: this is a restored copy, and nobody has turned its ways on yet
-    friend bool operator==(const WaySettings&, const WaySettings&) = default;
+    friend bool operator==(const ChannelSettings&, const ChannelSettings&) = default;
 };
 // What somebody changes of them; the rest stays as it is by then.
-struct WaysChange {
+struct ChannelsChange {
     std::optional<std::string> webhook = {};
     std::optional<std::vector<std::string>> mail = {};
     std::optional<bool> off = {};
 };
-void change(WaySettings& ways, const WaysChange& change);
+void change(ChannelSettings& channels, const ChannelsChange& change);
 // "https://hooks.example.org/..." of an address, without a name or a password before the server's: the rest may be a secret.
 std::string server_of(const std::string& address);
-base::Result<WaySettings> valid(WaySettings ways);
+base::Result<ChannelSettings> valid(ChannelSettings channels);
 
 inline constexpr std::size_t rules_max = 100;
 inline constexpr std::size_t name_bytes_max = 60, filter_bytes_max = 500;

@@ -20,7 +20,7 @@ struct Totals {
     std::int64_t took_ns = 0;                               // together
 
     void add(const view::Transaction& over) {
-        if (over.repeats_another()) return;  // it was counted when it paid
+        if (over.duplicates_another()) return;  // it was counted when it paid
         if (over.state != view::PaymentState::committed) {
             ++refused;
             ++refusals[over.refusal];

@@ -100,10 +100,10 @@ Result<ClosePlan> plan_to_close(OperatorClient& client, const std::string& accou
         plan.to = std::move(*target);
     }
     plan.under_way = under_way_at(client, closing);
-    if (const auto parked = client.parked(filter_for(closing), named_most))
-        for (const auto& one : parked->payments)
+    if (const auto scheduled = client.scheduled(filter_for(closing), named_most))
+        for (const auto& one : scheduled->payments)
             if (one.state == "waiting" && one.payment && touches(*one.payment, closing))
-                plan.parked.push_back(events::best_reference(*one.payment));
+                plan.scheduled.push_back(events::best_reference(*one.payment));
     return plan;
 }
 
@@ -129,7 +129,7 @@ Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& pla
         done.account = std::move(*row);
     }
     const auto until = std::chrono::steady_clock::now() + under_way_most;
-    std::string in_the_way;
+    std::string lock_blockers;
     for (int attempt = 1;; ++attempt) {
         if (done.account.posted_minor > 0 && done.account.held_minor == 0) {
             if (!plan.to) return unnamed();  // it has come since
@@ -151,7 +151,7 @@ Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& pla
                 return done;
             }
             if (row.error().code != base::ErrorCode::failed_precondition) return row.error();
-            in_the_way = row.error().message;
+            lock_blockers = row.error().message;
         }
         if (std::chrono::steady_clock::now() > until) break;
         std::this_thread::sleep_for(look_again_after);
@@ -161,7 +161,8 @@ Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& pla
     }
     const auto under_way = under_way_at(client, done.account);
     return base::unavailable("account " + view::full_name(done.account) + " is closing, and takes and pays nothing new. " +
-                             (under_way.empty() ? in_the_way : "Under way: " + listed(under_way)) + ". Close it again once that is over");
+                             (under_way.empty() ? lock_blockers : "Under way: " + listed(under_way)) +
+                             ". Close it again once that is over");
 }
 
 }  // namespace indoubt::client

@@ -11,7 +11,7 @@ struct ClosePlan {
     view::AccountRow account;
     std::optional<view::AccountRow> to;  // who gets what is left; none: nobody was named
     std::vector<std::string> under_way;  // references of payments that are not decided yet: it is closed when they are over
-    std::vector<std::string> parked;     // and of those that wait for their day: they will be refused
+    std::vector<std::string> scheduled;  // and of those that wait for their day: they will be refused
 };
 // Errors: NOT_FOUND; FAILED_PRECONDITION, such as an account that is below zero, or another currency than `to`.
 Result<ClosePlan> plan_to_close(OperatorClient& client, const std::string& account, std::optional<NodeId> node, const std::string& to);

@@ -78,9 +78,9 @@ Result<view::TransactionPtr> from_message(const v1::Transaction& message) {
     return view::TransactionPtr(std::move(transaction));
 }
 
-Result<view::People> from_message(const v1::ListPeopleReply& message) { return read_as<view::People>(message, "people"); }
+Result<view::Users> from_message(const v1::ListPeopleReply& message) { return read_as<view::Users>(message, "people"); }
 
-v1::ChangePeopleRequest to_message(const view::PeopleOrder& order) {
+v1::ChangePeopleRequest to_message(const view::UserChange& order) {
     v1::ChangePeopleRequest request;
     request.set_change(static_cast<v1::PeopleChange>(order.change));
     wire::to_generated(order.person, *request.mutable_person());

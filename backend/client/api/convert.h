@@ -21,8 +21,8 @@ Result<Fault> from_message(const v1::Fault& message);
 SubmitReply from_message(const v1::SubmitReply& message);
 Result<ParkedPayment> from_message(const v1::ParkedPayment& message);
 Result<view::GivenOrder> from_message(const v1::GivenOrder& message);
-Result<view::People> from_message(const v1::ListPeopleReply& message);
-v1::ChangePeopleRequest to_message(const view::PeopleOrder& order);
+Result<view::Users> from_message(const v1::ListPeopleReply& message);
+v1::ChangePeopleRequest to_message(const view::UserChange& order);
 Coverages from_message(const google::protobuf::RepeatedPtrField<v1::Coverage>& coverage);
 void to_message(const events::Payment& payment, v1::Payment& out);
 // Adds what each of them says to the list, up to one that cannot be read.

@@ -83,7 +83,7 @@ class Judge {
 
 }  // namespace
 
-Result<std::vector<std::string>> find_events(OperatorClient& client, const EventQuestion& question, const NextEvent& told,
+Result<std::vector<std::string>> find_events(OperatorClient& client, const EventQuestion& question, const NextEvent& on_event,
                                              const EventFound& found) {
     const auto info = client.info();
     if (!info) return info.error();
@@ -100,9 +100,9 @@ Result<std::vector<std::string>> find_events(OperatorClient& client, const Event
             return std::move(*page);
         });
     sources.emplace_back([marks = std::move(span->marks)]() mutable { return std::exchange(marks, {}); });
-    sources.emplace_back([&told] {
+    sources.emplace_back([&on_event] {
         std::vector<events::Event> one;
-        if (auto event = told()) one.push_back(std::move(*event));
+        if (auto event = on_event()) one.push_back(std::move(*event));
         return one;
     });
     Judge judge(question, found);

@@ -30,7 +30,7 @@ using EventFound = std::function<bool(const events::Event& event, const view::Pa
 
 // Payments are judged by what became of them, as far as the next ten thousand events tell. Returns a sentence for each log that could not
 // be read to its end.
-Result<std::vector<std::string>> find_events(OperatorClient& client, const EventQuestion& question, const NextEvent& told,
+Result<std::vector<std::string>> find_events(OperatorClient& client, const EventQuestion& question, const NextEvent& on_event,
                                              const EventFound& found);
 
 }  // namespace indoubt::client

@@ -67,8 +67,8 @@ class GrpcClient final : public OperatorClient, public HasSettlement {
     Result<std::size_t> open_accounts(NodeId node, const std::vector<events::AccountLine>& lines, const std::string& actor) override;
     Result<view::AccountRow> set_account(const AccountOrder& order, Coverages* coverage) override;
 
-    Result<ParkedList> parked(const std::string& filter, std::size_t limit) override;
-    Result<ParkedPayment> withdraw_parked(const WithdrawOrder& order, Coverages* coverage) override {
+    Result<ScheduledList> scheduled(const std::string& filter, std::size_t limit) override;
+    Result<ParkedPayment> withdraw_scheduled(const WithdrawOrder& order, Coverages* coverage) override {
         v1::WithdrawParkedRequest request;
         request.set_payment(order.payment);
         sign(request, order, "withdraw");
@@ -112,7 +112,7 @@ class GrpcClient final : public OperatorClient, public HasSettlement {
     Result<std::vector<events::Event>> timeline(const Xid& xid, Coverages* coverage) override;
     Result<std::vector<events::Event>> records(NodeId node, std::uint64_t from_lsn, std::size_t most, Coverages* coverage) override;
 
-    Result<Moment> moment(std::int64_t at_hlc, std::size_t most) override { return read_moment(*m_target, at_hlc, most); }
+    Result<PointInTime> moment(std::int64_t at_hlc, std::size_t most) override { return read_point_in_time(*m_target, at_hlc, most); }
     Result<HistorySpan> history_span() override { return read_history_span(*m_target); }
 
     Result<OrderReply> order(const OrderRequest& order) override;
@@ -178,12 +178,12 @@ class GrpcClient final : public OperatorClient, public HasSettlement {
     }
     RuleCalls& rules() override { return *m_rules; }
     SettlementCalls& settlement() override { return *m_settlement; }
-    Result<view::People> people() override {
+    Result<view::Users> people() override {
         const auto reply = ask(&Stub::ListPeople, v1::ListPeopleRequest(), question_most);
         if (!reply) return reply.error();
         return from_message(*reply);
     }
-    Result<std::string> change_people(const view::PeopleOrder& order) override {
+    Result<std::string> change_users(const view::UserChange& order) override {
         const auto reply = ask(&Stub::ChangePeople, to_message(order), act);
         if (!reply) return reply.error();
         return reply->token();
@@ -302,9 +302,9 @@ Result<view::AccountRow> GrpcClient::set_account(const AccountOrder& order, Cove
     return from_message(reply->account());
 }
 
-Result<ParkedList> GrpcClient::parked(const std::string& filter, std::size_t limit) {
+Result<ScheduledList> GrpcClient::scheduled(const std::string& filter, std::size_t limit) {
     if (limit == 0) limit = list_default;
-    ParkedList list;
+    ScheduledList list;
     v1::ListParkedRequest request;
     request.set_limit(limit);
     auto done = filtered_pages<v1::ListParkedRequest, v1::ListParkedReply>(&Stub::ListParked, request, filter, [&](const auto& reply) -> Result<bool> {
@@ -422,10 +422,10 @@ Result<OrderReply> GrpcClient::order(const OrderRequest& order) {
     sign(request, order, "order");
     const auto reply = ask(&Stub::Order, request, act);
     if (!reply) return reply.error();
-    OrderReply told{reply->text(), from_message(reply->coverage())};
+    OrderReply answer{reply->text(), from_message(reply->coverage())};
     for (const auto& name : reply->missed())
-        if (auto node = NodeId::parse(name)) told.missed.push_back(*node);
-    return told;
+        if (auto node = NodeId::parse(name)) answer.missed.push_back(*node);
+    return answer;
 }
 
 Result<AccountList> GrpcClient::accounts(const std::string& filter, std::size_t limit, std::int64_t at_hlc) {

@@ -50,11 +50,11 @@ class MergedClient final : public OperatorClient, public HasSettlement {
     Result<view::AccountRow> set_account(const AccountOrder& order, Coverages* coverage) override;
 
     // Whoever may begin payments keeps them.
-    Result<ParkedList> parked(const std::string& filter, std::size_t limit) override {
-        return ask(host_of_coordinator(), [&](OperatorClient& host) { return host.parked(filter, limit); });
+    Result<ScheduledList> scheduled(const std::string& filter, std::size_t limit) override {
+        return ask(host_of_coordinator(), [&](OperatorClient& host) { return host.scheduled(filter, limit); });
     }
-    Result<ParkedPayment> withdraw_parked(const WithdrawOrder& order, Coverages* coverage) override {
-        return ask(host_of_coordinator(), [&](OperatorClient& host) { return host.withdraw_parked(order, coverage); });
+    Result<ParkedPayment> withdraw_scheduled(const WithdrawOrder& order, Coverages* coverage) override {
+        return ask(host_of_coordinator(), [&](OperatorClient& host) { return host.withdraw_scheduled(order, coverage); });
     }
 
     Result<TransactionList> list(const std::string& filter, std::size_t limit) override;
@@ -70,8 +70,8 @@ class MergedClient final : public OperatorClient, public HasSettlement {
         return ask(host_of(node), [&](OperatorClient& host) { return host.records(node, from_lsn, most, coverage); });
     }
 
-    Result<Moment> moment(std::int64_t at_hlc, std::size_t most) override {
-        return together<Moment>([&](OperatorClient& part) { return part.moment(at_hlc, most); });
+    Result<PointInTime> moment(std::int64_t at_hlc, std::size_t most) override {
+        return together<PointInTime>([&](OperatorClient& part) { return part.moment(at_hlc, most); });
     }
     Result<HistorySpan> history_span() override {
         return together<HistorySpan>([](OperatorClient& part) { return part.history_span(); });
@@ -107,11 +107,11 @@ class MergedClient final : public OperatorClient, public HasSettlement {
     }
     Result<> keep_trace(const Xid& xid) override;
     // Each service keeps its own; whoever keeps the coordinator answers for all.
-    Result<view::People> people() override {
+    Result<view::Users> people() override {
         return ask(host_of_coordinator(), [](OperatorClient& host) { return host.people(); });
     }
-    Result<std::string> change_people(const view::PeopleOrder& order) override {
-        return ask(host_of_coordinator(), [&](OperatorClient& host) { return host.change_people(order); });
+    Result<std::string> change_users(const view::UserChange& order) override {
+        return ask(host_of_coordinator(), [&](OperatorClient& host) { return host.change_users(order); });
     }
     void end_calls() override {
         for (const auto& part : m_parts) part->end_calls();

@@ -20,7 +20,7 @@
 #include "events/order.h"
 #include "view/fold/facts.h"
 #include "view/fold/given_order.h"
-#include "view/fold/people.h"
+#include "view/fold/users.h"
 #include "view/fold/view.h"
 
 namespace indoubt::client {
@@ -67,7 +67,7 @@ struct SubmitReply {
     std::string parked_until = {};      // its execution date is ahead: it is kept, and paid on this day, "2027-01-03". No XID, no outcome as yet
 };
 
-struct ParkedList {                     // by day
+struct ScheduledList {                     // by day
     std::vector<ParkedPayment> payments;
     std::uint64_t matched = 0;          // before the limit
     std::string missing;                // in words: what may not be in it, for records of whoever keeps them are lost
@@ -156,7 +156,7 @@ struct AccountHistory {
     std::vector<view::TransactionPtr> payments = {};  // of these bookings, as the account's participant knows them
 };
 
-struct Moment {                               // a stretch of the cluster's history, to be folded as it is
+struct PointInTime {                               // a stretch of the cluster's history, to be folded as it is
     std::vector<events::Event> state;         // brings an empty view to the moment before `events`; not in the order of time
     std::vector<events::Event> events;        // in the one order; records, and what happened to nodes
     std::int64_t from_hlc = 0, until_hlc = 0; // what `events` covers
@@ -173,7 +173,7 @@ struct HistorySpan {
     Coverages coverage = {};
 };
 
-// How late the events of watch() are (view/fold/told_time.h).
+// How late the events of watch() are (view/fold/watermark_clock.h).
 struct ClusterClock {
     std::int64_t now_hlc = 0;     // what time it is there
     std::int64_t told_hlc = 0;    // what was made before this is in the stream
@@ -229,8 +229,8 @@ class OperatorClient {
     virtual Result<view::AccountRow> set_account(const AccountOrder& order, Coverages* coverage = nullptr) = 0;
 
     // Payments that wait for their day. submit() takes them like any other, with an execution date that is ahead.
-    virtual Result<ParkedList> parked(const std::string& filter, std::size_t limit) = 0;
-    virtual Result<ParkedPayment> withdraw_parked(const WithdrawOrder& order, Coverages* coverage = nullptr) = 0;  // the payment after it
+    virtual Result<ScheduledList> scheduled(const std::string& filter, std::size_t limit) = 0;
+    virtual Result<ParkedPayment> withdraw_scheduled(const WithdrawOrder& order, Coverages* coverage = nullptr) = 0;  // the payment after it
 
     // Long answers come whole, however many pages they take.
     virtual Result<TransactionList> list(const std::string& filter, std::size_t limit) = 0;
@@ -248,7 +248,7 @@ class OperatorClient {
     virtual Result<std::vector<events::Event>> records(NodeId node, std::uint64_t from_lsn, std::size_t most, Coverages* coverage = nullptr) = 0;
 
     // The history around a time, back to the first record. `at_hlc` lies within `events`, with about as much before as behind it.
-    virtual Result<Moment> moment(std::int64_t at_hlc, std::size_t most) = 0;
+    virtual Result<PointInTime> moment(std::int64_t at_hlc, std::size_t most) = 0;
     virtual Result<HistorySpan> history_span() = 0;
 
     virtual Result<OrderReply> order(const OrderRequest& request) = 0;
@@ -274,9 +274,9 @@ class OperatorClient {
     virtual Result<> keep_trace(const Xid& xid) = 0;
 
     // Who has a token of their own, and whose token this client has. An older service knows nobody: UNIMPLEMENTED.
-    virtual Result<view::People> people() { return base::Error{base::ErrorCode::unimplemented, "this cluster knows no people"}; }
+    virtual Result<view::Users> people() { return base::Error{base::ErrorCode::unimplemented, "this cluster knows no people"}; }
     // The answer is the token of whoever was added or gets a new one: it is told here and nowhere else.
-    virtual Result<std::string> change_people(const view::PeopleOrder& order) {
+    virtual Result<std::string> change_users(const view::UserChange& order) {
         static_cast<void>(order);
         return base::Error{base::ErrorCode::unimplemented, "this cluster knows no people"};
     }

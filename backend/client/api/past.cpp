@@ -19,12 +19,12 @@ void into_one_order(std::vector<events::Event>& list) {
     std::stable_sort(list.begin(), list.end(), [](const auto& a, const auto& b) { return events::position(a) < events::position(b); });
 }
 
-Result<Moment> read_moment(Target& target, std::int64_t at_hlc, std::size_t most) {
+Result<PointInTime> read_point_in_time(Target& target, std::int64_t at_hlc, std::size_t most) {
     v1::ReadMomentRequest request;
     request.set_at_hlc(at_hlc);
     request.set_most(most);
     request.set_packed(true);
-    Moment moment;
+    PointInTime moment;
     bool complete = false;
     const auto take = [&](const v1::ReadMomentReply& reply) -> Result<> {
         for (const bool state : {true, false}) {
@@ -70,14 +70,14 @@ Result<HistorySpan> read_history_span(Target& target) {
     return span;
 }
 
-Moment merged(std::vector<Moment>&& parts) {
+PointInTime merged(std::vector<PointInTime>&& parts) {
     if (parts.size() == 1) return std::move(parts.front());
-    Moment all;
+    PointInTime all;
     all.first = all.last = true;
     all.from_hlc = std::numeric_limits<std::int64_t>::min();
     all.until_hlc = std::numeric_limits<std::int64_t>::max();
     std::int64_t earliest = all.until_hlc, latest = all.from_hlc;
-    for (const Moment& part : parts) {
+    for (const PointInTime& part : parts) {
         earliest = std::min(earliest, part.from_hlc);
         latest = std::max(latest, part.until_hlc);
         if (!part.first) all.from_hlc = std::max(all.from_hlc, part.from_hlc);
@@ -89,9 +89,9 @@ Moment merged(std::vector<Moment>&& parts) {
     }
     if (all.first) all.from_hlc = earliest;
     if (all.last) all.until_hlc = latest;
-    for (Moment& part : parts) append(all.state, std::move(part.state));
+    for (PointInTime& part : parts) append(all.state, std::move(part.state));
     std::vector<events::Event> before;
-    for (Moment& part : parts)
+    for (PointInTime& part : parts)
         for (auto& event : part.events)
             if (event.hlc <= all.until_hlc) (event.hlc < all.from_hlc ? before : all.events).push_back(std::move(event));
     into_one_order(before);

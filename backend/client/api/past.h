@@ -7,12 +7,12 @@
 
 namespace indoubt::client {
 
-Result<Moment> read_moment(Target& target, std::int64_t at_hlc, std::size_t most);
+Result<PointInTime> read_point_in_time(Target& target, std::int64_t at_hlc, std::size_t most);
 Result<HistorySpan> read_history_span(Target& target);
 
 // Each service knows its own nodes. What one of them does not cover is left out of all; what one covers alone before that belongs to the
 // state.
-Moment merged(std::vector<Moment>&& parts);
+PointInTime merged(std::vector<PointInTime>&& parts);
 HistorySpan merged(std::vector<HistorySpan>&& parts);
 void into_one_order(std::vector<events::Event>& list);
 

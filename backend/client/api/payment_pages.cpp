@@ -34,10 +34,10 @@ Result<TransactionList> page_of_payments(Target& target, const PageRequest& aske
         if (auto read = read_all(reply.transactions(), page.transactions); !read) return read.error();
         page.next = reply.next_page_token();
         // An older service knows no `below` and begins with the newest: what stands above is passed over here.
-        const std::size_t told = page.transactions.size();
+        const std::size_t listed = page.transactions.size();
         if (!asked.below.empty())
             std::erase_if(page.transactions, [&](const auto& transaction) { return !(transaction->xid < asked.below); });
-        if (page.transactions.empty() && told > 0 && !page.next.empty()) {
+        if (page.transactions.empty() && listed > 0 && !page.next.empty()) {
             request.set_page_token(page.next);
             request.set_limit(passed_over_at_once);
             continue;

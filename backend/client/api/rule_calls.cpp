@@ -16,9 +16,9 @@ using namespace std::chrono_literals;
 using Stub = v1::OperatorService::Stub;
 constexpr auto rule_question_most = 10s;
 constexpr auto rule_act_most = 20s;
-constexpr auto way_most = 60s;      // a webhook has 10 seconds to answer, and others may be tried before
-constexpr auto trial_most = 10min;  // the service ends it sooner
-constexpr auto causes_most = 60s;   // with hundreds of thousands of payments there is much to tell
+constexpr auto channel_timeout = 60s;  // a webhook has 10 seconds to answer, and others may be tried before
+constexpr auto trial_most = 10min;     // the service ends it sooner
+constexpr auto causes_most = 60s;      // with hundreds of thousands of payments there is much to tell
 
 std::string fresh_rule_key() {
     static std::atomic<std::uint64_t> count{0};
@@ -59,7 +59,7 @@ class GrpcRules final : public RuleCalls {
             if (!rule) return rule.error();
             list.rules.push_back({std::move(rule).value(), one.since_hlc(), one.says()});
         }
-        list.ways = wire::from_message(reply.ways());
+        list.channels = wire::from_message(reply.ways());
         list.trouble = reply.trouble();
         list.coverage = from_message(reply.coverage());
         return list;
@@ -71,9 +71,9 @@ class GrpcRules final : public RuleCalls {
         if (!reply) return reply.error();
         return wire::from_message(reply->rule());
     }
-    Result<rules::WaySettings> set(const rules::WaysChange& ways, const By& by) override {
+    Result<rules::ChannelSettings> set(const rules::ChannelsChange& channels, const By& by) override {
         v1::SetRuleRequest request;
-        wire::to_message(ways, request);
+        wire::to_message(channels, request);
         const auto reply = set(request, by);
         if (!reply) return reply.error();
         return wire::from_message(reply->ways());
@@ -111,12 +111,12 @@ class GrpcRules final : public RuleCalls {
         if (!complete) return base::unavailable("the answer of " + m_target->name() + " broke off; try again");
         return trial;
     }
-    Result<std::string> test(rules::Way way, const By& by) override {
+    Result<std::string> test(rules::ChannelKind channel, const By& by) override {
         v1::TestWayRequest request;
-        request.set_way(std::string(rules::word(way)));
+        request.set_way(std::string(rules::word(channel)));
         sign(request, by);
         v1::TestWayReply reply;
-        if (auto done = m_target->call(&Stub::TestWay, request, reply, way_most); !done) return done.error();
+        if (auto done = m_target->call(&Stub::TestWay, request, reply, channel_timeout); !done) return done.error();
         return reply.text();
     }
     Result<WhatIsWrong> what_is_wrong() override {
@@ -170,12 +170,12 @@ class NoRules final : public RuleCalls {
   public:
     Result<RuleList> list() override { return none(); }
     Result<rules::Rule> set(const rules::Rule&, const By&) override { return none(); }
-    Result<rules::WaySettings> set(const rules::WaysChange&, const By&) override { return none(); }
+    Result<rules::ChannelSettings> set(const rules::ChannelsChange&, const By&) override { return none(); }
     Result<> remove(const std::string&, const By&) override { return none(); }
     Result<RuleTrial> attempt(const rules::Rule&, std::int64_t, const std::function<void(double)>&, std::stop_token) override {
         return none();
     }
-    Result<std::string> test(rules::Way, const By&) override { return none(); }
+    Result<std::string> test(rules::ChannelKind, const By&) override { return none(); }
 
   private:
     static base::Error none() { return {base::ErrorCode::unimplemented, "there are no alert rules here; they need a running cluster"}; }

@@ -21,7 +21,7 @@ struct RuleState {
 };
 struct RuleList {
     std::vector<RuleState> rules;  // by name
-    rules::WaySettings ways;
+    rules::ChannelSettings channels;
     std::string trouble;  // the last alert that did not reach somebody, and why; empty: none
     Coverages coverage;
 };
@@ -58,13 +58,13 @@ class RuleCalls {
     virtual Result<RuleList> list() = 0;
     // The rule as it is kept; it takes the place of one with that name.
     virtual Result<rules::Rule> set(const rules::Rule& rule, const By& by) = 0;
-    virtual Result<rules::WaySettings> set(const rules::WaysChange& ways, const By& by) = 0;  // as they are kept
+    virtual Result<rules::ChannelSettings> set(const rules::ChannelsChange& channels, const By& by) = 0;  // as they are kept
     virtual Result<> remove(const std::string& name, const By& by) = 0;
     // What it would have said since then (0: of the last seven days). `progress` hears 0 to 1 on the caller's thread; `stop` ends it with
     // UNAVAILABLE.
     virtual Result<RuleTrial> attempt(const rules::Rule& rule, std::int64_t from_hlc, const std::function<void(double)>& progress = {},
                                       std::stop_token stop = {}) = 0;
-    virtual Result<std::string> test(rules::Way way, const By& by) = 0;  // what came of it, in words
+    virtual Result<std::string> test(rules::ChannelKind channel, const By& by) = 0;  // what came of it, in words
     // As the service itself has judged it, of the nodes that it serves. An older one: UNIMPLEMENTED.
     virtual Result<WhatIsWrong> what_is_wrong() {  // untranslated: whoever hears it asks for all events
         return base::Error{base::ErrorCode::unimplemented, "this cluster does not say what is wrong"};

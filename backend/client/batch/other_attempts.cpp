@@ -38,7 +38,7 @@ advice::OtherAttempts add_other_attempts(client::OperatorClient& client, std::ve
     }
 
     if (payment.execution_date.empty()) return attempts;
-    const auto scheduled = client.parked(view::SearchQuery::as_filter(payment.idempotency_key), scheduled_max);
+    const auto scheduled = client.scheduled(view::SearchQuery::as_filter(payment.idempotency_key), scheduled_max);
     attempts.unknown = attempts.unknown || !scheduled;
     attempts.scheduled = scheduled && std::any_of(scheduled->payments.begin(), scheduled->payments.end(), [&](const auto& one) {
                              return one.over_ns == 0 && one.payment->idempotency_key == payment.idempotency_key;

@@ -7,9 +7,9 @@
 #include <mutex>
 #include <thread>
 
+#include "events/approval.h"
+#include "events/approval_expiry.h"
 #include "events/hand_over.h"
-#include "events/lapse.h"
-#include "events/second_person.h"
 #include "events/withdrawal.h"
 
 namespace indoubt::batch {
@@ -20,7 +20,7 @@ using base::ErrorCode;
 
 constexpr std::size_t at_once = 8;  // the service works on four orders at a time, and each waits for a disk
 
-constexpr std::chrono::seconds told_within{10};
+constexpr std::chrono::seconds delivered_within{10};
 constexpr std::chrono::milliseconds between_questions{20}, without_clock{500};
 
 bool aborts(client::Action order) { return order == client::Action::abort || order == client::Action::refuse; }
@@ -30,7 +30,7 @@ bool is_remark(const events::OperatorNote& order) {
     using events::OrderKind;
     constexpr OrderKind remarks[] = {OrderKind::note,   OrderKind::claim,           OrderKind::release_claim,
                                      OrderKind::unmask, OrderKind::approve_request, OrderKind::decline_request};
-    return events::asked_of(order.action) || events::lapse_of(order) || order.action == events::withdraws_request ||
+    return events::asked_of(order.action) || events::expiry_of(order) || order.action == events::withdraws_request ||
            std::any_of(std::begin(remarks), std::end(remarks), [&](OrderKind kind) { return order.action == events::word(kind); });
 }
 
@@ -114,15 +114,15 @@ class Run {
     }
 
     // The service's view follows its nodes, under load by seconds. Until it has all that was so by now: once for all that were refused.
-    void wait_until_told(const std::function<bool()>& go_on) {
+    void wait_until_delivered(const std::function<bool()>& go_on) {
         const auto now = m_client.clock();
         if (!now) return std::this_thread::sleep_for(without_clock);  // an older service has none
-        const auto is_told = [&] {
+        const auto is_delivered = [&] {
             const auto clock = m_client.clock();
             return clock && clock->told_hlc >= now->now_hlc;
         };
-        const auto until = std::chrono::steady_clock::now() + told_within;
-        while (go_on() && !is_told() && std::chrono::steady_clock::now() < until) std::this_thread::sleep_for(between_questions);
+        const auto until = std::chrono::steady_clock::now() + delivered_within;
+        while (go_on() && !is_delivered() && std::chrono::steady_clock::now() < until) std::this_thread::sleep_for(between_questions);
     }
 
     void look_anew(const Member& member, Outcome& refused) {
@@ -187,7 +187,7 @@ std::string_view word(End end) {
 }
 
 std::vector<Outcome> run(client::OperatorClient& client, Surroundings& nodes, const Wanted& wanted, const Group& group,
-                         const Intent& intent, const std::function<void(std::size_t index, const Outcome& outcome)>& told,
+                         const Intent& intent, const std::function<void(std::size_t index, const Outcome& outcome)>& on_progress,
                          const std::function<bool()>& go_on) {
     std::vector<Outcome> outcomes(group.payments.size());
     if (!group.order) return outcomes;
@@ -206,18 +206,18 @@ std::vector<Outcome> run(client::OperatorClient& client, Surroundings& nodes, co
             if (once_more)
                 unsure.push_back(index);
             else
-                told(index, outcomes[index]);
+                on_progress(index, outcomes[index]);
         }
     };
     side_by_side(outcomes.size(), work);
-    if (!unsure.empty() && goes_on()) orders.wait_until_told(goes_on);
+    if (!unsure.empty() && goes_on()) orders.wait_until_delivered(goes_on);
     std::atomic<std::size_t> looked{0};
     side_by_side(unsure.size(), [&] {
         for (std::size_t i = looked++; i < unsure.size(); i = looked++) {
             const std::size_t index = unsure[i];
             if (goes_on()) orders.look_anew(group.payments[index], outcomes[index]);  // else the service's refusal is what is known
             const std::lock_guard lock(telling);
-            told(index, outcomes[index]);
+            on_progress(index, outcomes[index]);
         }
     });
     for (Outcome& outcome : outcomes)

@@ -33,16 +33,16 @@ void say(view::View& known, base::NodeId node, base::Incarnation incarnation, Ev
 }
 
 // The same life has gone on, or has been away, since that was told: whoever says it again forgets since when.
-bool told_already(const view::View& known, const client::NodeStatus& node) {
+bool delivered_already(const view::View& known, const client::NodeStatus& node) {
     const auto* row = known.node(node.node);
     return row && row->incarnation == node.incarnation && view::word(row->state) == node.state;
 }
 
 void say_how_nodes_are(view::View& known, const client::ClusterInfo& info) {
     for (const auto& node : info.nodes) {
-        const bool told = told_already(known, node);
+        const bool delivered = delivered_already(known, node);
         if (node.synced_lsn > 0) say(known, node.node, node.incarnation, EventKind::sync, node.synced_lsn);
-        if (told) continue;
+        if (delivered) continue;
         const EventKind state = node.state == "up" ? EventKind::resume : node.state == "suspended" ? EventKind::suspend : EventKind::crash;
         say(known, node.node, node.incarnation, state, 0);
     }
@@ -98,11 +98,12 @@ view::View known_of(client::OperatorClient& client, std::vector<events::Event> e
     shape->shape = std::make_shared<const events::ClusterShape>(info.shape);
     say(known, info.shape.coordinator, 0, EventKind::append, 0, events::RecordPtr(std::move(shape)));
     for (const auto& event : events) known.fold(event);
-    const auto untold = [&](const client::NodeStatus& node) { return node.state != "up" && !told_already(known, node); };
-    if (std::any_of(info.nodes.begin(), info.nodes.end(), untold))  // on a busy cluster that is soon further back than the newest events
+    const auto unreported = [&](const client::NodeStatus& node) { return node.state != "up" && !delivered_already(known, node); };
+    if (std::any_of(info.nodes.begin(), info.nodes.end(),
+                    unreported))  // on a busy cluster that is soon further back than the newest events
         if (const auto span = client.history_span())
             for (const auto& node : info.nodes)
-                if (const auto how = untold(node) ? went(span->marks, node) : std::nullopt) known.fold(*how);
+                if (const auto how = unreported(node) ? went(span->marks, node) : std::nullopt) known.fold(*how);
     say_how_nodes_are(known, info);
     return known;
 }

@@ -34,17 +34,17 @@ class AccountCurrencies {
     void learn(const events::Leg& leg, const PaymentOrder& order) {
         const events::Currency said = leg.kind == LegKind::debit ? order.debtor_currency : order.creditor_currency;
         const int certainty = !said.empty() ? 2 : leg.amount.currency == currency_of_iban(leg.account) ? 1 : 0;
-        const auto [known, is_new] = m_known.try_emplace({leg.node, leg.name()}, Told{leg.amount.currency, -1});
+        const auto [known, is_new] = m_known.try_emplace({leg.node, leg.name()}, NamedAccount{leg.amount.currency, -1});
         if (certainty > known->second.certainty) known->second = {said.empty() ? leg.amount.currency : said, certainty};
     }
     events::Currency of(const events::Leg& leg) const { return m_known.at({leg.node, leg.name()}).currency; }
 
   private:
-    struct Told {
+    struct NamedAccount {
         events::Currency currency;
         int certainty;
     };
-    std::map<std::pair<base::NodeId, std::string>, Told> m_known;
+    std::map<std::pair<base::NodeId, std::string>, NamedAccount> m_known;
 };
 
 // One whose opening is lost is opened again: its participant adds the amount.
@@ -143,7 +143,7 @@ std::string purpose_of(const Payment& payment) {
 void tell_of_cancelled_that_wait(client::OperatorClient& client, const PaymentFile& file, Plan& plan) {
     constexpr std::size_t waiting_most = 10'000;
     if (std::all_of(file.orders.begin(), file.orders.end(), [](const PaymentOrder& one) { return one.withheld.empty(); })) return;
-    const auto waiting = client.parked("state:waiting", waiting_most);
+    const auto waiting = client.scheduled("state:waiting", waiting_most);
     if (!waiting) return;  // an older cluster keeps none
     std::map<std::string, std::string> days;
     for (const client::ParkedPayment& one : waiting->payments)
@@ -291,7 +291,7 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
             break;
         case events::Outcome::none:
             if (!reply->parked_until.empty()) {
-                result.outcome = OrderOutcome::parked;
+                result.outcome = OrderOutcome::scheduled;
                 result.parked_until = reply->parked_until;
                 result.duplicate = reply->duplicate;
                 result.reason = reply->text;

@@ -19,7 +19,7 @@
 #include "payments/files/execution_time.h"
 #include "client/import/forecast.h"
 #include "client/import/import_plan.h"
-#include "client/api/patient_session.h"
+#include "client/api/retrying_session.h"
 #include "payments/files/text.h"
 
 namespace indoubt::workload {
@@ -242,8 +242,8 @@ class Import {
     }
 
     void count(const OrderResult& result) {
-        if (result.outcome == OrderOutcome::parked)
-            ++m_report.parked;
+        if (result.outcome == OrderOutcome::scheduled)
+            ++m_report.scheduled;
         else if (result.duplicate)
             ++m_report.duplicates;
         else if (result.outcome == OrderOutcome::committed)
@@ -282,7 +282,7 @@ std::string_view word(OrderOutcome outcome) {
             return "committed";
         case OrderOutcome::rejected:
             return "rejected";
-        case OrderOutcome::parked:
+        case OrderOutcome::scheduled:
             return "parked";
     }
     return "unknown";

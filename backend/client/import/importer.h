@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Pays a file: each order becomes a payment with a debit and a credit leg, submitted once however often the file is imported.
 //
-// Before the first is paid, the service compares the whole file with what was paid (service/payments/repeats.h has the rule): so a file that was
+// Before the first is paid, the service compares the whole file with what was paid (service/payments/duplicates.h has the rule): so a file that was
 // corrected, sorted or saved anew pays only what is new in it. What is only suspected to repeat an earlier payment is not paid unless the
 // options say so. An order that was rejected may be imported again: nothing moved for it.
 //
@@ -30,7 +30,7 @@ enum class OrderOutcome : std::uint8_t {
     unknown,  // no decision was seen: shown as what it is; importing the file again is safe
     committed,
     rejected,  // nothing moved: `reason` says why
-    parked,    // its execution date is ahead: the cluster keeps it until then, and pays it
+    scheduled,    // its execution date is ahead: the cluster keeps it until then, and pays it
 };
 std::string_view word(OrderOutcome outcome);  // "unknown", "committed", "rejected", "parked"
 
@@ -68,7 +68,7 @@ struct ImportOptions {
 };
 
 struct ImportReport {
-    std::uint64_t committed = 0, rejected = 0, duplicates = 0, unknown = 0, parked = 0;  // add up to the number of payments
+    std::uint64_t committed = 0, rejected = 0, duplicates = 0, unknown = 0, scheduled = 0;  // add up to the number of payments
     std::uint64_t accepted = 0;                                              // all that are not rejected
     std::uint64_t suspected = 0;                                             // of the rejected: suspected duplicates
     std::size_t accounts_opened = 0;

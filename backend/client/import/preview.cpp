@@ -17,7 +17,7 @@ namespace indoubt::workload {
 namespace {
 
 Fate fate_of(const OrderResult& result) {
-    if (result.outcome == OrderOutcome::parked) return Fate::ahead;
+    if (result.outcome == OrderOutcome::scheduled) return Fate::ahead;
     if (result.duplicate) return Fate::paid_before;
     if (result.suspected) return Fate::suspected;
     return result.outcome == OrderOutcome::rejected ? Fate::refused : Fate::unknown;
@@ -25,7 +25,7 @@ Fate fate_of(const OrderResult& result) {
 
 // Of a row that is not paid now, as the import would say it.
 PreviewRow row_of(OrderResult result) {
-    const bool waits = result.outcome == OrderOutcome::parked;
+    const bool waits = result.outcome == OrderOutcome::scheduled;
     return {result.position,
             fate_of(result),
             std::move(result.code),

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "client/load/generator.h"
-#include "client/api/patient_session.h"
+#include "client/api/retrying_session.h"
 
 namespace indoubt::workload {
 
@@ -40,7 +40,7 @@ struct TrafficRun::Shared {
     };
 
     // First what was decided, then that it is booked.
-    void told(Sent& sent, const base::Result<client::SubmitReply>& reply) {
+    void reported(Sent& sent, const base::Result<client::SubmitReply>& reply) {
         const std::lock_guard lock(mutex);
         if (!std::exchange(sent.answered, true)) answered(reply);
         const bool books = reply && reply->outcome == events::Outcome::commit && !reply->applied;
@@ -91,9 +91,9 @@ struct TrafficRun::Shared {
         std::vector<std::string> numbers;
         for (const auto& [node, lines] : traffic.accounts())
             for (const auto& line : lines) numbers.push_back(line.account);
-        const auto told = client->accounts_of(numbers);
-        if (!told) return;
-        for (const auto& row : told->accounts) traffic.found(row.node, row.account, row.posted_minor - row.held_minor);
+        const auto reported = client->accounts_of(numbers);
+        if (!reported) return;
+        for (const auto& row : reported->accounts) traffic.found(row.node, row.account, row.posted_minor - row.held_minor);
     }
 
     // Waits until the next payment is due and there is room for it; false: stop.
@@ -140,7 +140,7 @@ TrafficRun::TrafficRun(client::OperatorClient& client, Options options) : m_shar
                 const std::int64_t now_ns =
                     std::chrono::duration_cast<std::chrono::nanoseconds>(std::chrono::system_clock::now().time_since_epoch()).count();
                 session->submit(traffic->next(now_ns), client::Wait::applied,
-                                [shared, sent = std::make_shared<Shared::Sent>()](const auto& reply) { shared->told(*sent, reply); });
+                                [shared, sent = std::make_shared<Shared::Sent>()](const auto& reply) { shared->reported(*sent, reply); });
             }
             std::unique_lock lock(shared->mutex);
             shared->changed.wait(lock, [&] { return shared->stop || shared->counts.in_flight == 0; });

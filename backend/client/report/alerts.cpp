@@ -20,10 +20,10 @@ std::optional<events::Alert> alert_of(client::OperatorClient& client, const view
     note.reason = order.reason;
     note.idempotency_key = std::to_string(order.hlc);
     auto alert = events::alert_of(note);
-    if (!alert || !alert->rings) return alert;
+    if (!alert || !alert->firing) return alert;
     const auto records = client.records(order.node, order.lsn, 1);
     const events::Record* record = records && !records->empty() ? records->front().record() : nullptr;
-    if (auto told = record && record->order ? events::alert_of(*record->order) : std::nullopt) return told;
+    if (auto reported = record && record->order ? events::alert_of(*record->order) : std::nullopt) return reported;
     return alert;
 }
 
@@ -45,7 +45,7 @@ void end_alerts(std::vector<PastCause>& all, const std::vector<view::GivenOrder>
     for (PastCause& one : all) {
         events::Alert over;
         over.rule = one.cause.rule;
-        over.rings = false;
+        over.firing = false;
         const events::OperatorNote said = events::note_of(over);
         for (std::size_t i = orders.size(); i-- > 0 && one.until_hlc == 0;)
             if (orders[i].hlc >= one.since_hlc && orders[i].actor == said.actor && orders[i].action == said.action)
@@ -71,10 +71,10 @@ std::vector<PastCause> alerts_in(client::OperatorClient& client, const view::Vie
     for (const view::AlertRow& row : before.alerts())
         if (const auto alert = events::alert_of(*row.record->order)) add_alert(all, *alert);
     for (std::size_t i = orders.size(); i-- > 0;)
-        if (const auto alert = alert_of(client, orders[i]); alert && alert->rings) add_alert(all, *alert);
+        if (const auto alert = alert_of(client, orders[i]); alert && alert->firing) add_alert(all, *alert);
     end_alerts(all, orders);
-    const bool rings = std::any_of(all.begin(), all.end(), [](const PastCause& one) { return one.until_hlc == 0; });
-    if (rings && span.until_hlc < now_hlc) end_alerts(all, alerts_between(span.until_hlc + 1, 0));
+    const bool firing = std::any_of(all.begin(), all.end(), [](const PastCause& one) { return one.until_hlc == 0; });
+    if (firing && span.until_hlc < now_hlc) end_alerts(all, alerts_between(span.until_hlc + 1, 0));
     return all;
 }
 

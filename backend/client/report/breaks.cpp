@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "view/fold/turned_away.h"
+#include "view/fold/rejections.h"
 #include "view/queries/waited.h"
 
 namespace indoubt::report {
@@ -12,7 +12,7 @@ namespace {
 
 using events::EventKind;
 
-bool breaks_or_mends(EventKind kind) {
+bool breaks_or_repairs(EventKind kind) {
     return kind == EventKind::crash || kind == EventKind::restart || kind == EventKind::suspend || kind == EventKind::resume ||
            kind == EventKind::fault_on || kind == EventKind::fault_off;
 }
@@ -38,7 +38,7 @@ std::vector<PastCause> breaks_of(const std::vector<events::Event>& marks, view::
     std::vector<PastCause> all;
     std::vector<std::size_t> lasting;  // in `all`
     for (const events::Event& mark : marks) {
-        if (!breaks_or_mends(mark.kind)) continue;
+        if (!breaks_or_repairs(mark.kind)) continue;
         view.fold(mark);
         std::vector<std::size_t> still;
         for (view::Cause& cause : broken_now(view, mark.hlc)) {

@@ -64,7 +64,7 @@ std::string decision_step(const view::Transaction& t) {
 
 Table servers_table(const KnownPayment& known, const view::Transaction& t, const Reader& reader) {
     Table table{"At the servers", {{"Server", Of::as_is}, {"What"}, {"Says"}}, {}};
-    for (const auto& there : known.told) {
+    for (const auto& there : known.server_evidence) {
         const auto* branch = t.branch(there.node);
         if (!branch || !branch->in_doubt()) continue;  // what it had said is over
         std::string server = there.node.name();

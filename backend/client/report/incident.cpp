@@ -8,7 +8,7 @@
 #include "client/report/flow_plots.h"
 #include "client/report/forced.h"
 #include "client/report/pause.h"
-#include "client/report/turned_away.h"
+#include "client/report/rejections.h"
 #include "client/report/waited.h"
 #include "view/fold/damage.h"
 #include "view/fold/foreign.h"
@@ -194,7 +194,7 @@ Report report_of(const char* title, Span span, const Reader& reader) {
 
 std::vector<Step> steps_in(const client::HistorySpan& history, Span span) {
     std::vector<Step> steps = steps_of_nodes(history.marks, span);
-    for (Step& step : turned_away_in(history.marks, span).steps) steps.push_back(std::move(step));
+    for (Step& step : rejected_in(history.marks, span).steps) steps.push_back(std::move(step));
     return steps;
 }
 
@@ -256,7 +256,7 @@ base::Result<Report> of_span(client::OperatorClient& client, const char* title, 
     if (!read) return read.error();
     const Waited& waited = *read;
     Report report = report_of(title, span, reader);
-    report.summary = turned_away_in(known.history.marks, span).sentences;
+    report.summary = rejected_in(known.history.marks, span).sentences;
     report.summary.insert(report.summary.begin(), waited_text(waited));
     const std::vector<std::string> forced = forced_sentences(waited);
     report.summary.insert(report.summary.begin() + 1, forced.begin(), forced.end());

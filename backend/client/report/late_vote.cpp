@@ -24,14 +24,14 @@ std::optional<base::NodeId> decision_waited_for(const view::Transaction& payment
     constexpr std::int64_t never = std::numeric_limits<std::int64_t>::max();
     const base::NodeId decider = decider_of(payment);
     std::map<base::NodeId, std::int64_t> came;
-    bool told = false;
+    bool reported = false;
     for (const events::Event& event : events) {
         const auto* message = event.message();
         if (!message || event.node != decider) continue;
-        told = true;
+        reported = true;
         if (event.kind == events::EventKind::receive && is_vote(message->kind)) came.try_emplace(event.peer, event.hlc);
     }
-    if (!told) return std::nullopt;
+    if (!reported) return std::nullopt;
     std::int64_t all_voted = 0, last = 0;
     for (const auto& branch : payment.branches) all_voted = std::max(all_voted, branch.prepared_hlc);
     const std::int64_t half = payment.decided_hlc == 0 ? never : all_voted + (payment.decided_hlc - all_voted) / 2;

@@ -9,17 +9,17 @@
 #include "client/batch/other_attempts.h"
 #include "client/batch/surroundings.h"
 #include "client/report/databases.h"
+#include "events/approval.h"
 #include "events/references.h"
-#include "events/second_person.h"
+#include "view/advice/customer_informed.h"
 #include "view/advice/evidence.h"
 #include "view/advice/remedy.h"
-#include "view/advice/told.h"
 #include "view/filter/order_filter.h"
 #include "view/fold/damage.h"
 #include "view/fold/foreign.h"
 #include "view/queries/iso_status.h"
 #include "view/queries/same_payer.h"
-#include "view/queries/stands_since.h"
+#include "view/queries/state_since.h"
 
 namespace indoubt::report {  // translated: people read each word of a report
 
@@ -91,10 +91,10 @@ void add_sentences(std::vector<Fact>& facts, const char* name, const std::vector
 // What to tell the customer now, and what they have heard last.
 void add_customer(std::vector<Fact>& facts, const Transaction& t, const KnownPayment& known, const Reader& reader) {
     add_sentences(facts, "tell the customer", advice::customer_words(known.view, t, known.attempts));
-    const auto told = advice::last_told(known.orders.orders);
-    if (!told) return;
-    add_sentences(facts, "the customer was told", told->sentences);
-    facts.push_back({"told by", told->by + ", " + time_beside(told->hlc, t.begun_hlc, reader.zone), Of::as_is});
+    const auto informed = advice::last_informed(known.orders.orders);
+    if (!informed) return;
+    add_sentences(facts, "the customer was told", informed->sentences);
+    facts.push_back({"told by", informed->by + ", " + time_beside(informed->hlc, t.begun_hlc, reader.zone), Of::as_is});
 }
 
 std::string others_text(const View& view, const Transaction& t) {
@@ -146,14 +146,14 @@ void add_forced(std::vector<Step>& steps, const Transaction& t, const view::Bran
     const auto action = events::word(commits ? events::OrderKind::force_commit : events::OrderKind::force_rollback);
     const auto order = std::find_if(known.orders.begin(), known.orders.end(),
                                     [&](const view::GivenOrder& one) { return one.node == branch.node && one.action == action; });
-    const bool told = order != known.orders.end();
-    const std::string by = told ? by_whom(order->actor, order->reason) : "";
-    const Step forced{told ? order->hlc : branch.decided_hlc, branch.node,
+    const bool informed = order != known.orders.end();
+    const std::string by = informed ? by_whom(order->actor, order->reason) : "";
+    const Step forced{informed ? order->hlc : branch.decided_hlc, branch.node,
                       by.empty() ? "was forced: " + std::string(events::word(branch.heuristic))
                       : commits  ? "was forced to COMMIT by " + by
                                  : "was forced to ROLLBACK by " + by,
-                      compensated && told ? order->lsn : branch.decided_lsn};  // the branch's newest record tells what is now
-    if (told || !compensated) steps.push_back(forced);
+                      compensated && informed ? order->lsn : branch.decided_lsn};  // the branch's newest record tells what is now
+    if (informed || !compensated) steps.push_back(forced);
     if (!compensated || !branch.closed_by) return;
     const std::string corrected = by_whom(branch.closed_by->actor, branch.closed_by->reason);
     steps.push_back({branch.decided_hlc, branch.node, "was compensated by " + corrected, branch.decided_lsn});
@@ -254,7 +254,7 @@ base::Result<Report> of_payment(OperatorClient& client, const base::Xid& xid, co
     View alone;
     for (const auto& event : *events) alone.fold(event);
     KnownPayment known;
-    known.told = advice::told_at_servers(*events);
+    known.server_evidence = advice::evidence_at_servers(*events);
     known.events = *events;
     known.attempts = batch::add_other_attempts(client, *events);
     if (const auto payment = alone.find(xid)) add_others(client, *payment, *events);

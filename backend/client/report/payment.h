@@ -11,13 +11,13 @@ namespace indoubt::report {
 
 // What is known of a payment, whoever has read it: the cluster was asked, or a console has followed it.
 struct KnownPayment {
-    view::View view;                           // it, what else its payer has open, and how the nodes are
-    view::Broken broken;                       // what stands in its way now
-    std::vector<events::Event> marks;          // what befell the nodes, from before its begin
-    client::OrderList orders;                  // for this payment, newest first
-    std::vector<std::string> missing;          // a sentence each: what could not be read
-    std::vector<advice::ToldThere> told = {};  // where databases are shown: what their servers tell
-    std::vector<events::Event> events = {};    // ...and its own events, whose records name its branches there
+    view::View view;                                           // it, what else its payer has open, and how the nodes are
+    view::Broken broken;                                       // what stands in its way now
+    std::vector<events::Event> marks;                          // what befell the nodes, from before its begin
+    client::OrderList orders;                                  // for this payment, newest first
+    std::vector<std::string> missing;                          // a sentence each: what could not be read
+    std::vector<advice::ServerEvidence> server_evidence = {};  // where databases are shown: what their servers tell
+    std::vector<events::Event> events = {};                    // ...and its own events, whose records name its branches there
     advice::OtherAttempts attempts = {};
 };
 Report of_payment(const KnownPayment& known, const view::Transaction& payment, const Reader& reader);  // pure; any thread

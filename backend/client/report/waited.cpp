@@ -12,7 +12,7 @@
 #include "client/report/breaks.h"
 #include "client/report/breaks_by_time.h"
 #include "client/report/forced.h"
-#include "client/report/kept_waiting.h"
+#include "client/report/wait_reasons.h"
 #include "view/queries/waited.h"
 
 namespace indoubt::report {

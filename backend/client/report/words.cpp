@@ -8,11 +8,11 @@
 #include <tuple>
 
 #include "base/wide_sum.h"
+#include "view/audit/bulk_actions.h"
 #include "view/audit/order_result.h"
-#include "view/audit/presses.h"
 #include "view/filter/order_filter.h"
 #include "view/fold/damage.h"
-#include "view/fold/forced_ways.h"
+#include "view/fold/forced_outcomes.h"
 #include "view/timeline/timeline_model.h"
 
 namespace indoubt::report {  // translated: people read each word of a report
@@ -194,7 +194,7 @@ std::vector<Done> done_in(const std::vector<view::GivenOrder>& found, bool count
     constexpr std::size_t named_most = 5;
     std::vector<Done> done;
     std::vector<bool> taken(found.size());
-    for (const view::Press& press : counted ? view::presses_in(found) : std::vector<view::Press>()) {
+    for (const view::BulkAction& press : counted ? view::bulk_actions_in(found) : std::vector<view::BulkAction>()) {
         if (press.payments <= named_most && press.all <= press.payments) continue;
         done.push_back({&found[press.orders.back()], press.all, {press.results.begin(), press.results.end()}});
         for (const std::uint32_t place : press.orders) taken[place] = true;

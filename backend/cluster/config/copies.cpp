@@ -31,7 +31,7 @@ base::Result<> check_no_backup(const std::filesystem::path& directory) {
     return base::Ok{};
 }
 
-std::string told_as_restored(const std::filesystem::path& directory) {
+std::string restored_notice(const std::filesystem::path& directory) {
     const std::string line = storage::first_line(directory / storage::restored_file);
     if (line.empty()) return {};
     const std::size_t space = line.find(' ');

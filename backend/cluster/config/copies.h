@@ -13,6 +13,6 @@ namespace indoubt::cluster {
 base::Result<> check_no_backup(const std::filesystem::path& directory);
 
 // Of a restored directory, from when and of what it is a copy; empty: it is none.
-std::string told_as_restored(const std::filesystem::path& directory);
+std::string restored_notice(const std::filesystem::path& directory);
 
 }  // namespace indoubt::cluster

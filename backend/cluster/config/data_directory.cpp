@@ -13,7 +13,7 @@
 
 #include "base/hash.h"
 #include "base/limits.h"
-#include "base/no_room.h"
+#include "base/disk_limits.h"
 #include "base/utf8.h"
 #include "cluster/config/options.h"
 #include "engine/commit/machine.h"
@@ -104,7 +104,7 @@ int DataDirectory::managers_found() const {
 }
 
 std::optional<Made> DataDirectory::made_as() const {
-    std::map<Made, int> told;
+    std::map<Made, int> reported;
     const auto ask = [&](const std::string& name) {
         const auto first = storage::SqliteLog::first(database(base::NodeId::of(name)));
         const auto* record = first ? first->record() : nullptr;
@@ -115,12 +115,12 @@ std::optional<Made> DataDirectory::made_as() const {
             made.participants += shape.participates(member.node) ? 1 : 0;
             made.colocated = made.colocated || member.role == events::ClusterShape::both;
         }
-        ++told[made];
+        ++reported[made];
     };
     for (int i = 0; i < base::limits::participants_max; ++i) ask(std::string(1, static_cast<char>('A' + i)));
     for (int i = 1; i <= 2 * faults_max + 1; ++i) ask(i == 1 ? "T" : "T" + std::to_string(i));
-    const auto most = std::max_element(told.begin(), told.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
-    return most == told.end() ? std::nullopt : std::optional(most->first);
+    const auto most = std::max_element(reported.begin(), reported.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
+    return most == reported.end() ? std::nullopt : std::optional(most->first);
 }
 
 Started DataDirectory::started() const {

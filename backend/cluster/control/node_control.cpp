@@ -19,7 +19,7 @@ NodeControl::NodeControl(Parts parts, const ClusterOptions& options, ProgramLog 
     : m_members(parts.members),
       m_links(parts.links),
       m_lost_records(parts.lost_records),
-      m_retelling(parts.retelling),
+      m_history_replay(parts.history_replay),
       m_audit(parts.audit),
       m_options(options),
       m_log(std::move(log)) {}
@@ -41,13 +41,13 @@ void NodeControl::run() {
 
 base::Result<> NodeControl::bring_up(Node& node, const events::OperatorNote* accepted) {
     if (auto opened = node.open(accepted != nullptr); !opened) {
-        m_retelling.tell_refused(node);
+        m_history_replay.tell_refused(node);
         return base::Error{opened.error().code, "node " + node.id().name() + ": " + node.facts().problem};
     }
     m_lost_records.tell(node, accepted);
     if (auto begun = node.begin(m_members.shared_shape()); !begun) return begun;
     tell_searches({&node});
-    m_retelling.tell_books(node);
+    m_history_replay.tell_books(node);
     launch(node);
     m_links.wait(relink_most_ms, &node);
     m_log("node " + node.id().name() + " is up");
@@ -174,13 +174,13 @@ void NodeControl::keep_trace(const base::Xid& xid) {
     };
     for (const auto& node : m_members) {
         auto life = node->life();
-        const bool told = node->want_trace(xid);
-        if (told && (!life || life->paused())) continue;  // it promotes when it goes on
+        const bool reported = node->want_trace(xid);
+        if (reported && (!life || life->paused())) continue;  // it promotes when it goes on
         {
             std::lock_guard lock(latch->mutex);
             ++latch->open;
         }
-        if (!told)
+        if (!reported)
             promote_later(*node, done);
         else if (!life->after(done))
             done();

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "cluster/control/audit.h"
-#include "cluster/history/retelling.h"
+#include "cluster/history/history_replay.h"
 #include "cluster/node/links.h"
 #include "cluster/repair/lost_records.h"
 #include "service/host/host.h"
@@ -28,7 +28,7 @@ class NodeControl {
         Members& members;
         Links& links;
         LostRecords& lost_records;
-        Retelling& retelling;
+        HistoryReplay& history_replay;
         const Audit& audit;
     };
     NodeControl(Parts parts, const ClusterOptions& options, ProgramLog log);
@@ -62,7 +62,7 @@ class NodeControl {
     Members& m_members;
     Links& m_links;
     LostRecords& m_lost_records;
-    Retelling& m_retelling;
+    HistoryReplay& m_history_replay;
     const Audit& m_audit;
     const ClusterOptions& m_options;
     const ProgramLog m_log;

@@ -87,12 +87,12 @@ void NodeControl::tell_searches(const std::vector<Node*>& started) const {
 // Whose the logs are: what most of them say. One that is new takes the name of the others, which is none where they were made before
 // clusters had one; where all are new, so is the cluster.
 base::Result<> NodeControl::identify() {
-    std::map<std::uint64_t, std::vector<Node*>> told;
+    std::map<std::uint64_t, std::vector<Node*>> reported;
     for (Node* node : opened())
-        if (const auto identity = node->opening().identity()) told[*identity].push_back(node);
+        if (const auto identity = node->opening().identity()) reported[*identity].push_back(node);
     const auto fewer = [](const auto& a, const auto& b) { return a.second.size() < b.second.size(); };
-    const auto most = std::max_element(told.begin(), told.end(), fewer);
-    for (const auto& [identity, nodes] : told) {
+    const auto most = std::max_element(reported.begin(), reported.end(), fewer);
+    for (const auto& [identity, nodes] : reported) {
         if (identity == most->first) continue;
         const base::Error foreign = base::failed_precondition(
             "the database " + nodes.front()->facts().database +
@@ -103,7 +103,7 @@ base::Result<> NodeControl::identify() {
         for (Node* node : nodes) node->put_away(foreign);
     }
     auto shape = m_members.shape();
-    if (told.empty()) {
+    if (reported.empty()) {
         auto made = security::make_identity();
         if (!made) return made.error();
         shape.identity = *made;

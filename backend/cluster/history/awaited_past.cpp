@@ -8,8 +8,8 @@
 #include <span>
 
 #include "events/hand_over.h"
+#include "events/informed_note.h"
 #include "events/order.h"
-#include "events/told.h"
 #include "storage/history/order_index.h"
 #include "view/fold/awaited.h"
 #include "view/fold/view.h"
@@ -119,18 +119,18 @@ std::vector<events::Event> records_before(const Life& life, const std::vector<ba
 }
 
 // Whoever told a customer after the payment's END has nothing left to do: its coordinator's log alone shows that.
-void leave_out_told(const Members& members, std::map<base::Xid, std::int64_t>& awaited) {
+void leave_out_delivered(const Members& members, std::map<base::Xid, std::int64_t>& awaited) {
     for (const auto& node : members) {
         const auto life = node->life();
-        std::vector<base::Xid> told;
+        std::vector<base::Xid> delivered;
         for (const auto& [xid, told_hlc] : awaited)
-            if (told_hlc != 0 && xid.coordinator == node->id()) told.push_back(xid);
-        if (!life || told.empty()) continue;
+            if (told_hlc != 0 && xid.coordinator == node->id()) delivered.push_back(xid);
+        if (!life || delivered.empty()) continue;
         const auto look = [&](const events::Event& event) {
             if (!event.record() || event.record()->kind != events::RecordKind::end) return;
             if (const auto one = awaited.find(event.xid); one != awaited.end() && event.hlc < one->second) awaited.erase(one);
         };
-        for (const auto& event : records_before(*life, told, Xids(told.begin(), told.end()))) look(event);
+        for (const auto& event : records_before(*life, delivered, Xids(delivered.begin(), delivered.end()))) look(event);
         for (const auto& event : life->recovered().tail) look(*event);
     }
 }
@@ -159,7 +159,7 @@ std::map<base::Xid, std::int64_t> awaited_by(std::vector<events::Event> orders) 
         if (claims || releases) now.claimed = claims;  // a reminder stays until its time
         if (claims || releases) now.handed_over = releases && !order.reason.empty() && order.look_again_ns == 0;  // or it was over by then
         if (order.look_again_ns != 0) now.again = order.look_again_ns != events::OperatorNote::look_no_more;
-        if (!events::told_by(order.action, order.reason).empty()) now.told_hlc = event.hlc;
+        if (!events::informed_by(order.action, order.reason).empty()) now.told_hlc = event.hlc;
     }
     std::map<base::Xid, std::int64_t> awaited;
     for (const auto& [xid, last] : said)
@@ -186,7 +186,7 @@ AwaitedPast awaited_past(const Members& members, const std::string& orders_file,
     };
     auto awaited = awaited_by(std::move(last.orders));
     std::erase_if(awaited, [&](const auto& one) { return open.contains(one.first); });
-    leave_out_told(members, awaited);
+    leave_out_delivered(members, awaited);
     for (const auto& [xid, told_hlc] : awaited) past.xids.insert(xid);
     if (past.xids.empty()) {
         keep_these();
@@ -218,7 +218,7 @@ AwaitedPast awaited_past(const Members& members, const std::string& orders_file,
     return past;
 }
 
-LateClaims late_claims(const Members& members, const SaidPlaces& said, const view::View& told) {
+LateClaims late_claims(const Members& members, const SaidPlaces& said, const view::View& delivered) {
     LateClaims late;
     LastOrders last;
     auto logs = order_logs(members, last);
@@ -227,7 +227,7 @@ LateClaims late_claims(const Members& members, const SaidPlaces& said, const vie
     for (const auto& node : members) late.all = late.all && node->reach().ok();  // else nobody reads on in its log
     std::vector<base::Xid> xids;
     for (const auto& [xid, told_hlc] : awaited_by(std::move(last.orders))) {
-        const auto known = told.find(xid);
+        const auto known = delivered.find(xid);
         if (!known || (!known->open() && !view::waits_for_a_person(*known))) xids.push_back(xid);
         // Try again later: its claim can only be told when the payment has ended.
         const bool released = known && known->order && known->order->action == events::word(events::OrderKind::release_claim);
@@ -264,7 +264,7 @@ LateClaims late_claims(const Members& members, const SaidPlaces& said, const vie
         if (!record || !awaited.contains(event.xid)) continue;
         const bool of_branch = !record->coordinator && record->kind != events::RecordKind::begin &&
                                record->kind != events::RecordKind::end && record->kind != events::RecordKind::order;
-        if (of_branch && told.find(event.xid)) continue;  // of a payment that is known but for what one node has written of it
+        if (of_branch && delivered.find(event.xid)) continue;  // of a payment that is known but for what one node has written of it
         if (of_branch && record->payment) {
             auto payment = std::make_shared<events::Payment>(*record->payment);
             payment->legs.clear();

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "cluster/history/last_stretch.h"
+#include "cluster/history/recent_history.h"
 #include "storage/history/order_index.h"
 
 namespace indoubt::cluster {
@@ -41,6 +41,6 @@ struct LateClaims {
     std::vector<events::Event> branches, others;
     bool all = true;  // false: a log cannot be read now, or has not all records of some yet
 };
-LateClaims late_claims(const Members& members, const SaidPlaces& said, const view::View& told);
+LateClaims late_claims(const Members& members, const SaidPlaces& said, const view::View& delivered);
 
 }  // namespace indoubt::cluster

@@ -135,8 +135,8 @@ operators::Host::Orders GivenOrders::newest(const events::Position& before, std:
         for (auto& place : *found) {
             // The same order in the logs of a group of managers counts once: as the first of them has it.
             const auto known_there = [&](const auto& other) { return (*index)->has(other.first, place.agreed); };
-            const bool told = !place.agreed.empty() && std::any_of(asked.begin(), asked.end(), known_there);
-            if (!told && (place.hlc < before.hlc || id < before.node)) places.push_back(std::move(place));
+            const bool delivered = !place.agreed.empty() && std::any_of(asked.begin(), asked.end(), known_there);
+            if (!delivered && (place.hlc < before.hlc || id < before.node)) places.push_back(std::move(place));
         }
         asked.emplace_back(id, std::move(*life));
     }

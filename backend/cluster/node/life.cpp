@@ -10,7 +10,7 @@
 #include "base/turn.h"
 #include "engine/commit/machine.h"
 #include "events/fetch_ahead.h"
-#include "engine/runtime/amends.h"
+#include "engine/runtime/repair_records.h"
 #include "engine/runtime/paid_reader.h"
 
 namespace indoubt::cluster {
@@ -333,7 +333,7 @@ base::Result<> Life::withdraw(const std::string& idempotency_key, const events::
 
 base::Result<> Life::amend(std::vector<events::RecordPtr> records, operators::AnswerCallback answer, bool found) {
     const std::uint64_t request = m_requests.add(std::move(answer));
-    if (post(runtime::Amends{request, std::move(records), found})) return base::Ok{};
+    if (post(runtime::RepairRecords{request, std::move(records), found})) return base::Ok{};
     m_requests.remove(request);
     return gone();
 }

@@ -97,7 +97,7 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     bool paused() const { return m_paused.load(); }
     base::Incarnation incarnation() const { return m_incarnation; }
     const events::Losses& losses() const { return m_losses; }   // as this life began
-    std::int64_t whole_until() const { return m_whole_until; }  // engine/runtime/amends.h; from then on others may know what is lost here
+    std::int64_t whole_until() const { return m_whole_until; }  // engine/runtime/repair_records.h; from then on others may know what is lost here
     LifeFigures figures() const;
     std::optional<base::Error> broken() const;                 // its log has failed, and that ended it
     const storage::SqliteLog& log() const { return *m_log; }   // its const calls: any thread

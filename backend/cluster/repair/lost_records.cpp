@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "engine/runtime/amends.h"
+#include "engine/runtime/repair_records.h"
 
 namespace indoubt::cluster {
 
@@ -63,14 +63,14 @@ std::vector<Node*> LostRecords::witnesses_of(const Node& lost) const {
 // participant take a PREPARE that an earlier life has answered. So it begins a life that nobody can have heard of.
 void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
     Life& life = node.opening();
-    const base::Incarnation told = std::max(m_witnesses.last_life(node.id()), life.last_begun());
-    life.begin_after(told);
+    const base::Incarnation reported = std::max(m_witnesses.last_life(node.id()), life.last_begun());
+    life.begin_after(reported);
     const std::string what = what_is_missing(node);
     if (what.empty()) return;
     runtime::Loss loss;
     loss.what = what;
     loss.durable_lsn = life.missing() ? life.missing()->durable_lsn : 0;
-    loss.last_life = std::max(told, node.last_figures().incarnation);
+    loss.last_life = std::max(reported, node.last_figures().incarnation);
     for (const base::NodeId manager : m_members.shape().managers())
         if (const base::Xid newest = newest_of(manager, node); !newest.empty()) loss.newest.push_back(newest);
     loss.others_decide = m_members.shape().managers().size() > 1;

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "engine/runtime/amends.h"
 #include "engine/runtime/finished.h"
+#include "engine/runtime/repair_records.h"
 
 namespace indoubt::cluster {
 

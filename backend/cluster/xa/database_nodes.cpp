@@ -17,15 +17,15 @@ namespace indoubt::cluster {
 namespace {
 
 using commit::OrderKind;
+using databases::Resolution;
 using databases::Settled;
-using databases::Way;
 using namespace std::chrono_literals;
 
 constexpr auto between_server_looks = 1s;
 constexpr auto settles_itself = 5s;  // a manager that is well has settled its branch by then
 constexpr auto check_timeout = 5s;
 constexpr int failures_until_down = 2;
-constexpr std::chrono::seconds told_anew = 1min, waits_told_anew = 10s;
+constexpr std::chrono::seconds delivered_anew = 1min, waits_delivered_anew = 10s;
 
 events::PaymentPtr described(const databases::Maker& maker) {
     auto payment = std::make_shared<events::Payment>();
@@ -290,14 +290,14 @@ void DatabaseNode::end(const GoneBranch& gone) {
         another ? Settled{Settled::End::before, {}, "another server answers at this address now"} : m_server->ended(gone.branch);
     if (ended.end == Settled::End::unknown) return held.branches.push_back(gone.branch);  // asked again at the next look
     const bool begun = std::exchange(held.begun, true);
-    if (!ended.way) {
+    if (!ended.resolution) {
         held.unclear = true;
         return note(gone.xid, ended.text + ". Look at its data there, and say how it ended");
     }
     events::OperatorNote by;
     by.actor = m_attached.name;
     by.reason = "it was settled at the server: " + ended.text;
-    const auto outcome = *ended.way == Way::commit ? events::Outcome::commit : events::Outcome::abort;
+    const auto outcome = *ended.resolution == Resolution::commit ? events::Outcome::commit : events::Outcome::abort;
     const auto decision = m_parts.transactions.decide(gone.xid, outcome, by, {.ended = held.known_end ? base::NodeId{} : m_id});
     if (!decision) {
         held.begun = begun;
@@ -352,11 +352,11 @@ runtime::OutAnswer DatabaseNode::deliver(const base::Xid& xid, const ForeignTran
 }
 
 runtime::OutAnswer DatabaseNode::tell(runtime::OperatorOrder order) {
-    auto told = std::make_shared<std::promise<runtime::OutAnswer>>();
-    auto answer = told->get_future();
+    auto response = std::make_shared<std::promise<runtime::OutAnswer>>();
+    auto answer = response->get_future();
     const auto life = m_parts.members.reach(m_id);
     const auto sent =
-        life ? (*life)->order(std::move(order), [told](const auto& said) { told->set_value(said); }) : base::Result<>(life.error());
+        life ? (*life)->order(std::move(order), [response](const auto& said) { response->set_value(said); }) : base::Result<>(life.error());
     runtime::OutAnswer failed;
     failed.code = sent ? base::ErrorCode::unavailable : sent.error().code;
     failed.text = sent ? "it could not be written down in time" : sent.error().message;
@@ -377,24 +377,24 @@ void DatabaseNode::explain(const base::Xid& xid) {
     const auto found = m_held.find(xid);
     const auto life = m_parts.members.reach(m_id);
     if (found == m_held.end() || !m_server || m_replica || !life) return;
-    auto told = ask_about(*m_server, found->second.branches, m_now_ms, [this] {
+    auto response = ask_about(*m_server, found->second.branches, m_now_ms, [this] {
         std::lock_guard lock(m_mutex);
         return m_stopping;
     });
-    if (told.empty()) return;
+    if (response.empty()) return;
     for (const auto known : {m_parts.transactions.consult(xid), m_parts.transactions.decision(xid).outcome})
-        for (events::AtServer& one : told) {
+        for (events::AtServer& one : response) {
             if (known == events::Outcome::commit) one.rollback.clear();
             if (known == events::Outcome::abort) one.commit.clear();
         }
     // Whoever looks at one transaction after the other, and back, has read this.
     const auto now = std::chrono::steady_clock::now();
-    std::string still = events::without_ages(told);
-    const bool waits = std::any_of(told.begin(), told.end(), [](const auto& one) { return !one.waiters.empty(); });
-    if (still == found->second.told && now - found->second.told_at < (waits ? waits_told_anew : told_anew)) return;
-    found->second.told = std::move(still);
-    found->second.told_at = now;
-    (*life)->post(runtime::Seen{xid, events::text(told)});
+    std::string still = events::without_ages(response);
+    const bool waits = std::any_of(response.begin(), response.end(), [](const auto& one) { return !one.waiters.empty(); });
+    if (still == found->second.reported_locks && now - found->second.reported_at < (waits ? waits_delivered_anew : delivered_anew)) return;
+    found->second.reported_locks = std::move(still);
+    found->second.reported_at = now;
+    (*life)->post(runtime::Seen{xid, events::text(response)});
 }
 
 // Why this server must not be sent the order now. It is asked before anything is decided, so that a rejected order binds nobody.
@@ -406,8 +406,8 @@ std::optional<base::Error> DatabaseNode::objection(const base::Xid& xid, OrderKi
     const auto found = m_held.find(xid);
     if (found == m_held.end()) return std::nullopt;
     HeldBranches& held = found->second;
-    if (held.unclear && !held.told_unclear) {
-        held.told_unclear = true;
+    if (held.unclear && !held.reported_unclear) {
+        held.reported_unclear = true;
         return base::failed_precondition(
             m_attached.name +
             " no longer holds a branch of it, and nobody knows how that ended. Look at its data there. Then give "
@@ -461,8 +461,8 @@ void DatabaseNode::settle(Job job) {
     HeldBranches& held = found->second;
 
     const events::OperatorNote by = job.order.note ? *job.order.note : events::OperatorNote{};
-    const Way way = commits(job.order.kind) ? Way::commit : Way::rollback;
-    const auto outcome = way == Way::commit ? events::Outcome::commit : events::Outcome::abort;
+    const Resolution resolution = commits(job.order.kind) ? Resolution::commit : Resolution::rollback;
+    const auto outcome = resolution == Resolution::commit ? events::Outcome::commit : events::Outcome::abort;
     const bool as_data_say = held.unclear && held.branches.empty();
     const bool delivers = job.order.kind == OrderKind::deliver_commit || job.order.kind == OrderKind::deliver_abort;
     events::OperatorNote says = by;
@@ -477,7 +477,7 @@ void DatabaseNode::settle(Job job) {
     bool untouched = !std::exchange(held.begun, true);
     for (; !held.branches.empty(); untouched = false) {
         const databases::Branch branch = held.branches.front();
-        const Settled settled = m_server->settle(branch, way);
+        const Settled settled = m_server->settle(branch, resolution);
         const std::string said = m_attached.name + ": " + settled.text;
         if (settled.end == Settled::End::refused) {
             held.begun = !untouched;
@@ -490,13 +490,13 @@ void DatabaseNode::settle(Job job) {
             held.hidden.push_back(branch);
             return fail(base::ErrorCode::failed_precondition, said);
         }
-        if (!settled.way) {
-            held.unclear = held.told_unclear = true;
+        if (!settled.resolution) {
+            held.unclear = held.reported_unclear = true;
             return fail(base::ErrorCode::failed_precondition,
                         said + ". Look at its data there, and then give the order that fits the data");
         }
         held.known_end = true;
-        if (*settled.way == way) continue;
+        if (*settled.resolution == resolution) continue;
         held.against = true;
         if (held.over()) static_cast<void>(finish(xid, by));
         return fail(base::ErrorCode::failed_precondition, m_attached.name + " had settled it before, the other way: " + settled.text);

@@ -90,7 +90,7 @@ events::Outcome DecisionReader::read(const std::vector<base::Xid>& waiting) {
         by.actor = xid.coordinator.name();
         by.reason = judgement.why;
         if (judgement.sure == databases::Judgement::Sure::certain) {
-            decided = judgement.way == databases::Way::commit ? events::Outcome::commit : events::Outcome::abort;
+            decided = judgement.resolution == databases::Resolution::commit ? events::Outcome::commit : events::Outcome::abort;
             static_cast<void>(m_transactions.decide(xid, decided, by));
             continue;
         }

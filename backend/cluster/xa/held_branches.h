@@ -23,10 +23,10 @@ struct HeldBranches {
     bool known_end = false;                           // how one of them has ended is known
     bool against = false;                             // a branch has ended against the decision
     bool unclear = false;                             // a branch is gone, and nobody knows how it ended...
-    bool told_unclear = false;                        // ...which was said to a person who then gave an order
+    bool reported_unclear = false;                    // ...which was said to a person who then gave an order
     std::string identity = {};                        // of the server that held it at the last look
-    std::string told = {};                            // of its locks, the last time...
-    std::chrono::steady_clock::time_point told_at = {};  // ...and when
+    std::string reported_locks = {};                  // of its locks, the last time...
+    std::chrono::steady_clock::time_point reported_at = {};  // ...and when
 
     bool over() const { return branches.empty() && hidden.empty() && !unclear; }
 };

@@ -35,7 +35,7 @@ using events::Vote;
 
 // election: start a termination, a takeover or a Raft election; heartbeat: of a Raft leader; collect: an acceptor waits no longer for votes.
 // parked: of the node itself, payments that could not begin are tried again.
-enum class TimerKind : std::uint8_t { prepare = 1, retry = 2, inquiry = 3, lock = 4, election = 5, heartbeat = 6, collect = 7, parked = 8 };
+enum class TimerKind : std::uint8_t { prepare = 1, retry = 2, inquiry = 3, lock = 4, election = 5, heartbeat = 6, collect = 7, scheduled = 8 };
 std::string_view word(TimerKind kind);
 
 // ---- inputs ----

@@ -13,7 +13,7 @@ std::string_view word(TimerKind kind) {
         case TimerKind::election: return "election";
         case TimerKind::heartbeat: return "heartbeat";
         case TimerKind::collect: return "collect";
-        case TimerKind::parked: return "parked payments";
+        case TimerKind::scheduled: return "parked payments";
     }
     return "unknown";
 }

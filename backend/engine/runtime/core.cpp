@@ -33,7 +33,7 @@ void Core::step(const CoreInput& input, std::uint64_t token, Outputs& outputs) {
                    [&](const OpenAccounts& open) { on_open(open, token, outputs); },
                    [&](const SetAccount& set) { on_set(set, token, outputs); },
                    [&](const AuditOrder& audit) { on_audit(audit, token, outputs); },
-                   [&](const Amends& amends) { on_amends(amends, token, outputs); },
+                   [&](const RepairRecords& repair) { on_repair_records(repair, token, outputs); },
                    [&](const PeerUp& peer) { on_peer_up(peer, token, outputs); },
                    [&](const PeerDown& peer) { on_peer_down(peer.node, token, outputs); },
                    [&](const ExternalVote& vote) { on_vote(vote, token, outputs); },
@@ -49,14 +49,14 @@ void Core::step(const CoreInput& input, std::uint64_t token, Outputs& outputs) {
 
 void Core::on_timer(const TimerFired& timer, std::uint64_t token, Outputs& outputs) {
     const Key key{timer.xid, timer.coordinator};
-    if (timer.kind == TimerKind::parked && timer.coordinator) {
+    if (timer.kind == TimerKind::scheduled && timer.coordinator) {
         m_awaits_peers = false;
-        return try_parked_again(token, outputs);
+        return try_scheduled_again(token, outputs);
     }
-    if (timer.kind == TimerKind::parked) {  // arm_due_timer()
+    if (timer.kind == TimerKind::scheduled) {  // arm_due_timer()
         m_due_armed_ns = 0;
         m_due.advance(m_host_ns);
-        return begin_parked(token, outputs);
+        return begin_scheduled(token, outputs);
     }
     if (timer.kind != TimerKind::lock) return disarmed(key, timer.kind) ? void() : run(key, commit::Timeout{timer.kind}, token, outputs);
     std::vector<ledger::Granted> list;
@@ -131,10 +131,10 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     answer.request = submit.request;
     const auto digest = key_digest(submit.payment->idempotency_key);
     // Meanwhile this node may have lost the lead and won it again, and the payment may be withdrawn. What still waits is begun anew.
-    if (const auto* entry = submit.parked ? m_parked.find(digest) : nullptr; submit.parked && (!entry || entry->step != ParkedPayments::Step::begins)) return;
-    const auto tell = [&](OutAnswer&& told) {
-        if (submit.parked) return parked_answered(digest, told, token, outputs);
-        outputs.push_back({std::move(told), 0, token});
+    if (const auto* entry = submit.scheduled ? m_scheduled.find(digest) : nullptr; submit.scheduled && (!entry || entry->step != ScheduledPayments::Step::begins)) return;
+    const auto tell = [&](OutAnswer&& response) {
+        if (submit.scheduled) return scheduled_answered(digest, response, token, outputs);
+        outputs.push_back({std::move(response), 0, token});
     };
     const commit::Protocol* protocol = nullptr;
     if (auto accepted = accepts(submit, protocol); !accepted) {
@@ -150,9 +150,9 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     if (state == KeyState::answered) tell(std::move(answer));
     if (state != KeyState::unused || park(submit, digest, token, outputs)) return;
     events::PaymentPtr payment = submit.payment;
-    if (const auto* scheduled = m_parked.find(digest); scheduled && scheduled->waits()) {  // its day has come
-        m_parked.set_step(digest, ParkedPayments::Step::begins);
-        m_due.start(ParkedPayments::place(digest, *scheduled), *payment, m_host_ns);
+    if (const auto* scheduled = m_scheduled.find(digest); scheduled && scheduled->waits()) {  // its day has come
+        m_scheduled.set_step(digest, ScheduledPayments::Step::begins);
+        m_due.start(ScheduledPayments::place(digest, *scheduled), *payment, m_host_ns);
     } else if (!payment->execution_date.empty() && events::made_by_hand(*payment)) {
         // The audit lists a dated payment when it is scheduled, not when it begins (events/order_record.h). This one was never scheduled,
         // so it is recorded without its date.

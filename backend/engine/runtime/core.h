@@ -24,7 +24,7 @@
 #include "engine/runtime/finished.h"
 #include "engine/runtime/key_use.h"
 #include "engine/runtime/keys.h"
-#include "engine/runtime/parked.h"
+#include "engine/runtime/scheduled.h"
 
 namespace indoubt::runtime {
 
@@ -65,7 +65,7 @@ struct Submit {  // coordinator
     events::PaymentPtr payment;
     std::optional<events::ProtocolChoice> protocol;  // none: the cluster's
     std::optional<ports::Paid> paid = {};            // under this key, as the index on disk or another node says
-    bool parked = false;                             // its day has come: nobody waits for the answer
+    bool scheduled = false;                             // its day has come: nobody waits for the answer
 };
 struct PaidPrepare { events::Message message; ports::Paid paid; };  // a PREPARE whose key was used before, as the index on disk says
 struct TimerFired { Xid xid; bool coordinator = false; commit::TimerKind kind; };
@@ -86,9 +86,9 @@ struct SetAccount { std::uint64_t request = 0; std::string account; events::Acco
 // What somebody does to nodes and faults goes around the protocol; the log of one node keeps who and why, in the chain of orders.
 // With an XID it is a remark on that payment: its machines never hear of it.
 struct AuditOrder { std::uint64_t request = 0; std::shared_ptr<const events::OperatorNote> note; Xid xid = {}; };
-// What the other nodes' logs prove of records that are lost here (engine/runtime/amends.h), ready to be written down; what is known is passed over.
+// What the other nodes' logs prove of records that are lost here (engine/runtime/repair_records.h), ready to be written down; what is known is passed over.
 // Or, `found`: branches that a database server of the user's own holds prepared, and decisions that their managers have written down.
-struct Amends { std::uint64_t request = 0; std::vector<events::RecordPtr> records; bool found = false; };
+struct RepairRecords { std::uint64_t request = 0; std::vector<events::RecordPtr> records; bool found = false; };
 struct PeerUp { NodeId node; Incarnation incarnation; };  // from the stream handshake
 struct PeerDown { NodeId node; };                           // a failure detector's report
 struct ExternalVote { Xid xid; commit::LocalVote vote; events::PaymentPtr branch = nullptr; };  // branch: what a YES holds, where the ledger knows the accounts
@@ -97,7 +97,7 @@ struct DayBegan { events::Day day = 0; };  // as the driver's clock says. Paymen
 struct WithdrawParked { std::uint64_t request = 0; std::string idempotency_key; std::shared_ptr<const events::OperatorNote> note = nullptr; };
 // The settings of an account have changed, so scheduled payments that it could not cover may succeed now.
 struct AccountChanged { NodeId node; std::string account; };
-using CoreInput = std::variant<Submit, events::Message, PaidPrepare, TimerFired, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, Amends, PeerUp, PeerDown, ExternalVote, DayBegan, WithdrawParked, AccountChanged>;
+using CoreInput = std::variant<Submit, events::Message, PaidPrepare, TimerFired, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, RepairRecords, PeerUp, PeerDown, ExternalVote, DayBegan, WithdrawParked, AccountChanged>;
 
 // ---- outputs, in order ----
 struct OutAppend { std::uint64_t lsn; events::RecordPtr record; std::vector<NodeId> quorum; };
@@ -118,7 +118,7 @@ struct OutAnswer {  // to a client or operator
     std::string parked_until = {};  // it is kept, and begins on this day
 };
 struct OutFinished { Xid xid; bool coordinator; };  // the instance is gone: forget what was kept beside it
-struct OutBegin { events::RecordPtr parked; };      // the day of this payment has come: it is to be submitted like any other
+struct OutBegin { events::RecordPtr scheduled; };      // the day of this payment has come: it is to be submitted like any other
 using OutBody = std::variant<OutAppend, OutSend, OutTimer, OutCancelTimer, OutAskVote, OutObserve, OutAnswer, OutFinished, OutBegin>;
 
 struct Output {
@@ -155,8 +155,8 @@ class Core {
     // those records, so they may be taken at any moment, unsynced records included.
     std::vector<events::RecordPtr> snapshot() const;
     // How much a snapshot has to say, roughly.
-    std::size_t snapshot_entries() const { return m_books.accounts() + m_keys.to_hand_over() + m_parked.size(); }
-    const ParkedPayments& parked() const { return m_parked; }
+    std::size_t snapshot_entries() const { return m_books.accounts() + m_keys.to_hand_over() + m_scheduled.size(); }
+    const ScheduledPayments& scheduled() const { return m_scheduled; }
 
     Incarnation incarnation() const { return m_incarnation; }
     bool started() const { return m_started; }
@@ -260,24 +260,24 @@ class Core {
     void stand_again(const events::RecordPtr& record, std::uint64_t token, Outputs& outputs);
     bool settle_again(const events::RecordPtr& decision, std::vector<ledger::Granted>& granted, std::uint64_t token, Outputs& outputs);
     void open_again(const std::vector<events::AccountLine>& lines);
-    void on_amends(const Amends& amends, std::uint64_t token, Outputs& outputs);
+    void on_repair_records(const RepairRecords& repair, std::uint64_t token, Outputs& outputs);
     const commit::Protocol& protocol_of(const Key& key, const events::ProtocolChoice& choice) const;
-    // ---- payments that wait for their day: core_parked.cpp ----
+    // ---- payments that wait for their day: core_scheduled.cpp ----
     bool may_begin_payments() const;
     bool park(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs);
     void on_day(events::Day day, std::uint64_t token, Outputs& outputs);
     void on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outputs& outputs);
-    void begin_parked(std::uint64_t token, Outputs& outputs);
-    void wait_with_parked(Outputs& outputs);
+    void begin_scheduled(std::uint64_t token, Outputs& outputs);
+    void wait_with_scheduled(Outputs& outputs);
     void arm_due_timer(Outputs& outputs);
     bool answer_retried(const base::Digest128& key, OutAnswer& out) const;
     void update_due(const Instance& instance, std::uint64_t token, Outputs& outputs);
     void want_leader(std::uint64_t token, Outputs& outputs);
-    void try_parked_again(std::uint64_t token, Outputs& outputs);
-    void parked_answered(const base::Digest128& key, const OutAnswer& answer, std::uint64_t token, Outputs& outputs);
-    void end_parked(const events::RecordPtr& parked, events::ParkedEnd end, events::Record&& over, std::optional<OutAnswer> answer, std::uint64_t token, Outputs& outputs);
-    void write_parked(std::shared_ptr<events::Record> record, std::optional<OutAnswer> answer, std::uint64_t token, Outputs& outputs);
-    std::uint64_t keep_parked(std::shared_ptr<events::Record> record, std::uint64_t token, Outputs& outputs);
+    void try_scheduled_again(std::uint64_t token, Outputs& outputs);
+    void scheduled_answered(const base::Digest128& key, const OutAnswer& answer, std::uint64_t token, Outputs& outputs);
+    void end_scheduled(const events::RecordPtr& scheduled, events::ParkedEnd end, events::Record&& over, std::optional<OutAnswer> answer, std::uint64_t token, Outputs& outputs);
+    void write_scheduled(std::shared_ptr<events::Record> record, std::optional<OutAnswer> answer, std::uint64_t token, Outputs& outputs);
+    std::uint64_t keep_scheduled(std::shared_ptr<events::Record> record, std::uint64_t token, Outputs& outputs);
     void agreed(const commit::Told& told, std::uint64_t token, Outputs& outputs);
     void not_agreed(const events::RecordPtr& record, std::uint64_t token, Outputs& outputs);
     void make_group();
@@ -333,16 +333,16 @@ class Core {
     std::map<base::Digest128, Xid> m_guarded;         // by open branches here; follows from the instances
     std::uint64_t m_order_hash = 0;
     Books m_books;
-    ParkedPayments m_parked;
+    ScheduledPayments m_scheduled;
     events::Day m_today = 0;                          // 0: nobody has told. No part of the value, as all that follows
-    int m_parked_tries = 0;
-    bool m_parked_armed = false;
+    int m_scheduled_tries = 0;
+    bool m_scheduled_armed = false;
     bool m_awaits_peers = true;                       // until the first retry: participants may still be connecting
     DuePayments m_due;
     std::int64_t m_due_armed_ns = 0;                  // what the timer of m_due is set for; 0: it is not set
     std::set<NodeId> m_away;                          // reported to be down: what needs them does not begin
-    struct ParkedAsk { events::RecordPtr record; OutAnswer answer; std::uint64_t token; };
-    std::vector<ParkedAsk> m_parked_asks;             // who waits until the group has agreed to a record
+    struct ScheduledAsk { events::RecordPtr record; OutAnswer answer; std::uint64_t token; };
+    std::vector<ScheduledAsk> m_scheduled_asks;             // who waits until the group has agreed to a record
     events::Losses m_losses;
     std::set<Xid> m_unbooked;                         // told to commit them, and has lost them; no part of the value
     struct Deferred { CoreInput input; std::uint64_t token; };

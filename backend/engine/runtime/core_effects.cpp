@@ -228,7 +228,7 @@ void Core::send_answer(const Key& key, Instance& instance, const commit::Answer&
     note.refusal = answer.refusal;
     note.text = answer.applied ? "applied" : "decided";
     observe(key.xid, events::EventKind::answer, std::move(note), instance.released_by, token, outputs);
-    const bool scheduled = m_parked.waiting() > 0 && key.coordinator && instance.key;
+    const bool scheduled = m_scheduled.waiting() > 0 && key.coordinator && instance.key;
     const OutAnswer attempt = scheduled ? out : OutAnswer{};
     const bool last = paid || (scheduled && answer_retried(*instance.key, out));
     for (const std::uint64_t request : instance.requests) {
@@ -237,7 +237,7 @@ void Core::send_answer(const Key& key, Instance& instance, const commit::Answer&
         outputs.push_back({out, instance.released_by, token});
     }
     if (last) instance.requests.clear();  // they have their last word
-    if (scheduled) parked_answered(*instance.key, attempt, token, outputs);
+    if (scheduled) scheduled_answered(*instance.key, attempt, token, outputs);
 }
 
 void Core::ask_vote(const Key& key, const events::PaymentPtr& payment, std::uint64_t token, Outputs& outputs) {

@@ -2,7 +2,7 @@
 // A node whose log has lost records (events/losses.h). That it knows nothing of a transaction of that time proves nothing: as a
 // coordinator it says so instead of presuming, and does not go on with what an old copy shows half done; as a branch it acknowledges
 // nothing that it has not booked, refuses nothing that it may have accepted, and gives no evidence. What the other nodes' logs prove is
-// written down here again, once (engine/runtime/amends.h).
+// written down here again, once (engine/runtime/repair_records.h).
 #include <algorithm>
 
 #include "engine/runtime/core.h"
@@ -255,12 +255,12 @@ bool Core::settle_again(const events::RecordPtr& decision, std::vector<ledger::G
     return deliver();
 }
 
-void Core::on_amends(const Amends& amends, std::uint64_t token, Outputs& outputs) {
+void Core::on_repair_records(const RepairRecords& repair, std::uint64_t token, Outputs& outputs) {
     const std::uint64_t before = m_next_lsn;
     std::uint64_t done = 0;
     std::vector<ledger::Granted> list;
-    for (const auto& record : amends.records) {
-        if (amends.found && record->coordinator) {  // evidence for people: no machine here speaks for that manager
+    for (const auto& record : repair.records) {
+        if (repair.found && record->coordinator) {  // evidence for people: no machine here speaks for that manager
             append(record, {}, token, 0, outputs);
             ++done;
             continue;
@@ -271,7 +271,7 @@ void Core::on_amends(const Amends& amends, std::uint64_t token, Outputs& outputs
         }
         if (record->kind == RecordKind::prepared) {
             if (m_instances.contains({record->xid, false}) || m_finished.contains(record->xid)) continue;
-            if (!amends.found && !m_losses.cover(record->xid, m_config.self)) continue;
+            if (!repair.found && !m_losses.cover(record->xid, m_config.self)) continue;
             if (m_books.in_other_currency(*record->payment)) continue;  // this node had said NO
             stand_again(record, token, outputs);
             ++done;
@@ -289,7 +289,7 @@ void Core::on_amends(const Amends& amends, std::uint64_t token, Outputs& outputs
     }
     granted(list, 0, token, outputs);
     OutAnswer answer;
-    answer.request = amends.request;
+    answer.request = repair.request;
     answer.text = std::to_string(done);
     if (m_next_lsn == before)
         outputs.push_back({std::move(answer), 0, token});

@@ -50,8 +50,8 @@ void Core::tell(const commit::Tell& tell, std::uint64_t token, Outputs& outputs)
     using commit::ToldKind;
     const Key key{tell.xid, true};
     const events::LogEntry& entry = tell.told.entry;
-    if (tell.told.kind == ToldKind::leads) return begin_parked(token, outputs);
-    if (tell.told.kind == ToldKind::known && tell.told.index == 0 && m_parked.take(entry)) return;  // of a page
+    if (tell.told.kind == ToldKind::leads) return begin_scheduled(token, outputs);
+    if (tell.told.kind == ToldKind::known && tell.told.index == 0 && m_scheduled.take(entry)) return;  // of a page
     if (entry.record && tell.told.kind != ToldKind::propose) return tell.told.kind == ToldKind::known ? agreed(tell.told, token, outputs) : not_agreed(entry.record, token, outputs);
     if (tell.told.kind == ToldKind::known) return learn_key(entry, m_now_ns);
     if (tell.told.kind == ToldKind::deposed && tell.xid.empty()) {
@@ -135,9 +135,9 @@ void Core::on_peer_up(const PeerUp& peer, std::uint64_t token, Outputs& outputs)
     const bool back = linked != 0 && peer.incarnation > linked;
     linked = std::max(linked, peer.incarnation);
     m_away.erase(peer.node);
-    if (m_parked.waiting() > 0) {
-        m_parked_tries = 0;  // what hindered them may be over
-        try_parked_again(token, outputs);
+    if (m_scheduled.waiting() > 0) {
+        m_scheduled_tries = 0;  // what hindered them may be over
+        try_scheduled_again(token, outputs);
     }
     if (!back) return;
     std::vector<Key> keys;

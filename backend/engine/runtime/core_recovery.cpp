@@ -59,7 +59,7 @@ base::Result<Core> Core::recover(CoreConfig config, const ports::Recovered& log,
     if (core.m_config.lost) {
         core.append(core.m_config.lost, {}, token, 0, outputs);
         core.m_losses.add(core.m_config.lost);
-        core.m_parked.lose(*core.m_config.lost);
+        core.m_scheduled.lose(*core.m_config.lost);
     }
     auto start = std::make_shared<events::Record>();
     start->kind = RecordKind::incarnation;
@@ -86,7 +86,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
         }
         case RecordKind::lost:
             m_losses.add(record);
-            m_parked.lose(*record);
+            m_scheduled.lose(*record);
             if (auto opened = m_books.open(record->accounts); !opened) return opened.error();
             open_again({});  // nobody has said yet what they were opened with
             break;
@@ -114,7 +114,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
         case RecordKind::decision: {
             std::vector<ledger::Granted> nobody;
             if (record->coordinator) {
-                if (!m_config.shape->manages(record->xid.coordinator)) break;  // read in another manager's log: Amends::found
+                if (!m_config.shape->manages(record->xid.coordinator)) break;  // read in another manager's log: RepairRecords::found
                 if (record->outcome != Outcome::commit && record->enrolled.empty()) {  // nobody has to acknowledge it: nothing is kept
                     m_instances.erase(key);
                     if (m_several_managers) over(record->xid, record->outcome);  // what it had accepted is gone: it must not accept anew
@@ -194,7 +194,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
         case RecordKind::keys:
             if (record->agreement) {  // from another replica
                 for (const auto& entry : record->agreement->entries)
-                    if (!m_parked.take(entry)) learn_key(entry, record->at_ns);
+                    if (!m_scheduled.take(entry)) learn_key(entry, record->at_ns);
                 break;
             }
             if (!m_keys.restore(*record)) return base::data_loss("the idempotency keys of a snapshot are damaged");
@@ -221,12 +221,12 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
         }
         case RecordKind::counters:
             m_order_hash = record->low_water;
-            m_parked.applied(record->proof_lsn);
+            m_scheduled.applied(record->proof_lsn);
             break;
-        case RecordKind::parked:
-        case RecordKind::parked_over:
-            if (lsn != 0) m_parked.applied(record->proof_lsn);
-            if (!m_parked.put(record, lsn)) return base::data_loss("a " + events::word(*record) + " record does not say what waits, or until when; the database is damaged");
+        case RecordKind::scheduled:
+        case RecordKind::scheduled_over:
+            if (lsn != 0) m_scheduled.applied(record->proof_lsn);
+            if (!m_scheduled.put(record, lsn)) return base::data_loss("a " + events::word(*record) + " record does not say what waits, or until when; the database is damaged");
             if (record->order && lsn != 0) m_order_hash = events::hash_value(*record);  // a snapshot tells the last of all orders itself
             break;
     }
@@ -263,7 +263,7 @@ void Core::resume_instances(Outputs& outputs) {
             decided.xid = key.xid;
             decided.outcome = Outcome::commit;
             instance.answered = decided;
-            if (instance.key) parked_answered(*instance.key, decided, m_start_token, outputs);  // its waiting is over, if that was not written down
+            if (instance.key) scheduled_answered(*instance.key, decided, m_start_token, outputs);  // its waiting is over, if that was not written down
         }
         run(key, commit::Restart{instance.records}, m_start_token, outputs);
     }
@@ -282,7 +282,7 @@ std::vector<events::RecordPtr> Core::snapshot() const {
     auto counters = std::make_shared<events::Record>();
     counters->kind = RecordKind::counters;
     counters->low_water = m_order_hash;
-    counters->proof_lsn = m_parked.applied();
+    counters->proof_lsn = m_scheduled.applied();
     list.push_back(std::move(counters));
 
     for (const auto& lost : m_losses.records()) list.push_back(lost);
@@ -299,7 +299,7 @@ std::vector<events::RecordPtr> Core::snapshot() const {
         list.push_back(std::move(of_managers));
     }
     for (auto& record : m_keys.records()) list.push_back(std::move(record));
-    for (auto& record : m_parked.records()) list.push_back(std::move(record));
+    for (auto& record : m_scheduled.records()) list.push_back(std::move(record));
     std::vector<Key> open;
     for (const auto& [key, instance] : m_instances) open.push_back(key);
     std::sort(open.begin(), open.end());
@@ -325,7 +325,7 @@ bool operator==(const Core& a, const Core& b) {
                                           [&](const auto& x, const auto& y) { return same_place(x.first, y.first) && x.second == y.second; });
     if (a.m_config.self != b.m_config.self || a.m_incarnation != b.m_incarnation || a.m_next_lsn - from_a != b.m_next_lsn - from_b || a.m_synced_lsn - from_a != b.m_synced_lsn - from_b ||
         a.m_next_counter != b.m_next_counter || a.m_started != b.m_started || !(a.m_finished == b.m_finished) || !(a.m_ended == b.m_ended) || !(a.m_keys == b.m_keys) || !same_refusals ||
-        a.m_order_hash != b.m_order_hash || !(a.m_losses == b.m_losses) || !(a.m_parked == b.m_parked) || a.m_peers != b.m_peers || a.m_linked != b.m_linked || !(a.m_books == b.m_books) || a.m_instances.size() != b.m_instances.size())
+        a.m_order_hash != b.m_order_hash || !(a.m_losses == b.m_losses) || !(a.m_scheduled == b.m_scheduled) || a.m_peers != b.m_peers || a.m_linked != b.m_linked || !(a.m_books == b.m_books) || a.m_instances.size() != b.m_instances.size())
         return false;
     for (const auto& [key, instance] : a.m_instances) {
         const auto other = b.m_instances.find(key);
@@ -338,7 +338,7 @@ std::uint64_t Core::hash() const {
     base::Hasher hasher;
     const std::uint64_t from = m_config.wordless ? m_synced_lsn : 0;
     hasher.add(m_config.self.packed()).add(m_incarnation).add(m_next_lsn - from).add(m_synced_lsn - from).add(m_next_counter).add(m_started ? 1 : 0);
-    hasher.add(m_finished.hash()).add(m_ended.hash()).add(m_keys.hash()).add(m_order_hash).add(m_books.hash()).add(m_losses.any() ? m_losses.hash() : 0).add(m_parked.size() > 0 ? m_parked.hash() : 0);
+    hasher.add(m_finished.hash()).add(m_ended.hash()).add(m_keys.hash()).add(m_order_hash).add(m_books.hash()).add(m_losses.any() ? m_losses.hash() : 0).add(m_scheduled.size() > 0 ? m_scheduled.hash() : 0);
     std::uint64_t instances = 0;  // order-free: the table is unordered
     for (const auto& [key, instance] : m_instances) {
         base::Hasher one;

@@ -24,7 +24,7 @@ bool is_counted(events::MessageKind kind) {
 
 }  // namespace
 
-Driver::Driver(Ports ports, Core core) : m_ports(std::move(ports)), m_core(std::move(core)), m_desk(m_ports.log) {}
+Driver::Driver(Ports ports, Core core) : m_ports(std::move(ports)), m_core(std::move(core)), m_paid_lookup(m_ports.log) {}
 
 base::Result<std::unique_ptr<Driver>> Driver::start(CoreConfig config, const ports::Recovered& log, Ports ports, std::int64_t after_hlc) {
     Outputs outputs;
@@ -65,7 +65,7 @@ bool Driver::handle(DriverInput&& input) {
     if (m_crashed) return false;
     read_clock();
     // Accounts have limits of a day. Where payments wait for theirs, a timer tells it, and begins them.
-    if (m_core.parked().waiting() == 0 && m_ports.clock.cluster_ns() >= m_day_until_ns && !tell_day()) return false;
+    if (m_core.scheduled().waiting() == 0 && m_ports.clock.cluster_ns() >= m_day_until_ns && !tell_day()) return false;
     ++m_stats.inputs;
     return std::visit(base::Overloaded{
                           [&](events::Envelope& envelope) { return deliver(std::move(envelope), true); },
@@ -81,7 +81,7 @@ bool Driver::handle(DriverInput&& input) {
                           [&](OpenAccounts& open) { return step(open, {}); },
                           [&](SetAccount& set) { return step(set, {}); },
                           [&](AuditOrder& audit) { return step(audit, {}); },
-                          [&](Amends& amends) { return step(amends, {}); },
+                          [&](RepairRecords& repair) { return step(repair, {}); },
                           [&](PeerUp& peer) { return step(peer, {}); },
                           [&](PeerDown& peer) { return step(peer, {}); },
                           [&](ExternalVote& vote) { return step(vote, {}); },
@@ -204,7 +204,7 @@ bool Driver::perform_one(Output& output) {
     return std::visit(base::Overloaded{
                           [&](OutSend& out) {
                               if (out.message->kind != events::MessageKind::raft_snapshot) return send(output, out);
-                              return m_desk.ask_page(m_core.keys(), std::move(output)), true;
+                              return m_paid_lookup.ask_page(m_core.keys(), std::move(output)), true;
                           },
                           [&](OutAppend& out) { return append(output, out); },
                           [&](OutObserve& out) { return observe(output, out), true; },
@@ -212,7 +212,7 @@ bool Driver::perform_one(Output& output) {
                           [&](OutCancelTimer& out) { return m_timers.erase({out.xid, out.coordinator, out.kind}), true; },
                           [&](OutAnswer& out) { return m_ports.answer(out), true; },
                           [&](OutFinished& out) { return finished(out), true; },
-                          [&](OutBegin& out) { return m_due.push_back(std::move(out.parked)), true; },
+                          [&](OutBegin& out) { return m_due.push_back(std::move(out.scheduled)), true; },
                           [](OutAskVote&) { return true; },  // whoever votes for the ledger sees the PREPARE, and sends an ExternalVote
                       },
                       output.body);
@@ -369,7 +369,7 @@ std::optional<std::int64_t> Driver::next_timer_ns() const {
     std::optional<std::int64_t> next;
     if (!m_deadlines.empty()) next = m_deadlines.top().at_ns;
     if (!m_delayed.empty() && (!next || m_delayed.begin()->first < *next)) next = m_delayed.begin()->first;
-    if (m_core.parked().waiting() > 0 && (!next || m_day_until_ns < *next)) next = m_day_until_ns;
+    if (m_core.scheduled().waiting() > 0 && (!next || m_day_until_ns < *next)) next = m_day_until_ns;
     if (!m_due.empty()) next = m_ports.clock.cluster_ns();
     return next;
 }

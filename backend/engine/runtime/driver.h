@@ -17,7 +17,7 @@
 
 #include "engine/runtime/core.h"
 #include "engine/runtime/faults.h"
-#include "engine/runtime/paid_desk.h"
+#include "engine/runtime/paid_lookup.h"
 
 namespace indoubt::runtime {
 
@@ -30,7 +30,7 @@ struct Suspension { bool on = true; std::string text; };  // the shell suspends 
 struct Seen { Xid xid; std::string text; };  // the shell has looked at something outside, for whoever reads of this payment: the event, nothing else
 struct Kept { ports::PaidList list; };  // the index has it on disk
 struct AskNow { NodeId coordinator; };  // it can be reached again: branches in doubt need not wait for their back-off
-using DriverInput = std::variant<events::Envelope, Submit, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, Amends, PeerUp, PeerDown, ExternalVote, WithdrawParked, Synced, KeepTrace, Released, Lost, FaultNotice, Suspension, Seen, AskNow,
+using DriverInput = std::variant<events::Envelope, Submit, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, RepairRecords, PeerUp, PeerDown, ExternalVote, WithdrawParked, Synced, KeepTrace, Released, Lost, FaultNotice, Suspension, Seen, AskNow,
                                  ports::PaidAnswer, Kept, AccountChanged, KeyQuery, KeyScan>;
 
 struct Ports {
@@ -83,7 +83,7 @@ class Driver {
     void maybe_snapshot();
     void take_snapshot();
     // The request of the payment that waits for this answer of the index; 0: none.
-    std::uint64_t request_of(const ports::PaidAnswer& answer) const { return m_desk.request_of(answer.number); }
+    std::uint64_t request_of(const ports::PaidAnswer& answer) const { return m_paid_lookup.request_of(answer.number); }
 
   private:
     struct TimerKey {
@@ -148,7 +148,7 @@ class Driver {
 
     Ports m_ports;
     Core m_core;
-    PaidDesk m_desk;
+    PaidLookup m_paid_lookup;
     std::size_t m_lists_under_way = 0;                                      // of idempotency keys, to the index
     std::deque<events::RecordPtr> m_due;                                    // parked payments that are to be submitted now
     events::Day m_day = 0;                                                  // as the core was told; 0: not yet

@@ -8,8 +8,8 @@ namespace indoubt::runtime {
 
 bool Driver::submit(Submit&& submit) {
     if (!submit.payment->execution_date.empty() && !tell_day()) return false;
-    if (submit.paid || !m_desk.must_ask(m_core.keys(), submit.payment->idempotency_key)) return step(submit, {});
-    m_desk.ask(std::move(submit));
+    if (submit.paid || !m_paid_lookup.must_ask(m_core.keys(), submit.payment->idempotency_key)) return step(submit, {});
+    m_paid_lookup.ask(std::move(submit));
     return true;
 }
 
@@ -17,16 +17,16 @@ bool Driver::deliver(events::Envelope&& envelope, bool faults) {
     const events::Message& message = *envelope.message;
     // Also for a coordinator that has lost records: a branch may be the only one who remembers.
     const bool guarded = message.kind == events::MessageKind::prepare && message.payment && (m_core.guards_keys() || message.lost);
-    if (!guarded || message.payment->idempotency_key.empty() || !m_desk.must_ask(m_core.keys(), message.payment->idempotency_key))
+    if (!guarded || message.payment->idempotency_key.empty() || !m_paid_lookup.must_ask(m_core.keys(), message.payment->idempotency_key))
         return receive(std::move(envelope), faults, std::nullopt);
-    m_desk.ask(WaitingPrepare{std::move(envelope), faults});
+    m_paid_lookup.ask(WaitingPrepare{std::move(envelope), faults});
     return true;
 }
 
 bool Driver::answered(const ports::PaidAnswer& answer) {
-    if (auto snapshot = m_desk.take_page(answer, m_core.parked())) return send(*snapshot, std::get<OutSend>(snapshot->body));
-    if (m_desk.take_scan(answer)) return true;
-    auto waited = m_desk.take(answer);
+    if (auto snapshot = m_paid_lookup.take_page(answer, m_core.scheduled())) return send(*snapshot, std::get<OutSend>(snapshot->body));
+    if (m_paid_lookup.take_scan(answer)) return true;
+    auto waited = m_paid_lookup.take(answer);
     if (!waited) return true;
     return std::visit(base::Overloaded{
                           [&](WaitingPrepare& prepare) { return receive(std::move(prepare.envelope), prepare.faults, waited->paid); },
@@ -40,12 +40,12 @@ bool Driver::answered(const ports::PaidAnswer& answer) {
 }
 
 void Driver::query_key(KeyQuery&& query) {
-    if (m_desk.must_ask(m_core.keys(), query.key)) return m_desk.ask(std::move(query));
+    if (m_paid_lookup.must_ask(m_core.keys(), query.key)) return m_paid_lookup.ask(std::move(query));
     query.answer(m_core.use_of(key_digest(query.key), std::nullopt));
 }
 
 void Driver::scan_keys(KeyScan&& scan) {
-    if (scan.after) return m_desk.ask_scan(std::move(scan));
+    if (scan.after) return m_paid_lookup.ask_scan(std::move(scan));
     scan.answer(m_core.keys_in_memory());
 }
 
@@ -53,7 +53,7 @@ void Driver::hand_over(bool all) {
     if (!m_core.started()) return;  // inputs that wait in the core rest on its table as it is
     KeyTable& keys = m_core.keys();
     if (keys.has_older() && m_ports.log.knows_all()) {
-        m_desk.note(keys);
+        m_paid_lookup.note(keys);
         // The index has read them in the log, but for those whose record could not be read there: so it is told all of them.
         for (const ports::Paid& paid : keys.sorted()) keys.put(paid.key, {paid.xid, paid.ended_s, paid.payment});
         keys.drop_older();
@@ -66,7 +66,7 @@ void Driver::hand_over(bool all) {
 }
 
 void Driver::drop(const Kept& kept) {
-    m_desk.note(m_core.keys());
+    m_paid_lookup.note(m_core.keys());
     m_core.keys().drop(*kept.list);
     --m_lists_under_way;
     hand_over(false);

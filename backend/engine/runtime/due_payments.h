@@ -18,15 +18,15 @@
 #include <vector>
 
 #include "base/ids.h"
-#include "engine/runtime/parked.h"
+#include "engine/runtime/scheduled.h"
 #include "events/payment.h"
 
 namespace indoubt::runtime {
 
 class DuePayments {
   public:
-    using Key = ParkedPayments::Key;
-    using Place = ParkedPayments::Place;
+    using Key = ScheduledPayments::Key;
+    using Place = ScheduledPayments::Place;
     using AccountId = std::pair<base::NodeId, std::string>;  // the name is that of events::account_name
 
     static constexpr std::int64_t second_ns = 1'000'000'000;

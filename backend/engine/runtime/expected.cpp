@@ -29,8 +29,8 @@ void Expected::hear(base::NodeId writer, const events::Record& record) {
     lived(record.xid.coordinator, record.xid.incarnation);
     if (record.kind == RecordKind::finished) lived(record.node, record.incarnation);
     for (const auto& enrolled : record.enrolled) lived(enrolled.node, enrolled.incarnation);
-    const bool told = record.kind == RecordKind::decision && !record.coordinator && record.outcome == events::Outcome::commit;
-    if (!told || record.proof_lsn == 0 || record.node.empty() || record.node == writer) return;
+    const bool reported = record.kind == RecordKind::decision && !record.coordinator && record.outcome == events::Outcome::commit;
+    if (!reported || record.proof_lsn == 0 || record.node.empty() || record.node == writer) return;
     if (Named& named = m_named[record.node]; record.proof_lsn > named.lsn) named.lsn = record.proof_lsn, named.by = writer;
 }
 

@@ -9,7 +9,7 @@
 #include <cstring>
 
 #include "base/bounded_read.h"
-#include "base/no_room.h"
+#include "base/disk_limits.h"
 
 namespace indoubt::security {
 namespace {

@@ -346,14 +346,14 @@ class CsvReader {
         if (!has_ids()) {
             for (PaymentOrder& order : m_file.orders) order.refs.end_to_end_id = kNoId;
             const auto tells = [](const OpenCells& cells) { return cells.date.day_first.empty() != cells.date.month_first.empty(); };
-            const bool told = std::any_of(m_rows.cells.begin(), m_rows.cells.end(), tells);
+            const bool reported = std::any_of(m_rows.cells.begin(), m_rows.cells.end(), tells);
             std::string said;
             for (std::size_t i = 0; i < m_file.orders.size(); ++i) {
                 const PaymentOrder& order = m_file.orders[i];
                 const DateReadings& date = m_rows.cells[i].date;
                 for (const std::string& part :
                      {order.debtor.account, order.creditor.account, order.creditor.name, base::text(order.amount),
-                      date.is_open() && (!told || !date.year_first.empty()) ? date.day_first : order.execution_date, order.refs.reference})
+                      date.is_open() && (!reported || !date.year_first.empty()) ? date.day_first : order.execution_date, order.refs.reference})
                     (said += std::to_string(part.size()) += ':') += part;
             }
             m_file.message_id = message_id_of(said);

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "base/check.h"
-#include "payments/types/asked_for.h"
+#include "payments/types/request_limits.h"
 
 namespace indoubt::types {
 

@@ -5,7 +5,7 @@
 
 #include <cstring>
 
-#include "service/access/rights.h"
+#include "service/access/permissions.h"
 #include "net/security/token.h"
 
 namespace indoubt::operators {
@@ -20,8 +20,8 @@ Admission Gate::admit(const grpc::ServerContextBase& context) const {
     if (!given.starts_with(security::token_scheme))
         return turn_away("the metadata 'authorization' does not begin with 'Bearer '; send 'authorization: Bearer TOKEN' with the content of the cluster's token file");
     const std::string_view token = given.substr(security::token_scheme.size());
-    if (security::same_token(token, m_token)) return {grpc::Status::OK, People::owner()};
-    if (auto person = m_people.with_token(token)) return {grpc::Status::OK, std::move(*person)};
+    if (security::same_token(token, m_token)) return {grpc::Status::OK, Users::owner()};
+    if (auto person = m_users.with_token(token)) return {grpc::Status::OK, std::move(*person)};
     return turn_away("the token is not this cluster's; it is written anew at each start: read the token file again. If it is a person's own, they were removed or have a new one");
 }
 
@@ -30,7 +30,7 @@ Admission Gate::admit(const grpc::ServerContextBase& context, const google::prot
     const unsigned right = right_for(request);
     if (!admission.status.ok() || has(admission.caller.person, right)) return admission;
     const std::string& name = admission.caller.person.name;
-    const std::string others = m_people.who_may(right);
+    const std::string others = m_users.who_may(right);
     const std::string why = "this needs the right to " + words_of(right) + ", which " + name + " does not have; " + (others.empty() ? "" : others + " and ") +
                             "the owner of the cluster may do it";
     admission.status = {grpc::StatusCode::PERMISSION_DENIED, why};

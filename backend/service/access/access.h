@@ -10,8 +10,8 @@
 #include <memory>
 #include <string>
 
-#include "service/access/lasting_calls.h"
-#include "service/access/people.h"
+#include "service/access/long_running_calls.h"
+#include "service/access/users.h"
 #include "service/access/refusals.h"
 
 namespace indoubt::operators {
@@ -24,13 +24,13 @@ struct Admission {
 class Gate {
   public:
     // `token`: the cluster's own.
-    Gate(People& people, Refusals& refusals, std::string token) : m_people(people), m_refusals(refusals), m_token(std::move(token)) {}
+    Gate(Users& people, Refusals& refusals, std::string token) : m_users(people), m_refusals(refusals), m_token(std::move(token)) {}
     Admission admit(const grpc::ServerContextBase& context) const;  // with any token
     // With the right that this request needs. Who lacks it is told who has it, and that is written down.
     Admission admit(const grpc::ServerContextBase& context, const google::protobuf::Message& request) const;
 
   private:
-    People& m_people;
+    Users& m_users;
     Refusals& m_refusals;
     const std::string m_token;
 };

@@ -5,12 +5,12 @@
 #include <bit>
 
 #include "base/utf8.h"
-#include "events/second_person.h"
+#include "events/approval.h"
 #include "indoubt/v1/operator.pb.h"
-#include "service/access/rights.h"
+#include "service/access/permissions.h"
 #include "service/history/past.h"
-#include "service/host/written_down.h"
-#include "view/audit/presses.h"
+#include "service/host/operator_notes.h"
+#include "view/audit/bulk_actions.h"
 
 namespace indoubt::operators {
 
@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::int64_t lately_ns = 3'600'000'000'000;
 constexpr std::uint64_t all_up_to = 100, written_most = 1000;
-constexpr std::size_t people_counted_max = 1000, presses_counted_max = 1000;
+constexpr std::size_t users_counted_max = 1000, bulk_actions_counted_max = 1000;
 constexpr int waits_doubled_most = 6;  // about a minute
 
 // What was refused may be no text at all.
@@ -26,8 +26,8 @@ std::string as_text(const std::string& given, std::size_t most) {
     return base::valid_utf8(given) ? std::string(base::beginning(given, most)) : std::string();
 }
 
-// The key of the order, so that those of one press are found together (view/audit/presses.h). With a word before it: whoever repeats the
-// order with its key asks whether it was carried out.
+// The key of the order, so that those of one press are found together (view/audit/bulk_actions.h). With a word before it: whoever repeats
+// the order with its key asks whether it was carried out.
 std::string key_of(const google::protobuf::Message& request) {
     if (request.GetDescriptor() != v1::OrderRequest::descriptor()) return {};
     const std::string& given = static_cast<const v1::OrderRequest&>(request).idempotency_key();
@@ -57,11 +57,10 @@ std::uint64_t Refusals::number_of(const std::string& actor) {
         if (now - lately.since_ns > lately_ns) lately = {now, 0};
         return ++lately.count;
     };
-    if (m_lately.size() >= people_counted_max)
+    if (m_lately.size() >= users_counted_max)
         std::erase_if(m_lately, [&](const auto& one) { return now - one.second.since_ns > lately_ns; });
     // Names that somebody makes up anew each time count as one.
-    const std::uint64_t count =
-        one_more(m_lately[m_lately.size() < people_counted_max || m_lately.contains(actor) ? actor : std::string()]);
+    const std::uint64_t count = one_more(m_lately[m_lately.size() < users_counted_max || m_lately.contains(actor) ? actor : std::string()]);
     if (count > all_up_to && !std::has_single_bit(count)) return 0;
     return more_fits() ? count : 0;
 }
@@ -86,9 +85,9 @@ void Refusals::write(const google::protobuf::Message& request, const std::string
     }
     std::unique_lock lock(m_mutex);
     const auto now = std::chrono::steady_clock::now();
-    if (m_presses.size() >= presses_counted_max)
-        std::erase_if(m_presses, [&](const auto& one) { return !one.second.last && now - one.second.at > m_press_over_after; });
-    Press& its = m_presses[press];
+    if (m_bulk_actions.size() >= bulk_actions_counted_max)
+        std::erase_if(m_bulk_actions, [&](const auto& one) { return !one.second.last && now - one.second.at > m_press_over_after; });
+    BulkAction& its = m_bulk_actions[press];
     its.at = now;
     ++its.count;
     if (count == 0 || count > all_up_to || view::number_in_press(why) != 0)  // what somebody has typed may begin as such a number does
@@ -113,7 +112,7 @@ void Refusals::write_ends() {
     while (m_awaits_ends) {
         m_stops.wait_for(lock, m_press_over_after, [this] { return m_stopping; });
         m_awaits_ends = false;
-        for (auto& [key, press] : m_presses) {
+        for (auto& [key, press] : m_bulk_actions) {
             if (!press.last) continue;
             const auto over_after = m_press_over_after * (1 << std::min(press.ends, waits_doubled_most));
             if (!m_stopping && std::chrono::steady_clock::now() - press.at < over_after) {

@@ -5,7 +5,7 @@
 //
 // A program that tries for ever does not fill the disk. Of one person all are written up to a hundred within an hour, then the 128th, the
 // 256th and so on, each with its number. A program that makes up names has no more room: of all people together a thousand are written
-// within an hour, which is half a megabyte. One press may order thousands (view/audit/presses.h): each of its refusals that is written
+// within an hour, which is half a megabyte. One press may order thousands (view/audit/bulk_actions.h): each of its refusals that is written
 // behind the hundredth has its number among them, and so has the last, once none has come for a while. Any thread. Internal to operator.
 #pragma once
 #include <google/protobuf/message.h>
@@ -29,7 +29,7 @@ class Refusals {
     // `press_over_after`: a press of which nothing more was refused for so long is over, as far as anybody can tell.
     explicit Refusals(Host& host, std::chrono::milliseconds press_over_after = std::chrono::seconds(1))
         : m_host(host), m_press_over_after(press_over_after) {}
-    // `request` says what was wanted (rights.h). `owner`: it came with the cluster's own token, whatever name it gave.
+    // `request` says what was wanted (permissions.h). `owner`: it came with the cluster's own token, whatever name it gave.
     void write(const google::protobuf::Message& request, const std::string& actor, bool owner, const std::string& why);
     void stop();  // writes what it has; what comes later is not written
 
@@ -38,7 +38,7 @@ class Refusals {
         std::int64_t since_ns = 0;
         std::uint64_t count = 0;
     };
-    struct Press {
+    struct BulkAction {
         std::uint64_t count = 0;
         int ends = 0;  // how often its last one was written, and it may have gone on: the next is waited for twice as long
         std::optional<std::pair<Xid, events::OperatorNote>> last;  // unless that is written
@@ -54,9 +54,9 @@ class Refusals {
     Host& m_host;
     const std::chrono::milliseconds m_press_over_after;
     std::mutex m_mutex;
-    std::map<std::string, Lately> m_lately;  // m_mutex; by who
-    Lately m_written;                        // m_mutex; of all together
-    std::map<std::string, Press> m_presses;  // m_mutex; by the beginning of their keys
+    std::map<std::string, Lately> m_lately;            // m_mutex; by who
+    Lately m_written;                                  // m_mutex; of all together
+    std::map<std::string, BulkAction> m_bulk_actions;  // m_mutex; by the beginning of their keys
     std::condition_variable m_stops;
     bool m_stopping = false, m_awaits_ends = false;  // m_mutex
     Worker m_writer{"operator-refusals"}, m_ends{"operator-presses"};

@@ -43,7 +43,7 @@ Result<std::vector<view::TransactionPtr>> in_the_logs(Host& host, const view::Vi
     const auto until = std::chrono::steady_clock::now() + chain_most;
     const auto too_late = [&] { return std::chrono::steady_clock::now() >= until; };
     const bool complete = each_logged_payment(host, seen, terms, from_ns, too_late, [&](view::TransactionPtr one) {
-        if (!one->repeats_another() && fits(*one->payment)) found.push_back(std::move(one));
+        if (!one->duplicates_another() && fits(*one->payment)) found.push_back(std::move(one));
     });
     if (!complete) return not_all_asked(host);
     return found;
@@ -52,7 +52,8 @@ Result<std::vector<view::TransactionPtr>> in_the_logs(Host& host, const view::Vi
 std::vector<view::TransactionPtr> in_the_view(const view::View& view, const PaymentFits& fits) {
     std::vector<view::TransactionPtr> found;
     for (std::size_t i = 0; i < view.size(); ++i)
-        if (const auto& one = view.at(i); one.payment && !one.repeats_another() && fits(*one.payment)) found.push_back(view.find(one.xid));
+        if (const auto& one = view.at(i); one.payment && !one.duplicates_another() && fits(*one.payment))
+            found.push_back(view.find(one.xid));
     return found;
 }
 

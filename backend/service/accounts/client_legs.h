@@ -12,7 +12,7 @@ constexpr bool is_of_bank(events::AccountKind kind) {
     return kind != events::AccountKind::current && kind != events::AccountKind::wallet && kind != events::AccountKind::loan;
 }
 
-// The leg names its account as the books do (account_desk.h). Only a name such as A/... at A is looked up.
+// The leg names its account as the books do (account_resolver.h). Only a name such as A/... at A is looked up.
 Result<> client_may_book(Host& host, const events::Leg& leg);
 // All its legs, and its type.
 Result<> client_may_pay(Host& host, const events::Payment& payment);

@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
-#include "service/actions/answered.h"
+#include "service/actions/approvals.h"
+#include "service/actions/earlier_actions.h"
 #include "service/actions/order_steps.h"
 #include "service/actions/remarks.h"
-#include "service/actions/second_person.h"
 #include "service/convert/convert.h"
 #include "service/host/act_parts.h"
 
@@ -17,7 +17,7 @@ namespace {
 using grpc::Status;
 
 // "...; somebody was first: Mara delivered it 0.4 s before you"
-std::string with_first(const std::string& text, const PaymentDesk::Act& first, std::int64_t came_ns) {
+std::string with_first(const std::string& text, const ActionSerializer::Act& first, std::int64_t came_ns) {
     constexpr std::int64_t tenth_ns = 100'000'000;
     const std::int64_t tenths = std::max(came_ns - first.came_ns, std::int64_t{0}) / tenth_ns;
     const std::string time = std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " s";
@@ -48,7 +48,7 @@ bool leaves_nothing(Action done, Action wanted) {
 }
 
 // Somebody else has done each of these steps. Unless it has to be `exactly` the same, what leaves nothing of a step to do counts, too.
-bool did_all(const PaymentDesk::Act& first, const std::vector<OrderStep>& steps, bool exactly) {
+bool did_all(const ActionSerializer::Act& first, const std::vector<OrderStep>& steps, bool exactly) {
     return std::all_of(steps.begin(), steps.end(), [&](const OrderStep& step) {
         return std::any_of(first.steps.begin(), first.steps.end(), [&](const OrderStep& one) {
             return one.node == step.node && (exactly ? one.kind == step.kind : leaves_nothing(one.kind, step.kind));
@@ -57,13 +57,13 @@ bool did_all(const PaymentDesk::Act& first, const std::vector<OrderStep>& steps,
 }
 
 // The same where no plan came of the order: perhaps because of what the first has done.
-bool left_nothing(const PaymentDesk::Act& first, Action action, std::optional<NodeId> branch) {
+bool left_nothing(const ActionSerializer::Act& first, Action action, std::optional<NodeId> branch) {
     return leaves_nothing(first.action, action) &&
            (!branch || std::any_of(first.steps.begin(), first.steps.end(), [&](const OrderStep& one) { return one.node == *branch; }));
 }
 
 // Somebody else has ordered the same so lately that whoever orders it now cannot have known, and the view may not know either.
-std::optional<base::Error> done_just_now(const std::optional<PaymentDesk::Act>& first, const std::string& actor, std::int64_t came_ns,
+std::optional<base::Error> done_just_now(const std::optional<ActionSerializer::Act>& first, const std::string& actor, std::int64_t came_ns,
                                          const OrderPlan& plan) {
     constexpr std::int64_t at_once_ns = 2'000'000'000;
     if (!first || first->by == actor || came_ns - first->ended_ns > at_once_ns || !did_all(*first, plan.steps, true)) return std::nullopt;
@@ -72,8 +72,8 @@ std::optional<base::Error> done_just_now(const std::optional<PaymentDesk::Act>& 
 }
 
 // Two people at once: whoever comes second learns what the first has done. `first`: that act; null: it left something to do.
-base::Error with_last_order(base::Error error, const view::Transaction& payment, const std::string& actor, const PaymentDesk::Act* first,
-                            std::int64_t came_ns) {
+base::Error with_last_order(base::Error error, const view::Transaction& payment, const std::string& actor,
+                            const ActionSerializer::Act* first, std::int64_t came_ns) {
     constexpr std::int64_t a_minute_ns = 60'000'000'000;
     if (error.code == base::ErrorCode::failed_precondition && first && first->by != actor && came_ns - first->ended_ns < a_minute_ns)
         return {error.code, with_first(error.message, *first, came_ns)};
@@ -85,15 +85,15 @@ base::Error with_last_order(base::Error error, const view::Transaction& payment,
 
 }  // namespace
 
-Status order(const Office& office, const Caller& caller, const v1::OrderRequest& request, v1::OrderReply& reply) {
-    Host& host = office.host;
+Status order(const ActionContext& action_context, const Caller& caller, const v1::OrderRequest& request, v1::OrderReply& reply) {
+    Host& host = action_context.host;
     if (request.action() == v1::ORDER_ACTION_UNSPECIFIED || !v1::OrderAction_IsValid(request.action()))
         return to_status(base::invalid_argument("action: name what to do"));
     if (request.actor().empty()) return to_status(base::invalid_argument("actor: an order needs a name that stands for it"));
     auto note = note_of(request, {});
     if (!note) return to_status(note.error());
     auto action = static_cast<Action>(request.action());
-    if (events::is_remark(action)) return remark(office, request, *note, reply);
+    if (events::is_remark(action)) return remark(action_context, request, *note, reply);
     if (request.look_again_ns() != 0) return to_status(base::invalid_argument("look_again_ns: goes with a note, a claim or a release"));
     auto xid = own_xid(host, request.xid());
     if (!xid) return to_status(xid.error());
@@ -104,14 +104,14 @@ Status order(const Office& office, const Caller& caller, const v1::OrderRequest&
         branch = *named;
     }
     const std::int64_t came_ns = host.now_ns();  // before it waits for whoever is at work on the payment
-    const Turns::Turn turn(office.payments.turns, *xid, order_answer_most);
+    const Turns::Turn turn(action_context.payments.turns, *xid, order_answer_most);
     if (action == events::OrderKind::approve_request && !host.hub().catch_up())  // an approval rests on the facts of now
         return to_status(base::unavailable("the cluster is busy, and what is known of the payment is seconds old; repeat it in a moment"));
-    auto known = known_payment(office, *xid);
+    auto known = known_payment(action_context, *xid);
     if (!known) return to_status(known.error());
     const view::Transaction& transaction = **known;
     action = meant_by(action, branch, transaction);
-    const SecondPerson second(office, caller, transaction, *note);
+    const Approvals second(action_context, caller, transaction, *note);
     if (action == events::OrderKind::approve_request || action == events::OrderKind::decline_request) {
         if (!turn.mine()) return to_status(base::unavailable("somebody else is at work on this payment; look again, and repeat it then"));
         return action == events::OrderKind::approve_request ? second.approve(request.asked_hlc(), reply)
@@ -127,7 +127,7 @@ Status order(const Office& office, const Caller& caller, const v1::OrderRequest&
     const auto before = answered_before(host, *note, action, branch, transaction);
     if (!before) return to_status(before.error());
     if (*before) return tell(host, action, (*before)->done, {}, (*before)->missed, reply);
-    const auto first = office.payments.last_act(*xid);
+    const auto first = action_context.payments.last_act(*xid);
     const auto refused = [&](const base::Error& error, bool left_nothing_to_do) {
         return to_status(with_last_order(error, transaction, note->actor, left_nothing_to_do ? &*first : nullptr, came_ns));
     };
@@ -135,17 +135,17 @@ Status order(const Office& office, const Caller& caller, const v1::OrderRequest&
     if (!plan) return refused(plan.error(), first && left_nothing(*first, action, branch));
     if (const auto done = done_just_now(first, note->actor, came_ns, *plan)) return to_status(*done);
     if (forces)
-        if (const auto above = office.people.second_above(transaction)) return second.ask(asked, *above);
+        if (const auto above = action_context.people.second_above(transaction)) return second.ask(asked, *above);
     const Status status = carry_out(host, action, *note, transaction, *plan, reply);
     if (!status.ok())
         return refused({static_cast<base::ErrorCode>(status.error_code()), status.error_message()},
                        first && did_all(*first, plan->steps, false));
     note->action = events::word(action);
-    office.payments.wrote(host, transaction, *note);
+    action_context.payments.wrote(host, transaction, *note);
     std::erase_if(plan->steps, [&](const OrderStep& step) {
         return std::find(reply.missed().begin(), reply.missed().end(), step.node.name()) != reply.missed().end();
     });
-    office.payments.acted(*xid, {note->actor, action, std::move(plan->steps), came_ns, host.now_ns()});
+    action_context.payments.acted(*xid, {note->actor, action, std::move(plan->steps), came_ns, host.now_ns()});
     return status;
 }
 

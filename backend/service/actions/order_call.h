@@ -5,11 +5,11 @@
 #include <grpcpp/support/status.h>
 
 #include "indoubt/v1/operator.pb.h"
-#include "service/actions/office.h"
+#include "service/actions/action_context.h"
 
 namespace indoubt::operators {
 
 // `caller` may give orders; what a forced outcome needs beyond that is judged here.
-grpc::Status order(const Office& office, const Caller& caller, const v1::OrderRequest& request, v1::OrderReply& reply);
+grpc::Status order(const ActionContext& action_context, const Caller& caller, const v1::OrderRequest& request, v1::OrderReply& reply);
 
 }  // namespace indoubt::operators

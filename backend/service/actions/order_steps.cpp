@@ -58,13 +58,13 @@ std::optional<base::Error> outcome_of(Sent& sent, std::chrono::steady_clock::tim
 }  // namespace
 
 // Also one that was over before the last start, which only the logs know: it can be noted on, and whoever orders is told how it ended.
-Result<view::TransactionPtr> known_payment(const Office& office, const Xid& xid) {
-    Host& host = office.host;
+Result<view::TransactionPtr> known_payment(const ActionContext& action_context, const Xid& xid) {
+    Host& host = action_context.host;
     host.hub().catch_up();
     if (auto known = host.hub().with_view([&](const view::View& view) { return view.find(xid); }))
-        return office.payments.as_written(host, std::move(known));
+        return action_context.payments.as_written(host, std::move(known));
     auto past = past_transaction(host, xid);
-    if (past.transaction) return office.payments.as_written(host, std::move(past.transaction));
+    if (past.transaction) return action_context.payments.as_written(host, std::move(past.transaction));
     return past.complete ? base::not_found("no payment " + xid.short_text() + " is known here") : not_all_asked(host);
 }
 

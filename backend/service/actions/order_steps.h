@@ -4,13 +4,13 @@
 #include <grpcpp/support/status.h>
 
 #include "indoubt/v1/operator.pb.h"
-#include "service/actions/office.h"
+#include "service/actions/action_context.h"
 #include "service/actions/orders.h"
 
 namespace indoubt::operators {
 
 // Also one that was over before the last start, which only the logs know: it can be noted on, and whoever orders is told how it ended.
-Result<view::TransactionPtr> known_payment(const Office& office, const Xid& xid);
+Result<view::TransactionPtr> known_payment(const ActionContext& action_context, const Xid& xid);
 
 // Sends every step, and waits for the answers.
 grpc::Status carry_out(Host& host, Action action, const events::OperatorNote& note, const view::Transaction& transaction,

@@ -4,11 +4,12 @@
 #include <grpcpp/support/status.h>
 
 #include "indoubt/v1/operator.pb.h"
-#include "service/actions/office.h"
+#include "service/actions/action_context.h"
 
 namespace indoubt::operators {
 
 // Written down under the name in `by`, and nothing else happens.
-grpc::Status remark(const Office& office, const v1::OrderRequest& request, const events::OperatorNote& by, v1::OrderReply& reply);
+grpc::Status remark(const ActionContext& action_context, const v1::OrderRequest& request, const events::OperatorNote& by,
+                    v1::OrderReply& reply);
 
 }  // namespace indoubt::operators

@@ -74,7 +74,7 @@ void tell_payments(Page& page, const rules::Totals& totals) {
 std::string metrics_text(Host& host, const rules::Totals& totals) {
     Hub& hub = host.hub();
     hub.catch_up();
-    const std::int64_t now = hub.told_until();
+    const std::int64_t now = hub.watermark();
     view::Counters counters;
     std::vector<view::NodeRow> rows;
     std::vector<std::string> alerts;

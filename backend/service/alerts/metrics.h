@@ -3,7 +3,7 @@
 #pragma once
 #include <string>
 
-#include "service/alerts/rule_desk.h"
+#include "service/alerts/alert_evaluator.h"
 
 namespace indoubt::operators {
 

@@ -7,15 +7,15 @@
 #include "alerts/rules/gauge.h"
 #include "alerts/rules/payments.h"
 #include "service/history/log_cursor.h"
-#include "service/history/moment.h"
-#include "view/fold/turned_away.h"
+#include "service/history/point_in_time.h"
+#include "view/fold/rejections.h"
 #include "view/fold/written_time.h"
 
 namespace indoubt::operators {
 namespace {
 
 constexpr std::int64_t trial_second_ns = 1'000'000'000, week_ns = 7 * 86400 * trial_second_ns;
-constexpr std::int64_t told_late_ns = trial_second_ns;  // as the present is judged
+constexpr std::int64_t delivered_late_ns = trial_second_ns;  // as the present is judged
 constexpr std::uint64_t judged_every_records = 512;
 constexpr std::size_t payments_kept = 4096;  // more than can end among so many records
 
@@ -63,7 +63,7 @@ class Trial {
         if (m_gauge.asks_who_was_turned_away()) m_not_asked += view::turned_away(mark);
     }
     std::uint64_t not_asked() const { return m_not_asked; }  // payments that the filter may mean, or not
-    void judge(std::int64_t told_ns) {
+    void judge(std::int64_t watermark_ns) {
         // The view keeps each record until a sync covers it, and logs contain no sync events.
         for (const auto& [node, sync] : m_syncs) m_view.fold(sync);
         m_syncs.clear();
@@ -72,9 +72,9 @@ class Trial {
             if (!payment) continue;
             rules::tell(m_gauge, m_ends.look(*payment), *payment);
         }
-        m_ends.advance(told_ns);
-        m_gauge.advance(told_ns - told_late_ns, [this](const rules::Gauge::Turn& turn) {
-            if (turn.rings) {
+        m_ends.advance(watermark_ns);
+        m_gauge.advance(watermark_ns - delivered_late_ns, [this](const rules::Gauge::Turn& turn) {
+            if (turn.firing) {
                 ++m_trial.count;
                 m_trial.alerts.push_back({turn.since_ns, 0, turn.text});
                 if (m_trial.alerts.size() > m_most) m_trial.alerts.erase(m_trial.alerts.begin());
@@ -131,17 +131,17 @@ Result<RuleTrial> try_rule(Host& host, const Keyframes& keyframes, const rules::
     if (trial.not_asked() != 0)
         miss("payments that were turned away before they began are left out, for the logs keep only their number: " +
              std::to_string(trial.not_asked()));
-    std::int64_t told = begin;
+    std::int64_t watermark = begin;
     for (auto& event : before->events) {
-        told = std::max(told, event.hlc);
+        watermark = std::max(watermark, event.hlc);
         trial.fold(std::move(event));
     }
-    const std::uint64_t all = std::max<std::uint64_t>(records_from(cursor, told), 1);  // and puts the cursor there
+    const std::uint64_t all = std::max<std::uint64_t>(records_from(cursor, watermark), 1);  // and puts the cursor there
     for (std::uint64_t count = 1; auto event = cursor.next(); ++count) {
         if (event->hlc > until) break;
         // Time passes before this event: whatever is open now was open all the while.
-        if (event->hlc / trial_second_ns > told / trial_second_ns || count % judged_every_records == 0) trial.judge(event->hlc);
-        told = event->hlc;
+        if (event->hlc / trial_second_ns > watermark / trial_second_ns || count % judged_every_records == 0) trial.judge(event->hlc);
+        watermark = event->hlc;
         trial.fold(std::move(*event));
         if (count % judged_every_records != 0) continue;
         if (gone) return base::Error{base::ErrorCode::aborted, "nobody waits for this any more"};

@@ -15,9 +15,9 @@ constexpr std::chrono::seconds schedule_read_every{2};  // Listing the scheduled
 constexpr std::size_t failures_in_filter_most = 10, failure_reference_bytes_most = 60;
 
 // A record that is restated from a snapshot has no hlc, and at_ns alone goes back when the clock is set back.
-std::int64_t failed_ns(const view::ParkedRow& row) { return std::max(row.over->at_ns, row.over_hlc); }
+std::int64_t failed_ns(const view::ScheduledRow& row) { return std::max(row.over->at_ns, row.over_hlc); }
 
-std::string failures_text(const view::ParkedRow& latest, std::size_t count) {
+std::string failures_text(const view::ScheduledRow& latest, std::size_t count) {
     const events::Refusal refusal = latest.over->refusal;
     const std::string reason(refusal == events::Refusal::none ? events::word(latest.end()) : events::word(refusal));
     const std::string reference(base::beginning(events::best_reference(*latest.payment()), failure_reference_bytes_most));
@@ -27,7 +27,7 @@ std::string failures_text(const view::ParkedRow& latest, std::size_t count) {
 }
 
 // Selects the last attempts of the most recent failures. A payment that expired has none.
-std::string failures_filter(const std::vector<view::ParkedRow>& failures) {
+std::string failures_filter(const std::vector<view::ScheduledRow>& failures) {
     std::string xids;
     std::size_t count = 0;
     for (auto row = failures.rbegin(); row != failures.rend() && count < failures_in_filter_most; ++row)
@@ -38,26 +38,26 @@ std::string failures_filter(const std::vector<view::ParkedRow>& failures) {
 }  // namespace
 
 ScheduleAlert::ScheduleAlert(const events::Alert& last, std::int64_t hlc)
-    : m_since_ns(last.rings ? last.since_ns : 0),
-      m_acknowledged_ns(last.rings ? last.since_ns - 1 : hlc),
+    : m_since_ns(last.firing ? last.since_ns : 0),
+      m_acknowledged_ns(last.firing ? last.since_ns - 1 : hlc),
       m_reported_ns(hlc),
-      m_text(last.rings ? last.text : std::string()) {}
+      m_text(last.firing ? last.text : std::string()) {}
 
 std::optional<events::Alert> ScheduleAlert::update(const view::View& view) {
     const auto now = std::chrono::steady_clock::now();
-    if (view.parked_version() == m_version || now < m_next_update) return std::nullopt;
-    m_version = view.parked_version();
+    if (view.scheduled_version() == m_version || now < m_next_update) return std::nullopt;
+    m_version = view.scheduled_version();
     m_next_update = now + schedule_read_every;
 
-    std::vector<view::ParkedRow> failures = view.parked();
-    std::erase_if(failures, [this](const view::ParkedRow& row) {
+    std::vector<view::ScheduledRow> failures = view.scheduled();
+    std::erase_if(failures, [this](const view::ScheduledRow& row) {
         const bool failed = row.end() == events::ParkedEnd::refused || row.end() == events::ParkedEnd::expired;
         return !failed || failed_ns(row) <= m_acknowledged_ns;
     });
     if (failures.empty()) return std::nullopt;
     std::stable_sort(failures.begin(), failures.end(), [](const auto& a, const auto& b) { return a.over->at_ns < b.over->at_ns; });
     if (m_since_ns == 0) m_since_ns = std::max(failures.front().over->at_ns, m_acknowledged_ns + 1);
-    for (const view::ParkedRow& row : failures) m_reported_ns = std::max(m_reported_ns, failed_ns(row));
+    for (const view::ScheduledRow& row : failures) m_reported_ns = std::max(m_reported_ns, failed_ns(row));
     const std::string text = failures_text(failures.back(), failures.size());
     if (text == m_text) return std::nullopt;
     m_text = text;

@@ -65,7 +65,7 @@ void to_message(const FaultFacts& facts, v1::Fault& out) { wire::to_generated(fa
 void to_message(const view::Posting& posting, v1::Posting& out) { wire::to_generated(posting, out); }
 void to_message(const view::ParkedPayment& payment, v1::ParkedPayment& out) { wire::to_generated(payment, out); }
 void to_message(const view::GivenOrder& order, v1::GivenOrder& out) { wire::to_generated(order, out); }
-void to_message(const view::People& people, v1::ListPeopleReply& out) { wire::to_generated(people, out); }
+void to_message(const view::Users& people, v1::ListPeopleReply& out) { wire::to_generated(people, out); }
 
 void to_message(const view::Person& person, v1::Person& out) { wire::to_generated(person, out); }
 
@@ -86,7 +86,7 @@ Result<events::PaymentPtr> payment_from(const v1::Payment& payment) {
     if (!decoded) return decoded.error();  // names the field from "payment." on
     if (decoded->idempotency_key.empty())
         return base::invalid_argument("payment.idempotency_key: empty; choose one per payment, so that a retry cannot pay twice");
-    const bool wants_legs = decoded->legs.empty() && !decoded->type.empty();  // the service makes them: service/payments/type_desk.h
+    const bool wants_legs = decoded->legs.empty() && !decoded->type.empty();  // the service makes them: service/payments/type_registry.h
     if (!decoded->follows.empty() && !wants_legs)
         return base::invalid_argument("payment.follows: name the type, and leave out the legs; they are made of what is left of the other payment");
     if (wants_legs && payment.has_amount() && decoded->amount.minor <= 0)

@@ -7,7 +7,7 @@
 #include "indoubt/v1/people.pb.h"
 #include "service/host/host.h"
 #include "view/fold/given_order.h"
-#include "view/fold/people.h"
+#include "view/fold/users.h"
 #include "view/fold/view.h"
 
 namespace indoubt::operators {
@@ -25,7 +25,7 @@ void to_message(const ClusterFacts& facts, v1::ClusterInfo& out);
 void to_message(const FaultFacts& facts, v1::Fault& out);
 void to_message(const view::ParkedPayment& payment, v1::ParkedPayment& out);
 void to_message(const view::GivenOrder& order, v1::GivenOrder& out);
-void to_message(const view::People& people, v1::ListPeopleReply& out);
+void to_message(const view::Users& people, v1::ListPeopleReply& out);
 void to_message(const view::Person& person, v1::Person& out);
 view::Person from_message(const v1::Person& message);
 Result<events::PaymentPtr> payment_from(const v1::Payment& payment);

@@ -5,7 +5,7 @@
 #include <chrono>
 
 #include "base/account_number.h"
-#include "service/payments/account_desk.h"
+#include "service/payments/account_resolver.h"
 #include "service/accounts/account_settings.h"
 #include "service/host/act_parts.h"
 #include "service/accounts/aliases.h"

@@ -11,7 +11,7 @@
 #include "service/host/answer_stream.h"
 #include "service/host/coverage.h"
 #include "service/hub/hub.h"
-#include "view/fold/turned_away.h"
+#include "view/fold/rejections.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
@@ -19,11 +19,11 @@ namespace {
 
 constexpr std::size_t evidence_bytes = 1u << 20;  // of one reply: gRPC's receive cap is 4 MiB
 constexpr int payments_in_part = 20'000;
-constexpr auto told_most = std::chrono::seconds(30);
+constexpr auto delivery_timeout = std::chrono::seconds(30);
 
 // How a node or a fault stands, and what a group of managers keeps together: the advice asks for it.
 bool tells_of_nodes(const events::Event& event) {
-    if (only_told_once(event)) return true;
+    if (only_delivered_once(event)) return true;
     const events::Record* record = event.kind == events::EventKind::append ? event.record() : nullptr;
     if (!record) return false;
     switch (record->kind) {
@@ -71,12 +71,12 @@ class CausesStream : public AnswerStream<v1::ListCausesReply> {
     void answer() {
         Hub& hub = m_host.hub();
         // From a part of what has happened, payments look as if nobody had ended them; a busy cluster tells late.
-        const auto until = std::chrono::steady_clock::now() + told_most;
-        while (!m_gone && !hub.catch_up() && hub.told_until() < m_asked_hlc)
+        const auto until = std::chrono::steady_clock::now() + delivery_timeout;
+        while (!m_gone && !hub.catch_up() && hub.watermark() < m_asked_hlc)
             if (std::chrono::steady_clock::now() >= until)
                 return Finish({grpc::StatusCode::UNAVAILABLE, "the cluster has not told all of its state"});
         if (m_gone) return Finish(grpc::Status::CANCELLED);
-        const std::int64_t told_hlc = hub.told_until();  // before the view is taken: it has at least that
+        const std::int64_t told_hlc = hub.watermark();  // before the view is taken: it has at least that
         const view::View view = hub.with_view([](const view::View& now) { return now; });
         const auto causes = view.causes(std::max(told_hlc, view.last_hlc()));
         for (const view::Cause& cause : causes) {
@@ -112,12 +112,12 @@ void tell_evidence(const History& history, const view::View& view, const std::ve
     std::unordered_set<std::uint64_t> tags;
     for (const base::Xid& xid : payments) tags.insert(base::hash_value(xid));
     std::string batch;
-    const auto told = [&] {
+    const auto delivered = [&] {
         if (batch.size() >= evidence_bytes) take(std::exchange(batch, {}));
     };
     history.folded().restate(payments, [&](events::Event&& event) {
         wire::add_event_to_batch(batch, event);
-        told();
+        delivered();
     });
     // Most events need no look at what they say. A record counts from the sync that covers it: of those the first behind each is enough.
     const std::uint64_t nobody = base::hash_value(base::Xid{});
@@ -140,7 +140,7 @@ void tell_evidence(const History& history, const view::View& view, const std::ve
                 ++chosen;
             }
             batch += encoded;
-            told();
+            delivered();
         }
     }
     for (const view::NodeRow& node : view.nodes()) {

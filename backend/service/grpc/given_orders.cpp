@@ -138,9 +138,9 @@ class FileRows {
 };
 
 // What was withdrawn before it began has no XID: its key names it.
-void name_parked(Host& host, view::GivenOrder& order) {
-    const auto parked = host.hub().with_view([&](const view::View& view) { return view.parked(order.payment); });
-    if (parked && parked->payment()) order.payment = events::best_reference(*parked->payment());
+void name_scheduled(Host& host, view::GivenOrder& order) {
+    const auto scheduled = host.hub().with_view([&](const view::View& view) { return view.scheduled(order.payment); });
+    if (scheduled && scheduled->payment()) order.payment = events::best_reference(*scheduled->payment());
 }
 
 void tell_payment(const view::Transaction& transaction, view::GivenOrder& order) {
@@ -159,9 +159,9 @@ Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrd
     if (!filter) return to_status(filter.error());
     events::Position before{request.until_hlc() != 0 ? request.until_hlc() : std::numeric_limits<std::int64_t>::max(), {}, 0, 0};
     if (!request.page_token().empty()) {
-        const auto told = PageToken(request.page_token()).position();
-        if (!told) return to_status(base::invalid_argument("page_token: give the next_page_token of the page before, as it was"));
-        before = *told;
+        const auto delivered = PageToken(request.page_token()).position();
+        if (!delivered) return to_status(base::invalid_argument("page_token: give the next_page_token of the page before, as it was"));
+        before = *delivered;
     }
     const std::size_t limit =
         request.limit() == 0 ? orders_default : static_cast<std::size_t>(std::min<std::uint64_t>(request.limit(), orders_most));
@@ -171,13 +171,13 @@ Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrd
     Payments payments(host);
     FileRows rows(host, payments, request.filter(), context, before);
     const auto until = std::chrono::steady_clock::now() + orders_page_most;
-    std::size_t told = 0, bytes = 0;
+    std::size_t delivered = 0, bytes = 0;
     bool moved = false;  // a page that comes no further would be asked for again and again
     for (;;) {
-        const Host::Orders found = host.orders(before, request.from_hlc(), std::min(orders_step, limit - told));
+        const Host::Orders found = host.orders(before, request.from_hlc(), std::min(orders_step, limit - delivered));
         reply.set_missing(missing_words(found));
         for (const auto& event : found.events) {
-            const bool full = told == limit || bytes >= orders_bytes_max || (moved && std::chrono::steady_clock::now() > until);
+            const bool full = delivered == limit || bytes >= orders_bytes_max || (moved && std::chrono::steady_clock::now() > until);
             if (full) {
                 reply.set_next_page_token(PageToken::of(before));
                 return Status::OK;
@@ -187,7 +187,7 @@ Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrd
             auto order = view::given_order(event);
             if (!order) continue;
             const auto payment = [&] { return payments.of(order->xid); };
-            if (event.record()->kind == events::RecordKind::parked_over) name_parked(host, *order);
+            if (event.record()->kind == events::RecordKind::scheduled_over) name_scheduled(host, *order);
             if (!filter->matches(*order, payment, context) && !rows.fit(*order, *filter)) continue;
             const auto transaction = payment();
             order->result = view::result_of(*order, transaction, [&] { return payments.events_of(order->xid); });
@@ -195,10 +195,10 @@ Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrd
             auto* added = reply.add_orders();
             to_message(*order, *added);
             bytes += added->ByteSizeLong();
-            ++told;
+            ++delivered;
         }
         if (!found.more) return Status::OK;
-        if (told == limit) {
+        if (delivered == limit) {
             reply.set_next_page_token(PageToken::of(before));
             return Status::OK;
         }

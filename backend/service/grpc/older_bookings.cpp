@@ -13,7 +13,7 @@ namespace indoubt::operators {
 namespace {
 
 constexpr std::size_t payments_of_a_page = 500;  // a megabyte at most
-constexpr std::size_t payments_told_at_once = 10'000;
+constexpr std::size_t payments_per_batch = 10'000;
 
 // Its opening is in the log's first records; without the account the fold would pass over what was booked on it.
 events::Event open(const view::AccountRow& row) {
@@ -66,11 +66,11 @@ grpc::Status older_bookings(Host& host, const view::AccountRow& row, std::int64_
         return to_status(base::unavailable("the log of node " + row.node.name() +
                                            " cannot be searched now; if it is still being indexed, try again in a few seconds"));
     const view::View alone = fold(row, past);
-    std::unordered_set<Xid, base::IdHash> told;
+    std::unordered_set<Xid, base::IdHash> listed;
     for (const auto& posting : alone.postings(row.node, row.account)) {
         if (posting.hlc < past.older_hlc || posting.hlc >= before_hlc) continue;  // of another page
         to_message(posting, *reply.add_postings());
-        if (!told.insert(posting.xid).second) continue;
+        if (!listed.insert(posting.xid).second) continue;
         if (const auto payment = alone.find(posting.xid)) to_message(*payment, *reply.add_transactions());
     }
     to_message(row, *reply.mutable_account());
@@ -82,21 +82,21 @@ grpc::Status older_bookings(Host& host, const view::AccountRow& row, std::int64_
 void complete_history(Host& host, view::AccountRow& row, std::vector<view::Posting>& postings) {
     // Payments that were open at the start were told again, with what they had booked long ago. What others have booked since was not.
     if (row.known_hlc != 0) std::erase_if(postings, [&](const auto& posting) { return posting.hlc < row.known_hlc; });
-    const auto past = host.past_account(row.node, row.account, payments_told_at_once, 0);
+    const auto past = host.past_account(row.node, row.account, payments_per_batch, 0);
     // Between what the index knows and what the view has seen there may be others: then nobody knows what was before the view.
     const bool joined = past.indexed_hlc == 0 || (row.known_hlc != 0 && past.indexed_hlc >= row.known_hlc);
     if (!past.missing.empty() || !joined) return;
     const view::View alone = fold(row, past);
     const auto known = alone.account(row.node, row.account);
-    auto told = alone.postings(row.node, row.account);
+    auto listed = alone.postings(row.node, row.account);
     // The view has heard of later ones than the log had on disk, or of earlier ones than are told at once; the log may be ahead of it, too.
     std::erase_if(
-        told, [&](const auto& posting) { return posting.hlc < past.older_hlc || (row.known_hlc != 0 && posting.hlc > row.changed_hlc); });
-    const std::int64_t last = told.empty() ? 0 : told.back().hlc;
+        listed, [&](const auto& posting) { return posting.hlc < past.older_hlc || (row.known_hlc != 0 && posting.hlc > row.changed_hlc); });
+    const std::int64_t last = listed.empty() ? 0 : listed.back().hlc;
     if (row.known_hlc == 0) std::erase_if(postings, [&](const auto& posting) { return posting.hlc <= last; });
-    for (auto* some : {&postings, &told}) std::stable_sort(some->begin(), some->end(), earlier);
+    for (auto* some : {&postings, &listed}) std::stable_sort(some->begin(), some->end(), earlier);
     std::vector<view::Posting> all;
-    std::set_union(postings.begin(), postings.end(), told.begin(), told.end(), std::back_inserter(all), earlier);
+    std::set_union(postings.begin(), postings.end(), listed.begin(), listed.end(), std::back_inserter(all), earlier);
     const auto add = [](std::int64_t sum, const view::Posting& posting) { return sum + posting.amount_minor; };
     std::int64_t balance = row.posted_minor - std::accumulate(all.begin(), all.end(), std::int64_t{0}, add);
     const bool whole = past.complete && past.older_hlc == 0 && known && known->opened && known->opening_minor == balance;

@@ -33,7 +33,7 @@ void fill(const events::EarlierPayment& earlier, v1::EarlierPayment& out) {
     out.set_end_to_end_id(earlier.like.end_to_end_id);
     out.set_reference(earlier.like.reference);
     out.set_file(earlier.file);
-    if (earlier.parked) out.set_parked_until(events::date_text(earlier.paid));
+    if (earlier.scheduled) out.set_parked_until(events::date_text(earlier.paid));
 }
 
 void fill(const Progress& progress, v1::SubmitReply& reply) {
@@ -77,7 +77,7 @@ Result<events::PaymentPtr> payment_by(const Caller& caller, const v1::Payment& g
 // One submit call. The reactor may be gone (cancelled) before the coordinator answers: both meet in this state.
 class SubmitCall : public grpc::ServerUnaryReactor {
   public:
-    SubmitCall(AccountDesk& accounts, TypeDesk& types, FileDesk& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) : m_shared(std::make_shared<Shared>()) {
+    SubmitCall(AccountResolver& accounts, TypeRegistry& types, DuplicateDetector& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) : m_shared(std::make_shared<Shared>()) {
         m_shared->reactor = this;
         m_shared->reply = &reply;
         m_shared->wait = request.wait();
@@ -87,21 +87,21 @@ class SubmitCall : public grpc::ServerUnaryReactor {
             return;
         }
         const auto protocol = protocol_from(request.has_protocol(), request.protocol());
-        const auto told = [shared = m_shared](const Progress& progress) { shared->progress(progress); };
+        const auto on_progress = [shared = m_shared](const Progress& progress) { shared->progress(progress); };
         if (events::comes_from_file(**payment)) {
-            std::vector<FileRow> rows{file_row(std::move(*payment), protocol, request.allow_duplicate(), told)};
+            std::vector<FileRow> rows{file_row(std::move(*payment), protocol, request.allow_duplicate(), on_progress)};
             files.pay(files.begin(), std::move(rows));
             return;
         }
         if (const auto withdrawn = files.withdrawn_before(**payment)) {
-            told(*withdrawn);
+            on_progress(*withdrawn);
             return;
         }
-        if (TypeDesk::wants_legs(**payment)) {
-            types.submit(**payment, protocol, told);
+        if (TypeRegistry::wants_legs(**payment)) {
+            types.submit(**payment, protocol, on_progress);
             return;
         }
-        const auto accepted = accounts.submit(std::move(payment).value(), protocol, told);
+        const auto accepted = accounts.submit(std::move(payment).value(), protocol, on_progress);
         if (!accepted) m_shared->finish(to_status(accepted.error()));
     }
     void OnCancel() override { m_shared->finish({grpc::StatusCode::CANCELLED, "the caller gave up; the payment goes its way"}); }
@@ -146,7 +146,7 @@ class SubmitCall : public grpc::ServerUnaryReactor {
 
 class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
   public:
-    PayStream(AccountDesk& accounts, TypeDesk& types, FileDesk& files, std::function<Admission()> admit)
+    PayStream(AccountResolver& accounts, TypeRegistry& types, DuplicateDetector& files, std::function<Admission()> admit)
         : m_accounts(accounts), m_types(types), m_files(files), m_admit(std::move(admit)), m_shared(std::make_shared<Shared>()) {
         m_shared->reactor = this;
         read_next();
@@ -168,7 +168,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
             auto answer = answer_to(item);
             if (events::comes_from_file(*payment)) rows.push_back(file_row(payment, std::move(protocol), m_request->allow_duplicates(), std::move(answer)));
             else if (const auto withdrawn = m_files.withdrawn_before(*payment)) answer(*withdrawn);
-            else if (TypeDesk::wants_legs(*payment)) m_types.submit(*payment, std::move(protocol), answer);
+            else if (TypeRegistry::wants_legs(*payment)) m_types.submit(*payment, std::move(protocol), answer);
             else if (auto accepted = m_accounts.submit(std::move(payment), std::move(protocol), std::move(answer)); !accepted) refuse(item.id(), accepted.error());
         }
         turn.end();
@@ -293,18 +293,18 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
             shared->answer(std::move(result), done);
         };
     }
-    const std::shared_ptr<FileDesk::Import>& import() {
+    const std::shared_ptr<DuplicateDetector::Import>& import() {
         if (!m_import) m_import = m_files.begin();
         return m_import;
     }
 
-    AccountDesk& m_accounts;
-    TypeDesk& m_types;
-    FileDesk& m_files;
+    AccountResolver& m_accounts;
+    TypeRegistry& m_types;
+    DuplicateDetector& m_files;
     const std::function<Admission()> m_admit;
     Caller m_caller;  // of the message at hand
     std::shared_ptr<Shared> m_shared;
-    std::shared_ptr<FileDesk::Import> m_import;  // of rows of payment files
+    std::shared_ptr<DuplicateDetector::Import> m_import;  // of rows of payment files
     std::vector<FileRow> m_file;                 // to be compared, once all have come
     std::vector<char> m_first_block = std::vector<char>(request_block_bytes);
     google::protobuf::Arena m_arena{m_first_block.data(), m_first_block.size()};
@@ -313,11 +313,11 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
 
 }  // namespace
 
-grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(AccountDesk& accounts, TypeDesk& types, FileDesk& files, std::function<Admission()> admit) {
+grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(AccountResolver& accounts, TypeRegistry& types, DuplicateDetector& files, std::function<Admission()> admit) {
     return new PayStream(accounts, types, files, std::move(admit));
 }
 
-grpc::ServerUnaryReactor* make_submit(AccountDesk& accounts, TypeDesk& types, FileDesk& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) {
+grpc::ServerUnaryReactor* make_submit(AccountResolver& accounts, TypeRegistry& types, DuplicateDetector& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) {
     return new SubmitCall(accounts, types, files, request, caller, reply);
 }
 

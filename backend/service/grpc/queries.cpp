@@ -114,7 +114,7 @@ Status list_transactions(Host& host, const v1::ListTransactionsRequest& request,
     const std::size_t limit = bounded(request.limit(), list_most);
     const bool hurried = request.within_ms() != 0;
     const Patience patience{std::chrono::steady_clock::now() + (hurried ? std::chrono::milliseconds(request.within_ms()) : search_most), given_up, hurried};
-    const std::int64_t told_hlc = host.hub().told_until();  // before the view is taken: it has at least that
+    const std::int64_t told_hlc = host.hub().watermark();  // before the view is taken: it has at least that
     const view::View view = copy_of_view(host);
     view::FilterContext context;
     context.view = &view;

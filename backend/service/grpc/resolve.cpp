@@ -127,7 +127,7 @@ ExactMatches exact_matches(Host& host, const std::string& text, bool all, const 
         if (std::any_of(payments.begin(), payments.end(), wanted)) std::erase_if(payments, [&](const auto& one) { return !wanted(one); });
     };
     keep_if_any(same_case);
-    keep_if_any([](const view::TransactionPtr& one) { return !one->repeats_another(); });
+    keep_if_any([](const view::TransactionPtr& one) { return !one->duplicates_another(); });
     std::stable_sort(payments.begin(), payments.end(), [](const auto& a, const auto& b) { return a->begun_hlc > b->begun_hlc; });
     return found;
 }
@@ -195,7 +195,8 @@ Status resolve_reference(Host& host, const v1::ResolveReferenceRequest& request,
         auto all = view.search(text, looked_at_most);
         keep_first_of_chains(view, all);
         if (all.size() > named_most) all.resize(named_most);
-        const auto paid = std::stable_partition(all.begin(), all.end(), [&](const Xid& xid) { return !view.find(xid)->repeats_another(); });
+        const auto paid =
+            std::stable_partition(all.begin(), all.end(), [&](const Xid& xid) { return !view.find(xid)->duplicates_another(); });
         repetitions.assign(paid, all.end());
         all.erase(paid, all.end());
         return all;

@@ -106,8 +106,8 @@ class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
 
 }  // namespace
 
-grpc::Status list_rules(Host& host, RuleDesk& desk, const Caller& caller, v1::ListRulesReply& reply) {
-    const auto list = desk.list();
+grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& caller, v1::ListRulesReply& reply) {
+    const auto list = evaluator.list();
     if (!list) return to_status(list.error());
     for (const auto& one : list->rules) {
         auto& out = *reply.add_rules();
@@ -116,50 +116,50 @@ grpc::Status list_rules(Host& host, RuleDesk& desk, const Caller& caller, v1::Li
         out.set_since_hlc(one.since_ns);
         out.set_says(one.reading);
     }
-    rules::WaySettings ways = list->ways;
-    if (!has(caller.person, Right::act)) ways.webhook = rules::server_of(ways.webhook);
-    wire::to_message(ways, *reply.mutable_ways());
+    rules::ChannelSettings channels = list->channels;
+    if (!has(caller.person, Right::act)) channels.webhook = rules::server_of(channels.webhook);
+    wire::to_message(channels, *reply.mutable_ways());
     reply.set_trouble(list->trouble);
     cover(host, *reply.mutable_coverage());
     return grpc::Status::OK;
 }
 
-grpc::Status set_rule(Host& host, RuleDesk& desk, const v1::SetRuleRequest& request, v1::SetRuleReply& reply) {
+grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRequest& request, v1::SetRuleReply& reply) {
     const auto by = note_of(request, {});
     if (!by) return to_status(by.error());
     if (!request.has_rule() && !request.has_ways()) return {grpc::StatusCode::INVALID_ARGUMENT, "rule: name a rule, or ways, to be set"};
     if (request.has_rule()) {
         auto given = wire::from_message(request.rule());
         if (!given) return to_status(given.error());
-        const auto rule = desk.set(std::move(given).value(), *by);
+        const auto rule = evaluator.set(std::move(given).value(), *by);
         if (!rule) return to_status(rule.error());
         wire::to_message(*rule, *reply.mutable_rule());
     }
     if (request.has_ways()) {
-        const auto change = wire::ways_change(request);
+        const auto change = wire::channels_change(request);
         if (!change) return to_status(change.error());
-        const auto ways = desk.set(*change, *by);
-        if (!ways) return to_status(ways.error());
-        wire::to_message(*ways, *reply.mutable_ways());
+        const auto channels = evaluator.set(*change, *by);
+        if (!channels) return to_status(channels.error());
+        wire::to_message(*channels, *reply.mutable_ways());
     }
     cover(host, *reply.mutable_coverage());
     return grpc::Status::OK;
 }
 
-grpc::Status remove_rule(Host& host, RuleDesk& desk, const v1::RemoveRuleRequest& request, v1::RemoveRuleReply& reply) {
+grpc::Status remove_rule(Host& host, AlertEvaluator& evaluator, const v1::RemoveRuleRequest& request, v1::RemoveRuleReply& reply) {
     const auto by = note_of(request, {});
     if (!by) return to_status(by.error());
-    if (const auto gone = desk.remove(request.name(), *by); !gone) return to_status(gone.error());
+    if (const auto gone = evaluator.remove(request.name(), *by); !gone) return to_status(gone.error());
     cover(host, *reply.mutable_coverage());
     return grpc::Status::OK;
 }
 
-grpc::Status test_way(Host& host, RuleDesk& desk, const v1::TestWayRequest& request, v1::TestWayReply& reply) {
+grpc::Status test_channel(Host& host, AlertEvaluator& evaluator, const v1::TestWayRequest& request, v1::TestWayReply& reply) {
     const auto by = note_of(request, {});
     if (!by) return to_status(by.error());
-    const auto way = rules::way_of(request.way());
-    if (!way) return to_status(base::invalid_argument("way: " + way.error().message));
-    const auto done = desk.test(*way, by->actor);
+    const auto channel = rules::channel_of(request.way());
+    if (!channel) return to_status(base::invalid_argument("way: " + channel.error().message));
+    const auto done = evaluator.test(*channel, by->actor);
     if (!done) return to_status(done.error());
     reply.set_text(*done);
     cover(host, *reply.mutable_coverage());

@@ -17,12 +17,12 @@
 #include "service/alerts/metrics.h"
 #include "service/host/once.h"
 #include "service/actions/order_call.h"
-#include "service/grpc/parked.h"
-#include "service/grpc/people_calls.h"
+#include "service/grpc/scheduled.h"
+#include "service/grpc/user_calls.h"
 #include "service/grpc/queries.h"
 #include "service/grpc/reactors.h"
 #include "service/grpc/rule_calls.h"
-#include "service/settlement/settle_desk.h"
+#include "service/settlement/settlement_scheduler.h"
 #include "service/grpc/type_calls.h"
 #include "service/host/worker.h"
 
@@ -54,9 +54,9 @@ class WorkerCall : public ServerUnaryReactor {
 class OperatorService final : public v1::OperatorService::CallbackService {
   public:
     OperatorService(Host& host, std::string token)
-        : m_host(host), m_token(std::move(token)), m_people(host.facts().data_directory, host.facts().shape.environment), m_gate(m_people, m_refusals, m_token) {}
+        : m_host(host), m_token(std::move(token)), m_users(host.facts().data_directory, host.facts().shape.environment), m_gate(m_users, m_refusals, m_token) {}
 
-    Result<> load() { return m_people.load(); }
+    Result<> load() { return m_users.load(); }
     std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface> guard() { return make_guard(m_gate, m_lasting); }
 
     Result<std::string> serve_metrics(const std::string& listen) {
@@ -73,7 +73,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         m_settlement.stop();
         m_files.stop();
         m_types.stop();
-        m_accounts_desk.stop();
+        m_account_resolver.stop();
         for (Worker* worker : {&m_clock, &m_queries, &m_payments, &m_searches, &m_records, &m_past, &m_causes, &m_trials,
                                &m_rule_calls, &m_settling, &m_audit, &m_accounts, &m_orders, &m_control})
             worker->stop();
@@ -91,7 +91,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return on(m_clock, context, request, [this, reply] {
             Hub& hub = m_host.hub();
             hub.catch_up();
-            reply->set_told_hlc(hub.told_until());  // before the newest event is looked up: that one may only be behind it
+            reply->set_told_hlc(hub.watermark());  // before the newest event is looked up: that one may only be behind it
             reply->set_newest_hlc(hub.with_view([](const view::View& view) { return view.last_hlc(); }));
             reply->set_now_hlc(m_host.now_ns());
             return Status::OK;
@@ -100,12 +100,12 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* Pay(CallbackServerContext* context) override {
         const auto admit = [this, context] { return m_gate.admit(*context, v1::PayRequest::default_instance()); };
         if (auto admitted = admit(); !admitted.status.ok()) return new Refused<grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>>(admitted.status);
-        return make_pay_stream(m_accounts_desk, m_types, m_files, admit);
+        return make_pay_stream(m_account_resolver, m_types, m_files, admit);
     }
     ServerUnaryReactor* Submit(CallbackServerContext* context, const v1::SubmitRequest* request, v1::SubmitReply* reply) override {
         const auto admitted = m_gate.admit(*context, *request);
         if (!admitted.status.ok()) return new Refused<ServerUnaryReactor>(admitted.status);
-        return make_submit(m_accounts_desk, m_types, m_files, *request, admitted.caller, *reply);
+        return make_submit(m_account_resolver, m_types, m_files, *request, admitted.caller, *reply);
     }
 
     // ---- questions ----
@@ -125,7 +125,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return query(m_searches, context, request, [this, request, reply, given_up] { return list_transactions(m_host, *request, *reply, given_up); }, *reply->mutable_coverage());
     }
     ServerUnaryReactor* ListParked(CallbackServerContext* context, const v1::ListParkedRequest* request, v1::ListParkedReply* reply) override {
-        return query(m_queries, context, request, [this, request, reply] { return list_parked(m_host, *request, *reply); }, *reply->mutable_coverage());
+        return query(m_queries, context, request, [this, request, reply] { return list_scheduled(m_host, *request, *reply); }, *reply->mutable_coverage());
     }
     ServerUnaryReactor* ResolveReference(CallbackServerContext* context, const v1::ResolveReferenceRequest* request, v1::ResolveReferenceReply* reply) override {
         const auto given_up = [context] { return context->IsCancelled(); };
@@ -166,7 +166,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     }
     grpc::ServerWriteReactor<v1::ReadMomentReply>* ReadMoment(CallbackServerContext* context, const v1::ReadMomentRequest* request) override {
         if (auto admitted = m_gate.admit(*context, *request); !admitted.status.ok()) return new Refused<grpc::ServerWriteReactor<v1::ReadMomentReply>>(admitted.status);
-        return make_moment_stream(m_host, m_keyframes, m_last_fold, m_past, *request);
+        return make_point_in_time_stream(m_host, m_keyframes, m_last_fold, m_past, *request);
     }
     ServerUnaryReactor* GetHistorySpan(CallbackServerContext* context, const v1::GetHistorySpanRequest* request, v1::GetHistorySpanReply* reply) override {
         return on(m_past, context, request, [this, request, reply] { return get_history_span(m_host, m_keyframes, *request, *reply); });
@@ -232,7 +232,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return once(m_rule_calls, "remove-rule", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return remove_rule(host, m_rules, asked, answer); });
     }
     ServerUnaryReactor* TestWay(CallbackServerContext* context, const v1::TestWayRequest* request, v1::TestWayReply* reply) override {
-        return once(m_rule_calls, "way", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return test_way(host, m_rules, asked, answer); });
+        return once(m_rule_calls, "way", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return test_channel(host, m_rules, asked, answer); });
     }
     ServerUnaryReactor* OpenAccounts(CallbackServerContext* context, const v1::OpenAccountsRequest* request, v1::OpenAccountsReply* reply) override {
         return once(m_accounts, "accounts", context, request, reply, open_accounts);
@@ -244,7 +244,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return once(m_orders, "order", context, request, reply, order);
     }
     ServerUnaryReactor* WithdrawParked(CallbackServerContext* context, const v1::WithdrawParkedRequest* request, v1::WithdrawParkedReply* reply) override {
-        return once(m_orders, "withdraw", context, request, reply, withdraw_parked);
+        return once(m_orders, "withdraw", context, request, reply, withdraw_scheduled);
     }
     ServerUnaryReactor* ControlNode(CallbackServerContext* context, const v1::ControlNodeRequest* request, v1::ControlNodeReply* reply) override {
         return once(m_control, "control", context, request, reply, control_node);
@@ -258,11 +258,11 @@ class OperatorService final : public v1::OperatorService::CallbackService {
 
     // ---- people ----
     ServerUnaryReactor* ListPeople(CallbackServerContext* context, const v1::ListPeopleRequest* request, v1::ListPeopleReply* reply) override {
-        return on(m_queries, context, request, [this, reply](const Caller& caller) { return list_people(m_office, caller, *reply); });
+        return on(m_queries, context, request, [this, reply](const Caller& caller) { return list_users(m_action_context, caller, *reply); });
     }
     ServerUnaryReactor* ChangePeople(CallbackServerContext* context, const v1::ChangePeopleRequest* request, v1::ChangePeopleReply* reply) override {
-        return once(m_orders, "people", context, request, reply, [this](const Office& office, const Caller& caller, const v1::ChangePeopleRequest& asked, v1::ChangePeopleReply& answer) {
-            const Status status = change_people(office, caller, asked, answer);
+        return once(m_orders, "people", context, request, reply, [this](const ActionContext& action_context, const Caller& caller, const v1::ChangePeopleRequest& asked, v1::ChangePeopleReply& answer) {
+            const Status status = change_users(action_context, caller, asked, answer);
             m_lasting.end_of_who_is_gone();
             return status;
         });
@@ -278,7 +278,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         const bool queued = worker.run([this, call, context, caller = std::move(admitted.caller), work = std::move(work)]() mutable {
             // Nobody waits any more: a question is not worth answering, and an act not yet begun is not begun.
             if (context->IsCancelled()) call->Finish(Status(grpc::StatusCode::CANCELLED, "the caller gave up before the call began"));
-            else if (const std::string gone = m_people.why_gone(caller); !gone.empty()) call->Finish(Status(grpc::StatusCode::UNAUTHENTICATED, gone));
+            else if (const std::string gone = m_users.why_gone(caller); !gone.empty()) call->Finish(Status(grpc::StatusCode::UNAUTHENTICATED, gone));
             else if constexpr (std::is_invocable_v<Work, const Caller&>) call->Finish(work(caller));
             else call->Finish(work());
         });
@@ -304,7 +304,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
             const std::string key = request->idempotency_key().empty() ? std::string() : std::string(method) + "/" + request->idempotency_key();
             const auto answer = m_once.run(key, key.empty() ? std::string() : signed_by.SerializeAsString(), [&] {
                 Status status;
-                if constexpr (std::is_invocable_v<Act, const Office&, const Caller&, const Request&, Reply&>) status = act(m_office, caller, signed_by, *reply);
+                if constexpr (std::is_invocable_v<Act, const ActionContext&, const Caller&, const Request&, Reply&>) status = act(m_action_context, caller, signed_by, *reply);
                 else status = act(m_host, signed_by, *reply);
                 return OnceTable::Answer{status, status.ok() ? reply->SerializeAsString() : std::string()};
             });
@@ -316,20 +316,20 @@ class OperatorService final : public v1::OperatorService::CallbackService {
 
     Host& m_host;
     const std::string m_token;  // the cluster's own
-    People m_people;
+    Users m_users;
     Refusals m_refusals{m_host};
     const Gate m_gate;
-    LastingCalls m_lasting{m_people};
-    PaymentDesk m_payment_desk;
-    const Office m_office{m_host, m_people, m_payment_desk};
+    LastingCalls m_lasting{m_users};
+    ActionSerializer m_action_serializer;
+    const ActionContext m_action_context{m_host, m_users, m_action_serializer};
     OnceTable m_once;
     Keyframes m_keyframes{m_host, history_path(m_host)};
     LastFold m_last_fold;  // of m_past's thread
     // By what they wait for: a slow disk or a large account file holds up no order, and no order another one.
-    AccountDesk m_accounts_desk{m_host};
-    TypeDesk m_types{m_host, m_accounts_desk};
-    FileDesk m_files{m_host, m_accounts_desk};
-    SettleDesk m_settlement{m_host, m_accounts_desk};
+    AccountResolver m_account_resolver{m_host};
+    TypeRegistry m_types{m_host, m_account_resolver};
+    DuplicateDetector m_files{m_host, m_account_resolver};
+    SettlementScheduler m_settlement{m_host, m_account_resolver};
     Worker m_clock{"operator-clock"};
     Worker m_queries{"operator-query"};
     Worker m_payments{"operator-payment", payment_threads};
@@ -344,7 +344,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     Worker m_accounts{"operator-open"};
     Worker m_orders{"operator-order", order_threads};
     Worker m_control{"operator-node"};
-    RuleDesk m_rules{m_host};
+    AlertEvaluator m_rules{m_host};
     std::unique_ptr<channels::MetricsServer> m_metrics;
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/grpc/type_calls.h"
 
-#include "payments/types/asked_for.h"
+#include "payments/types/request_limits.h"
 #include "service/convert/convert.h"
 #include "service/host/act_parts.h"
 #include "service/host/coverage.h"
@@ -19,8 +19,8 @@ bool type_fits(const view::RowFilter& filter, const types::Type& type) {
 }
 
 template <class Reply>
-grpc::Status tell_types(Host& host, TypeDesk& desk, Reply& reply, const view::RowFilter& filter = {}) {
-    const auto book = desk.book();
+grpc::Status tell_types(Host& host, TypeRegistry& type_registry, Reply& reply, const view::RowFilter& filter = {}) {
+    const auto book = type_registry.book();
     if (!book) return to_status(book.error());
     for (const types::Type& type : book->types) {
         if (!type_fits(filter, type)) continue;
@@ -31,7 +31,7 @@ grpc::Status tell_types(Host& host, TypeDesk& desk, Reply& reply, const view::Ro
         out.set_asks_payer(type.asks_payer());
         out.set_asks_payee(type.asks_payee());
         out.set_asks_amount(type.asks_amount());
-        out.set_loaded(desk.is_loaded(type.name));
+        out.set_loaded(type_registry.is_loaded(type.name));
     }
     cover(host, *reply.mutable_coverage());
     return grpc::Status::OK;
@@ -39,12 +39,12 @@ grpc::Status tell_types(Host& host, TypeDesk& desk, Reply& reply, const view::Ro
 
 }  // namespace
 
-grpc::Status list_types(Host& host, TypeDesk& desk, const v1::ListTypesRequest& request, v1::ListTypesReply& reply) {
+grpc::Status list_types(Host& host, TypeRegistry& type_registry, const v1::ListTypesRequest& request, v1::ListTypesReply& reply) {
     const auto filter = view::RowFilter::parse(request.filter(), view::RowsOf::types);
-    return filter ? tell_types(host, desk, reply, *filter) : to_status(filter.error());
+    return filter ? tell_types(host, type_registry, reply, *filter) : to_status(filter.error());
 }
 
-grpc::Status load_types(Host& host, TypeDesk& desk, const v1::LoadTypesRequest& request, v1::LoadTypesReply& reply) {
+grpc::Status load_types(Host& host, TypeRegistry& type_registry, const v1::LoadTypesRequest& request, v1::LoadTypesReply& reply) {
     auto by = note_of(request, {});
     if (!by) return to_status(by.error());
     if (by->reason.empty()) return to_status(base::invalid_argument("reason: say why the types change; the audit keeps it"));
@@ -53,16 +53,16 @@ grpc::Status load_types(Host& host, TypeDesk& desk, const v1::LoadTypesRequest& 
     host.hub().catch_up();
     const view::View view = host.hub().with_view([](const view::View& now) { return now; });
     if (auto checked = check_type_accounts(*book, host.facts().shape, view); !checked) return to_status(checked.error());
-    if (auto loaded = desk.load(request.text(), std::move(by).value()); !loaded) return to_status(loaded.error());
-    return tell_types(host, desk, reply);
+    if (auto loaded = type_registry.load(request.text(), std::move(by).value()); !loaded) return to_status(loaded.error());
+    return tell_types(host, type_registry, reply);
 }
 
-grpc::Status get_follow_ups(Host& host, TypeDesk& desk, const v1::GetFollowUpsRequest& request, v1::GetFollowUpsReply& reply) {
+grpc::Status get_follow_ups(Host& host, TypeRegistry& type_registry, const v1::GetFollowUpsRequest& request, v1::GetFollowUpsReply& reply) {
     const auto xid = own_xid(host, request.xid());
     if (!xid) return to_status(xid.error());
-    const auto book = desk.book();
+    const auto book = type_registry.book();
     if (!book) return to_status(book.error());
-    const auto chain = chain_of(host, *xid, desk.started_ns());
+    const auto chain = chain_of(host, *xid, type_registry.started_ns());
     if (!chain) return to_status(chain.error());
     for (const ChainLink& link : *chain) {
         const events::Payment& payment = *link.transaction->payment;

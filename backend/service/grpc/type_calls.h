@@ -4,12 +4,12 @@
 #include <grpcpp/support/status.h>
 
 #include "indoubt/v1/types.pb.h"
-#include "service/payments/type_desk.h"
+#include "service/payments/type_registry.h"
 
 namespace indoubt::operators {
 
-grpc::Status list_types(Host& host, TypeDesk& desk, const v1::ListTypesRequest& request, v1::ListTypesReply& reply);
-grpc::Status load_types(Host& host, TypeDesk& desk, const v1::LoadTypesRequest& request, v1::LoadTypesReply& reply);
-grpc::Status get_follow_ups(Host& host, TypeDesk& desk, const v1::GetFollowUpsRequest& request, v1::GetFollowUpsReply& reply);
+grpc::Status list_types(Host& host, TypeRegistry& type_registry, const v1::ListTypesRequest& request, v1::ListTypesReply& reply);
+grpc::Status load_types(Host& host, TypeRegistry& type_registry, const v1::LoadTypesRequest& request, v1::LoadTypesReply& reply);
+grpc::Status get_follow_ups(Host& host, TypeRegistry& type_registry, const v1::GetFollowUpsRequest& request, v1::GetFollowUpsReply& reply);
 
 }  // namespace indoubt::operators

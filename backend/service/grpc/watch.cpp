@@ -82,7 +82,7 @@ class Watcher : public grpc::ServerWriteReactor<v1::WatchReply> {
     static events::Event gap(const Hub::Slice& slice) {
         auto note = std::make_shared<events::Note>();
         note->count = slice.lost;
-        note->text = std::to_string(slice.lost) + " events were left out: this viewer fell behind; the state is told anew";  // ends as view::told_anew
+        note->text = std::to_string(slice.lost) + " events were left out: this viewer fell behind; the state is told anew";  // ends as view::delivered_anew
         events::Event event;
         event.kind = events::EventKind::gap;
         event.hlc = event.at_ns = slice.lost_until_hlc;  // no later: what follows would seem to be late

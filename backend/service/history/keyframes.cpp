@@ -14,7 +14,7 @@
 
 #include "base/give_way.h"
 #include "service/hub/folded_logs.h"
-#include "view/fold/untold.h"
+#include "view/fold/history_gaps.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
@@ -38,7 +38,7 @@ LeftOver left_over(const std::vector<events::Event>& marks) {
     LeftOver left;
     for (const auto& mark : marks) {
         if (mark.kind == events::EventKind::restart) left.up.insert(mark.node);
-        if (mark.kind == events::EventKind::crash || view::begins_untold(mark)) left.up.erase(mark.node);
+        if (mark.kind == events::EventKind::crash || view::begins_gap(mark)) left.up.erase(mark.node);
         if (mark.kind == events::EventKind::fault_on && mark.note()) left.faults[mark.note()->count] = mark;
         if (mark.kind == events::EventKind::fault_off && mark.note()) left.faults.erase(mark.note()->count);
     }
@@ -142,7 +142,7 @@ void Keyframes::Follower::resume() {
     (void)m_file.drop_behind(m_hlc);
     m_marks.clear();
     for (auto& mark : m_file.marks(m_hlc + 1, std::numeric_limits<std::int64_t>::max()))
-        if (only_told_once(mark)) m_marks.push_back(std::move(mark));
+        if (only_delivered_once(mark)) m_marks.push_back(std::move(mark));
     open_cursor();
 }
 
@@ -161,7 +161,7 @@ void Keyframes::Follower::end_of_before(std::vector<events::Event>& marks) {
     cursor.go_behind(start - 1);
     const auto record = cursor.previous();
     const std::int64_t end = std::max(before.back().hlc, record ? record->hlc : 0) + 1;
-    for (const NodeId node : left.up) marks.push_back(view::untold_from(node, end));
+    for (const NodeId node : left.up) marks.push_back(view::gap_from(node, end));
     for (const auto& [id, fault] : left.faults) marks.push_back(fault_over(fault, left.up.empty() ? end : start - 1));
 }
 
@@ -175,7 +175,7 @@ void Keyframes::Follower::look() {
     } else {
         std::sort(marks.begin(), marks.end(), sooner);
         for (auto& mark : marks)
-            if (mark.hlc > m_hlc && only_told_once(mark)) m_marks.push_back(std::move(mark));
+            if (mark.hlc > m_hlc && only_delivered_once(mark)) m_marks.push_back(std::move(mark));
         if (!m_cursor->look_again()) {
             if (!left_some_out(places(), m_records) && are_of_these_logs(m_host, places()))
                 open_cursor();

@@ -12,15 +12,15 @@ constexpr std::uint64_t look_up_every = 4096;  // records: is anybody still wait
 
 }  // namespace
 
-LastFold::Lives LastFold::lives_of(const Host& host) {
-    Lives lives;
+LastFold::NodeIncarnations LastFold::incarnations_of(const Host& host) {
+    NodeIncarnations lives;
     for (const auto& node : host.nodes()) lives.emplace_back(node.node, node.incarnation);
     return lives;
 }
 
 bool LastFold::leads_to(const LogPlaces& begin, const LogPlaces& keyframe, const std::vector<events::Event>& marks, std::int64_t since_hlc,
                         LogCursor& cursor, const Host& host) const {
-    if (!m_state || m_places.size() != begin.size() || m_lives != lives_of(host)) return false;
+    if (!m_state || m_places.size() != begin.size() || m_lives != incarnations_of(host)) return false;
     for (const LogPlace& place : m_places) {
         const bool known = std::any_of(begin.begin(), begin.end(), [&](const LogPlace& one) { return one.node == place.node; });
         if (!known || place.lsn > lsn_at(begin, place.node) || place.lsn < lsn_at(keyframe, place.node)) return false;
@@ -55,7 +55,7 @@ void LastFold::go_on(std::vector<events::Event>& marks) const {
 
 Result<> LastFold::fold(const LogPlaces& begin, std::vector<events::Event>&& marks, const events::Position& next_one, LogCursor& cursor,
                         const Host& host, const std::atomic<bool>& gone) {
-    m_lives = lives_of(host);
+    m_lives = incarnations_of(host);
     for (const auto& mark : marks) m_marks.push_back(events::position(mark));
     auto mark = marks.begin();
     for (std::uint64_t count = 0;; ++count) {

@@ -31,13 +31,13 @@ class LastFold {
     void forget() { m_state.reset(); }
 
   private:
-    using Lives = std::vector<std::pair<NodeId, base::Incarnation>>;
-    static Lives lives_of(const Host& host);
+    using NodeIncarnations = std::vector<std::pair<NodeId, base::Incarnation>>;
+    static NodeIncarnations incarnations_of(const Host& host);
     std::optional<FoldedLogs> m_state;  // nothing: it does not lead anywhere
     LogPlaces m_places;                 // of the first records that are not in it
     events::Position m_next;            // what is in it is sooner
     std::vector<events::Position> m_marks;
-    Lives m_lives;  // a log may lose its end, but its node starts again then
+    NodeIncarnations m_lives;  // a log may lose its end, but its node starts again then
 };
 
 }  // namespace indoubt::operators

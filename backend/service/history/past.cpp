@@ -83,7 +83,7 @@ class PastSearch {
   public:
     PastSearch(Host& host, const view::View& told, const view::Filter& filter, const view::FilterContext& context, const events::SearchTerms& terms,
            const std::vector<Xid>& before, const Patience& patience, PastMatches& into)
-        : m_host(host), m_told(told), m_filter(filter), m_context(context), m_terms(terms), m_patience(patience), m_into(into), m_may_wait(!patience.hurried) {
+        : m_host(host), m_delivered(told), m_filter(filter), m_context(context), m_terms(terms), m_patience(patience), m_into(into), m_may_wait(!patience.hurried) {
         for (const Xid& xid : before) m_all.push_back({xid.coordinator, xid});
         // The highest is asked first: its answer tells of those below what it can.
         std::sort(m_all.begin(), m_all.end(), [](const Begun& a, const Begun& b) { return b.manager < a.manager; });
@@ -143,7 +143,7 @@ class PastSearch {
 
     bool in_view(const Xid& xid) const {
         const auto has = [&xid](const view::View& view) { return view.index_of(xid) != view::View::npos; };
-        return has(m_told) || m_host.hub().with_view(has);
+        return has(m_delivered) || m_host.hub().with_view(has);
     }
 
     void look_at(Begun& one) {
@@ -162,7 +162,7 @@ class PastSearch {
     }
 
     Host& m_host;
-    const view::View& m_told;
+    const view::View& m_delivered;
     const view::Filter& m_filter;
     const view::FilterContext& m_context;
     const events::SearchTerms& m_terms;
@@ -251,7 +251,7 @@ PastNamed past_named(Host& host, const std::string& text, std::size_t most, cons
             found.complete = found.complete && next.complete;
             each_folded(host, next.xids, may_wait, [&](const Xid& xid, const Host::Past& past, const view::TransactionPtr& transaction) {
                 found.complete = found.complete && past.complete;
-                const bool paid = transaction && transaction->payment && !transaction->repeats_another();
+                const bool paid = transaction && transaction->payment && !transaction->duplicates_another();
                 if (paid && named(*transaction->payment, asked)) (transaction->payment->follows.empty() ? found.xids : follow_ups).push_back(xid);
                 return found.xids.size() < most;
             });

@@ -45,7 +45,7 @@ struct PastMatches {
     void keep(std::size_t count);  // the others are for the next page
 };
 // `before`: what the page before has `left`, or past_places(); none: from the newest.
-PastMatches past_matches(Host& host, const view::View& told, const view::Filter& filter, std::size_t limit, const std::vector<Xid>& before,
+PastMatches past_matches(Host& host, const view::View& delivered, const view::Filter& filter, std::size_t limit, const std::vector<Xid>& before,
                          const Patience& patience);
 
 // Everything with a lower number than this payment has; empty: everything.

@@ -10,8 +10,8 @@
 
 #include "base/spelling.h"
 #include "base/utf8.h"
+#include "events/approval.h"
 #include "events/hand_over.h"
-#include "events/second_person.h"
 #include "service/host/host.h"
 
 namespace indoubt::operators {
@@ -68,8 +68,8 @@ struct FirstAnswer {
 inline FirstAnswer first_answer() {
     auto promise = std::make_shared<std::promise<runtime::OutAnswer>>();
     FirstAnswer made{promise->get_future(), {}};
-    made.callback = [promise, told = std::make_shared<std::atomic<bool>>(false)](const runtime::OutAnswer& answer) {
-        if (!told->exchange(true)) promise->set_value(answer);
+    made.callback = [promise, delivered = std::make_shared<std::atomic<bool>>(false)](const runtime::OutAnswer& answer) {
+        if (!delivered->exchange(true)) promise->set_value(answer);
     };
     return made;
 }

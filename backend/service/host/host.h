@@ -67,7 +67,7 @@ class Host {
     virtual Result<> check_order(const Xid& /*xid*/, events::OrderKind /*kind*/, const std::vector<NodeId>& /*nodes*/) { return base::Ok{}; }
 
     // Quick. The payment that waits under this key is not to begin any more. The answer comes once that is on disk; `duplicate`: it was withdrawn before.
-    virtual Result<> withdraw_parked(const std::string& idempotency_key, const events::OperatorNote& note, AnswerCallback answer) = 0;
+    virtual Result<> withdraw_scheduled(const std::string& idempotency_key, const events::OperatorNote& note, AnswerCallback answer) = 0;
 
     // The banks that payments have named for an account that was opened without one (storage/tables/account_banks.h). Waits for the indexes.
     virtual Result<std::vector<std::string>> banks_named(NodeId node, const std::string& account) = 0;

@@ -27,7 +27,7 @@ class OnceTable {
     // another request is refused: what was asked for must not be taken for done.
     template <class Work>
     Answer run(const std::string& key, const std::string& request, const Work& work) {
-        if (key.empty()) return first_told(work());
+        if (key.empty()) return first_reply(work());
         {
             std::unique_lock lock(m_mutex);
             for (;;) {
@@ -57,7 +57,7 @@ class OnceTable {
             }
         }
         m_changed.notify_all();
-        return first_told(std::move(answer));
+        return first_reply(std::move(answer));
     }
 
   private:
@@ -68,7 +68,7 @@ class OnceTable {
         Answer answer;
     };
     static std::size_t hash(const std::string& request) { return std::hash<std::string>()(request); }
-    static Answer first_told(Answer answer) {
+    static Answer first_reply(Answer answer) {
         answer.refused = is_refusal(answer.status);
         if (!answer.status.error_details().empty()) answer.status = {answer.status.error_code(), answer.status.error_message()};
         return answer;

@@ -11,8 +11,8 @@
 #include "view/fold/account_line.h"
 #include "view/fold/awaited.h"
 #include "view/fold/cow.h"
-#include "view/fold/tries.h"
-#include "view/fold/untold.h"
+#include "view/fold/history_gaps.h"
+#include "view/fold/retries.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
@@ -24,7 +24,7 @@ constexpr std::uint64_t fresh_events = 16384;       // so many later a payment t
 
 // Events that say how a node stands, and not what happened to money.
 bool node_state(const events::Event& event) {
-    if (only_told_once(event)) return true;
+    if (only_delivered_once(event)) return true;
     const events::Record* record = event.kind == events::EventKind::append ? event.record() : nullptr;
     return record && (record->kind == events::RecordKind::shape || record->kind == events::RecordKind::incarnation ||
                       record->kind == events::RecordKind::lost);
@@ -113,7 +113,7 @@ void fold_durable(view::View& view, const events::Event& event) {
 
 }  // namespace
 
-bool only_told_once(const events::Event& event) {
+bool only_delivered_once(const events::Event& event) {
     if (!event.xid.empty()) return false;
     switch (event.kind) {
         case events::EventKind::crash:
@@ -126,7 +126,7 @@ bool only_told_once(const events::Event& event) {
         case events::EventKind::elect:
             return event.note() && event.note()->outcome != events::Outcome::none;
         case events::EventKind::note:
-            return view::begins_untold(event);
+            return view::begins_gap(event);
         default:
             return false;
     }
@@ -360,12 +360,12 @@ void Folded::restate_accounts(const Take& take) const {
 void Folded::restate(const Take& take) const {
     for (const auto& event : m_node_events) take(events::Event(event));
     restate_accounts(take);
-    for (const auto& row : m_view.parked())
-        for (const auto& record : {row.parked, row.over}) {
+    for (const auto& row : m_view.scheduled())
+        for (const auto& record : {row.scheduled, row.over}) {
             if (!record) continue;
             events::Event event;
             event.node = row.node;
-            event.hlc = event.at_ns = record == row.parked ? row.parked_hlc : row.over_hlc;
+            event.hlc = event.at_ns = record == row.scheduled ? row.scheduled_hlc : row.over_hlc;
             event.kind = events::EventKind::append;
             event.payload = record;
             take(std::move(event));

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "view/fold/told_flow.h"
-#include "view/fold/untold.h"
+#include "view/fold/flow_summary.h"
+#include "view/fold/history_gaps.h"
 
 namespace indoubt::operators {
 namespace {
@@ -28,13 +28,13 @@ events::Event synced(const events::Event& last) {
 
 }  // namespace
 
-std::optional<events::Event> ToldLives::untold_behind(const events::Event& event) {
+std::optional<events::Event> DeliveredIncarnations::gap_behind(const events::Event& event) {
     if (event.kind == events::EventKind::restart) m_last[event.node] = event.incarnation;
     const events::Record* record = event.kind == events::EventKind::append ? event.record() : nullptr;
     if (!record || record->kind != events::RecordKind::incarnation) return std::nullopt;
     const auto last = m_last.find(event.node);
     if (last != m_last.end() && last->second == event.incarnation) return std::nullopt;
-    return view::untold_from(event.node, event.hlc + 1);
+    return view::gap_from(event.node, event.hlc + 1);
 }
 
 FoldedLogs::FoldedLogs(std::vector<events::Event>&& state) {
@@ -57,9 +57,9 @@ void FoldedLogs::fold(events::Event&& event) {
 }
 
 void FoldedLogs::take(events::Event&& event) {
-    auto untold = m_lives.untold_behind(event);
+    auto unreported = m_lives.gap_behind(event);
     m_folded.fold(std::move(event));
-    if (untold) m_folded.fold(std::move(*untold));
+    if (unreported) m_folded.fold(std::move(*unreported));
 }
 
 std::vector<events::Event> FoldedLogs::restate(const Lsns& until) {
@@ -72,7 +72,7 @@ void FoldedLogs::restate(const Folded::Take& take, const Lsns& until) {
     for (const auto& [node, last] : m_synced) m_folded.fold(events::Event(last));
     std::uint64_t open = 0;
     m_folded.restate_open([&open](events::Event&& event) { open += begins_payment(event) ? 1 : 0; });
-    for (auto& event : view::told_flow(m_folded.over(), m_flow_since, m_begun - open))
+    for (auto& event : view::flow_summary(m_folded.over(), m_flow_since, m_begun - open))
         take(std::move(event));  // first: whatever follows comes later
     m_folded.restate(take);
     for (const auto& [node, last] : m_synced) {

@@ -12,10 +12,10 @@ namespace indoubt::operators {
 
 // Which lives of nodes were told by more than their records: whoever kept that heard of their beginning. Of the others nobody knows whether
 // the node was up later, and which faults there were.
-class ToldLives {
+class DeliveredIncarnations {
   public:
     // In the one order. What has to be folded behind this event; nothing: all is known.
-    std::optional<events::Event> untold_behind(const events::Event& event);
+    std::optional<events::Event> gap_behind(const events::Event& event);
 
   private:
     std::unordered_map<base::NodeId, base::Incarnation, base::IdHash> m_last;
@@ -31,13 +31,13 @@ class FoldedLogs {
     // Events that bring an empty view to this state. `until`: so far each log is known to be on disk.
     std::vector<events::Event> restate(const Lsns& until = {});
     void restate(const Folded::Take& take, const Lsns& until = {});  // one after another
-    const ToldLives& lives() const { return m_lives; }
+    const DeliveredIncarnations& lives() const { return m_lives; }
     std::size_t accounts() const { return m_folded.over().account_count(); }
 
   private:
     void take(events::Event&& event);
     Folded m_folded;
-    ToldLives m_lives;
+    DeliveredIncarnations m_lives;
     std::unordered_map<base::NodeId, events::Event, base::IdHash> m_synced;  // of each node, what is to be said of its log
     std::int64_t m_flow_since = 0;                                           // the second of the first record
     std::uint64_t m_begun = 0;                                               // payments, since then

@@ -11,7 +11,7 @@
 #include "base/give_way.h"
 #include "base/prng.h"
 #include "events/fetch_ahead.h"
-#include "view/fold/turned_away.h"
+#include "view/fold/rejections.h"
 
 namespace indoubt::operators {
 namespace {
@@ -104,7 +104,7 @@ void Hub::start() {
     // What is here already was read from the logs, which tell of no crash and no fault: moments of that time are not this stream's to tell.
     {
         std::lock_guard lock(m_inbox_mutex);
-        if (m_told_from == 0 && !m_inbox.empty()) m_told_from = m_host_ns();
+        if (m_delivered_from == 0 && !m_inbox.empty()) m_delivered_from = m_host_ns();
     }
     m_thread = std::thread([this] {
         pthread_setname_np(pthread_self(), "hub");
@@ -216,8 +216,8 @@ bool Hub::cycle() {
 void Hub::fold(const events::Event& event) {
     m_view.fold(event);
     const bool away = view::turned_away(event) != 0;
-    if ((away || only_told_once(event)) && m_node_events.size() < node_events_max) m_node_events.push_back(event);
-    if (away && m_turned_away.size() < node_events_max) m_turned_away.push_back(event);
+    if ((away || only_delivered_once(event)) && m_node_events.size() < node_events_max) m_node_events.push_back(event);
+    if (away && m_rejections.size() < node_events_max) m_rejections.push_back(event);
     m_other_names.store(m_view.has_other_account_names(), std::memory_order_release);
 }
 
@@ -275,9 +275,9 @@ std::vector<events::Event> Hub::take_node_events() {
     return std::exchange(m_node_events, {});
 }
 
-std::vector<events::Event> Hub::take_turned_away() {
+std::vector<events::Event> Hub::take_rejected() {
     std::lock_guard lock(m_view_mutex);
-    return std::exchange(m_turned_away, {});
+    return std::exchange(m_rejections, {});
 }
 
 void Hub::turn_away(view::TransactionPtr payment) {
@@ -285,7 +285,7 @@ void Hub::turn_away(view::TransactionPtr payment) {
     if (m_at_the_door.size() < untaken_max) m_at_the_door.push_back(std::move(payment));
 }
 
-std::vector<view::TransactionPtr> Hub::take_payments_turned_away() {
+std::vector<view::TransactionPtr> Hub::take_payments_rejected() {
     std::lock_guard lock(m_door_mutex);
     return std::exchange(m_at_the_door, {});
 }
@@ -354,9 +354,9 @@ std::uint64_t Hub::next_index() const {
     return m_history.next();
 }
 
-std::int64_t Hub::told_from() const {
+std::int64_t Hub::delivered_from() const {
     std::lock_guard lock(m_history_mutex);
-    return m_history.first() == 0 ? m_told_from : std::max(m_told_from, m_history.first_hlc());
+    return m_history.first() == 0 ? m_delivered_from : std::max(m_delivered_from, m_history.first_hlc());
 }
 
 std::uint64_t Hub::cursor_of_tail(std::uint64_t tail) const {

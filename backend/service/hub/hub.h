@@ -60,7 +60,7 @@ class Hub {
     bool catch_up();
     // What was made before this hlc is in the view, as of the last fold: after catch_up() that is now, or the hub is late. Ages are judged as of
     // then, for what would end them may be on its way.
-    std::int64_t told_until() const { return m_edge_done; }
+    std::int64_t watermark() const { return m_edge_done; }
     bool has_other_account_names() const { return m_other_names; }  // as the view says, without waiting for a fold
     // Reads the view as of the last fold. `read` must be quick and must not call the hub.
     template <class Read>
@@ -76,10 +76,10 @@ class Hub {
     std::vector<events::Event> take_node_events();
 
     // Those that tell of payments which were turned away, since the last call. One reader.
-    std::vector<events::Event> take_turned_away();
+    std::vector<events::Event> take_rejected();
     // They themselves: their events say only how many there were. Any thread, quick; taken by one reader.
     void turn_away(view::TransactionPtr payment);
-    std::vector<view::TransactionPtr> take_payments_turned_away();
+    std::vector<view::TransactionPtr> take_payments_rejected();
 
     // Payments that something has happened to since the last call, as they stand now; the first time, all that the view has. One reader.
     std::vector<view::TransactionPtr> take_changed_payments();
@@ -103,8 +103,8 @@ class Hub {
     std::uint64_t epoch() const { return m_epoch; }
     std::uint64_t next_index() const;
     // Every event from then on is told to whoever comes; 0: all that ever happened. Before start(): what the first events are not all of.
-    std::int64_t told_from() const;
-    void tells_from(std::int64_t hlc) { m_told_from = hlc; }
+    std::int64_t delivered_from() const;
+    void tells_from(std::int64_t hlc) { m_delivered_from = hlc; }
     // A cursor at most `tail` events behind the end; 0 = all.
     std::uint64_t cursor_of_tail(std::uint64_t tail) const;
 
@@ -143,12 +143,12 @@ class Hub {
     view::View m_view;
     std::atomic<bool> m_other_names{false};
     std::vector<events::Event> m_node_events;           // m_view_mutex; taken by one reader, else its beginning stays
-    std::vector<events::Event> m_turned_away;           // m_view_mutex
+    std::vector<events::Event> m_rejections;           // m_view_mutex
     std::mutex m_door_mutex;
     std::vector<view::TransactionPtr> m_at_the_door;    // m_door_mutex
     mutable std::mutex m_history_mutex;
     History m_history;
-    std::int64_t m_told_from = 0;                       // set before start()
+    std::int64_t m_delivered_from = 0;                       // set before start()
     std::int64_t m_live_hlc = 0;
     bool m_ended = false;
 

@@ -9,13 +9,13 @@ using events::Likeness;
 namespace {
 
 // It repeats a payment that waits for its day.
-Progress answer_of_parked(const Judged& judged) {
+Progress answer_of_scheduled(const Judged& judged) {
     const EarlierPayment& earlier = *judged.earlier;
     Progress progress;
     progress.stage = Progress::Stage::applied;
     progress.earlier = judged.earlier;
     const std::string day = events::date_text(earlier.paid);
-    if (judged.repeat == Repeat::paid_before) {
+    if (judged.repeat == DuplicateKind::paid_before) {
         progress.parked_until = day;
         progress.duplicate = true;
         progress.text = "it was taken before: kept until " + day + ", and paid on that day";
@@ -36,7 +36,7 @@ Progress answer_of_over(const Judged& judged) {
     const std::string day = events::date_text(earlier.paid);
     Progress progress;
     progress.stage = Progress::Stage::applied;
-    if (judged.repeat == Repeat::tried_before) {
+    if (judged.repeat == DuplicateKind::tried_before) {
         progress.text = "a new try: on " + day + " it was not paid: " + over.text;
         return progress;
     }
@@ -59,16 +59,16 @@ Progress answer_of(const Judged& judged) {
     Progress progress;
     progress.stage = Progress::Stage::applied;
     progress.earlier = judged.earlier;
-    if (judged.repeat == Repeat::none) return progress;
+    if (judged.repeat == DuplicateKind::none) return progress;
     const EarlierPayment& earlier = *judged.earlier;
     if (earlier.over) return answer_of_over(judged);
-    if (earlier.parked) return answer_of_parked(judged);
+    if (earlier.scheduled) return answer_of_scheduled(judged);
     const std::string name = earlier.xid.short_text() + (earlier.like.reference.empty() ? "" : " \"" + earlier.like.reference + "\"");
     if (!earlier.decided) {
         progress.stage = Progress::Stage::failed;
         progress.code = base::ErrorCode::unavailable;
         progress.text = "this may be " + name + ", which is under way and not decided yet; nothing was paid now";
-    } else if (judged.repeat == Repeat::paid_before) {
+    } else if (judged.repeat == DuplicateKind::paid_before) {
         progress.xid = earlier.xid;
         progress.outcome = events::Outcome::commit;
         progress.duplicate = true;
@@ -83,14 +83,14 @@ Progress answer_of(const Judged& judged) {
 }
 
 std::vector<Judged> FileImport::judge_file(const std::vector<Likeness>& file, Earlier&& earlier, events::Day today) {
-    const auto verdicts = find_repeats(file, earlier, today, m_repeated_files);
+    const auto verdicts = find_duplicates(file, earlier, today, m_repeated_files);
     m_whole_file = true;
     for (const EarlierPayment& one : earlier) is_news(one);
     std::vector<Judged> result(file.size());
     for (std::size_t i = 0; i < file.size(); ++i) {
         result[i].repeat = verdicts[i].repeat;
         result[i].why = verdicts[i].why;
-        if (verdicts[i].repeat != Repeat::none)
+        if (verdicts[i].repeat != DuplicateKind::none)
             result[i].earlier = std::make_shared<const EarlierPayment>(std::move(earlier[verdicts[i].earlier]));
         m_judged.insert_or_assign(file[i].key, result[i]);
     }
@@ -100,8 +100,8 @@ std::vector<Judged> FileImport::judge_file(const std::vector<Likeness>& file, Ea
 // One that waited when it was first heard of may have begun since. One that waited in vain may have been taken anew, under the same key.
 bool FileImport::is_news(const EarlierPayment& one) {
     if (one.over) return m_known_over.insert(one.like.key).second;
-    if (one.parked) return m_known_parked.insert(one.like.key).second;
-    return m_known.insert(one.xid).second && !m_known_parked.contains(one.like.key);
+    if (one.scheduled) return m_known_scheduled.insert(one.like.key).second;
+    return m_known.insert(one.xid).second && !m_known_scheduled.contains(one.like.key);
 }
 
 bool FileImport::knows(const std::string& money, base::NodeId payer) const {
@@ -133,12 +133,12 @@ std::vector<Judged> FileImport::judge(const std::vector<Likeness>& rows, const s
             std::move(left.mapped().begin(), left.mapped().end(), std::back_inserter(earlier));
     }
     if (earlier.empty()) return result;
-    const auto verdicts = find_repeats(open, earlier, today, m_repeated_files);
+    const auto verdicts = find_duplicates(open, earlier, today, m_repeated_files);
     std::vector<bool> repeated(earlier.size());
     for (std::size_t i = 0; i < open.size(); ++i) {
-        if (verdicts[i].repeat == Repeat::none || verdicts[i].repeat == Repeat::tried_before) continue;
+        if (verdicts[i].repeat == DuplicateKind::none || verdicts[i].repeat == DuplicateKind::tried_before) continue;
         repeated[verdicts[i].earlier] = true;
-        if (verdicts[i].repeat == Repeat::suspected && allowed[places[i]] && earlier[verdicts[i].earlier].decided) continue;
+        if (verdicts[i].repeat == DuplicateKind::suspected && allowed[places[i]] && earlier[verdicts[i].earlier].decided) continue;
         result[places[i]] = {verdicts[i].repeat, std::make_shared<const EarlierPayment>(earlier[verdicts[i].earlier]), verdicts[i].why};
     }
     for (std::size_t i = 0; i < earlier.size(); ++i)
@@ -149,8 +149,8 @@ std::vector<Judged> FileImport::judge(const std::vector<Likeness>& rows, const s
 bool FileImport::may_be_paid(const std::string& key, bool allowed) const {
     const auto judged = m_judged.find(key);
     if (judged == m_judged.end()) return false;
-    return judged->second.repeat == Repeat::none || judged->second.repeat == Repeat::tried_before ||
-           (judged->second.repeat == Repeat::suspected && allowed && judged->second.earlier->decided);
+    return judged->second.repeat == DuplicateKind::none || judged->second.repeat == DuplicateKind::tried_before ||
+           (judged->second.repeat == DuplicateKind::suspected && allowed && judged->second.earlier->decided);
 }
 
 }  // namespace indoubt::operators

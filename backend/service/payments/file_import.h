@@ -8,12 +8,12 @@
 #include <unordered_set>
 
 #include "service/host/host.h"
-#include "service/payments/repeats.h"
+#include "service/payments/duplicates.h"
 
 namespace indoubt::operators {
 
 struct Judged {
-    Repeat repeat = Repeat::none;
+    DuplicateKind repeat = DuplicateKind::none;
     std::shared_ptr<const events::EarlierPayment> earlier;  // that it repeats
     const char* why = "";                                   // of a suspicion, in words
 };
@@ -43,7 +43,7 @@ class FileImport {
     std::unordered_map<std::string, std::set<base::NodeId>> m_looked_up;  // by money
     std::unordered_map<std::string, Earlier> m_left;                      // by money: payments that no row has repeated yet
     std::unordered_set<base::Xid, base::IdHash> m_known;                  // every payment that was ever among them
-    std::unordered_set<std::string> m_known_parked, m_known_over;         // those that had no XID then, by key
+    std::unordered_set<std::string> m_known_scheduled, m_known_over;      // those that had no XID then, by key
     bool is_news(const events::EarlierPayment& one);
 };
 

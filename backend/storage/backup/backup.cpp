@@ -7,7 +7,7 @@
 
 #include "alerts/rules/book.h"
 #include "base/bounded_read.h"
-#include "base/no_room.h"
+#include "base/disk_limits.h"
 #include "net/security/files.h"
 #include "net/security/token.h"
 #include "storage/disk/directory_files.h"
@@ -55,7 +55,7 @@ base::Result<> copy_rules(const std::filesystem::path& from, const std::filesyst
     if (!std::filesystem::exists(from / rules::book_file, code)) return base::Ok{};
     const auto content = security::read_private_file(from / rules::book_file, beside_bytes_max, security::Holds::settings);
     if (!content) return content.error();
-    return security::write_private_file(to / rules::book_file, rules::with_ways_off(*content));
+    return security::write_private_file(to / rules::book_file, rules::with_channels_off(*content));
 }
 
 base::Result<Manifest> copy_all(const Source& source, const std::filesystem::path& directory, const Progress& progress) {
@@ -64,10 +64,10 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
     for (const LogFile& log : source.logs) {
         SavedLog saved;
         saved.node = log.node;
-        const auto told = [&](std::uint64_t records) {
+        const auto on_progress = [&](std::uint64_t records) {
             if (progress) progress(before + records);
         };
-        const auto copy = storage::copy_log(log.path, source.hlc, (directory / saved.file()).string(), told);
+        const auto copy = storage::copy_log(log.path, source.hlc, (directory / saved.file()).string(), on_progress);
         if (!copy) return base::Error{copy.error().code, "node " + log.node.name() + ": " + copy.error().message};
         before += copy->last_lsn;
         saved.last_lsn = copy->last_lsn;
@@ -91,7 +91,7 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
         return base::data_loss("no log can be read: " + why);
     }
     for (const auto& [name, sum] :
-         {std::pair(std::string_view(storage::people_file), &manifest.people), std::pair(rules::book_file, &manifest.rules),
+         {std::pair(std::string_view(storage::users_file), &manifest.people), std::pair(rules::book_file, &manifest.rules),
           std::pair(std::string_view(storage::types_file), &manifest.types)}) {
         const auto copied = copy_beside(name, source.data_directory, directory);
         if (!copied) return copied.error();
@@ -162,7 +162,7 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
             return base::data_loss("the backup is damaged: " + file.string() + " is not as it was written; use another backup");
     }
     for (const auto& [name, written] :
-         {std::pair(std::string_view(storage::people_file), manifest->people), std::pair(rules::book_file, manifest->rules),
+         {std::pair(std::string_view(storage::users_file), manifest->people), std::pair(rules::book_file, manifest->rules),
           std::pair(std::string_view(storage::types_file), manifest->types)}) {
         if (!written) continue;
         const auto file = directory / name;
@@ -186,7 +186,7 @@ base::Result<Manifest> restore(const std::filesystem::path& directory, const std
         for (const SavedLog& log : manifest->logs)
             if (auto put = put_log(directory, log, data, *random); !put) return put;
         if (manifest->people)
-            if (auto copied = copy_beside(storage::people_file, directory, data); !copied) return copied.error();
+            if (auto copied = copy_beside(storage::users_file, directory, data); !copied) return copied.error();
         if (manifest->types)
             if (auto copied = copy_beside(storage::types_file, directory, data); !copied) return copied.error();
         if (auto copied = copy_rules(directory, data); !copied) return copied;

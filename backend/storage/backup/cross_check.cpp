@@ -185,7 +185,7 @@ void CrossCheck::finish() {
     }
     for (const auto& [node, end] : m_ended)
         if (std::string what = m_expected.lacking(node, end.last_lsn, m_expected.life(node)); !what.empty()) miss(node, std::move(what));
-    if (m_untold > 0) m_contradictions.push_back("and " + std::to_string(m_untold) + " more of the kind");
+    if (m_not_delivered > 0) m_contradictions.push_back("and " + std::to_string(m_not_delivered) + " more of the kind");
 }
 
 void CrossCheck::miss(const Xid& xid, const Branch& branch, bool ended) {
@@ -209,7 +209,7 @@ void CrossCheck::contradict(std::string what) {
     if (m_contradictions.size() < contradictions_most)
         m_contradictions.push_back(std::move(what));
     else
-        ++m_untold;
+        ++m_not_delivered;
 }
 
 std::vector<std::string> CrossCheck::lacks(NodeId node) const {

@@ -76,7 +76,7 @@ class CrossCheck {
     std::set<NodeId> m_lossy;  // say themselves that records of theirs are gone
     std::map<events::Currency, Money> m_money;
     std::vector<std::string> m_contradictions;
-    std::uint64_t m_untold = 0;  // contradictions beyond those
+    std::uint64_t m_not_delivered = 0;  // contradictions beyond those
 };
 
 }  // namespace indoubt::backup

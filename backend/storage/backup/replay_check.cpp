@@ -31,11 +31,11 @@ std::map<base::Xid, std::vector<std::uint64_t>> open_in(const std::vector<events
 }
 
 // By key, what waits for its day and how the waiting of others ended.
-std::map<std::string, std::vector<std::uint64_t>> parked_in(const std::vector<events::RecordPtr>& records) {
-    std::map<std::string, std::vector<std::uint64_t>> parked;
+std::map<std::string, std::vector<std::uint64_t>> scheduled_in(const std::vector<events::RecordPtr>& records) {
+    std::map<std::string, std::vector<std::uint64_t>> scheduled;
     for (const auto& record : records)
-        if (record->parking) parked[record->idempotency_key].push_back(events::hash_value(*record));
-    return parked;
+        if (record->parking) scheduled[record->idempotency_key].push_back(events::hash_value(*record));
+    return scheduled;
 }
 
 std::uint64_t last_order(const std::vector<events::RecordPtr>& records) {
@@ -113,11 +113,11 @@ std::string ReplayCheck::difference(const std::vector<events::RecordPtr>& comput
             return "payment " + xid.short_text() + " stands otherwise in it";
     for (const auto& [xid, records] : open_there)
         if (!open.contains(xid)) return "payment " + xid.short_text() + " is open in it, and over by the records";
-    const auto parked = parked_in(computed), parked_there = parked_in(stored);
-    for (const auto& [key, records] : parked)
-        if (const auto other = parked_there.find(key); other == parked_there.end() || other->second != records)
+    const auto scheduled = scheduled_in(computed), scheduled_there = scheduled_in(stored);
+    for (const auto& [key, records] : scheduled)
+        if (const auto other = scheduled_there.find(key); other == scheduled_there.end() || other->second != records)
             return "the payment with the key " + key + ", which waits for its day, stands otherwise in it";
-    if (parked.size() != parked_there.size()) return "payments wait for their day in it that no record parked";
+    if (scheduled.size() != scheduled_there.size()) return "payments wait for their day in it that no record parked";
     return last_order(computed) == last_order(stored) ? "" : "the chain of orders goes on from another one";
 }
 

@@ -109,7 +109,7 @@ class Stream {
         if (record.kind == events::RecordKind::lost && record.order) m_verdict.lost = record.text;
         // An account that is changed is an order too: the next one names it (Core::chain).
         const bool chained = record.kind == events::RecordKind::order || record.kind == events::RecordKind::account_set ||
-                             record.kind == events::RecordKind::parked_over;
+                             record.kind == events::RecordKind::scheduled_over;
         if (!chained || !record.order) return;
         if (record.order->previous != m_last_order)
             m_verdict.problems.push_back("the chain of orders is broken at record " + std::to_string(event.lsn) +

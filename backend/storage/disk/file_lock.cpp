@@ -14,7 +14,7 @@
 #include <utility>
 
 #include "base/hash.h"
-#include "base/no_room.h"
+#include "base/disk_limits.h"
 #include "wire/checksum.h"
 
 namespace indoubt::storage {

@@ -8,9 +8,9 @@
 #include <utility>
 
 #include "events/hand_over.h"
+#include "events/informed_note.h"
 #include "events/order.h"
 #include "events/order_record.h"
-#include "events/told.h"
 #include "storage/tables/sqlite.h"
 #include "wire/codec.h"
 
@@ -37,7 +37,7 @@ constexpr const char* looking_table =
     "CREATE TABLE IF NOT EXISTS looking(node BLOB PRIMARY KEY, hlc INTEGER NOT NULL, lsn INTEGER NOT NULL) WITHOUT ROWID;";
 constexpr std::size_t looked_at_once = 2000;  // each is read by itself, which takes longer than to read on in a log
 
-enum SaidKind : std::uint8_t { said_claim, said_release, said_again, said_told, said_end };
+enum SaidKind : std::uint8_t { said_claim, said_release, said_again, said_informed, said_end };
 
 // What the order says of who has its payment, and what is left to do.
 std::array<bool, said_end> said_by(const events::Record& record) {
@@ -47,7 +47,7 @@ std::array<bool, said_end> said_by(const events::Record& record) {
     says[said_claim] = order.action == events::word(events::OrderKind::claim);
     says[said_release] = order.action == events::word(events::OrderKind::release_claim);
     says[said_again] = order.look_again_ns != 0;
-    says[said_told] = !events::told_by(order.action, order.reason).empty();
+    says[said_informed] = !events::informed_by(order.action, order.reason).empty();
     return says;
 }
 

@@ -8,7 +8,7 @@
 #include <cstring>
 #include <filesystem>
 
-#include "base/no_room.h"
+#include "base/disk_limits.h"
 #include "storage/tables/record_block.h"
 #include "storage/tables/recovery.h"
 #include "storage/tables/schema.h"

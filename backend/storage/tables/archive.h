@@ -14,7 +14,7 @@
 #include "events/event.h"
 #include "storage/tables/late_bookings.h"
 #include "storage/tables/record_reader.h"
-#include "storage/tables/repeat_index.h"
+#include "storage/tables/duplicate_index.h"
 #include "storage/tables/sqlite.h"
 
 namespace indoubt::storage {

@@ -4,7 +4,7 @@
 #include <sqlite3.h>
 #include <sys/stat.h>
 
-#include "base/no_room.h"
+#include "base/disk_limits.h"
 #include "storage/tables/examine.h"
 #include "storage/tables/record_reader.h"
 

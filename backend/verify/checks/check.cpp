@@ -37,7 +37,7 @@ constexpr std::array checkers = {
     Checker{17, "Heuristic accounting", check_heuristics},
     Checker{18, "Liveness", check_liveness},
     Checker{19, "Determinism", check_determinism},
-    Checker{20, "Parked payments", check_parked},
+    Checker{20, "Parked payments", check_scheduled},
     Checker{21, "Account bounds", check_bounds},
     Checker{22, "Positions", check_positions},
     Checker{23, "Windows", check_windows},

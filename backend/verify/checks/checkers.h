@@ -57,8 +57,8 @@ CheckResult check_skeen(const Trace&, const CheckContext&);
 CheckResult check_quorum_three_phase(const Trace&, const CheckContext&);
 // follow_ups.cpp
 CheckResult check_follow_ups(const Trace&, const CheckContext&);
-// parked.cpp
-CheckResult check_parked(const Trace&, const CheckContext&);
+// scheduled.cpp
+CheckResult check_scheduled(const Trace&, const CheckContext&);
 // bounds.cpp
 CheckResult check_bounds(const Trace&, const CheckContext&);
 // clearing.cpp

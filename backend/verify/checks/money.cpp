@@ -199,7 +199,7 @@ class Books {
             if (first != never) m_commits_at[first_commit(story, first)].push_back(&story);
         }
         for (Index i = 0; i < trace.size(); ++i)
-            if (trace[i].kind == EventKind::append && trace[i].record()->kind == RecordKind::lost) m_mended.insert(trace[i].node);
+            if (trace[i].kind == EventKind::append && trace[i].record()->kind == RecordKind::lost) m_repaired.insert(trace[i].node);
         for (const auto& [append, restart] : trace.gone())
             for (Index i = restart; i < trace.size() && !m_noticed.contains(restart); ++i)
                 if (trace[i].node == trace[restart].node && trace[i].kind == EventKind::append && trace[i].record()->kind == RecordKind::lost) m_noticed.insert(restart);
@@ -315,7 +315,7 @@ class Books {
         const auto here = [&](const Written& w) {
             return w.node == node && w.append < until && w.durable != never && !w.record->coordinator && w.record->outcome != Outcome::commit;
         };
-        return !m_mended.contains(node) && (std::any_of(story.decisions.begin(), story.decisions.end(), here) || std::any_of(story.refused.begin(), story.refused.end(), here));
+        return !m_repaired.contains(node) && (std::any_of(story.decisions.begin(), story.decisions.end(), here) || std::any_of(story.refused.begin(), story.refused.end(), here));
     }
 
     // It learns ABORT of a payment that others have committed.
@@ -424,7 +424,7 @@ class Books {
     std::map<Index, std::vector<const Story*>> m_commits_at;  // the event that puts the first COMMIT in force
     std::map<Xid, bool> m_committed;
     std::set<Index> m_noticed;  // restarts of a node that found out what its disk had lost
-    std::set<NodeId> m_mended;   // nodes that have found out what their disks had lost, and read it in the other logs
+    std::set<NodeId> m_repaired;   // nodes that have found out what their disks had lost, and read it in the other logs
     std::map<AccountKey, Line> m_accounts;
     Sums m_posted, m_pending, m_openings, m_forced;  // forced: what heuristics moved against the decision
     std::map<Xid, Sums> m_apart;                     // the same of each payment

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A node comes back with an older disk, or an empty one. As live (cluster/losses.h, cluster/repair/mender.h) it is known that its records
-// are gone, and the other nodes' logs are read for what they prove.
+// A node comes back with an older disk, or an empty one. As live (cluster/losses.h, cluster/repair/log_repairer.h) it is known that its
+// records are gone, and the other nodes' logs are read for what they prove.
 #include <algorithm>
 #include <set>
 
-#include "engine/runtime/amends.h"
+#include "engine/runtime/repair_records.h"
 #include "verify/simulation/world.h"
 
 namespace indoubt::simulation {  // untranslated: the command line says this
@@ -48,7 +48,7 @@ void World::put_back_disk(NodeId id, std::size_t records) {
 
 // Until all witnesses were read; again when it is told to commit what it has lost (`again`). What a witness has written down lazily may be
 // what proves it: it is read once that is on its disk.
-void World::mend(Node& node, std::uint64_t life, bool again) {
+void World::repair_log(Node& node, std::uint64_t life, bool again) {
     if (node.life != life || !node.driver) return;
     const std::set<NodeId> unread = node.driver->core().losses().unread();
     if (unread.empty() && !again) return;
@@ -62,7 +62,7 @@ void World::mend(Node& node, std::uint64_t life, bool again) {
         else
             tell_what_is_proved(at(witness), node);
     }
-    m_scheduler.after(between_looks_ns, [this, &node, life, again = again && later] { mend(node, life, again); });
+    m_scheduler.after(between_looks_ns, [this, &node, life, again = again && later] { repair_log(node, life, again); });
 }
 
 void World::tell_what_is_proved(const Node& witness, Node& node) {
@@ -81,20 +81,20 @@ void World::tell_what_is_proved(const Node& witness, Node& node) {
             const bool decides_alone = m_managers.size() == 1 || !m_config.shape->manages(other);
             return decides_alone && at(other).driver && !at(other).driver->core().losses().any();
         });
-    runtime::Amends amends;
-    for (const auto& event : all) proofs.read(*event, amends.records);
-    proofs.end(amends.records);
-    amends.request = m_next_request++;
+    runtime::RepairRecords repair;
+    for (const auto& event : all) proofs.read(*event, repair.records);
+    proofs.end(repair.records);
+    repair.request = m_next_request++;
     const bool whole = !witness.driver->core().losses().any();
-    m_answers[amends.request] = [this, &node, life = node.life, from = witness.id, whole](const runtime::OutAnswer& answer) {
+    m_answers[repair.request] = [this, &node, life = node.life, from = witness.id, whole](const runtime::OutAnswer& answer) {
         if (answer.text != "0" || node.life != life || !node.driver) return;
         std::vector<NodeId> ask_too;
         if (!whole)  // it cannot tell all
             for (const NodeId other : m_order)
                 if (other != node.id && !node.driver->core().losses().asked(other)) ask_too.push_back(other);
-        deliver(node, runtime::Amends{0, runtime::was_read(from, whole, ask_too)});
+        deliver(node, runtime::RepairRecords{0, runtime::was_read(from, whole, ask_too)});
     };
-    deliver(node, std::move(amends));
+    deliver(node, std::move(repair));
 }
 
 }  // namespace indoubt::simulation

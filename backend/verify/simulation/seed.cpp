@@ -7,7 +7,7 @@
 #include "verify/simulation/labels.h"
 #include "verify/simulation/operators.h"
 #include "verify/simulation/scheduler.h"
-#include "verify/simulation/seed_account_lives.h"
+#include "verify/simulation/seed_account_lifecycles.h"
 #include "verify/simulation/seed_clearing.h"
 #include "verify/simulation/seed_cards.h"
 #include "verify/simulation/seed_dated.h"
@@ -77,7 +77,7 @@ void play(Run& run, World& world, base::Prng& prng, std::uint64_t seed, const Se
         if (counts) payment = treasurer.counted(std::move(payment));
         clients.plan(trouble_from_ns + prng.between(0, rush_ms) * ms, std::move(payment));
     }
-    plan_account_lives(world, run.coverage, seed, trouble);
+    plan_account_lifecycles(world, run.coverage, seed, trouble);
     if (cards) plan_cards(world, run.coverage, seed, trouble, options.clerks_ignore_numbers ? Numbers::ignored : Numbers::kept);
     if (midnight_ns) plan_dated(world, clients, run.coverage, seed, trouble, *midnight_ns);
     if (options.faults) {

@@ -24,7 +24,7 @@ void plan_dated(World& world, Clients& clients, Coverage& coverage, std::uint64_
         clients.plan(prng.between(trouble.from_ns, midnight_ns), std::move(payment));
         if (!prng.chance(200)) continue;
         world.scheduler().at(prng.between(trouble.from_ns, midnight_ns + 200 * ms), [&world, &coverage, key] {
-            world.withdraw_parked(key, [&coverage](const runtime::OutAnswer& answer) {
+            world.withdraw_scheduled(key, [&coverage](const runtime::OutAnswer& answer) {
                 if (answer.code == base::ErrorCode::ok) ++coverage.faults["withdrawn before its day"];
             });
         });

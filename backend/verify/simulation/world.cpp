@@ -114,7 +114,7 @@ void World::start(NodeId id) {
     after_step(node, !node.driver->crashed());
     if (!node.driver || m_by_hand) return;
     node.unbooked = 0;
-    if (m_loses_disks) mend(node, node.life, false);
+    if (m_loses_disks) repair_log(node, node.life, false);
     const base::Incarnation mine = node.driver->core().incarnation();
     for (const NodeId other : m_order) {
         if (other == id || !at(other).driver) continue;
@@ -204,7 +204,7 @@ void World::after_step(Node& node, bool lives) {
     wake_when_due(node);
     if (!m_loses_disks || node.driver->core().unbooked() == node.unbooked) return;
     node.unbooked = node.driver->core().unbooked();
-    m_scheduler.after(1'000'000, [this, &node, life = node.life] { mend(node, life, true); });
+    m_scheduler.after(1'000'000, [this, &node, life = node.life] { repair_log(node, life, true); });
 }
 
 void World::wake_when_due(Node& node) {
@@ -277,7 +277,7 @@ bool World::set_account(NodeId node, const std::string& account, const events::A
     return deliver(at(node), runtime::SetAccount{0, account, settings, std::move(note)});
 }
 
-bool World::withdraw_parked(const std::string& idempotency_key, Answer answer) {
+bool World::withdraw_scheduled(const std::string& idempotency_key, Answer answer) {
     const NodeId keeper = leader();
     if (keeper.empty() || !up(keeper) || suspended(keeper)) return false;
     const std::uint64_t request = m_next_request++;

@@ -80,7 +80,7 @@ class World {
     bool order(NodeId node, runtime::OperatorOrder order, Answer answer);
     bool open_accounts(NodeId node, std::vector<events::AccountLine> lines);
     bool set_account(NodeId node, const std::string& account, const events::AccountSettings& settings);
-    bool withdraw_parked(const std::string& idempotency_key, Answer answer);  // at whoever keeps it
+    bool withdraw_scheduled(const std::string& idempotency_key, Answer answer);  // at whoever keeps it
     void set_midnight(std::int64_t at_ns);                                     // when the second day begins, for all nodes
     void release_held(std::optional<std::uint64_t> rule);  // to their recipients, those that are up
     void notice(NodeId node, const runtime::FaultNotice& notice);
@@ -140,7 +140,7 @@ class World {
     void wake_when_due(Node& node);
     void report_failure(NodeId node);
     std::vector<NodeId> witnesses_of(NodeId lost) const;
-    void mend(Node& node, std::uint64_t life, bool again);
+    void repair_log(Node& node, std::uint64_t life, bool again);
     void tell_what_is_proved(const Node& witness, Node& node);
     void introduce(NodeId who, NodeId to, base::Incarnation incarnation);
 

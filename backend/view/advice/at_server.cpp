@@ -33,16 +33,16 @@ std::string waiter_text(const events::AtServer::Waiter& waiter) {
 
 }  // namespace
 
-std::vector<ToldThere> told_at_servers(const std::vector<events::Event>& events) {
-    std::vector<ToldThere> told;
+std::vector<ServerEvidence> evidence_at_servers(const std::vector<events::Event>& events) {
+    std::vector<ServerEvidence> evidence;
     for (const events::Event& event : events) {
         if (event.kind != events::EventKind::note || !event.note()) continue;
         auto branches = events::at_server_of(event.note()->text);
         if (branches.empty()) continue;
-        std::erase_if(told, [&](const ToldThere& before) { return before.node == event.node; });
-        told.push_back({event.node, event.hlc, std::move(branches)});
+        std::erase_if(evidence, [&](const ServerEvidence& before) { return before.node == event.node; });
+        evidence.push_back({event.node, event.hlc, std::move(branches)});
     }
-    return told;
+    return evidence;
 }
 
 std::vector<ServerFact> facts_of(const events::AtServer& branch, events::Outcome decision,

@@ -11,12 +11,12 @@
 namespace indoubt::advice {
 
 // The last that each server has told, in the order of the events.
-struct ToldThere {
+struct ServerEvidence {
     base::NodeId node;
     std::int64_t hlc = 0;  // when it was asked
     std::vector<events::AtServer> branches;
 };
-std::vector<ToldThere> told_at_servers(const std::vector<events::Event>& events);  // of one transaction
+std::vector<ServerEvidence> evidence_at_servers(const std::vector<events::Event>& events);  // of one transaction
 
 struct ServerFact {
     enum class Kind { words, data, command } kind = Kind::words;  // data: a name, in no language; command: to be typed at that server

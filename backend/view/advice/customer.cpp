@@ -97,7 +97,7 @@ std::string reason_not_to_repeat(const view::View& view, const view::Transaction
     if (std::any_of(others.begin(), others.end(), [&](const view::TransactionPtr& other) { return view::repeats(t, *other); }))
         return "Another payment of the same amount to the same payee is not settled yet: please do not pay again until we confirm.";
     if (attempt_open) return "Another attempt is still in progress: please do not pay again until we confirm.";
-    if (const auto scheduled = view.parked(failed.idempotency_key); attempts.scheduled || (scheduled && !scheduled->over))
+    if (const auto scheduled = view.scheduled(failed.idempotency_key); attempts.scheduled || (scheduled && !scheduled->over))
         return "It is still scheduled and will be tried again: please do not pay again.";
     if (attempts.unknown) return "We cannot yet tell whether another attempt went through: please do not pay again until we confirm.";
     return {};

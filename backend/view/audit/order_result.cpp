@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "events/second_person.h"
+#include "events/approval.h"
 #include "view/audit/past_requests.h"
 #include "view/filter/order_filter.h"
 #include "view/fold/text_match.h"
@@ -22,7 +22,7 @@ enum class Became : std::uint8_t {
     approved,
     declined,
     withdrawn,
-    lapsed,
+    invalidated,
     no_effect,
     pending,
     paid,
@@ -44,7 +44,7 @@ std::string word(Became became) {  // translated: the audit shows each
             return "declined";
         case Became::withdrawn:
             return "withdrawn";
-        case Became::lapsed:
+        case Became::invalidated:
             return "lapsed";
         case Became::no_effect:
             return "without effect";
@@ -89,7 +89,7 @@ bool was_forced_before(const ForceRequest& request, const ForceRequest& next) {
 
 Became end_of(const ForceRequest& request, const ForceRequest* next, const Transaction& payment) {
     if (request.stands() && !next) return Became::awaited;
-    if (request.end == ForceRequest::End::none) return Became::lapsed;
+    if (request.end == ForceRequest::End::none) return Became::invalidated;
     if (request.end == ForceRequest::End::declined) return is_withdrawn(request) ? Became::withdrawn : Became::declined;
     const bool forced = next ? was_forced_before(request, *next) : was_forced(payment, request.kind(), request.branch);
     return forced ? Became::approved : Became::no_effect;
@@ -129,10 +129,10 @@ Became machine_result(const GivenOrder& order, const Transaction& payment) {
 
 // What has become of it only its payment says.
 bool needs_payment(const GivenOrder& order) {
-    constexpr OrderKind told_by_payment[] = {OrderKind::abort, OrderKind::force_commit, OrderKind::force_rollback, OrderKind::refuse,
-                                             OrderKind::approve_request};
+    constexpr OrderKind reported_by_payment[] = {OrderKind::abort, OrderKind::force_commit, OrderKind::force_rollback, OrderKind::refuse,
+                                                 OrderKind::approve_request};
     return order.action == "pay" || events::asked_of(order.action) ||
-           std::any_of(std::begin(told_by_payment), std::end(told_by_payment),
+           std::any_of(std::begin(reported_by_payment), std::end(reported_by_payment),
                        [&](OrderKind kind) { return order.action == events::word(kind); });
 }
 

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/export/fields.h"
 
-#include "events/whole.h"
+#include "events/field_count.h"
 
 namespace indoubt::view {
 
 // Whoever adds a member adds it to fields.h, too, and to proto/indoubt/v1/operator_rows.proto: clients show what the service sends.
 static_assert(events::whole<Branch>);
 static_assert(events::whole<Accepted> && events::whole<ForceRequest>);
-static_assert(events::whole<Person> && events::whole<People>);
+static_assert(events::whole<Person> && events::whole<Users>);
 static_assert(events::whole<Transaction>);
 static_assert(events::whole<AccountRow>);
 static_assert(events::whole<Posting> && events::whole<ParkedPayment> && events::whole<GivenOrder>);

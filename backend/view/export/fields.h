@@ -7,7 +7,7 @@
 #include "events/fields.h"
 #include "view/fold/facts.h"
 #include "view/fold/given_order.h"
-#include "view/fold/people.h"
+#include "view/fold/users.h"
 #include "view/fold/view.h"
 
 namespace indoubt::view {
@@ -18,7 +18,7 @@ inline constexpr int any_value = 255;  // a newer service may know kinds that th
 
 // In protobuf three fields, for older clients know only the first XID.
 template <class V>
-constexpr void visit_waits(V& v, In<V, events::InTheWay>& x) {
+constexpr void visit_waits(V& v, In<V, events::LockBlockers>& x) {
     if constexpr (std::is_base_of_v<events::ByType<V>, V>) {
         v.field(12, "waits_for", x);
     } else if constexpr (V::fills) {
@@ -234,9 +234,9 @@ constexpr void visit_fields(V& v, In<V, Person>& x) {
 }
 
 template <class V>
-constexpr void visit_fields(V& v, In<V, People>& x) {
-    v.list(1, "people", x.people, people_most);
-    v.list(2, "second_above", x.second_above, people_most);
+constexpr void visit_fields(V& v, In<V, Users>& x) {
+    v.list(1, "people", x.people, users_max);
+    v.list(2, "second_above", x.second_above, users_max);
     v.part(3, "you", x.you, [] { return true; });
     v.flag(4, "owner", x.owner);
     v.flag(5, "practises", x.practises);

@@ -75,15 +75,15 @@ SearchTerms xid_term(std::string_view typed) {
 SearchTerms words_term(const FilterValue& value) {
     const Needle& needle = value.needle;
     if (needle.within(word(PaymentState::committed))) return {};
-    std::vector<SearchTerms> ways{holds(events::search_key(needle.text()))};
-    if (std::string number = events::search_key(account_key(needle.text())); !number.empty() && number != ways.front().text) ways.push_back(holds(std::move(number)));
+    std::vector<SearchTerms> alternatives{holds(events::search_key(needle.text()))};
+    if (std::string number = events::search_key(account_key(needle.text())); !number.empty() && number != alternatives.front().text) alternatives.push_back(holds(std::move(number)));
     if (value.search)
-        for (const std::string& decimal : value.search->decimals()) ways.push_back({.op = TermOp::amount, .text = events::amount_key(decimal)});
+        for (const std::string& decimal : value.search->decimals()) alternatives.push_back({.op = TermOp::amount, .text = events::amount_key(decimal)});
     if (value.search && value.search->decimals().empty() && !value.search->currency().empty() && !needle.equals(value.search->currency().code()))
-        ways.push_back(holds(events::search_key(value.search->currency().code())));  // written as a sign or a word
-    if (value.search && value.search->may_be_xid()) ways.push_back(xid_term(needle.text()));
-    if (needle.within(word(PaymentState::aborted))) ways.push_back({.op = TermOp::aborted});
-    return any_of(std::move(ways));
+        alternatives.push_back(holds(events::search_key(value.search->currency().code())));  // written as a sign or a word
+    if (value.search && value.search->may_be_xid()) alternatives.push_back(xid_term(needle.text()));
+    if (needle.within(word(PaymentState::aborted))) alternatives.push_back({.op = TermOp::aborted});
+    return any_of(std::move(alternatives));
 }
 
 SearchTerms time_term(const FilterNode& term, const FilterContext& context) {

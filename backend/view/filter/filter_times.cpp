@@ -80,7 +80,7 @@ std::string filter_in_utc(std::string_view written, Zone zone, std::int64_t now_
     const FilterText plain = plain_filter(written);
     const std::string_view text = plain.text;
     std::string out;
-    std::size_t told = 0;
+    std::size_t reported = 0;
     for (const FilterToken& token : tokenize_filter(text)) {
         if (!token.field || (token.field->type != FilterType::time && token.field->field != FilterField::since)) continue;
         std::string values;
@@ -97,11 +97,11 @@ std::string filter_in_utc(std::string_view written, Zone zone, std::int64_t now_
             any = any || here;
         }
         if (!good || !any) continue;
-        out +=
-            std::string(text.substr(told, token.from - told)) + (token.negated ? "-" : "") + std::string(token.field->name) + ":" + values;
-        told = token.to;
+        out += std::string(text.substr(reported, token.from - reported)) + (token.negated ? "-" : "") + std::string(token.field->name) +
+               ":" + values;
+        reported = token.to;
     }
-    return told == 0 ? std::string(written) : out + std::string(text.substr(told));
+    return reported == 0 ? std::string(written) : out + std::string(text.substr(reported));
 }
 
 }  // namespace indoubt::view

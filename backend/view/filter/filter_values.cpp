@@ -272,7 +272,7 @@ struct ValueReader {
     }
 
     // 09:00-10:00 is a stretch for most people, and 09:00 in Honolulu for a clock.
-    bool stretch_or_zone() const {
+    bool range_or_zone() const {
         const auto dash = text.find('-', 1);
         if (dash == text.npos || text.find(':') > dash || is_blank(text[dash - 1])) return false;
         const auto first = read_time(text.substr(0, dash)), second = read_time(text.substr(dash + 1));
@@ -287,7 +287,7 @@ struct ValueReader {
                 second = without_blanks(text.substr(at + sign.size()));
                 if (second.empty()) second = "?";
             }
-        if (second.empty() && stretch_or_zone()) {
+        if (second.empty() && range_or_zone()) {
             const std::string from(text.substr(0, text.find('-'))), to(text.substr(text.find('-') + 1));
             if (read_time(text))
                 return wrong(value.text + " is a stretch of time or a time in another zone: write " + from + ".." + to + " or \"" + from +

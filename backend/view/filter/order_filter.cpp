@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
+#include "events/approval.h"
 #include "events/hand_over.h"
 #include "events/order_record.h"
-#include "events/second_person.h"
 #include "view/filter/filter_node.h"
 #include "view/fold/account_line.h"
 
@@ -135,7 +135,7 @@ std::optional<GivenOrder> given_order(const events::Event& event) {
             order.account = record->text;
             if (!record->accounts.empty()) order.outcome = settings_words(record->accounts.front());
             break;
-        case events::RecordKind::parked_over:
+        case events::RecordKind::scheduled_over:
             order.payment = record->idempotency_key;
             order.outcome = "withdrawn";
             break;

@@ -9,7 +9,7 @@
 
 namespace indoubt::view {
 
-// Records of a snapshot that the log cannot date are numbered from 1 (cluster/history/retelling.cpp).
+// Records of a snapshot that the log cannot date are numbered from 1 (cluster/history/history_replay.cpp).
 static bool is_a_time(std::int64_t hlc) { return hlc >= 1'000'000'000; }
 
 std::string_view word(CauseBegin begin) {
@@ -53,8 +53,8 @@ CauseBegin View::begin_of(const Cause& cause) const {
         case Kind::held_message:
         case Kind::lock_wait:
         case Kind::not_known:  // only payments tell of these, and those that were over when the state was told may have waited, too
-            if (state.told_until_hlc == 0) return CauseBegin::known;
-            return cause.since_hlc <= state.told_until_hlc + quiet_ns ? CauseBegin::or_earlier : CauseBegin::known;
+            if (state.watermark_hlc == 0) return CauseBegin::known;
+            return cause.since_hlc <= state.watermark_hlc + quiet_ns ? CauseBegin::or_earlier : CauseBegin::known;
         case Kind::node_suspended:
         case Kind::cut_link:
         case Kind::heuristic:

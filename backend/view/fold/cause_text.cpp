@@ -57,7 +57,7 @@ std::string text(const View& view, const Cause& cause) {
     const bool foreign = is_other_program(view, cause.node);
     const std::string name = foreign ? program_name(view, cause) : name_in(view, cause.node);
     if (cause.over()) return over_text(name, cause);
-    const bool mended = cause.mended_hlc != 0;
+    const bool repaired = cause.mended_hlc != 0;
     if (cause.node == own_node) return "a decision has yet to be carried out by a server";
     if (foreign && settles_itself(cause.node))
         return "a PostgreSQL subscription has prepared transactions: leave them alone, it ends them by itself";
@@ -66,16 +66,16 @@ std::string text(const View& view, const Cause& cause) {
         return name + " has ended a transaction against the decision";
     switch (cause.kind) {
         case Kind::node_down:
-            return mended ? name + " is back, and what waited for it has yet to be tried again" : name + " does not answer";
+            return repaired ? name + " is back, and what waited for it has yet to be tried again" : name + " does not answer";
         case Kind::node_suspended:
-            return mended ? name + " goes on, and what waited for it has yet to be tried again" : name + " is suspended";
+            return repaired ? name + " goes on, and what waited for it has yet to be tried again" : name + " is suspended";
         case Kind::no_answer:
             if (!cause.said.empty()) return name + " is slow: " + cause.said;
             return name + (cause.late ? " answers late" : " is up but does not answer");
         case Kind::held_message:
             return "a message to " + name + " is held back";
         case Kind::cut_link: {
-            if (mended)
+            if (repaired)
                 return "the link between " + cause.node.name() + " and " + cause.peer.name() +
                        " is whole again, and what waited for it is not over yet";
             // cut_text() begins with the same words and goes on that both are up, which is wrong while one of them is away. Without the
@@ -207,9 +207,9 @@ std::size_t still_collected(const View& view, const Cause& cause) {
 }
 
 std::string cause_id(std::string_view written) {
-    const std::string_view kind = written.substr(0, written.find('.')), told = word(Cause::Kind::not_delivered);
+    const std::string_view kind = written.substr(0, written.find('.')), delivered = word(Cause::Kind::not_delivered);
     const auto alike = [](char a, char b) { return std::tolower(static_cast<unsigned char>(a)) == b; };
-    if (!std::equal(kind.begin(), kind.end(), told.begin(), told.end(), alike)) return std::string(written);
+    if (!std::equal(kind.begin(), kind.end(), delivered.begin(), delivered.end(), alike)) return std::string(written);
     return std::string(word(root(Cause::Kind::not_delivered))).append(written.substr(kind.size()));
 }
 

@@ -23,11 +23,11 @@ using Kind = Cause::Kind;
 // Wrong money first; then what holds up most payments, and of those alike what broke before what follows from it.
 std::tuple<int, std::size_t, std::size_t, std::int64_t> urgency(const Cause& cause, bool hurts) {
     static constexpr Kind order[] = {Kind::node_down, Kind::node_suspended, Kind::cut_link, Kind::lost_records, Kind::no_answer, Kind::held_message, Kind::lock_wait, Kind::not_known, Kind::heuristic};
-    enum Rank { wrong, holds_up, forced, rings, hurts_nobody, over };  // a forced outcome holds up nothing: it waits for a person
+    enum Rank { wrong, holds_up, forced, firing, hurts_nobody, over };  // a forced outcome holds up nothing: it waits for a person
     const Rank rank = cause.over()                    ? over
                       : cause.kind == Kind::damage    ? wrong
                       : cause.kind == Kind::heuristic ? forced
-                      : cause.kind == Kind::rule      ? rings  // somebody wants to know; a broken node that nobody waits for can wait
+                      : cause.kind == Kind::rule      ? firing  // somebody wants to know; a broken node that nobody waits for can wait
                       : hurts                         ? holds_up
                                                       : hurts_nobody;
     const auto place = static_cast<std::size_t>(std::find(std::begin(order), std::end(order), root(cause.kind)) - std::begin(order));
@@ -129,7 +129,7 @@ std::optional<View::State::Reason> View::State::broken_link(const Transaction& t
 }
 
 // All is well again and nobody has asked since: to say that somebody does not answer would be a lie.
-std::optional<View::State::Reason> View::State::mended(const Transaction& tx, std::int64_t now_hlc) const {
+std::optional<View::State::Reason> View::State::repaired(const Transaction& tx, std::int64_t now_hlc) const {
     for (std::size_t i = breaks.size(); i-- > 0;) {
         const Break& one = breaks[i];
         if (one.lasts() || tx.begun_hlc > one.mended_hlc || now_hlc - one.mended_hlc > catch_up_ns) continue;
@@ -174,7 +174,7 @@ std::optional<View::State::Reason> View::State::why_in_doubt(Slot slot, const Tr
     for (const Branch& branch : tx.branches)
         if (branch.waiting) return Reason{Kind::lock_wait, branch.node, branch.waiting_hlc};
     if (tx.orphaned) return Reason{Kind::lost_records, tx.xid.coordinator, lost_since(tx) != 0 ? lost_since(tx) : tx.in_doubt_hlc};
-    if (const auto healed = mended(tx, now_hlc)) return healed;
+    if (const auto healed = repaired(tx, now_hlc)) return healed;
     std::int64_t since = tx.in_doubt_hlc;  // while something else kept it nobody could have answered
     for (const Break& one : breaks)
         if (!one.lasts() && tx.begun_hlc < one.mended_hlc && concerns(one, tx, find_node(tx.xid.coordinator))) since = std::max(since, one.mended_hlc);
@@ -214,13 +214,13 @@ std::optional<View::State::Reason> View::State::why_unsettled(Slot slot, const T
         return Reason{Kind::lock_wait, branch.node, branch.waiting_hlc};
     }
     if (tx.state == PaymentState::committing && tx.decided_hlc != 0 && now_hlc - tx.decided_hlc > stuck_after_ns) {
-        const auto not_told = [](const Branch& branch) { return branch.updater && branch.phase != BranchPhase::committed; };
+        const auto not_delivered_yet = [](const Branch& branch) { return branch.updater && branch.phase != BranchPhase::committed; };
         for (const Branch& branch : tx.branches)
-            if (not_told(branch))
+            if (not_delivered_yet(branch))
                 if (const auto broken = broken_node(branch.node)) return broken;
         if (const auto cut = broken_link(tx)) return cut;
-        if (const auto healed = mended(tx, now_hlc)) return healed;
-        const auto branch = std::find_if(tx.branches.begin(), tx.branches.end(), not_told);
+        if (const auto healed = repaired(tx, now_hlc)) return healed;
+        const auto branch = std::find_if(tx.branches.begin(), tx.branches.end(), not_delivered_yet);
         return Reason{Kind::not_delivered, branch == tx.branches.end() ? tx.xid.coordinator : branch->node, tx.decided_hlc};
     }
     return std::nullopt;
@@ -237,9 +237,9 @@ const View::State::NodeBook* View::State::find_book(NodeId id) const {
 std::optional<View::State::Reason> View::State::why_open(Slot slot, const Transaction& tx, std::int64_t now_hlc) const {
     auto reason = why_unsettled(slot, tx, now_hlc);
     if (!reason || root(reason->kind) != Kind::no_answer) return reason;
-    const auto untold = [this](NodeId id) { return find_book(id) && find_book(id)->untold; };
+    const auto unreported = [this](NodeId id) { return find_book(id) && find_book(id)->unreported; };
     const bool nobody_knows =
-        untold(tx.xid.coordinator) || std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) { return untold(branch.node); });
+        unreported(tx.xid.coordinator) || std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) { return unreported(branch.node); });
     const NodeBook* silent = find_book(reason->node);
     const bool on_disk = tx.decision != Outcome::none && tx.decision_durable;  // then records alone show whom it has not reached
     if (nobody_knows || ((reason->kind == Kind::no_answer || reason->of_vote) && silent && silent->from_log && !on_disk)) return Reason{Kind::not_known, tx.xid.coordinator, reason->since_hlc};

@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <tuple>
 
-#include "events/second_person.h"
+#include "events/approval.h"
 #include "view/fold/state.h"
-#include "view/fold/told_flow.h"
-#include "view/fold/turned_away.h"
+#include "view/fold/flow_summary.h"
+#include "view/fold/rejections.h"
 
 namespace indoubt::view {
 

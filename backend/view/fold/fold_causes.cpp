@@ -27,7 +27,7 @@ void View::State::turn(NodeId id, NodeState state, std::int64_t hlc) {
                     if (away(broken) && broken.lasts() && root(one.kind) == Cause::Kind::no_answer && one.node != id && !one.in_time &&
                         broken.since_hlc <= one.fresh_hlc() + quiet_ns)
                         one.asked_hlc = hlc;
-        return mend(away, hlc);
+        return end_breaks(away, hlc);
     }
     know_all(hlc);
     std::erase_if(breaks, [&](const Break& one) { return away(one) && one.lasts(); });
@@ -55,7 +55,7 @@ void View::State::know_all(std::int64_t hlc) {
             know(why->kind, why->node, why->broken == Reason::none ? NodeId{} : breaks[why->broken].peer);
 }
 
-void View::State::mend(const std::function<bool(const Break&)>& which, std::int64_t hlc) {
+void View::State::end_breaks(const std::function<bool(const Break&)>& which, std::int64_t hlc) {
     if (std::none_of(breaks.begin(), breaks.end(), [&](const Break& one) { return one.lasts() && which(one); })) return;
     know_all(hlc);
     for (Break& one : breaks)
@@ -64,7 +64,7 @@ void View::State::mend(const std::function<bool(const Break&)>& which, std::int6
 
 // Told again after a restart, or by another node while one disk stood still, it is still the same alert; and what that disk tells later is
 // no news: the time since when it rings says which of a rule's alerts it is.
-void View::State::ring(NodeId id, const events::RecordPtr& record, std::int64_t hlc) {
+void View::State::fold_alert(NodeId id, const events::RecordPtr& record, std::int64_t hlc) {
     const auto alert = record->order ? events::alert_of(*record->order) : std::nullopt;
     if (!alert) return;
     const auto known = std::find_if(alerts.begin(), alerts.end(),
@@ -72,7 +72,7 @@ void View::State::ring(NodeId id, const events::RecordPtr& record, std::int64_t 
     const auto over = std::find_if(alerts_over.begin(), alerts_over.end(), [&](const auto& one) { return one.first == alert->rule; });
     if (over != alerts_over.end() && alert->since_ns <= over->second) return;
     if (known != alerts.end() && alert->since_ns < events::alert_of(*known->record->order)->since_ns) return;
-    if (alert->rings) {
+    if (alert->firing) {
         if (known == alerts.end())
             alerts.push_back({id, hlc, record});
         else if (hlc >= known->hlc)

@@ -6,9 +6,9 @@
 #include "view/fold/causes.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/state.h"
-#include "view/fold/told_flow.h"
-#include "view/fold/tries.h"
-#include "view/fold/untold.h"
+#include "view/fold/flow_summary.h"
+#include "view/fold/retries.h"
+#include "view/fold/history_gaps.h"
 
 namespace indoubt::view {
 
@@ -32,7 +32,7 @@ void View::State::fold_node(const Event& event) {
         NodeRow& row = nodes[index];
         ++row.events;
         row.last_hlc = std::max(row.last_hlc, event.hlc);
-        if (row.state == NodeState::unknown && !books[index].untold) turn(event.node, NodeState::up, event.hlc);
+        if (row.state == NodeState::unknown && !books[index].unreported) turn(event.node, NodeState::up, event.hlc);
         row.incarnation = std::max(row.incarnation, event.incarnation);
         row.last_lsn = event.kind == EventKind::append ? std::max(row.last_lsn, event.lsn) : row.last_lsn;
     }
@@ -76,7 +76,7 @@ void View::State::fold_node(const Event& event) {
             node_changed(event.node, event.hlc);
             break;
         case EventKind::balance:
-            if (event.seq == 0) told_until_hlc = std::max(told_until_hlc, event.hlc);  // no node made it: it is part of a state that is told
+            if (event.seq == 0) watermark_hlc = std::max(watermark_hlc, event.hlc);  // no node made it: it is part of a state that is told
             if (record)
                 for (const auto& line : record->accounts) accounts.set(event.node, line, event.hlc, event.incarnation == 0 ? AccountTable::Line::told : AccountTable::Line::balance);
             break;
@@ -87,7 +87,7 @@ void View::State::fold_node(const Event& event) {
             if (!note) break;
             for (FaultRow& row : faults)
                 if (row.id == note->count) row.active = false;
-            mend([&](const Break& one) { return one.kind == Cause::Kind::cut_link && one.fault == note->count; }, event.hlc);
+            end_breaks([&](const Break& one) { return one.kind == Cause::Kind::cut_link && one.fault == note->count; }, event.hlc);
             healed_hlc = std::max(healed_hlc, event.hlc);
             break;
         case EventKind::elect: {
@@ -103,8 +103,8 @@ void View::State::fold_node(const Event& event) {
             if (tried_again(event).empty()) gaps += note ? std::max<std::uint64_t>(note->count, 1) : 1;
             break;
         case EventKind::note:
-            if (!begins_untold(event)) break;
-            books[index].untold = true;
+            if (!begins_gap(event)) break;
+            books[index].unreported = true;
             turn(event.node, NodeState::unknown, event.hlc);
             node_changed(event.node, event.hlc);
             break;
@@ -118,14 +118,14 @@ void View::State::fold_fault(const events::Note& note, std::int64_t hlc) {
     if (known == faults.end()) faults.push_back(row);
     else if (!known->active || known->rule != note.text) *known = row;  // a cluster that was started again counts from 1
     else return;
-    mend([&](const Break& one) { return one.kind == Cause::Kind::cut_link && one.fault == note.count; }, hlc);
+    end_breaks([&](const Break& one) { return one.kind == Cause::Kind::cut_link && one.fault == note.count; }, hlc);
     if (const auto cut = cut_of(note.text)) begin({Cause::Kind::cut_link, cut->from, cut->to, cut->both_ways, note.count, cut->xid, hlc});
 }
 
 void View::State::end_faults(std::int64_t hlc) {
     for (FaultRow& row : faults)
         if (row.since_hlc < hlc) row.active = false;
-    mend([hlc](const Break& one) { return one.kind == Cause::Kind::cut_link && one.since_hlc < hlc; }, hlc);
+    end_breaks([hlc](const Break& one) { return one.kind == Cause::Kind::cut_link && one.since_hlc < hlc; }, hlc);
     std::erase_if(held, [hlc](const Held& one) { return one.hlc < hlc; });
     for (NodeBook& book : books) book.slow = book.slow_unnamed = {};
     std::erase_if(spells, [hlc](const Spell& one) { return one.until_hlc < hlc && (root(one.kind) == Cause::Kind::no_answer || one.kind == Cause::Kind::lock_wait); });
@@ -204,7 +204,7 @@ void View::State::fold_restart(const Event& event, std::int64_t heard_hlc) {
             begin({Cause::Kind::node_down, event.node, {}, false, 0, {}, heard_hlc, event.hlc, false, CauseBegin::not_known});
     }
     turn(event.node, NodeState::up, event.hlc);
-    books[node_index(event.node)].untold = false;
+    books[node_index(event.node)].unreported = false;
     books[node_index(event.node)].started_hlc = event.hlc;
     synced(event.node, event.lsn, event.hlc);
     auto lost = std::exchange(books[node_index(event.node)].unsynced, {});

@@ -6,10 +6,10 @@
 #include <iterator>
 #include <utility>
 
+#include "events/approval_expiry.h"
 #include "events/hand_over.h"
-#include "events/lapse.h"
+#include "events/informed_note.h"
 #include "events/order.h"
-#include "events/told.h"
 #include "view/fold/state.h"
 
 namespace indoubt::view {
@@ -18,7 +18,7 @@ namespace {
 
 bool is_action(const events::OperatorNote& order, events::OrderKind kind) { return order.action == events::word(kind); }
 
-bool tells_customer(const events::OperatorNote& order) { return !events::told_by(order.action, order.reason).empty(); }
+bool tells_customer(const events::OperatorNote& order) { return !events::informed_by(order.action, order.reason).empty(); }
 
 // Of several such notes in a row the last one says it all: a program may write thousands.
 bool is_plain_note(const events::OperatorNote& order) {
@@ -37,7 +37,7 @@ bool follow(Transaction& tx, const std::vector<Said>& all) {
     };
     for (const Said& said : all) {
         const events::OperatorNote& written = *said.order;
-        if (events::lapse_of(written)) continue;  // nobody has ordered it
+        if (events::expiry_of(written)) continue;  // nobody has ordered it
         const bool in_time = tx.open() || said.hlc < tx.ended_hlc;
         if (!in_time) end();
         const events::OperatorNote order = events::as_given(written);
@@ -81,7 +81,7 @@ void View::State::take_order(Slot slot, const std::shared_ptr<const events::Oper
         tx.request = nullptr;
         for (const Said& one : said) take_request(tx, *one.order, one.hlc);
     }
-    if (!events::lapse_of(*written)) {
+    if (!events::expiry_of(*written)) {
         order_given(tx, events::as_given(written), hlc);
         if (tx.order_hlc == hlc) tx.last_event = tx.order->actor + ": " + tx.order->action;
     }

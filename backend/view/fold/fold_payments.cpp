@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "events/hand_over.h"
-#include "events/lapse.h"
-#include "events/second_person.h"
+#include "events/approval_expiry.h"
+#include "events/approval.h"
 #include "view/fold/causes.h"
 #include "view/fold/state.h"
-#include "view/fold/tries.h"
+#include "view/fold/retries.h"
 
 namespace indoubt::view {
 
@@ -220,7 +220,7 @@ void View::State::fold_note(const Event& event, Transaction& tx, Slot slot) {
         }
         case EventKind::order:
         case EventKind::approval:
-            if (!note || !note->order || events::is_refused(*note->order) || events::lapse_of(*note->order)) return;
+            if (!note || !note->order || events::is_refused(*note->order) || events::expiry_of(*note->order)) return;
             order_given(tx, events::as_given(note->order), event.hlc);
             tx.last_event = tx.order->actor + ": " + tx.order->action;
             return;
@@ -250,7 +250,7 @@ bool View::State::fold_wait(const Event& event, const events::Note& note, Transa
     branch.phase = BranchPhase::active;
     branch.waiting = true;
     branch.waiting_hlc = event.hlc;
-    branch.waits_for = events::in_the_way(note);
+    branch.waits_for = events::lock_blockers(note);
     branch.waits_at = note.account;
     waits.push_back({slot, event.node, note.account, event.hlc});
     tx.last_event = event.node.name() + " waits for " + events::text(branch.waits_for);

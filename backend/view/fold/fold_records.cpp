@@ -53,12 +53,12 @@ void View::State::take_effect(NodeId node, const events::RecordPtr& written, std
             for (const auto& line : record.accounts) accounts.settle(node, record.text, line, hlc);
             return;
         case RecordKind::lost: return lost(node, record, hlc);
-        case RecordKind::parked:
-        case RecordKind::parked_over:
-            if (parked.take(node, written, hlc)) ++parked_version;
+        case RecordKind::scheduled:
+        case RecordKind::scheduled_over:
+            if (scheduled.take(node, written, hlc)) ++scheduled_version;
             return;
         case RecordKind::order:
-            if (record.xid.empty()) return ring(node, written, hlc);
+            if (record.xid.empty()) return fold_alert(node, written, hlc);
             break;
         default: break;
     }
@@ -85,9 +85,9 @@ void View::State::lost(NodeId node, const events::Record& record, std::int64_t h
     if (!losses) losses = std::make_shared<events::Losses>();
     own(losses).add(std::make_shared<const events::Record>(record));
     if (!record.spans.empty()) books[node_index(node)].lost_hlcs.push_back(hlc);
-    if (parked.lose(node, record, hlc)) ++parked_version;
+    if (scheduled.lose(node, record, hlc)) ++scheduled_version;
     const bool group = std::any_of(books.begin(), books.end(), [](const NodeBook& book) { return book.replica != nullptr; });  // it has them all
-    if (!record.spans.empty() && shape && shape->coordinator == node && !group) parked_lost_ns = parked_lost_ns == 0 ? std::max<std::int64_t>(record.at_ns, 1) : std::min(parked_lost_ns, record.at_ns);
+    if (!record.spans.empty() && shape && shape->coordinator == node && !group) scheduled_lost_ns = scheduled_lost_ns == 0 ? std::max<std::int64_t>(record.at_ns, 1) : std::min(scheduled_lost_ns, record.at_ns);
     node_changed(node, hlc);
 }
 

@@ -7,7 +7,7 @@
 #include <optional>
 #include <utility>
 
-#include "events/lapse.h"
+#include "events/approval_expiry.h"
 #include "view/fold/view.h"
 
 namespace indoubt::view {
@@ -149,13 +149,13 @@ bool take_request(Transaction& tx, const events::OperatorNote& order, std::int64
         tx.request = std::move(request);
         return true;
     }
-    if (const auto lapse = events::lapse_of(order)) {
-        if (!tx.request || tx.request->end != ForceRequest::End::none || tx.request->asked_hlc != lapse->asked_hlc) return true;
-        auto lapsed = std::make_shared<ForceRequest>(*tx.request);
-        if (lapsed->changed.empty()) lapsed->changed_hlc = hlc;
-        lapsed->changed = as_it_happened(lapse->changed);
-        lapsed->ended_hlc = hlc;
-        tx.request = std::move(lapsed);
+    if (const auto approval_expiry = events::expiry_of(order)) {
+        if (!tx.request || tx.request->end != ForceRequest::End::none || tx.request->asked_hlc != approval_expiry->asked_hlc) return true;
+        auto invalidated = std::make_shared<ForceRequest>(*tx.request);
+        if (invalidated->changed.empty()) invalidated->changed_hlc = hlc;
+        invalidated->changed = as_it_happened(approval_expiry->changed);
+        invalidated->ended_hlc = hlc;
+        tx.request = std::move(invalidated);
         return true;
     }
     const bool approves = order.action == events::word(events::OrderKind::approve_request);

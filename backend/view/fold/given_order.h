@@ -22,7 +22,7 @@ struct GivenOrder {
     std::string outcome;             // what has become of the payment since, or what was set; empty: the order says it all
     std::int64_t look_again_ns = 0;  // a remark: when somebody should look at the payment again; 0: it says nothing of that, -1: never
     std::string result = {};         // what became of the order itself (view/audit/order_result.h); empty: an older service has not said
-    std::string press = {};    // the same for all payments that one press was for (view/audit/presses.h); empty: it was for this alone
+    std::string press = {};    // the same for all payments that one press was for (view/audit/bulk_actions.h); empty: it was for this alone
     base::Amount amount = {};  // of the payment, where it is known
     friend bool operator==(const GivenOrder&, const GivenOrder&) = default;
 };

@@ -41,14 +41,14 @@ struct Last {
 // The node without which the payment would have taken less than half as long; empty: there is none. Branches prepare side by side, and so
 // they hear what was decided: only who comes after all others is known to be slow. The rest of the time may be anybody's.
 NodeId kept_by(const Transaction& tx) {
-    Last prepared, told;
+    Last prepared, delivered;
     for (const Branch& branch : tx.branches) {
         if (branch.prepared_hlc == 0 || branch.decided_hlc == 0) continue;
         prepared.see(branch.node, branch.prepared_hlc);
-        told.see(branch.node, branch.decided_hlc);
+        delivered.see(branch.node, branch.decided_hlc);
     }
-    for (const NodeId node : {prepared.node, told.node})
-        if (2 * (prepared.kept_by(node) + told.kept_by(node)) > tx.ended_hlc - tx.begun_hlc) return node;
+    for (const NodeId node : {prepared.node, delivered.node})
+        if (2 * (prepared.kept_by(node) + delivered.kept_by(node)) > tx.ended_hlc - tx.begun_hlc) return node;
     return {};
 }
 
@@ -66,7 +66,7 @@ void View::State::keep_pace(Slot slot, const Transaction& tx) {
     // Records alone tell when something was written and not when it was on disk, and of no lock: another node would seem to be slow.
     const auto unsure = [this](NodeId id) {
         const NodeBook* book = find_book(id);
-        return !book || book->untold || book->from_log;
+        return !book || book->unreported || book->from_log;
     };
     if (unsure(tx.xid.coordinator) ||
         std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) { return unsure(branch.node); }))

@@ -60,9 +60,9 @@ Standing View::standing(std::string_view written, std::int64_t now_hlc) const {
     }
     const std::string_view place = std::string_view(id).substr(0, since == 0 ? id.size() : id.rfind('.'));
     const auto was = [&](const CausePlace& one) { return names(place, place_of(one.kind, one.node, one.peer, 0).place()); };
-    const auto rang = [&](const auto& one) { return names(place, "rule." + one.first); };
+    const auto fired = [&](const auto& one) { return names(place, "rule." + one.first); };
     const bool known = std::any_of(state.cause_places.begin(), state.cause_places.end(), was) ||
-                       std::any_of(state.alerts_over.begin(), state.alerts_over.end(), rang);
+                       std::any_of(state.alerts_over.begin(), state.alerts_over.end(), fired);
     if (since == 0) return known ? Standing::over : Standing::not_begun;
     // A payment waits for a while before that is a cause. A view that was told a state does not know all that was before.
     return now_hlc - since <= (known ? stuck_after_ns : quiet_ns) ? Standing::not_begun : Standing::over;

@@ -11,7 +11,7 @@
 
 #include "events/losses.h"
 #include "view/fold/account_table.h"
-#include "view/fold/parked_table.h"
+#include "view/fold/scheduled_table.h"
 #include "view/fold/replica_log.h"
 #include "view/fold/transaction_table.h"
 #include "view/fold/view.h"
@@ -72,7 +72,7 @@ struct View::State {
         std::shared_ptr<ReplicaLog> replica;  // copy on write; null: it keeps none
         std::shared_ptr<events::Losses> losses;  // the same; null: its log is whole
         std::vector<std::int64_t> lost_hlcs;  // each time that it found records to be missing
-        bool untold = false;                  // nobody wrote down how it stands (untold.h)
+        bool unreported = false;                  // nobody wrote down how it stands (history_gaps.h)
         bool from_log = false;                // it is known from its records alone: not what was sent, held back or waited for
         SlowRun slow, slow_unnamed;           // pace.cpp: for this node alone; and all that it has coordinated
         std::int64_t answered_hlc = 0;        // when the last payment began for which it has given its vote, or has decided
@@ -88,9 +88,9 @@ struct View::State {
 
     TransactionTable transactions;
     AccountTable accounts;
-    ParkedTable parked;
-    std::uint64_t parked_version = 0;
-    std::int64_t parked_lost_ns = 0;
+    ScheduledTable scheduled;
+    std::uint64_t scheduled_version = 0;
+    std::int64_t scheduled_lost_ns = 0;
     std::vector<NodeRow> nodes;
     std::vector<NodeBook> books;              // beside nodes
     std::vector<Slot> open;                   // ascending; open_gone of them carry `gone`
@@ -112,7 +112,7 @@ struct View::State {
     std::vector<Spell> spells;
     std::vector<CausePlace> cause_places;     // each once
     std::int64_t healed_hlc = 0;              // when the last fault ended: what got on since then was not late by itself
-    std::int64_t told_until_hlc = 0;          // up to then it was told a state, without the payments that were over; 0: it has seen all
+    std::int64_t watermark_hlc = 0;          // up to then it was told a state, without the payments that were over; 0: it has seen all
     CowDeque<FlowBucket, 64> flow;
     std::shared_ptr<const events::ClusterShape> shape;
     std::int64_t last_commit_hlc = 0, flow_since = 0;
@@ -139,7 +139,7 @@ struct View::State {
     void node_changed(NodeId id, std::int64_t hlc);  // open payments may have become blocked, or not any more
     FlowBucket* bucket(std::int64_t hlc);            // null: too old to have one
     void roll_over(std::int64_t second);
-    void flowed_before(const events::Event& told);   // told_flow.h; before anything that is later
+    void flowed_before(const events::Event& delivered);   // flow_summary.h; before anything that is later
 
     // fold_payments.cpp: events of one payment
     void fold_payment(const events::Event& event, Slot slot);
@@ -180,8 +180,8 @@ struct View::State {
     // fold_causes.cpp: what broke, and for how long that is the cause of anything
     void turn(NodeId node, NodeState state, std::int64_t hlc);
     void begin(Break broken);
-    void mend(const std::function<bool(const Break&)>& which, std::int64_t hlc);
-    void ring(NodeId node, const events::RecordPtr& record, std::int64_t hlc);  // a rule begins to, or is over
+    void end_breaks(const std::function<bool(const Break&)>& which, std::int64_t hlc);
+    void fold_alert(NodeId node, const events::RecordPtr& record, std::int64_t hlc);  // a rule begins to, or is over
     const Spell* spell(Cause::Kind kind, NodeId node, std::int64_t since_hlc) const;  // that goes on with what began then; null: none
     void know(Cause::Kind kind, NodeId node, NodeId peer);
     void know_all(std::int64_t hlc);          // before something else than a payment's own event changes why payments wait
@@ -207,7 +207,7 @@ struct View::State {
     void remember_progress(Slot slot, const std::optional<Reason>& before, std::int64_t hlc);
     std::optional<Reason> broken_node(NodeId id) const;
     std::optional<Reason> broken_link(const Transaction& tx) const;
-    std::optional<Reason> mended(const Transaction& tx, std::int64_t now_hlc) const;
+    std::optional<Reason> repaired(const Transaction& tx, std::int64_t now_hlc) const;
     std::optional<Reason> why_in_doubt(Slot slot, const Transaction& tx, std::int64_t now_hlc) const;
     std::optional<Reason> why_unsettled(Slot slot, const Transaction& tx, std::int64_t now_hlc) const;
     std::optional<Reason> why_open(Slot slot, const Transaction& tx, std::int64_t now_hlc) const;  // the same, where that can be known

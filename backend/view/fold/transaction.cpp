@@ -78,7 +78,7 @@ bool Transaction::contradictory() const {
     return heuristic == events::Heuristic::none && !damage && any(BranchPhase::committed) && any(BranchPhase::aborted);
 }
 
-bool Transaction::repeats_another() const {
+bool Transaction::duplicates_another() const {
     const auto refused = [](const Branch& branch) { return branch.refusal == Refusal::paid_before; };
     return state == PaymentState::aborted && (refusal == Refusal::paid_before || std::any_of(branches.begin(), branches.end(), refused));
 }

@@ -9,7 +9,7 @@
 
 #include "base/limits.h"
 #include "events/event.h"
-#include "events/in_the_way.h"
+#include "events/lock_blockers.h"
 #include "events/stake.h"
 #include "view/fold/force_request.h"
 
@@ -47,7 +47,7 @@ struct Branch {
     bool heard = false;                      // forced, and the real decision has since reached its disk: it may be forgotten
     bool acked = false;
     bool waiting = false;                    // queued behind a lock
-    events::InTheWay waits_for;
+    events::LockBlockers waits_for;
     std::string waits_at;                    // account
     std::uint64_t prepared_lsn = 0, decided_lsn = 0;
     std::uint64_t stand_lsn = 0;             // of the record that says `stand`
@@ -109,7 +109,7 @@ struct Transaction {
     std::int64_t order_hlc = 0;              // when that was given; 0: there is none, or an older service does not tell
     std::string claimed_by;                  // who works on it; empty: nobody has said so
     std::int64_t look_again_ns = 0;          // when somebody should look at it again, as a person has said; 0: nobody has, or somebody has looked since
-    std::int64_t told_hlc = 0;               // when the customer was last told how it stands (events/told.h); 0: nobody has written that down
+    std::int64_t told_hlc = 0;               // when the customer was last told how it stands (events/informed_note.h); 0: nobody has written that down
     std::shared_ptr<const ForceRequest> request;  // the last forced outcome that somebody asked a second person for; null: none
     std::vector<Branch> branches;            // in the order of enrolment
     std::vector<Accepted> accepted;          // until it has ended, when nobody can be in doubt any more
@@ -134,7 +134,7 @@ struct Transaction {
         return due == 0 || (look_again_ns != 0 && look_again_ns < due) ? look_again_ns : due;
     }
     // It paid nothing, for its idempotency key had paid before: whoever asks for the payment means the other one.
-    bool repeats_another() const;
+    bool duplicates_another() const;
     // What a payment took, as every list, head and filter says it: from its begin until the last branch wrote down how it ended, for until
     // then money is on hold. The coordinator may have decided long before. Logs tell the same after a restart. While it is open: until now.
     std::int64_t age_ns(std::int64_t now_hlc) const;

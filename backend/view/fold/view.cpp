@@ -14,16 +14,16 @@ namespace {
 constexpr std::size_t changed_max = 1u << 18;  // beyond this, whoever asks reads everything again anyway
 
 // Whoever kept these has lost what became of them. Where others know that one was paid, nobody may be told to submit it again.
-void find_begun(const View& view, std::span<ParkedRow> rows) {
-    std::unordered_map<std::string_view, ParkedRow*> unknown;
-    for (ParkedRow& row : rows)
-        if (row.over && row.over->text == events::parked_before_loss) unknown.emplace(row.key(), &row);
+void find_begun(const View& view, std::span<ScheduledRow> rows) {
+    std::unordered_map<std::string_view, ScheduledRow*> unknown;
+    for (ScheduledRow& row : rows)
+        if (row.over && row.over->text == events::scheduled_before_loss) unknown.emplace(row.key(), &row);
     for (std::size_t i = view.size(); !unknown.empty() && i-- > 0;) {
         const Transaction& payment = view.at(i);
         if (!payment.payment || payment.state == PaymentState::aborting || payment.state == PaymentState::aborted) continue;
         const auto found = unknown.find(payment.payment->idempotency_key);
         if (found == unknown.end()) continue;
-        ParkedRow& row = *found->second;
+        ScheduledRow& row = *found->second;
         auto over = std::make_shared<events::Record>(*row.over);
         over->parking = std::make_shared<const events::Parking>(events::Parking{row.why(), row.due(), events::ParkedEnd::started, payment.xid});
         over->text.clear();
@@ -132,7 +132,7 @@ std::vector<Xid> View::open_transactions() const {
     return xids;
 }
 
-std::vector<Xid> View::to_look_at_again() const {
+std::vector<Xid> View::reminder_due() const {
     std::vector<Xid> xids;
     for (const auto slot : m_state->awaited)
         if (const Transaction& tx = *m_state->transactions.get(slot); !tx.open() && tx.look_again_ns != 0) xids.push_back(tx.xid);
@@ -225,19 +225,19 @@ std::vector<Posting> View::postings(NodeId node, std::string_view account) const
 std::map<Currency, std::int64_t> View::sums() const { return m_state->accounts.sums(); }
 std::vector<FaultRow> View::faults() const { return m_state->faults; }
 const std::vector<AlertRow>& View::alerts() const { return m_state->alerts; }
-std::vector<ParkedRow> View::parked() const {
-    auto rows = m_state->parked.rows();
+std::vector<ScheduledRow> View::scheduled() const {
+    auto rows = m_state->scheduled.rows();
     find_begun(*this, rows);
     return rows;
 }
-std::optional<ParkedRow> View::parked(std::string_view key) const {
-    auto row = m_state->parked.find(key);
+std::optional<ScheduledRow> View::scheduled(std::string_view key) const {
+    auto row = m_state->scheduled.find(key);
     if (row) find_begun(*this, {&*row, 1});
     return row;
 }
-std::size_t View::parked_waiting() const { return m_state->parked.waiting(); }
-std::uint64_t View::parked_version() const { return m_state->parked_version; }
-std::int64_t View::parked_lost_ns() const { return m_state->parked_lost_ns; }
+std::size_t View::scheduled_waiting() const { return m_state->scheduled.waiting(); }
+std::uint64_t View::scheduled_version() const { return m_state->scheduled_version; }
+std::int64_t View::scheduled_lost_ns() const { return m_state->scheduled_lost_ns; }
 
 std::vector<events::InstanceVote> View::accepted(const Transaction& transaction, NodeId node) const {
     std::vector<events::InstanceVote> values;

@@ -76,14 +76,14 @@ struct Posting {                              // one line of an account's histor
 };
 
 // A payment that waits for its day, and how that ended. It has no XID before it begins: its idempotency key names it.
-struct ParkedRow {
+struct ScheduledRow {
     NodeId node;                              // that keeps it, or one of several
-    events::RecordPtr parked, over;           // over: null while it waits
-    std::int64_t parked_hlc = 0, over_hlc = 0;
-    const std::string& key() const { return parked->idempotency_key; }
-    const events::PaymentPtr& payment() const { return parked->payment; }
-    const std::string& why() const { return parked->parking->why; }  // "dated"
-    const std::string& due() const { return parked->parking->due; }  // not before this day, YYYY-MM-DD
+    events::RecordPtr scheduled, over;           // over: null while it waits
+    std::int64_t scheduled_hlc = 0, over_hlc = 0;
+    const std::string& key() const { return scheduled->idempotency_key; }
+    const events::PaymentPtr& payment() const { return scheduled->payment; }
+    const std::string& why() const { return scheduled->parking->why; }  // "dated"
+    const std::string& due() const { return scheduled->parking->due; }  // not before this day, YYYY-MM-DD
     events::ParkedEnd end() const { return over ? over->parking->end : events::ParkedEnd::none; }
     Xid xid() const { return over ? over->parking->xid : Xid{}; }    // started, or refused by a bank: the transaction that it was
     std::string reason() const { return over ? over->text : std::string(); }  // why it was refused or withdrawn
@@ -186,7 +186,7 @@ class View {
     std::vector<Xid> take_changed();
 
     std::vector<Xid> open_transactions() const;               // oldest first
-    std::vector<Xid> to_look_at_again() const;                // over, and a person has named a time: until somebody has looked
+    std::vector<Xid> reminder_due() const;                // over, and a person has named a time: until somebody has looked
     std::vector<Xid> to_tell() const;                         // over, and a customer waits to hear how they ended
     std::vector<Cause> causes(std::int64_t now_hlc) const;
     // Whether causes() would count the payment to this one: named by its id, or by how that begins ("cut-link.T.B").
@@ -219,11 +219,11 @@ class View {
     std::vector<FaultRow> faults() const;
     const std::vector<AlertRow>& alerts() const;              // rules that ring, first come first
     std::vector<CutLink> cuts() const;                        // for every payment; two that undo each other's direction are one
-    std::vector<ParkedRow> parked() const;                    // by day, then as they came
-    std::optional<ParkedRow> parked(std::string_view key) const;
-    std::size_t parked_waiting() const;
-    std::uint64_t parked_version() const;                     // another one when something of them has changed
-    std::int64_t parked_lost_ns() const;                      // records of who keeps them are lost: of what was taken from then on some may be missing; 0: none
+    std::vector<ScheduledRow> scheduled() const;                    // by day, then as they came
+    std::optional<ScheduledRow> scheduled(std::string_view key) const;
+    std::size_t scheduled_waiting() const;
+    std::uint64_t scheduled_version() const;                     // another one when something of them has changed
+    std::int64_t scheduled_lost_ns() const;                      // records of who keeps them are lost: of what was taken from then on some may be missing; 0: none
     std::vector<FlowBucket> flow(std::int64_t from_second = 0) const;  // oldest first, at most a day
     // What `node` has on disk of the decision that it keeps with others: accepted values, or entries of a replicated log.
     std::vector<events::InstanceVote> accepted(const Transaction& transaction, NodeId node) const;

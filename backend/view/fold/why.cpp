@@ -6,7 +6,7 @@
 #include "base/money.h"
 #include "view/fold/cause_text.h"
 #include "view/fold/damage.h"
-#include "view/fold/forced_ways.h"
+#include "view/fold/forced_outcomes.h"
 #include "view/fold/obstacles.h"
 
 namespace indoubt::view {
@@ -25,7 +25,7 @@ std::string away(const Broken& broken, NodeId node) {
 }
 
 // What is broken between the payment and its end, in the order in which causes blame it. Who has nothing to say or to hear any more is not.
-std::string in_the_way(const Transaction& tx, const Broken& broken) {
+std::string lock_blockers(const Transaction& tx, const Broken& broken) {
     if (std::string so = away(broken, answer_at(tx)); !so.empty()) return so;
     for (const Branch& branch : tx.branches)
         if (std::string so = away(broken, branch.node); !so.empty() && branch.in_doubt()) return so;
@@ -109,7 +109,7 @@ std::string why(const Transaction& tx, const Broken& broken) {  // untranslated:
     if (compensated(tx)) return "a forced outcome contradicted the decision; the damage is compensated";
     if (tx.damage) return "a forced outcome contradicts the decision";
     if (!tx.open()) return forced_text(tx);
-    if (std::string so = in_the_way(tx, broken); !so.empty()) return so;
+    if (std::string so = lock_blockers(tx, broken); !so.empty()) return so;
     if (tx.orphaned) return coordinator + " has lost its records of that time, and no branch that answers knows the outcome";
     for (const Branch& branch : tx.branches)
         if (blocked(tx, branch)) return "blocked at " + branch.node.name() + ": no answer from " + coordinator;

@@ -27,7 +27,7 @@ bool had_to_wait(const Transaction& payment, std::int64_t from_hlc, std::int64_t
     return payment.begun_hlc != 0 && end > late && end > from_hlc && late <= until_hlc;
 }
 
-bool told_afterwards(Cause::Kind kind) {
+bool reported_afterwards(Cause::Kind kind) {
     using Kind = Cause::Kind;
     switch (kind) {
         case Kind::node_down:
@@ -42,7 +42,7 @@ bool told_afterwards(Cause::Kind kind) {
 }
 
 bool waited_for(const Transaction& payment, const Cause& cause, std::int64_t until_hlc, std::int64_t now_hlc, bool listed) {
-    if (!told_afterwards(cause.kind)) return listed;
+    if (!reported_afterwards(cause.kind)) return listed;
     const std::int64_t took = payment.age_ns(now_hlc);
     if (listed) return payment.open() || payment.begun_hlc == 0 || took > stuck_after_ns;
     const bool meanwhile = payment.begun_hlc + took > cause.since_hlc && (until_hlc == 0 || payment.begun_hlc < until_hlc);
@@ -76,7 +76,7 @@ std::optional<EndedCause> ended_cause(std::string_view written) {
     if (link) ended.cause.peer = *peer;
     const std::string kind = lower(pieces.front());
     for (auto one = Cause::Kind::node_down; one <= Cause::Kind::rule; one = static_cast<Cause::Kind>(static_cast<int>(one) + 1)) {
-        if (word(one) != kind || !told_afterwards(one) || link != (one == Cause::Kind::cut_link)) continue;
+        if (word(one) != kind || !reported_afterwards(one) || link != (one == Cause::Kind::cut_link)) continue;
         ended.cause.kind = one;
         return ended;
     }

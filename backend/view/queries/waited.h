@@ -18,7 +18,7 @@ bool had_to_wait(const Transaction& payment, std::int64_t from_hlc, std::int64_t
 bool waited_for(const Transaction& payment, const Cause& cause, std::int64_t until_hlc, std::int64_t now_hlc, bool listed);
 // What a payment took tells of such a cause who waited for it, also long after: a broken node or link. Of another one only those know that
 // were listed.
-bool told_afterwards(Cause::Kind kind);
+bool reported_afterwards(Cause::Kind kind);
 
 // A cause that is over, as `cause:` of a filter names it, with when it began and when it was over:
 // "node-down.T.1700000000000000000.1700000041000000000". It finds what waited_for() says of it.

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <memory>
 
-#include "view/fold/told_flow.h"
-#include "view/fold/tries.h"
+#include "view/fold/flow_summary.h"
+#include "view/fold/retries.h"
 
 namespace indoubt::view {
 
@@ -41,7 +41,7 @@ bool History::append(const events::Event& event, bool again) {
         // Asked for and laid aside, and now the stream tells it as well: then it is part of the state.
         const RowId id = again || m_aside.empty() ? no_row : m_store.rows().find(event.ref());
         if (id == no_row || m_aside.erase(id) == 0) return false;
-        std::erase(m_told, event.xid);
+        std::erase(m_delivered, event.xid);
         m_now.fold(event);
         fold_late(event, m_store.rows().position_of(id), false);
         recall(m_now);
@@ -53,7 +53,7 @@ bool History::append(const events::Event& event, bool again) {
     }
     m_now.fold(event);
     if (position + 1 < size()) fold_late(event, position, true);
-    if (!m_told.empty() && std::find(m_told.begin(), m_told.end(), event.xid) != m_told.end()) recall(m_now);
+    if (!m_delivered.empty() && std::find(m_delivered.begin(), m_delivered.end(), event.xid) != m_delivered.end()) recall(m_now);
     if (size() - m_keyframes.back().cut >= m_every) {
         m_keyframes.push_back({size(), m_now});
         if (m_keyframes.size() > m_most) {  // twice the stretch, half the frames
@@ -84,9 +84,9 @@ void History::tell(const Xid& xid, const std::vector<events::Event>& events) {
         for (Keyframe& keyframe : m_keyframes)
             if (keyframe.cut > position) ++keyframe.cut;
     }
-    std::erase(m_told, xid);
-    m_told.push_back(xid);
-    if (m_told.size() > told_max) m_told.erase(m_told.begin());
+    std::erase(m_delivered, xid);
+    m_delivered.push_back(xid);
+    if (m_delivered.size() > delivered_max) m_delivered.erase(m_delivered.begin());
     recall(m_now);
 }
 
@@ -94,7 +94,7 @@ void History::recall(View& view) const {
     std::vector<TransactionPtr> payments;
     const EventRows& rows = m_store.rows();
     const events::Position last = view.last_position();
-    for (const Xid& xid : m_told) {
+    for (const Xid& xid : m_delivered) {
         View alone;
         for (const RowId id : rows.rows_of(xid)) {
             events::Event event = rows.event(id);
@@ -128,7 +128,7 @@ History History::after(std::size_t cut) const {
     for (std::size_t i = 0; i < base.size(); ++i) {
         const Transaction& tx = base.at(i);
         if (!tx.open() && tx.heuristic == events::Heuristic::none && !tx.damage) continue;
-        if (std::find(m_told.begin(), m_told.end(), tx.xid) != m_told.end()) continue;  // it is told again below
+        if (std::find(m_delivered.begin(), m_delivered.end(), tx.xid) != m_delivered.end()) continue;  // it is told again below
         told.clear();
         for (const RowId id : rows.rows_of(tx.xid))
             if (is_before(id)) told.push_back(rows.event(id));
@@ -157,7 +157,7 @@ History History::after(std::size_t cut) const {
         if (!m_aside.contains(id)) rest.append(rows.event(id));
         return true;
     });
-    for (const Xid& xid : m_told) {
+    for (const Xid& xid : m_delivered) {
         told.clear();
         for (const RowId id : rows.rows_of(xid)) told.push_back(rows.event(id));
         rest.tell(xid, told);

@@ -27,10 +27,10 @@ class History {
     // All that is known of one payment, because somebody asked. Its messages join a payment that was followed here. One that was over before the
     // earliest state, or has left the view, is folded alone: its money moved long ago. Then every view that is taken here finds it.
     void tell(const Xid& xid, const std::vector<events::Event>& events);
-    const std::vector<Xid>& told() const { return m_told; }  // such payments, newest last
+    const std::vector<Xid>& told() const { return m_delivered; }  // such payments, newest last
 
     // What is left when the events before `cut` are folded away: the state at the cut, the events behind it, and of those before it what
-    // tells of nodes and of payments that were open or forced; what these tried again and again stands there a few times (view/fold/tries.h). Where
+    // tells of nodes and of payments that were open or forced; what these tried again and again stands there a few times (view/fold/retries.h). Where
     // the others were stands a gap that counts them. Row ids begin anew.
     History after(std::size_t cut) const;
     std::size_t first_cut() const { return m_keyframes.front().cut; }  // the earliest cut whose state is known
@@ -51,7 +51,7 @@ class History {
 
   private:
     struct Keyframe { std::size_t cut; View view; };
-    static constexpr std::size_t told_max = 32;
+    static constexpr std::size_t delivered_max = 32;
     void fold_late(const events::Event& event, std::size_t position, bool is_new);
     void recall(View& view) const;             // the payments told alone, as of its last event
     std::size_t m_every, m_most, m_first_every;
@@ -60,7 +60,7 @@ class History {
     std::size_t m_tries = 0;                   // rows that stand for tries of payments that were open
     EventStore m_store;
     View m_now;
-    std::vector<Xid> m_told;
+    std::vector<Xid> m_delivered;
     std::unordered_set<RowId> m_aside;         // events that are here to be looked at, and no part of any state
     std::vector<Keyframe> m_keyframes;         // ascending; the first is the empty view, or the state others were folded into
 };

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "events/hand_over.h"
-#include "view/fold/tries.h"
+#include "view/fold/retries.h"
 #include "view/fold/view.h"
 #include "view/timeline/timeline_parts.h"
 
@@ -88,7 +88,7 @@ void build_marks(TimelineModel& model) {
                 if (note) add(MarkKind::vote, std::string(events::word(note->vote)));
                 break;
             case EventKind::wait:
-                if (note) add(MarkKind::wait, "waits for " + events::text(events::in_the_way(*note)));
+                if (note) add(MarkKind::wait, "waits for " + events::text(events::lock_blockers(*note)));
                 break;
             case EventKind::forget:
                 add(MarkKind::forget, "forgotten");

@@ -14,7 +14,7 @@
 #include "view/store/event_store.h"
 #include "view/store/judged_events.h"
 #include "view/timeline/timeline_parts.h"
-#include "view/fold/tries.h"
+#include "view/fold/retries.h"
 #include "view/fold/view.h"
 
 namespace indoubt::view {

@@ -51,7 +51,7 @@ Keeping keeping(const Maker& maker) {
     return {"nowhere but in the application that made it", "ask whoever runs the application", ""};
 }
 
-std::string told(const Held::Session& session) {
+std::string session_text(const Held::Session& session) {
     std::string text = session.user;
     if (!session.program.empty()) text += " with " + session.program;
     if (!session.from.empty()) text += " from " + session.from;
@@ -86,16 +86,17 @@ Judgement judge(const Maker& maker, const std::vector<Decisions>& decisions) {
         found.try_emplace(Decided::conflict, found[Decided::commit] + ", " + found[Decided::rollback]);
     if (found.contains(Decided::conflict))
         return {Sure::unknown, {}, "its manager's records contradict each other: " + found[Decided::conflict], true};
-    if (found.contains(Decided::commit)) return {Sure::certain, Way::commit, "its manager decided to commit: " + found[Decided::commit]};
+    if (found.contains(Decided::commit))
+        return {Sure::certain, Resolution::commit, "its manager decided to commit: " + found[Decided::commit]};
     if (found.contains(Decided::rollback))
-        return {Sure::certain, Way::rollback, "its manager decided to roll back: " + found[Decided::rollback]};
+        return {Sure::certain, Resolution::rollback, "its manager decided to roll back: " + found[Decided::rollback]};
     if (found.contains(Decided::unclear))
         return {Sure::unknown, {}, "its manager has written something that is no plain decision: " + found[Decided::unclear]};
     if (found.contains(Decided::unread)) return {Sure::unknown, {}, "its manager's log cannot be read whole: " + found[Decided::unread]};
     if (found.contains(Decided::purged))
         return {Sure::unknown, {}, "the log has no record of it, but its manager may have purged one: " + found[Decided::purged]};
     if (found.contains(Decided::nothing))
-        return {Sure::likely, Way::rollback,
+        return {Sure::likely, Resolution::rollback,
                 "its manager's log holds no decision. That is certain once this manager is stopped, and if this log is its own: " +
                     found[Decided::nothing]};
     if (found.contains(Decided::unrelated))

@@ -19,7 +19,7 @@ struct Keeping {
 };
 Keeping keeping(const Maker& maker);
 // "ana with payroll from 10.0.0.7". Nobody here knows whether a manager still runs, but a session that is connected is a sign of it.
-std::string told(const Held::Session& session);
+std::string session_text(const Held::Session& session);
 
 struct Judgement {
     enum class Sure : std::uint8_t {
@@ -28,12 +28,14 @@ struct Judgement {
         unknown,     // whoever made the transaction has to be asked
         leave_alone  // a machinery settles it by itself
     } sure = Sure::unknown;
-    std::optional<Way> way = {};
+    std::optional<Resolution> resolution = {};
     std::string why;
     bool conflict = false;  // decisions are known, and they contradict each other
 
     // Whether the statement that resolves a branch this way may be shown.
-    bool offers(Way wanted) const { return sure != Sure::leave_alone && !conflict && (sure != Sure::certain || way == wanted); }
+    bool offers(Resolution wanted) const {
+        return sure != Sure::leave_alone && !conflict && (sure != Sure::certain || resolution == wanted);
+    }
 };
 std::string_view word(Judgement::Sure sure);
 

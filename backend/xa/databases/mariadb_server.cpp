@@ -216,8 +216,8 @@ Result<Held> MariadbServer::held(const Branch&) {
     return held;
 }
 
-std::string MariadbServer::command(const Branch& branch, Way way) const {
-    return "XA " + std::string(word(way)) + " " + branch.listed + ";";
+std::string MariadbServer::command(const Branch& branch, Resolution resolution) const {
+    return "XA " + std::string(word(resolution)) + " " + branch.listed + ";";
 }
 
 Settled MariadbServer::ended(const Branch&) {
@@ -289,7 +289,7 @@ std::optional<std::string> MariadbServer::refuses(const Branch& branch) {
     return std::nullopt;
 }
 
-Settled MariadbServer::settle(const Branch& branch, Way way) {
+Settled MariadbServer::settle(const Branch& branch, Resolution resolution) {
     using End = Settled::End;
     const auto id = xa_of_sql(branch.listed);
     const auto known = std::exchange(m_before, std::nullopt);
@@ -301,14 +301,14 @@ Settled MariadbServer::settle(const Branch& branch, Way way) {
     const auto session = ask("SELECT connection_id()");
     if (!session || session->empty()) return {End::refused, {}, "the connection was lost before anything was sent"};
 
-    const auto answer = m_connection->ask("XA " + std::string(word(way)) + " " + sql_of(*id));
+    const auto answer = m_connection->ask("XA " + std::string(word(resolution)) + " " + sql_of(*id));
     const unsigned error = m_connection->error_number();
-    if (answer) return after(branch, way, *before);
+    if (answer) return after(branch, resolution, *before);
     if (answer.error().code == ErrorCode::unavailable) {
         m_connection.reset();
         return read_back(branch, answer.error().message, text(session->front(), 0));
     }
-    if (error == ER_XA_RBROLLBACK) return {End::done, way, "it had changed nothing, and the server has dropped it"};
+    if (error == ER_XA_RBROLLBACK) return {End::done, resolution, "it had changed nothing, and the server has dropped it"};
     if (error != ER_XAER_NOTA) return {End::refused, {}, answer.error().message};
     // The same answer for an id that is gone, and for one whose connection is still open.
     const auto now = ask("XA RECOVER FORMAT='SQL'");
@@ -318,7 +318,7 @@ Settled MariadbServer::settle(const Branch& branch, Way way) {
 
 // The server has said OK. It has done something only if a transaction has ended; and that may have been another one, which somebody settled
 // at the same time: then more branches have left the list than transactions have ended.
-Settled MariadbServer::after(const Branch& branch, Way way, const Before& before) {
+Settled MariadbServer::after(const Branch& branch, Resolution resolution, const Before& before) {
     using End = Settled::End;
     constexpr int looks = 3;  // the two lists are not of the same moment
     for (int look = 1;; ++look) {
@@ -336,7 +336,7 @@ Settled MariadbServer::after(const Branch& branch, Way way, const Before& before
         const std::size_t by_holders = holding ? count_gone(before.holders, *holding) : 0,
                           detached_since = count_gone(*now, before.detached);
         if (left <= ended + by_holders - std::min(by_holders, detached_since))
-            return once_on_disk({End::done, way, "the server said OK, and its transaction has ended"});
+            return once_on_disk({End::done, resolution, "the server said OK, and its transaction has ended"});
         if (look == looks)
             return {End::unknown,
                     {},

@@ -23,9 +23,9 @@ class MariadbServer : public Server {
     Result<Look> look() override;
     Result<Held> held(const Branch& branch) override;
     std::optional<std::string> refuses(const Branch& branch) override;
-    Settled settle(const Branch& branch, Way way) override;
+    Settled settle(const Branch& branch, Resolution resolution) override;
     Settled ended(const Branch& branch) override;
-    std::string command(const Branch& branch, Way way) const override;
+    std::string command(const Branch& branch, Resolution resolution) const override;
 
   private:
     explicit MariadbServer(Opening opening) : m_opening(std::move(opening)) {}
@@ -50,7 +50,7 @@ class MariadbServer : public Server {
         std::chrono::steady_clock::time_point at = {};
     };
     Result<Before> look_before(const Branch& branch);
-    Settled after(const Branch& branch, Way way, const Before& before);
+    Settled after(const Branch& branch, Resolution resolution, const Before& before);
     Settled once_on_disk(Settled settled);
     Settled read_back(const Branch& branch, const std::string& lost, const std::string& session);
 

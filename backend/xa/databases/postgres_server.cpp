@@ -61,7 +61,7 @@ constexpr const char* list_query =
     " extract(epoch FROM pg_postmaster_start_time())"
     " FROM (SELECT 1) one LEFT JOIN pg_prepared_xacts p ON true ORDER BY p.prepared, p.gid";
 
-constexpr const char* sessions_told = "5";  // the largest groups
+constexpr const char* sessions_listed = "5";  // the largest groups
 
 // What lets the user who is connected settle branches of `owner`, a literal; no row: nothing is missing.
 std::string missing_grant(const std::string& owner) {
@@ -133,8 +133,8 @@ Result<> PostgresServer::read_about(PostgresConnection& server) {
     m_about = {Engine::postgresql, server.version_text(), identity->system, {}, identity->system + ' ' + identity->started};
     if (identity->max_prepared == "0")
         m_about.warnings.emplace_back("prepared transactions are switched off here (max_prepared_transactions = 0), so none can be stuck");
-    constexpr int fifteen = 150000, mended = 150020;
-    if (server.version() >= fifteen && server.version() < mended)
+    constexpr int fifteen = 150000, repaired = 150020;
+    if (server.version() >= fifteen && server.version() < repaired)
         m_about.warnings.emplace_back(
             "PostgreSQL " + m_about.version +
             " can leave a branch that was being rolled back prepared after a crash, and then it could be committed: update to 15.20");
@@ -228,7 +228,7 @@ Result<Held> PostgresServer::held(const Branch& branch) {
     const auto sessions = server->read(
         "SELECT usename, application_name, client_addr, count(*) FROM pg_stat_activity WHERE usename = " + owner +
         " AND datid IS NOT NULL AND pid <> pg_backend_pid() AND application_name <> 'indoubt' GROUP BY 1, 2, 3 ORDER BY 4 DESC, 2 LIMIT " +
-        sessions_told);
+        sessions_listed);
     if (!sessions) return failed(sessions.error());
     for (const Row& row : *sessions) held.connected.push_back({text(row, 0), text(row, 1), text(row, 2), number<std::uint64_t>(row, 3)});
     const auto grant = server->read(missing_grant(owner));
@@ -237,11 +237,11 @@ Result<Held> PostgresServer::held(const Branch& branch) {
     return held;
 }
 
-std::string PostgresServer::command(const Branch& branch, Way way) const {
-    return std::string(word(way)) + " PREPARED " + as_literal(branch.listed) + ";";
+std::string PostgresServer::command(const Branch& branch, Resolution resolution) const {
+    return std::string(word(resolution)) + " PREPARED " + as_literal(branch.listed) + ";";
 }
 
-Result<PostgresServer::Rights> PostgresServer::rights(const Branch& branch) {
+Result<PostgresServer::Privileges> PostgresServer::rights(const Branch& branch) {
     Error error;
     m_looked_at.reset();  // a pool or a failover may have put another server behind an old connection
     PostgresConnection* const server = connection(branch.database, error);
@@ -258,11 +258,11 @@ Result<PostgresServer::Rights> PostgresServer::rights(const Branch& branch) {
     if (!facts) return facts.error();
     const Row& row = facts->front();
     if (text(row, 0) == "t") return base::failed_precondition("this server is a replica: settle the branch at its primary");
-    if (text(row, 3) != low_bits(branch)) return Rights{.gone = true};
+    if (text(row, 3) != low_bits(branch)) return Privileges{.gone = true};
     if (text(row, 1) != "t" && text(row, 2) != "t")
         return base::failed_precondition("only " + branch.owner + " or a superuser may settle it: connect as one of them, or " +
                                          text(row, 4));
-    return Rights{.takes_role = text(row, 1) != "t"};
+    return Privileges{.takes_role = text(row, 1) != "t"};
 }
 
 std::optional<std::string> PostgresServer::refuses(const Branch& branch) {
@@ -270,11 +270,11 @@ std::optional<std::string> PostgresServer::refuses(const Branch& branch) {
     return may ? std::nullopt : std::optional(may.error().message);
 }
 
-Settled PostgresServer::settle(const Branch& branch, Way way) {
+Settled PostgresServer::settle(const Branch& branch, Resolution resolution) {
     using End = Settled::End;
     const auto may = rights(branch);
     if (!may) return {End::refused, {}, may.error().message};
-    if (may->gone) return read_back(branch, way, {}, 0);
+    if (may->gone) return read_back(branch, resolution, {}, 0);
     Error error;
     PostgresConnection* const server = connection(branch.database, error);  // that same one
     if (!server) return {End::refused, {}, error.message};
@@ -282,18 +282,18 @@ Settled PostgresServer::settle(const Branch& branch, Way way) {
         if (const auto role = server->command("SET ROLE " + server->quoted(branch.owner)); !role)
             return {End::refused, {}, role.error().message};
     const int session = server->session();
-    const std::string command = std::string(word(way)) + " PREPARED";
+    const std::string command = std::string(word(resolution)) + " PREPARED";
     const auto answer = server->command(command + " " + server->quoted(branch.listed));
     const std::string state = server->state();
     if (answer || answer.error().code != ErrorCode::unavailable) static_cast<void>(server->command("RESET ROLE"));
-    if (answer) return read_back(branch, way, {}, session);
+    if (answer) return read_back(branch, resolution, {}, session);
     const bool unknown_id = state == "42704";  // somebody else was quicker
     if (!unknown_id && answer.error().code != ErrorCode::unavailable) return {End::refused, {}, answer.error().message};
-    return read_back(branch, way, unknown_id ? std::string() : answer.error().message, unknown_id ? 0 : session);
+    return read_back(branch, resolution, unknown_id ? std::string() : answer.error().message, unknown_id ? 0 : session);
 }
 
 // What the server holds of the branch now. `lost`: why no answer came; empty: one came. `session`: that was told to settle it; 0: none was.
-Settled PostgresServer::read_back(const Branch& branch, Way way, const std::string& lost, int session) {
+Settled PostgresServer::read_back(const Branch& branch, Resolution resolution, const std::string& lost, int session) {
     using End = Settled::End;
     const bool sent = session != 0;
     if (!lost.empty()) m_looked_at.reset();
@@ -319,9 +319,9 @@ Settled PostgresServer::read_back(const Branch& branch, Way way, const std::stri
             return {End::unknown, {}, "the answer was lost (" + lost + "), and the server may still be at it"};
         return {End::refused, {}, "it is still prepared" + (lost.empty() ? std::string() : ": " + lost)};
     }
-    const std::string told = "transaction " + number + " is " + status;
-    if (status == "committed") return {sent && way == Way::commit ? End::done : End::before, Way::commit, told};
-    if (status == "aborted") return {sent && way == Way::rollback ? End::done : End::before, Way::rollback, told};
+    const std::string reported = "transaction " + number + " is " + status;
+    if (status == "committed") return {sent && resolution == Resolution::commit ? End::done : End::before, Resolution::commit, reported};
+    if (status == "aborted") return {sent && resolution == Resolution::rollback ? End::done : End::before, Resolution::rollback, reported};
     if (status == "in progress") return {End::unknown, {}, "transaction " + number + " is about to end"};
     return {End::before, {}, "it is no longer prepared, and the server does not remember how transaction " + number + " ended"};
 }

@@ -18,9 +18,9 @@ class PostgresServer : public Server {
     Result<Look> look() override;
     Result<Held> held(const Branch& branch) override;
     std::optional<std::string> refuses(const Branch& branch) override;
-    Settled settle(const Branch& branch, Way way) override;
-    Settled ended(const Branch& branch) override { return read_back(branch, Way::commit, {}, 0); }
-    std::string command(const Branch& branch, Way way) const override;
+    Settled settle(const Branch& branch, Resolution resolution) override;
+    Settled ended(const Branch& branch) override { return read_back(branch, Resolution::commit, {}, 0); }
+    std::string command(const Branch& branch, Resolution resolution) const override;
 
   private:
     explicit PostgresServer(Opening opening) : m_opening(std::move(opening)) {}
@@ -29,11 +29,11 @@ class PostgresServer : public Server {
     Result<> read_about(PostgresConnection& server);
     // Fails unless this connection leads to that database of the server whose branches are listed.
     Result<> verify(PostgresConnection& server, const std::string& database);
-    struct Rights {
+    struct Privileges {
         bool gone = false, takes_role = false;  // no longer prepared; the owner's role settles it
     };
-    Result<Rights> rights(const Branch& branch);  // to settle it; an error: why not
-    Settled read_back(const Branch& branch, Way way, const std::string& lost, int session);
+    Result<Privileges> rights(const Branch& branch);  // to settle it; an error: why not
+    Settled read_back(const Branch& branch, Resolution resolution, const std::string& lost, int session);
 
     struct Open {
         std::string database;

@@ -8,7 +8,7 @@
 namespace indoubt::databases {
 
 std::string_view name(Engine engine) { return engine == Engine::postgresql ? "PostgreSQL" : "MariaDB"; }
-std::string_view word(Way way) { return way == Way::commit ? "COMMIT" : "ROLLBACK"; }
+std::string_view word(Resolution resolution) { return resolution == Resolution::commit ? "COMMIT" : "ROLLBACK"; }
 
 Result<std::unique_ptr<Server>> open(const Opening& opening) {
     const auto engine = check(opening.uri);

@@ -22,8 +22,8 @@ using base::Result;
 enum class Engine : std::uint8_t { postgresql, mariadb };
 std::string_view name(Engine engine);  // "PostgreSQL"
 
-enum class Way : std::uint8_t { commit, rollback };
-std::string_view word(Way way);  // "COMMIT", "ROLLBACK"
+enum class Resolution : std::uint8_t { commit, rollback };
+std::string_view word(Resolution resolution);  // "COMMIT", "ROLLBACK"
 
 // A branch as its server lists it.
 struct Branch {
@@ -81,7 +81,7 @@ struct Settled {
         hidden,   // MariaDB said OK and did nothing: its locks stay, and it is listed again only after the server's next restart
         unknown,  // the answer was lost and could not be read back
     } end = End::unknown;
-    std::optional<Way> way = {};
+    std::optional<Resolution> resolution = {};
     std::string text = {};  // what the server says for it, or why not
 };
 
@@ -94,9 +94,9 @@ class Server {
     // Why it would not settle that branch now: rights, a connection that still has it. Nothing: as far as it can tell, it would.
     virtual std::optional<std::string> refuses(const Branch& branch) = 0;
     // Settles the branch that was looked at, and no other one that has its name by now. Then reads back what came of it.
-    virtual Settled settle(const Branch& branch, Way way) = 0;
+    virtual Settled settle(const Branch& branch, Resolution resolution) = 0;
     virtual Settled ended(const Branch& branch) = 0;  // of one that is no longer listed: `before`, and how, if the server can tell
-    virtual std::string command(const Branch& branch, Way way) const = 0;  // what settles it in the server's own client
+    virtual std::string command(const Branch& branch, Resolution resolution) const = 0;  // what settles it in the server's own client
 };
 
 // Asked when a server wants a password that no file holds. It stays in memory, as long as the server is attached.

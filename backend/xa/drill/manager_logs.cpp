@@ -42,9 +42,9 @@ databases::XaId narayana_branch(const NarayanaProcess& manager, std::uint32_t tr
     return {databases::narayana_format, process + packed_ints({transaction}) + manager.node, process + packed_ints({branch, 0, 0})};
 }
 
-std::string narayana_record(const std::vector<databases::XaId>& branches, databases::Way way, std::int64_t created_ms) {
+std::string narayana_record(const std::vector<databases::XaId>& branches, databases::Resolution resolution, std::int64_t created_ms) {
     constexpr std::int64_t end_of_list = 463, aborted = 4, committing = 6, hazard = 6, finished = 7, process_counter = 7;
-    const bool commits = way == databases::Way::commit;
+    const bool commits = resolution == databases::Resolution::commit;
     const std::string& global = branches.at(0).global;
     std::string resources;
     for (const databases::XaId& branch : branches) resources += packed_xa_resource(branch, commits ? finished : hazard);

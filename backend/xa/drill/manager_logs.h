@@ -23,7 +23,7 @@ struct NarayanaProcess {
 // The numbers of the transaction and of the branch come from one counter of the process.
 databases::XaId narayana_branch(const NarayanaProcess& manager, std::uint32_t transaction, std::uint32_t branch);
 // The record that Narayana writes before it commits these branches, or after it has failed to roll them back.
-std::string narayana_record(const std::vector<databases::XaId>& branches, databases::Way way, std::int64_t created_ms);
+std::string narayana_record(const std::vector<databases::XaId>& branches, databases::Resolution resolution, std::int64_t created_ms);
 
 // One line of an Atomikos 6 log.
 std::string atomikos_line(const std::string& id, std::string_view state, std::int64_t expires_ms, const std::string& manager);

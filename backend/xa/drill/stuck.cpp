@@ -153,7 +153,8 @@ Result<> Stuck::leave_behind() {
     if (const auto done = both(kept); !done) return done;
     const files::path records = m_logs / "narayana/ObjectStore" / narayana_records;
     files::create_directories(records);
-    std::ofstream(records / databases::maker_of(kept(1)).record) << narayana_record({kept(1), kept(2)}, databases::Way::commit, began_ms);
+    std::ofstream(records / databases::maker_of(kept(1)).record)
+        << narayana_record({kept(1), kept(2)}, databases::Resolution::commit, began_ms);
     // Nobody here has the log of this one.
     if (const auto done = both([](int branch) { return bitronix(3, static_cast<std::uint64_t>(branch)); }); !done) return done;
     // A script that died, and a subscription that will go on by itself.

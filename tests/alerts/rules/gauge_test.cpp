@@ -8,7 +8,7 @@
 #include "base/prng.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
-#include "view/fold/turned_away.h"
+#include "view/fold/rejections.h"
 
 using namespace indoubt;
 using rules::Gauge;
@@ -131,7 +131,7 @@ class GaugeTest : public QObject {
             Gauge gauge(rule, begin);
             rules::PaymentEnds ends;
             std::vector<Gauge::Turn> turns;
-            std::size_t told = 0;
+            std::size_t notified = 0;
             // Told in stretches of any length, and again and again, as a view tells what has changed.
             for (std::int64_t now = begin; now < begin + seconds * second;) {
                 now += random.between(second / 3, second);
@@ -141,7 +141,7 @@ class GaugeTest : public QObject {
                     if (!then.open() && then.ended_hlc < now - 2 * second && !random.chance(5)) continue;
                     const auto news = ends.look(then);
                     rules::tell(gauge, news, then);
-                    if (news == rules::PaymentEnds::News::over) ++told;
+                    if (news == rules::PaymentEnds::News::over) ++notified;
                 }
                 ends.advance(now);
                 gauge.advance(now, [&](const Gauge::Turn& turn) { turns.push_back(turn); });
@@ -149,20 +149,20 @@ class GaugeTest : public QObject {
             // The same, counted anew for each second: it rings at once, and is over when all was well for a minute.
             std::vector<std::pair<bool, std::int64_t>> wanted;
             std::int64_t well = 0;
-            bool rings = false;
+            bool firing = false;
             for (std::int64_t now = begin / second; now < begin / second + seconds; ++now) {
                 const bool bad = passes(rule, all, now);
-                if (bad && !rings) wanted.emplace_back(rings = true, (now + 1) * second);
+                if (bad && !firing) wanted.emplace_back(firing = true, (now + 1) * second);
                 if (bad)
                     well = 0;
-                else if (rings && well == 0)
+                else if (firing && well == 0)
                     well = now;
-                if (!rings || bad || now - well < rules::quiet_s) continue;
-                wanted.emplace_back(rings = false, (now + 1) * second);
+                if (!firing || bad || now - well < rules::quiet_s) continue;
+                wanted.emplace_back(firing = false, (now + 1) * second);
                 well = 0;
             }
             std::vector<std::pair<bool, std::int64_t>> said;
-            for (const auto& turn : turns) said.emplace_back(turn.rings, turn.at_ns);
+            for (const auto& turn : turns) said.emplace_back(turn.firing, turn.at_ns);
             while (!wanted.empty() && (said.size() < wanted.size()) && wanted.back().second > begin + (seconds - 1) * second)
                 wanted.pop_back();
             QVERIFY2(said == wanted, qPrintable(QString("seed %1: %2 turns, %3 wanted").arg(seed).arg(said.size()).arg(wanted.size())));
@@ -190,7 +190,7 @@ class GaugeTest : public QObject {
             if (one.payment.ended_hlc != 0) gauge.over(one.payment);
         int alerts = 0;
         gauge.advance(begin + 700 * second, [&](const Gauge::Turn& turn) {
-            if (!turn.rings) return;
+            if (!turn.firing) return;
             ++alerts;
             const auto found = view::Filter::parse(rules::counted(rule, turn.since_ns)).value();
             std::uint64_t hits = 0, payments = 0;
@@ -216,14 +216,14 @@ class GaugeTest : public QObject {
         gauge.advance(begin + second, keep);
         QCOMPARE(turns.size(), std::size_t{1});
         QCOMPARE(turns[0].text, std::string("25 % of 40 payments were refused within 5 min"));
-        QCOMPARE(gauge.rings_since_ns(), begin + second);
+        QCOMPARE(gauge.firing_since_ns(), begin + second);
         for (std::uint64_t i = 40; i < 60; ++i) gauge.over(life(i + 1, begin + 2 * second, second / 2, false, 100).payment);
         gauge.advance(begin + 4 * second, keep);
         QCOMPARE(gauge.worst(), std::string("50 % of 60 payments were refused within 5 min"));
         QCOMPARE(turns.size(), std::size_t{1});
         gauge.advance(begin + 400 * second, keep);
         QCOMPARE(turns.size(), std::size_t{2});
-        QVERIFY(!turns[1].rings && turns[1].since_ns == begin + second);
+        QVERIFY(!turns[1].firing && turns[1].since_ns == begin + second);
         QCOMPARE(turns[1].worst, std::string("100 % of 20 payments were refused within 5 min"));  // when the first ones were too old
         QVERIFY(gauge.worst().empty());
         QCOMPARE(turns[1].text, std::string("no payment ended within 5 min"));
@@ -234,13 +234,13 @@ class GaugeTest : public QObject {
         const auto refused = rules::valid({"refusals", "", "refused>20%", 300, {}}).value();
         const auto of_some = rules::valid({"some", "party:mara", "refused>20%", 300, {}}).value();
         const auto count = rules::valid({"count", "", "count>10", 300, {}}).value();
-        for (const auto& [rule, rings] : {std::pair(refused, true), {of_some, false}, {count, false}}) {
+        for (const auto& [rule, firing] : {std::pair(refused, true), {of_some, false}, {count, false}}) {
             Gauge gauge(rule, begin);
             gauge.turned_away(begin + second / 2, 600);
             std::vector<Gauge::Turn> turns;
             gauge.advance(begin + 2 * second, [&](const Gauge::Turn& turn) { turns.push_back(turn); });
-            QCOMPARE(!turns.empty(), rings);
-            if (rings)
+            QCOMPARE(!turns.empty(), firing);
+            if (firing)
                 QCOMPARE(turns[0].text, std::string("100 % of 600 payments were refused within 5 min, 600 of them before they began"));
         }
         for (const auto& [rule, says] : {std::pair(refused, "no payment ended within 5 min"),
@@ -248,8 +248,8 @@ class GaugeTest : public QObject {
                                          {count, "0 payments ended within 5 min"}}) {
             Gauge gauge(rule, begin);
             for (std::uint64_t number = 1; number <= 60; ++number)
-                gauge.turned_away(*view::turned_away_payment(life(number, begin, 1, false, 100).payment.payment, {}, base::NodeId::of("T"),
-                                                             "T was down", begin + second / 2));
+                gauge.turned_away(*view::rejected_payment(life(number, begin, 1, false, 100).payment.payment, {}, base::NodeId::of("T"),
+                                                          "T was down", begin + second / 2));
             gauge.advance(begin + 2 * second, [](const Gauge::Turn&) {});
             QCOMPARE(gauge.reading(), std::string(says));
         }
@@ -286,7 +286,7 @@ class GaugeTest : public QObject {
         payment.last_hlc = begin + (2 + reopened) * second;
         QCOMPARE(look(payment), News::open);
         pass(begin + (10 + reopened) * second);
-        QVERIFY(age.rings_since_ns() != 0);
+        QVERIFY(age.firing_since_ns() != 0);
         payment.state = view::PaymentState::aborted;
         payment.ended_hlc = ended + (10 + reopened) * second;
         QCOMPARE(look(payment), News::again);
@@ -320,9 +320,9 @@ class GaugeTest : public QObject {
         for (std::uint64_t i = 0; i < 19; ++i) gauge.over(life(i + 1, begin, second / 2, false, 100).payment);
         gauge.advance(begin + second, [](const Gauge::Turn&) { QFAIL("it rings for 19 payments"); });
         gauge.over(life(20, begin + second, second / 2, false, 100).payment);
-        int rang = 0;
-        gauge.advance(begin + 2 * second, [&](const Gauge::Turn&) { ++rang; });
-        QCOMPARE(rang, 1);
+        int fired = 0;
+        gauge.advance(begin + 2 * second, [&](const Gauge::Turn&) { ++fired; });
+        QCOMPARE(fired, 1);
     }
 
     // Sums of money do not wrap, however much it is.
@@ -330,9 +330,9 @@ class GaugeTest : public QObject {
         Gauge gauge(rules::valid({"any", "", "amount>1000 EUR", 60, {}}).value(), begin);
         for (std::uint64_t i = 0; i < 9; ++i) gauge.over(life(i + 1, begin, 1, true, std::int64_t{1} << 62).payment);
         gauge.advance(begin + second, [](const Gauge::Turn&) {});
-        QCOMPARE(gauge.rings_since_ns(), begin + second);
+        QCOMPARE(gauge.firing_since_ns(), begin + second);
         gauge.advance(begin + 200 * second, [](const Gauge::Turn&) {});
-        QCOMPARE(gauge.rings_since_ns(), std::int64_t{0});
+        QCOMPARE(gauge.firing_since_ns(), std::int64_t{0});
         QCOMPARE(gauge.reading(), std::string("0.00 EUR in 0 payments within 1 min"));
     }
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What people type as a rule is read back as the same rule; what cannot be one is refused with a way out. And the file that keeps them.
 #include "alerts/rules/book.h"
-#include "alerts/rules/told.h"
+#include "alerts/rules/notified_channels.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -64,10 +64,10 @@ class RuleTest : public QObject {
 
     void addresses_hold_nothing_that_could_be_an_order() {
         for (const char* address : {"ops", "-oQ/tmp@example.org", "a@b\nBcc: c@d", "a b@c", "a@b,c@d", "a@"})
-            QVERIFY2(!rules::valid(rules::WaySettings{"", {address}}).ok(), address);
+            QVERIFY2(!rules::valid(rules::ChannelSettings{"", {address}}).ok(), address);
         for (const char* address : {"file:///etc/passwd", "ftp://a/b", "http://a b", "example.org"})
-            QVERIFY2(!rules::valid(rules::WaySettings{address, {}}).ok(), address);
-        QVERIFY(rules::valid(rules::WaySettings{"https://example.org/hook?x=1", {"ops+night@example.org"}}).ok());
+            QVERIFY2(!rules::valid(rules::ChannelSettings{address, {}}).ok(), address);
+        QVERIFY(rules::valid(rules::ChannelSettings{"https://example.org/hook?x=1", {"ops+night@example.org"}}).ok());
     }
 
     void the_file_is_read_as_it_was_written() {
@@ -75,42 +75,42 @@ class RuleTest : public QObject {
         QVERIFY(rules::set(book, rules::valid(any("refused>20%", "party:\"Zoë & Söhne\"")).value()).ok());
         rules::Rule old = any("age>10m");
         old.name = "alt";
-        old.ring = {rules::Way::mail, rules::Way::window, rules::Way::desktop};
+        old.notify_via = {rules::ChannelKind::mail, rules::ChannelKind::window, rules::ChannelKind::desktop};
         QVERIFY(rules::set(book, rules::valid(old).value()).ok());
-        book.ways = {"https://example.org/hook", {"ops@example.org"}};
+        book.channels = {"https://example.org/hook", {"ops@example.org"}};
         const auto read = rules::read_book(rules::written(book));
         QVERIFY2(read.ok(), read.ok() ? "" : read.error().message.c_str());
         QCOMPARE(*read, book);
         QCOMPARE(read->rules.front().name, std::string("alt"));
-        QCOMPARE(read->rules.front().ring, (std::vector{rules::Way::desktop, rules::Way::mail}));
+        QCOMPARE(read->rules.front().notify_via, (std::vector{rules::ChannelKind::desktop, rules::ChannelKind::mail}));
     }
 
-    void a_copy_has_its_ways_off_and_all_else_as_it_was() {
+    void a_copy_has_its_channels_off_and_all_else_as_it_was() {
         rules::Book book;
         QVERIFY(rules::set(book, rules::valid(any("refused>20%")).value()).ok());
-        book.ways = {"https://example.org/hook", {"ops@example.org"}};
-        auto copy = rules::read_book(rules::with_ways_off(rules::written(book))).value();
-        QVERIFY(copy.ways.off && copy != book);
+        book.channels = {"https://example.org/hook", {"ops@example.org"}};
+        auto copy = rules::read_book(rules::with_channels_off(rules::written(book))).value();
+        QVERIFY(copy.channels.off && copy != book);
         QCOMPARE(rules::read_book(rules::written(copy)).value(), copy);
-        copy.ways.off = false;
+        copy.channels.off = false;
         QCOMPARE(copy, book);
-        QCOMPARE(rules::with_ways_off("{\"format\": 1"), std::string("{\"format\": 1"));
-        QVERIFY(rules::with_ways_off(R"({"format": 99, "new": 1})").find("\"new\": 1") != std::string::npos);
+        QCOMPARE(rules::with_channels_off("{\"format\": 1"), std::string("{\"format\": 1"));
+        QVERIFY(rules::with_channels_off(R"({"format": 99, "new": 1})").find("\"new\": 1") != std::string::npos);
     }
 
     void who_was_told_is_read_as_it_was_written() {
-        rules::Told told;
-        told.heard("one", 5, rules::Way::mail);
-        told.heard("one", 5, rules::Way::webhook);
-        told.heard("two", 6, rules::Way::mail);
-        told.heard("two", 7, rules::Way::desktop);  // another alert
-        told.heard("three", 8, rules::Way::mail);
-        told.heard_end("three", rules::Way::mail);
-        const auto read = rules::Told::read(told.written());
-        QCOMPARE(read.ways("one", 5), (std::vector{rules::Way::mail, rules::Way::webhook}));
-        QVERIFY(read.ways("one", 6).empty() && read.ways("two", 6).empty() && read.ways("three", 8).empty());
-        QCOMPARE(read.ways("two", 7), std::vector{rules::Way::desktop});
-        QVERIFY(rules::Told::read("{").ways("one", 5).empty());
+        rules::NotifiedChannels notified;
+        notified.heard("one", 5, rules::ChannelKind::mail);
+        notified.heard("one", 5, rules::ChannelKind::webhook);
+        notified.heard("two", 6, rules::ChannelKind::mail);
+        notified.heard("two", 7, rules::ChannelKind::desktop);  // another alert
+        notified.heard("three", 8, rules::ChannelKind::mail);
+        notified.heard_end("three", rules::ChannelKind::mail);
+        const auto read = rules::NotifiedChannels::read(notified.written());
+        QCOMPARE(read.channels("one", 5), (std::vector{rules::ChannelKind::mail, rules::ChannelKind::webhook}));
+        QVERIFY(read.channels("one", 6).empty() && read.channels("two", 6).empty() && read.channels("three", 8).empty());
+        QCOMPARE(read.channels("two", 7), std::vector{rules::ChannelKind::desktop});
+        QVERIFY(rules::NotifiedChannels::read("{").channels("one", 5).empty());
     }
 
     void a_damaged_file_says_what_is_wrong() {

@@ -44,11 +44,11 @@ class FindEventsTest : public QObject {
     void what_both_a_log_and_the_caller_have_is_found_once() {
         OneLog log;
         std::uint64_t next = remembered_from, found = 0, last = 0;
-        const auto told = [&]() -> std::optional<events::Event> {
+        const auto on_event = [&]() -> std::optional<events::Event> {
             if (next > written) return std::nullopt;
             return record(next++);
         };
-        const auto missing = client::find_events(log, {}, told, [&](const events::Event& event, const view::PaymentPtr&) {
+        const auto missing = client::find_events(log, {}, on_event, [&](const events::Event& event, const view::PaymentPtr&) {
             ++found;
             const bool later = event.lsn > last;
             last = event.lsn;

@@ -81,8 +81,8 @@ class OlderServiceTest : public QObject {
     // `indoubtctl alerts` then asks for all events, as it always did.
     void a_service_that_does_not_say_what_is_wrong_is_told_apart_from_one_that_fails() {
         OlderService service;
-        const auto told = service.client->rules().what_is_wrong();
-        QVERIFY(!told.ok() && told.error().code == base::ErrorCode::unimplemented);
+        const auto delivered = service.client->rules().what_is_wrong();
+        QVERIFY(!delivered.ok() && delivered.error().code == base::ErrorCode::unimplemented);
     }
 
     void a_service_that_reminds_gets_the_time() {

@@ -57,10 +57,10 @@ class ReadStateTest : public QObject {
   private slots:
     void after_a_long_read_it_has_what_happened_meanwhile() {
         TalkativeCluster cluster;
-        std::vector<std::int64_t> told;
-        const auto read = client::read_state(cluster, 0, [&](events::Event&& event) { told.push_back(event.hlc); });
+        std::vector<std::int64_t> delivered;
+        const auto read = client::read_state(cluster, 0, [&](events::Event&& event) { delivered.push_back(event.hlc); });
         QVERIFY(read.ok());
-        QCOMPARE(told, (std::vector<std::int64_t>{1, 2, 3}));
+        QCOMPARE(delivered, (std::vector<std::int64_t>{1, 2, 3}));
     }
 };
 

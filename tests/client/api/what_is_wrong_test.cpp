@@ -7,7 +7,7 @@
 #include "support/test_main.h"
 #include "view/fold/cause_text.h"
 #include "view/fold/obstacles.h"
-#include "view/fold/turned_away.h"
+#include "view/fold/rejections.h"
 
 using namespace indoubt;
 
@@ -87,12 +87,13 @@ class WhatIsWrongTest : public QObject {
             whole.fold(event);
         });
         QVERIFY(read.ok());
-        const auto told = client.rules().what_is_wrong();
-        QVERIFY(told.ok());
-        QVERIFY2(told->causes.size() >= 2, qPrintable(words_of(told->known, told->causes).join(u'\n')));
-        QCOMPARE(words_of(told->known, told->causes), words_of(whole, whole.causes(std::max(client.clock()->told_hlc, whole.last_hlc()))));
+        const auto delivered = client.rules().what_is_wrong();
+        QVERIFY(delivered.ok());
+        QVERIFY2(delivered->causes.size() >= 2, qPrintable(words_of(delivered->known, delivered->causes).join(u'\n')));
+        QCOMPARE(words_of(delivered->known, delivered->causes),
+                 words_of(whole, whole.causes(std::max(client.clock()->told_hlc, whole.last_hlc()))));
         // The 150 payments that are over cost nothing.
-        QVERIFY2(told->known.folded() * 10 < all, qPrintable(QString("%1 of %2").arg(told->known.folded()).arg(all)));
+        QVERIFY2(delivered->known.folded() * 10 < all, qPrintable(QString("%1 of %2").arg(delivered->known.folded()).arg(all)));
     }
 };
 

@@ -28,7 +28,7 @@ batch::Summary summary_of(StuckCluster& cluster, Action action, const std::strin
 }
 
 struct Ran {
-    std::size_t told = 0;
+    std::size_t delivered = 0;
     std::vector<batch::Outcome> outcomes;
     std::size_t count(End end) const {
         return static_cast<std::size_t>(std::count_if(outcomes.begin(), outcomes.end(), [end](const auto& one) { return one.end == end; }));
@@ -38,15 +38,15 @@ struct Ran {
 Ran run_all(StuckCluster& cluster, const batch::Summary& summary, const std::string& key, std::size_t most = 1'000'000) {
     Ran ran;
     batch::Surroundings nodes(StuckCluster::nodes());
-    std::atomic<std::size_t> told = 0;
+    std::atomic<std::size_t> delivered = 0;
     for (const auto& group : summary.groups()) {
         if (!group.order) continue;
         const auto outcomes = batch::run(
             cluster, nodes, summary.wanted(), group, {summary.wanted().actor, "T is away", "CASE-7", key},
-            [&](std::size_t, const batch::Outcome&) { ++told; }, [&] { return told < most; });
+            [&](std::size_t, const batch::Outcome&) { ++delivered; }, [&] { return delivered < most; });
         ran.outcomes.insert(ran.outcomes.end(), outcomes.begin(), outcomes.end());
     }
-    ran.told = told;
+    ran.delivered = delivered;
     return ran;
 }
 
@@ -185,7 +185,7 @@ class RunTest : public QObject {
         const auto summary = summary_of(cluster, Action::deliver);
         const Ran ran = run_all(cluster, summary, "k1");
         QCOMPARE(ran.count(End::done), 200u);
-        QCOMPARE(ran.told, 200u);
+        QCOMPARE(ran.delivered, 200u);
         QCOMPARE(cluster.open(), 0u);
         std::set<std::string> keys;
         for (const auto& order : cluster.given()) {
@@ -230,16 +230,16 @@ class RunTest : public QObject {
         const auto summary = summary_of(cluster, Action::deliver);
         cluster.end(payments[0], "no vote from B within 10 s");
         cluster.end(payments[2], {});
-        std::map<std::string, int> told;
+        std::map<std::string, int> delivered;
         for (const auto& one : run_all(cluster, summary, "k1").outcomes) {
-            ++told[one.text];
+            ++delivered[one.text];
             QVERIFY(batch::is_settled(one, Action::deliver));
             // Whoever wanted it aborted has not got that.
             QCOMPARE(batch::is_settled(one, Action::abort), one.by_itself != events::Outcome::commit);
         }
-        QCOMPARE(told["it was aborted by then: no vote from B within 10 s"], 1);
-        QCOMPARE(told["it was committed by then"], 1);
-        QCOMPARE(told["done"], 2);
+        QCOMPARE(delivered["it was aborted by then: no vote from B within 10 s"], 1);
+        QCOMPARE(delivered["it was committed by then"], 1);
+        QCOMPARE(delivered["done"], 2);
         QCOMPARE(cluster.given().size(), 2u);
     }
 
@@ -251,7 +251,7 @@ class RunTest : public QObject {
         cluster.settle(payments[0], "ben");
         cluster.remark(payments[0], "carla");
         cluster.end(payments[1], {});
-        cluster.lapse(payments[1]);  // behind a request that nobody had approved by then
+        cluster.approval_expiry(payments[1]);  // behind a request that nobody had approved by then
         cluster.remark(payments[1], "carla");
         const auto outcomes = run_all(cluster, summary, "k1").outcomes;
         const auto says = [&](const char* words) {
@@ -310,7 +310,7 @@ class RunTest : public QObject {
         const Ran ran = run_all(cluster, summary_of(cluster, Action::deliver), "k1", 10);
         QVERIFY2(cluster.shown < 200 + 10 + 8, qPrintable(QString::number(cluster.shown)));
         QCOMPARE(ran.count(End::refused), 200u);
-        QCOMPARE(ran.told, 200u);
+        QCOMPARE(ran.delivered, 200u);
     }
 
     void a_cluster_that_goes_ends_the_look_at_refusals() {

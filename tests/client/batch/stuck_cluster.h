@@ -8,7 +8,7 @@
 #include <set>
 
 #include "client/fake_cluster.h"
-#include "events/lapse.h"
+#include "events/approval_expiry.h"
 #include "view/filter/filter.h"
 
 namespace indoubt::tests {
@@ -92,7 +92,7 @@ class StuckCluster : public FakeCluster {
         note_locked(xid, by, "note");
     }
     // A request for a second person is off since, which the cluster writes down by itself. No payment has that for its last order.
-    void lapse(const base::Xid& xid) {
+    void approval_expiry(const base::Xid& xid) {
         const std::lock_guard lock(m_mutex);
         tell_locked(xid, std::make_shared<const events::OperatorNote>(events::note_of({1, "COMMIT decided"})));
     }
@@ -177,8 +177,8 @@ class StuckCluster : public FakeCluster {
     base::Result<std::vector<events::Event>> timeline(const base::Xid& xid, client::Coverages*) override {
         if (gone) return base::unavailable("nobody answers");
         const std::lock_guard lock(m_mutex);
-        const auto told = m_told.find(xid);
-        return told == m_told.end() ? std::vector<events::Event>() : told->second;
+        const auto delivered = m_delivered.find(xid);
+        return delivered == m_delivered.end() ? std::vector<events::Event>() : delivered->second;
     }
 
   private:
@@ -198,7 +198,7 @@ class StuckCluster : public FakeCluster {
         event.xid = xid;
         event.kind = events::EventKind::append;
         event.payload = events::RecordPtr(std::move(record));
-        m_told[xid].push_back(std::move(event));
+        m_delivered[xid].push_back(std::move(event));
     }
     bool settle_locked(const base::Xid& xid, const std::string& by) {
         view::Transaction& payment = m_payments.at(xid);
@@ -212,7 +212,7 @@ class StuckCluster : public FakeCluster {
     }
     mutable std::mutex m_mutex;
     std::map<base::Xid, view::Transaction> m_payments;
-    std::map<base::Xid, std::vector<events::Event>> m_told;  // what people ordered
+    std::map<base::Xid, std::vector<events::Event>> m_delivered;  // what people ordered
     std::set<std::string> m_keys;
     std::vector<client::OrderRequest> m_orders;
     static inline std::int64_t m_time = 0;

@@ -310,8 +310,8 @@ class ImporterTest : public QObject {
         PaymentFile file = file_of(2);
         file.orders[1].execution_date = "2026-11-21";
         const auto report = import_payments(cluster, file, Mapping(FakeCluster::shape()), opening("1000.00"));
-        QVERIFY(report->committed == 1 && report->parked == 1 && report->rejected == 0);
-        QVERIFY(report->results[1].outcome == OrderOutcome::parked && report->results[1].parked_until == "2026-11-21");
+        QVERIFY(report->committed == 1 && report->scheduled == 1 && report->rejected == 0);
+        QVERIFY(report->results[1].outcome == OrderOutcome::scheduled && report->results[1].parked_until == "2026-11-21");
         QCOMPARE(cluster.paid.size(), std::size_t{1});
     }
 

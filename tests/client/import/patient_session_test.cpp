@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What was refused only because it waited too long is tried again, and not for ever.
-#include "client/api/patient_session.h"
+#include "client/api/retrying_session.h"
 
 #include <future>
 

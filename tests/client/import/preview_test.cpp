@@ -124,7 +124,7 @@ ImportOptions options_for_preview() {
 }
 
 Fate fate_in_the_import(const OrderResult& result) {
-    if (result.outcome == OrderOutcome::parked) return Fate::ahead;
+    if (result.outcome == OrderOutcome::scheduled) return Fate::ahead;
     if (result.duplicate) return Fate::paid_before;
     if (result.suspected) return Fate::suspected;
     if (result.outcome == OrderOutcome::committed) return Fate::now;

@@ -45,9 +45,9 @@ std::vector<Kind> kinds() {
     suspected.suspected = true;
     for (int i = 0; i < 60; ++i) suspected.reason += "suspected duplicate ";
     add("unknown", "PDNG", OrderOutcome::unknown).reason = "no answer";
-    OrderResult& parked = add("kept for its day", "PDNG", OrderOutcome::parked);
-    parked.parked_until = "2027-01-03";
-    parked.xid = {};
+    OrderResult& scheduled = add("kept for its day", "PDNG", OrderOutcome::scheduled);
+    scheduled.parked_until = "2027-01-03";
+    scheduled.xid = {};
     return all;
 }
 
@@ -217,10 +217,10 @@ class StatusReportTest : public QObject {
 
     void many_have_one_status_or_part_of_them_is_accepted() {
         const auto all = kinds();
-        const OrderResult &paid = all[0].result, &refused = all[3].result, &unknown = all[5].result, &parked = all[6].result;
+        const OrderResult &paid = all[0].result, &refused = all[3].result, &unknown = all[5].result, &scheduled = all[6].result;
         QCOMPARE(group_status_of({paid, paid}), std::string("ACSC"));
         QCOMPARE(group_status_of({refused, refused}), std::string("RJCT"));
-        QCOMPARE(group_status_of({unknown, parked}), std::string("PDNG"));
+        QCOMPARE(group_status_of({unknown, scheduled}), std::string("PDNG"));
         QCOMPARE(group_status_of({paid, refused}), std::string("PART"));
         QCOMPARE(group_status_of({paid, unknown}), std::string("PART"));
         QCOMPARE(group_status_of({refused, unknown}), std::string("PDNG"));  // nothing is accepted yet

@@ -25,7 +25,7 @@ class MarkedHistory : public tests::FakeCluster {
         }
         return found;
     }
-    base::Result<client::Moment> moment(std::int64_t, std::size_t) override { return client::Moment(); }
+    base::Result<client::PointInTime> moment(std::int64_t, std::size_t) override { return client::PointInTime(); }
     base::Result<client::HistorySpan> history_span() override {
         client::HistorySpan span;
         span.first_hlc = at_noon;

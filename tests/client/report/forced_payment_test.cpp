@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The report of a payment of which a branch was forced: when, by whom and why, also when that has been made good since.
 #include "client/report/payment.h"
-#include "events/second_person.h"
+#include "events/approval.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
 

@@ -47,7 +47,7 @@ class SlowVotes : public tests::FakeCluster {
         found.transactions = payments;
         return found;
     }
-    base::Result<client::Moment> moment(std::int64_t, std::size_t) override { return client::Moment(); }
+    base::Result<client::PointInTime> moment(std::int64_t, std::size_t) override { return client::PointInTime(); }
     base::Result<client::HistorySpan> history_span() override { return client::HistorySpan(); }
     base::Result<client::OrderList> orders(const client::OrderQuestion&) override { return client::OrderList(); }
     base::Result<std::vector<events::Event>> timeline(const base::Xid& xid, client::Coverages*) override {

@@ -5,7 +5,7 @@
 #include "client/report/incident.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
-#include "view/fold/untold.h"
+#include "view/fold/history_gaps.h"
 
 using namespace indoubt;
 
@@ -14,9 +14,9 @@ namespace {
 constexpr std::int64_t second_ns = 1'000'000'000, noon_ns = 1'763'640'000 * second_ns;  // 2025-11-20T12:00:00Z
 
 // One payment of 1.00 EUR was in doubt ten seconds after noon, when nobody wrote down how its coordinator stood.
-class Untold : public tests::FakeCluster {
+class Unrecorded : public tests::FakeCluster {
   public:
-    Untold() {
+    Unrecorded() {
         const auto whole = tests::transfer("INV-1", "A", "A-1", "B", "B-1", 100);
         const base::Xid xid{base::NodeId::of("T"), 1, 1};
         for (const char* name : {"T", "A", "B"}) {
@@ -33,7 +33,7 @@ class Untold : public tests::FakeCluster {
             state.back().xid = xid;
             state.back().payload = events::RecordPtr(std::move(record));
         }
-        state.push_back(view::untold_from(xid.coordinator, begun_hlc + 1));
+        state.push_back(view::gap_from(xid.coordinator, begun_hlc + 1));
         now = std::make_shared<view::Transaction>();
         now->xid = xid;
         now->payment = whole;
@@ -56,9 +56,9 @@ class Untold : public tests::FakeCluster {
         found.transactions.push_back(now);
         return found;
     }
-    base::Result<client::Moment> moment(std::int64_t at, std::size_t) override {
+    base::Result<client::PointInTime> moment(std::int64_t at, std::size_t) override {
         ++looks;
-        client::Moment moment;
+        client::PointInTime moment;
         if (at > begun_hlc && (now->ended_hlc == 0 || at < now->ended_hlc)) moment.state = state;
         return moment;
     }
@@ -106,7 +106,7 @@ class ReadingReportsTest : public QObject {
 
   private slots:
     void what_befell_the_nodes_comes_before_any_look_into_the_logs() {
-        Untold cluster;
+        Unrecorded cluster;
         cluster.crashed = true;
         int looks_before = -1;
         std::size_t last = 0, all = 0;
@@ -128,7 +128,7 @@ class ReadingReportsTest : public QObject {
     }
 
     void who_has_stopped_it_asks_the_cluster_nothing_more() {
-        Untold cluster;
+        Unrecorded cluster;
         std::stop_source source;
         report::Reading reading;
         reading.stop = source.get_token();
@@ -140,22 +140,22 @@ class ReadingReportsTest : public QObject {
     }
 
     void where_a_view_does_not_know_the_payment_tells_what_it_waited_for() {
-        Untold open;
-        const auto said = [](Untold& cluster) {
+        Unrecorded open;
+        const auto said = [](Unrecorded& cluster) {
             const auto made = report::of_incident(cluster, a_minute, reader_later);
             return made ? rows_of(*made, "What was wrong", 2) : Texts{made.error().message};
         };
         QCOMPARE(said(open), Texts{"not known: no record tells what payments waited for then"});
 
-        Untold refused;
+        Unrecorded refused;
         refused.end(10 * second_ns, events::Outcome::abort);
         refused.now->refusal = events::Refusal::timeout;
         refused.now->reason = "no vote from B within 10 s";
         QCOMPARE(said(refused), Texts{"no vote from B within 10 s"});
 
-        Untold late;
+        Unrecorded late;
         late.end(20 * second_ns, events::Outcome::commit);
-        late.now->branches[0].prepared_hlc = Untold::begun_hlc + second_ns;
+        late.now->branches[0].prepared_hlc = Unrecorded::begun_hlc + second_ns;
         late.now->branches[1].prepared_hlc = late.now->decided_hlc - second_ns;
         QCOMPARE(said(late), Texts{"Banque du Lac answers late"});
     }

@@ -26,11 +26,11 @@ class BadHour : public tests::FakeCluster {
             const bool waits = after >= 100 && after < 300, slow = after >= 500 && after < 600, lost = after >= 800 && after < 950;
             pay(after, waits ? 300 - after : slow ? 5 : 0, lost ? 950 - after : 0);
         }
-        for (const bool rings : {true, false}) {
-            const auto note = events::note_of({"many refusals", twelve + 880 * of_second, rings, "63 % were refused", {}});
+        for (const bool firing : {true, false}) {
+            const auto note = events::note_of({"many refusals", twelve + 880 * of_second, firing, "63 % were refused", {}});
             view::GivenOrder order;
             order.node = base::NodeId::of("T");
-            order.hlc = twelve + (rings ? 880 : 1000) * of_second;
+            order.hlc = twelve + (firing ? 880 : 1000) * of_second;
             order.action = note.action;
             order.actor = note.actor;
             order.reason = note.reason;
@@ -49,8 +49,8 @@ class BadHour : public tests::FakeCluster {
     }
     base::Result<view::TransactionPtr> show(const base::Xid& xid, client::Coverages*) override { return m_payments.at(xid.counter - 1); }
     // Of the payments that were open then, as its records have them.
-    base::Result<client::Moment> moment(std::int64_t at, std::size_t) override {
-        client::Moment moment;
+    base::Result<client::PointInTime> moment(std::int64_t at, std::size_t) override {
+        client::PointInTime moment;
         for (const auto& payment : m_payments) {
             if (payment->begun_hlc >= at || payment->ended_hlc <= at) continue;
             auto record = std::make_shared<events::Record>();
@@ -116,8 +116,8 @@ class BadHour : public tests::FakeCluster {
         m_marks.push_back(std::move(event));
     }
 
-    // `vote_s`, `told_s`: how late B votes, and hears the decision.
-    void pay(int after, int vote_s, int told_s) {
+    // `vote_s`, `delivered_s`: how late B votes, and hears the decision.
+    void pay(int after, int vote_s, int delivered_s) {
         auto one = std::make_shared<view::Transaction>();
         one->xid = {base::NodeId::of("T"), 1, m_payments.size() + 1};
         one->payment = tests::transfer("INV-" + std::to_string(after), "A", "A-1", "B", "B-1", 100);
@@ -129,7 +129,7 @@ class BadHour : public tests::FakeCluster {
             branch.node = base::NodeId::of(name);
             const bool late = branch.node == base::NodeId::of("B");
             branch.prepared_hlc = one->begun_hlc + (late ? vote_s * of_second : 0) + 1'000'000;
-            branch.decided_hlc = one->decided_hlc + (late ? told_s * of_second : 0) + 1'000'000;
+            branch.decided_hlc = one->decided_hlc + (late ? delivered_s * of_second : 0) + 1'000'000;
             branch.phase = view::BranchPhase::committed;
             one->branches.push_back(branch);
         }
@@ -179,13 +179,13 @@ class SameFactsTest : public QObject {
   private slots:
     void the_whole_hour_has_all_that_was_wrong() {
         const auto facts = facts_of(hour_of(0, now_s));
-        QStringList told;
-        for (const Fact& fact : facts) told << fact.since.left(8) + u' ' + fact.until.left(8) + u' ' + fact.what;
-        QCOMPARE(told, (QStringList{QStringLiteral("12:01:40 12:05:00 Kestrel Pay is suspended"),
-                                    QStringLiteral("12:05:20 12:05:40 the link from T to A is cut: A does not hear T"),
-                                    QStringLiteral("12:08:20 12:10:03 Banque du Lac answers late"),
-                                    QStringLiteral("12:13:20 12:15:50 a decision does not reach Banque du Lac"),
-                                    QStringLiteral("12:14:40 12:16:40 many refusals: 63 % were refused")}));
+        QStringList reported;
+        for (const Fact& fact : facts) reported << fact.since.left(8) + u' ' + fact.until.left(8) + u' ' + fact.what;
+        QCOMPARE(reported, (QStringList{QStringLiteral("12:01:40 12:05:00 Kestrel Pay is suspended"),
+                                        QStringLiteral("12:05:20 12:05:40 the link from T to A is cut: A does not hear T"),
+                                        QStringLiteral("12:08:20 12:10:03 Banque du Lac answers late"),
+                                        QStringLiteral("12:13:20 12:15:50 a decision does not reach Banque du Lac"),
+                                        QStringLiteral("12:14:40 12:16:40 many refusals: 63 % were refused")}));
     }
 
     void what_was_wrong_does_not_depend_on_the_stretch_data() {
@@ -213,9 +213,9 @@ class SameFactsTest : public QObject {
             if (fact.since <= clock_at(until) && fact.until >= clock_at(from)) expected << fact;
         const auto report = hour_of(from, until);
         const auto facts = facts_of(report);
-        QStringList told;
-        for (const Fact& fact : facts) told << fact.since + u' ' + fact.until + u' ' + fact.what;
-        QVERIFY2(facts == expected, qPrintable(told.join(u'\n')));
+        QStringList reported;
+        for (const Fact& fact : facts) reported << fact.since + u' ' + fact.until + u' ' + fact.what;
+        QVERIFY2(facts == expected, qPrintable(reported.join(u'\n')));
     }
 
     void only_payments_of_the_stretch_are_counted_and_it_says_so() {

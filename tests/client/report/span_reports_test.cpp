@@ -8,7 +8,7 @@
 #include "events/test_alert.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
-#include "view/fold/turned_away.h"
+#include "view/fold/rejections.h"
 
 using namespace indoubt;
 
@@ -54,8 +54,8 @@ class Remembering : public tests::FakeCluster {
         }
         return found;
     }
-    base::Result<client::Moment> moment(std::int64_t at, std::size_t) override {
-        client::Moment moment;
+    base::Result<client::PointInTime> moment(std::int64_t at, std::size_t) override {
+        client::PointInTime moment;
         moment.state = state;
         const std::int64_t since = shifts ? std::max(away_hlc, at - 120 * at_second) : away_hlc;
         if (at >= away_hlc && at < back_hlc) moment.state.push_back(event_at("T", since, events::EventKind::suspend));
@@ -154,7 +154,7 @@ class SpanReportsTest : public QObject {
     void payments_that_nobody_took_are_counted() {
         Remembering cluster;
         const auto away = [&](std::int64_t at_s, std::uint64_t payments, const char* why) {
-            cluster.marks.push_back(view::turned_away_at(base::NodeId::of("T"), payments, why, noon + at_s * at_second));
+            cluster.marks.push_back(view::rejected_at(base::NodeId::of("T"), payments, why, noon + at_s * at_second));
         };
         away(-5, 1000, "T was down");  // before
         for (int i = 0; i < 30; ++i) away(i, 40, "T was down");
@@ -172,7 +172,7 @@ class SpanReportsTest : public QObject {
         Remembering cluster;
         for (const int crash : {10, 30}) {
             cluster.marks.push_back(event_at("T", noon + crash * at_second, events::EventKind::crash));
-            cluster.marks.push_back(view::turned_away_at(base::NodeId::of("T"), 5, "T was down", noon + (crash + 2) * at_second));
+            cluster.marks.push_back(view::rejected_at(base::NodeId::of("T"), 5, "T was down", noon + (crash + 2) * at_second));
             cluster.marks.push_back(event_at("T", noon + (crash + 5) * at_second, events::EventKind::restart));
             cluster.marks.push_back(event_at("A", noon + (crash + 6) * at_second, events::EventKind::restart));  // another one came back
         }

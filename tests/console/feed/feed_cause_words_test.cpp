@@ -51,7 +51,7 @@ class FeedCauseWordsTest : public QObject {
     }
     static QString clockAt(std::int64_t hlc) { return feed::timeText(hlc, feed::Zone::Local, feed::Precision::Seconds); }
     // The state that a console is told which comes now.
-    static std::vector<events::Event> toldLate(const std::vector<events::Event>& log) {
+    static std::vector<events::Event> deliveredLate(const std::vector<events::Event>& log) {
         operators::Folded folded;
         for (const auto& event : log) folded.fold(events::Event(event));
         return folded.restate();
@@ -99,7 +99,7 @@ class FeedCauseWordsTest : public QObject {
         const std::int64_t last = s.now;
         missB(s, 6);
         QCOMPARE(cardOf(s.log, s.now).title, QStringLiteral("B slow since ") + clockAt(began));
-        std::vector<events::Event> late = toldLate(s.log);
+        std::vector<events::Event> late = deliveredLate(s.log);
         const auto card = cardOf(late, s.now);
         QCOMPARE(card.title, QStringLiteral("Not delivered to B since %1 or earlier").arg(clockAt(last)));
         QVERIFY2(card.age.endsWith(u'+'), qPrintable(card.age));
@@ -123,7 +123,7 @@ class FeedCauseWordsTest : public QObject {
             didNotStart(s, s.C);
         }
         QCOMPARE(cardOf(s.log, s.now).title, QStringLiteral("C down since ") + clockAt(began));
-        QCOMPARE(cardOf(toldLate(s.log), s.now).title, QStringLiteral("C down since ") + clockAt(began));
+        QCOMPARE(cardOf(deliveredLate(s.log), s.now).title, QStringLiteral("C down since ") + clockAt(began));
     }
 
     // Each start of the cluster gave it a new time.
@@ -201,9 +201,9 @@ class FeedCauseWordsTest : public QObject {
         const view::View view = tests::fold(s.log);
         tests::Surroundings all;
 
-        Cause late = causeOf(Kind::no_answer), told_late = causeOf(Kind::not_delivered), cut = causeOf(Kind::cut_link),
+        Cause late = causeOf(Kind::no_answer), delivered_late = causeOf(Kind::not_delivered), cut = causeOf(Kind::cut_link),
               rule = causeOf(Kind::rule);
-        late.late = told_late.late = true;
+        late.late = delivered_late.late = true;
         cut.peer = base::NodeId::of("C");
         Cause both_ways = cut;
         both_ways.both_ways = true;
@@ -222,7 +222,7 @@ class FeedCauseWordsTest : public QObject {
                                     {both_ways, "Link B - C cut", "the link between B and C is cut"},
                                     {causeOf(Kind::lock_wait), "behind a lock", "behind a lock"},
                                     {causeOf(Kind::not_delivered), "Not delivered to B", "a decision does not reach %1"},
-                                    {told_late, "B slow", "answers late"},
+                                    {delivered_late, "B slow", "answers late"},
                                     {lost_vote, "Votes of B lost", "a vote of %1 was lost"},
                                     {missed_vote, "Votes not received by T", "a vote has not reached %1"},
                                     {causeOf(Kind::heuristic), "Forced outcomes", "outcomes were forced"},
@@ -235,11 +235,11 @@ class FeedCauseWordsTest : public QObject {
         for (auto [kind, title, sentence] : {std::tuple{Kind::node_down, "B back", "%1 is back"},
                                              {Kind::node_suspended, "B back", "%1 goes on"},
                                              {Kind::cut_link, "Link B - C whole", "the link between B and C is whole again"}}) {
-            Cause mended = kind == Kind::cut_link ? cut : causeOf(kind);
-            mended.mended_hlc = mended.since_hlc + 1;
-            Cause over = mended;
-            mended.payments = {s.xid(1)};
-            list.push_back({mended, title, sentence});
+            Cause repaired = kind == Kind::cut_link ? cut : causeOf(kind);
+            repaired.mended_hlc = repaired.since_hlc + 1;
+            Cause over = repaired;
+            repaired.payments = {s.xid(1)};
+            list.push_back({repaired, title, sentence});
             list.push_back({over, "nothing waits for B", "nothing waits for %1 any more"});
             over.in_time = true;
             list.push_back({over, "B in time again", "%1 answers in time again"});

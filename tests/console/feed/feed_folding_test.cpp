@@ -204,7 +204,7 @@ class FeedFoldingTest : public QObject {
             sent += script.log.size();
             engine.events(std::exchange(script.log, {}));
         }
-        const auto allTold = [&] {
+        const auto allDelivered = [&] {
             console::feed::Publication next;
             if (!engine.take(next)) return false;
             held = next.newest.size();
@@ -212,7 +212,7 @@ class FeedFoldingTest : public QObject {
             engine.letGo(std::move(next));
             return all;
         };
-        QVERIFY(QTest::qWaitFor(allTold, 60'000));
+        QVERIFY(QTest::qWaitFor(allDelivered, 60'000));
         QVERIFY2(held > payments * 9 / 10, qPrintable(QStringLiteral("%1 after %2 looks").arg(held).arg(looks)));
     }
 

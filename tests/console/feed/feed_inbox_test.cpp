@@ -15,9 +15,9 @@ class FeedInboxTest : public QObject {
 
   private slots:
     void whoever_tells_events_waits_until_they_are_folded() {
-        std::vector<std::vector<events::Event>> told = payments(4000);
+        std::vector<std::vector<events::Event>> received = payments(4000);
         std::size_t all = 0;
-        for (const auto& batch : told) all += batch.size();
+        for (const auto& batch : received) all += batch.size();
         std::promise<void> busy, free;
         std::shared_future<void> freed = free.get_future();
         std::atomic<int> woken{0};
@@ -27,10 +27,10 @@ class FeedInboxTest : public QObject {
                 freed.wait();
             },
             0);
-        const std::size_t batches = told.size();
+        const std::size_t batches = received.size();
         std::atomic<std::size_t> taken{0};
         auto teller = std::async(std::launch::async, [&] {
-            for (auto& batch : told) engine.events(std::move(batch)), ++taken;
+            for (auto& batch : received) engine.events(std::move(batch)), ++taken;
         });
         busy.get_future().wait();
         const bool waits = teller.wait_for(std::chrono::milliseconds(300)) == std::future_status::timeout && taken < batches;

@@ -124,13 +124,13 @@ class FeedLateTest : public QObject {
         tell();
         (*m_cluster->sink).whole(true);
         QTRY_VERIFY(m_feed->behind());
-        const std::int64_t told = m_feed->newest().last_hlc();
+        const std::int64_t received = m_feed->newest().last_hlc();
         m_script->wait_ns(10 * second);
         m_script->decide_commit(m_script->xid(1));
         for (auto& event : std::exchange(m_script->log, {})) m_cluster->traces.push_back(std::move(event));
         m_feed->wantTrace(m_script->xid(1));
         QTRY_VERIFY(m_feed->placeOf(asks));
-        QCOMPARE(m_feed->newest().last_hlc(), told);
+        QCOMPARE(m_feed->newest().last_hlc(), received);
         QVERIFY(m_feed->behind());
         QCOMPARE(causes().size(), std::size_t{0});
     }

@@ -3,7 +3,7 @@
 #include "feed/stream/feed.h"
 #include "service/hub/folded.h"
 #include "support/test_main.h"
-#include "view/fold/told_time.h"
+#include "view/fold/watermark_clock.h"
 #include "view/script.h"
 
 using namespace indoubt;
@@ -39,16 +39,16 @@ class FeedMissedTest : public QObject {
         s.commit(s.xid(50), s.payment("INV-50"));
         events::Note missed;
         missed.count = 4000;
-        missed.text = "4000 events were left out: " + std::string(view::told_anew);
+        missed.text = "4000 events were left out: " + std::string(view::delivered_anew);
         events::Event gap;
         gap.kind = events::EventKind::gap;
         gap.node = base::NodeId::of("hub");
         gap.hlc = gap.at_ns = older ? s.log.back().hlc + 1 : s.log.front().hlc;
         gap.payload = std::make_shared<const events::Note>(missed);
-        std::vector<events::Event> told = {gap};
-        for (auto& event : folded.restate()) told.push_back(std::move(event));
-        for (auto& event : s.log) told.push_back(std::move(event));
-        feed.inject(std::move(told));
+        std::vector<events::Event> received = {gap};
+        for (auto& event : folded.restate()) received.push_back(std::move(event));
+        for (auto& event : s.log) received.push_back(std::move(event));
+        feed.inject(std::move(received));
         QTRY_VERIFY(feed.view().find(s.xid(50)) && !feed.view().find(s.xid(50))->open());
         QCOMPARE(feed.view().open_transactions(), std::vector{s.xid(2)});
         QTRY_COMPARE_WITH_TIMEOUT(feed.view().gaps(), std::uint64_t{4000}, 15'000);

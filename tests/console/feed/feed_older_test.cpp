@@ -3,20 +3,20 @@
 // has looked.
 #include <QSignalSpy>
 
-#include "console/support/told_history.h"
+#include "console/support/delivered_history.h"
 #include "feed/queries/older_payments.h"
 #include "shell/startup/parts.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
 using console::feed::OlderPayments;
-using tests::ToldHistory;
+using tests::DeliveredHistory;
 
 class FeedOlderTest : public QObject {
     Q_OBJECT
   private slots:
     void init() {
-        m_cluster = std::make_shared<ToldHistory>(300);
+        m_cluster = std::make_shared<DeliveredHistory>(300);
         m_parts = std::make_unique<console::shell::Parts>();
         m_parts->executor.setClient(m_cluster);
         m_older = std::make_unique<OlderPayments>(m_parts->context);
@@ -43,15 +43,15 @@ class FeedOlderTest : public QObject {
 
     void a_rare_payment_is_looked_for_until_the_history_ends_and_the_way_there_is_told() {
         m_cluster->looked_at_most = 50;
-        QStringList told;
-        connect(m_older.get(), &OlderPayments::changed, this, [&] { told << m_older->words(); });
+        QStringList delivered;
+        connect(m_older.get(), &OlderPayments::changed, this, [&] { delivered << m_older->words(); });
         m_older->ask(QStringLiteral("ref:OLD-7"), [](const view::Transaction& t) { return t.payment->refs.reference == "OLD-7"; });
         m_older->want(20);
         QTRY_VERIFY(m_older->whole());
         QCOMPARE(m_older->found().size(), std::size_t{1});
         QVERIFY(m_older->find(m_older->found().front()->xid));
-        QVERIFY2(told.join(u'\n').contains(QStringLiteral("looked back to")), qPrintable(told.join(u'\n')));
-        QVERIFY(told.last().isEmpty());
+        QVERIFY2(delivered.join(u'\n').contains(QStringLiteral("looked back to")), qPrintable(delivered.join(u'\n')));
+        QVERIFY(delivered.last().isEmpty());
     }
 
     void another_letter_gives_up_the_question_before() {
@@ -145,7 +145,7 @@ class FeedOlderTest : public QObject {
     }
 
   private:
-    std::shared_ptr<ToldHistory> m_cluster;
+    std::shared_ptr<DeliveredHistory> m_cluster;
     std::unique_ptr<console::shell::Parts> m_parts;
     std::unique_ptr<OlderPayments> m_older;
 };

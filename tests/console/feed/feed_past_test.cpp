@@ -164,11 +164,11 @@ class FeedPastTest : public QObject {
         const auto tells_shape = [](const events::Event& event) {
             return event.record() && event.record()->kind == events::RecordKind::shape;
         };
-        std::vector<events::Event> told, last;
-        for (const auto& event : m_log) (tells_shape(event) ? last : told).push_back(event);
+        std::vector<events::Event> received, last;
+        for (const auto& event : m_log) (tells_shape(event) ? last : received).push_back(event);
         for (auto& event : last) event.hlc += m_log.back().hlc - m_log.front().hlc;
         Feed feed;
-        feed.inject(told);
+        feed.inject(received);
         feed.inject(last);
         QTRY_VERIFY(feed.isLive() && feed.newest().shape() && feed.totalEvents() == m_log.size());
         feed.scrubTo(40);

@@ -95,7 +95,7 @@ class FeedSaidOwnTest : public QObject {
     void every_cause_is_said_whole() {
         using Kind = view::Cause::Kind;
         for (auto kind = Kind::node_down; kind < Kind::rule; kind = static_cast<Kind>(static_cast<int>(kind) + 1))
-            for (const bool mended : {false, true})
+            for (const bool repaired : {false, true})
                 for (const bool over : {false, true})
                     for (const bool other : {false, true}) {
                         view::Cause cause;
@@ -103,7 +103,7 @@ class FeedSaidOwnTest : public QObject {
                         cause.node = base::NodeId::of("T");
                         if (kind == Kind::cut_link) cause.peer = base::NodeId::of("B");
                         cause.both_ways = cause.late = cause.in_time = other;
-                        cause.mended_hlc = mended || over ? 17 : 0;
+                        cause.mended_hlc = repaired || over ? 17 : 0;
                         cause.leaves_hlc = over ? 18 : 0;
                         whole(view::text({}, cause));
                     }

@@ -7,15 +7,15 @@
 #include "engine/commit/machine.h"
 #include "console/support/english_left.h"
 #include "events/alert.h"
-#include "events/lapse.h"
-#include "events/second_person.h"
+#include "events/approval_expiry.h"
+#include "events/approval.h"
 #include "feed/text/reasons.h"
 #include "places/log/facts.h"
 #include "shell/startup/language.h"
 #include "verify/simulation/seed.h"
 #include "support/test_main.h"
 #include "view/timeline/timeline_model.h"
-#include "view/fold/turned_away.h"
+#include "view/fold/rejections.h"
 #include "view/fold/view.h"
 
 using namespace indoubt;
@@ -42,16 +42,16 @@ class FeedSaidTest : public QObject {
 
     // The audit lists when a rule rang, and that is nobody's own word.
     void what_a_rule_says_is_said_too() {
-        const events::OperatorNote rang = events::note_of(events::Alert{"Spät", 1'700'000'000'000'000'000, true, "63 % of 412 payments were refused within 5 min", "is:refused"});
-        for (const QString& shown : {console::feed::orderText(rang.action), console::feed::actorText(rang.actor, rang.action),
-                                     console::feed::reasonText(rang.actor, rang.action, rang.reason).remove(QStringLiteral("is:refused"))})
+        const events::OperatorNote fired = events::note_of(events::Alert{"Spät", 1'700'000'000'000'000'000, true, "63 % of 412 payments were refused within 5 min", "is:refused"});
+        for (const QString& shown : {console::feed::orderText(fired.action), console::feed::actorText(fired.actor, fired.action),
+                                     console::feed::reasonText(fired.actor, fired.action, fired.reason).remove(QStringLiteral("is:refused"))})
             QVERIFY2(tests::englishLeft(shown).isEmpty(), qPrintable(shown));
         const QString refused =
             console::feed::reasonText("ana", events::refused_action("force ROLLBACK at A"), "no vote from C within 2000 ms");
         QVERIFY2(tests::englishLeft(refused).isEmpty(), qPrintable(refused));  // so the service said, and no person
-        const events::OperatorNote lapse = events::note_of(events::Lapse{1, "T came back"});
-        QCOMPARE(console::feed::actorText(lapse.actor, lapse.action), QStringLiteral("集群"));
-        QCOMPARE(console::feed::reasonText(lapse.actor, lapse.action, lapse.reason), QStringLiteral("T 恢复了运行"));
+        const events::OperatorNote approval_expiry = events::note_of(events::Expiry{1, "T came back"});
+        QCOMPARE(console::feed::actorText(approval_expiry.actor, approval_expiry.action), QStringLiteral("集群"));
+        QCOMPARE(console::feed::reasonText(approval_expiry.actor, approval_expiry.action, approval_expiry.reason), QStringLiteral("T 恢复了运行"));
         for (const char* order : {"add person ana: act, approve", "set person ben: administer", "add person ben: look only"})
             QCOMPARE(tests::englishLeft(console::feed::orderText(order)), QStringList{QString::fromLatin1(order).mid(11, 3)});
         QVERIFY(console::feed::reasonText("ana", "note", "alert").contains(QStringLiteral("alert")));
@@ -103,7 +103,7 @@ class FeedSaidTest : public QObject {
     // The reason stands in the column beside it.
     void payments_that_were_turned_away_are_said_without_their_reason() {
         for (const std::uint64_t payments : {1, 11})
-            QCOMPARE(console::log::kindText(view::turned_away_at(base::NodeId::of("T"), payments, "T was down", 1)),
+            QCOMPARE(console::log::kindText(view::rejected_at(base::NodeId::of("T"), payments, "T was down", 1)),
                      QStringLiteral("拒收 %1 笔支付").arg(payments));
     }
 

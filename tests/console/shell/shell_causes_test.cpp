@@ -55,7 +55,7 @@ bool three_causes(tests::ConsoleUnderTest& console) {
     return pay("B", 3) && pay("C", 4) && QTest::qWaitFor(all_there, 30'000);
 }
 
-QString told(tests::ConsoleUnderTest& console) {
+QString reported_text(tests::ConsoleUnderTest& console) {
     QString causes;
     for (const auto& cause : console.feed().newestCauses())
         causes += QStringLiteral("%1: %2 payments\n").arg(console::feed::keyOf(cause)).arg(cause.payments.size());
@@ -70,7 +70,7 @@ class ShellCausesTest : public QObject {
     void every_cause_leads_to_its_payments_together() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
-        QVERIFY2(three_causes(console), qPrintable(told(console)));
+        QVERIFY2(three_causes(console), qPrintable(reported_text(console)));
         const auto causes = console.feed().newestCauses();
         const auto together = [&](const view::Cause& cause) {
             const QString wanted = QStringLiteral("%1 payments").arg(cause.payments.size());

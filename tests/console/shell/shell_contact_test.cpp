@@ -64,9 +64,9 @@ class ShellContactTest : public QObject {
     void who_is_removed_reads_why_and_not_that_the_cluster_has_gone() {
         tests::LiveCluster cluster;
         QVERIFY(cluster.start());
-        using Change = view::PeopleOrder::Change;
+        using Change = view::UserChange::Change;
         const std::string token = cluster.path() + "-ana.token";
-        const auto made = cluster.client().change_people({Change::add, {"Ana Ruiz", true, false, false}, {}, "Mara", "", ""});
+        const auto made = cluster.client().change_users({Change::add, {"Ana Ruiz", true, false, false}, {}, "Mara", "", ""});
         QVERIFY(made.ok() && security::write_token_file(token, *made).ok());
         QSettings().clear();
         QSettings().setValue(QStringLiteral("story/done"), true);
@@ -77,8 +77,8 @@ class ShellContactTest : public QObject {
         window.show();
         const auto& feed = *window.context().feed;
         QTRY_VERIFY_WITH_TIMEOUT(window.live() && feed.connected() && feed.view().nodes().size() == 4, 15000);
-        QVERIFY(cluster.client().change_people({Change::remove, {"Ana Ruiz"}, {}, "Mara", "", ""}).ok());
-        QTRY_VERIFY_WITH_TIMEOUT(feed.turnedAway(), 10000);
+        QVERIFY(cluster.client().change_users({Change::remove, {"Ana Ruiz"}, {}, "Mara", "", ""}).ok());
+        QTRY_VERIFY_WITH_TIMEOUT(feed.rejectedCount(), 10000);
         const auto* bar = window.findChild<console::widgets::AlertBar*>(QStringLiteral("noContactBar"));
         QTRY_VERIFY2_WITH_TIMEOUT(bar->isVisible() && bar->text() == QStringLiteral("The cluster no longer lets you in. Ana Ruiz was removed from the people of this cluster, and their token is worth nothing any more"),
                                   qPrintable(bar->text()), 10000);
@@ -94,9 +94,9 @@ class ShellContactTest : public QObject {
         const std::size_t begin = s.log.size();
         s.now = console.feed().nowHlc() - 10'000'000'000;
         s.all_yes(s.xid(4711), s.payment("INV-4711"));
-        std::vector<events::Event> told(s.log.begin() + static_cast<std::ptrdiff_t>(begin), s.log.end());
-        for (auto& event : told) event.incarnation = 99;  // none of the real nodes' own
-        console.feed().inject(std::move(told));
+        std::vector<events::Event> reported(s.log.begin() + static_cast<std::ptrdiff_t>(begin), s.log.end());
+        for (auto& event : reported) event.incarnation = 99;  // none of the real nodes' own
+        console.feed().inject(std::move(reported));
         console.go(1);
         auto* alert = console.find<console::widgets::AlertBar>(QStringLiteral("alertBar"));
         QTRY_VERIFY2_WITH_TIMEOUT(alert->text().contains(QStringLiteral("T is up but does not answer")), qPrintable(alert->text()), 5000);

@@ -92,7 +92,7 @@ class ShellIncidentTest : public QObject {
     }
 
     // It rang minutes after B was slow, a link was cut and T had crashed: the report began ten seconds before it.
-    void the_incident_of_a_rule_is_what_it_rang_for() {
+    void the_incident_of_a_rule_is_what_it_fired_for() {
         const std::int64_t s = 1'000'000'000;
         std::vector<console::shell::Trouble> troubles{{100 * s, 200 * s}, {1000 * s, 1300 * s}, {1290 * s, 1400 * s}, {1410 * s, 1590 * s}};
         const auto ofRule = [&](int from, int until) {
@@ -201,13 +201,14 @@ class ShellIncidentTest : public QObject {
     }
 
     // It rings until nothing that it counts is left in the minutes that it looks at.
-    void an_incident_goes_on_until_no_rule_rings_for_it() {
+    void an_incident_goes_on_until_no_rule_fires_for_it() {
         constexpr std::int64_t s = 1'000'000'000;
         view::EventStore store;
-        const auto tellOf = [&](const std::string& rule, int since, bool rings, int second) {
+        const auto tellOf = [&](const std::string& rule, int since, bool firing, int second) {
             auto order = std::make_shared<events::Record>();
             order->kind = events::RecordKind::order;
-            order->order = std::make_shared<const events::OperatorNote>(events::note_of({rule, since * s, rings, "63 % were refused", {}}));
+            order->order =
+                std::make_shared<const events::OperatorNote>(events::note_of({rule, since * s, firing, "63 % were refused", {}}));
             events::Event event = mark(second, EventKind::append, "T");
             event.incarnation = 1;
             event.seq = event.lsn = static_cast<std::uint64_t>(second);
@@ -216,7 +217,7 @@ class ShellIncidentTest : public QObject {
         };
         tellOf("many refusals", 4005, true, 4005);
         const auto until = [&] {
-            return console::shell::untilSettled({4001 * s, 4010 * s}, {}, console::shell::ringsOver(store.rows(), 4001 * s), 9000 * s)
+            return console::shell::untilSettled({4001 * s, 4010 * s}, {}, console::shell::resolvedAlerts(store.rows(), 4001 * s), 9000 * s)
                        .until_hlc /
                    s;
         };

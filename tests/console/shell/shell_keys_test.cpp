@@ -41,8 +41,8 @@ base::Xid in_doubt_at_the_desk(tests::ConsoleUnderTest& console, const std::stri
 
 // Ana asks to force it, and somebody else sits here.
 bool ask_for_a_second_person(tests::ConsoleUnderTest& console, const base::Xid& xid) {
-    const view::PeopleOrder second{view::PeopleOrder::Change::second, {}, {10000, base::Currency::of("EUR")}, "Ana Ruiz", "", "once"};
-    if (!console.client().change_people(second).ok()) return false;
+    const view::UserChange second{view::UserChange::Change::second, {}, {10000, base::Currency::of("EUR")}, "Ana Ruiz", "", "once"};
+    if (!console.client().change_users(second).ok()) return false;
     console.context().session->setPerson(QStringLiteral("Ben Roth"), console::feed::Role::Owner);
     client::OrderRequest force;
     force.xid = xid;
@@ -431,9 +431,9 @@ class ShellKeysTest : public QObject {
         const auto from_nowhere = [&] { QApplication::focusWidget()->clearFocus(); };
         const auto from_the_list = [&] { console.find<QWidget>(QStringLiteral("queueTable"))->setFocus(Qt::MouseFocusReason); };
         auto* page = console.find<console::widgets::SegmentedControl>(QStringLiteral("caseTab"));
-        const std::initializer_list<std::pair<std::function<void()>, QWidget*>> ways{
+        const std::initializer_list<std::pair<std::function<void()>, QWidget*>> alternatives{
             {from_the_step, page}, {from_nowhere, step}, {from_the_list, step}};
-        for (const auto& [from, to] : ways) {
+        for (const auto& [from, to] : alternatives) {
             from();
             console.keys(Qt::Key_K, Qt::ControlModifier);
             press(Qt::Key_Escape);

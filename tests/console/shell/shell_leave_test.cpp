@@ -30,8 +30,8 @@ class ShellLeaveTest : public QObject {
                 console.client().submit(tests::story_payment(name + std::to_string(i), 1000, 10), std::nullopt, client::Wait::decided);
             if (reply) payments.push_back(reply->xid);
         }
-        const auto told = [&] { return console.feed().newest().counters(console.feed().liveHlc()).not_delivered == count; };
-        return QTest::qWaitFor(told, 30'000) ? payments : std::vector<base::Xid>();
+        const auto reported = [&] { return console.feed().newest().counters(console.feed().liveHlc()).not_delivered == count; };
+        return QTest::qWaitFor(reported, 30'000) ? payments : std::vector<base::Xid>();
     }
 
   private slots:

@@ -43,9 +43,9 @@ class Busy : public tests::FakeCluster {
     }
     base::Result<client::OrderList> orders(const client::OrderQuestion&) override { return client::OrderList(); }
     base::Result<client::TransactionList> list(const std::string&, std::size_t) override { return client::TransactionList(); }
-    base::Result<client::Moment> moment(std::int64_t, std::size_t) override {
+    base::Result<client::PointInTime> moment(std::int64_t, std::size_t) override {
         while (!quiet) QThread::msleep(1);
-        return client::Moment();
+        return client::PointInTime();
     }
     void end_calls() override { quiet = true; }
     std::atomic<bool> quiet = false;

@@ -19,7 +19,7 @@ class ShellServersTest : public QObject {
     std::unique_ptr<tests::ConsoleUnderTest> m_console;
 
     // All that the pane says, line by line.
-    QString told() {
+    QString reported() {
         QStringList lines;
         if (const auto* pane = m_console->find<QWidget>(QStringLiteral("serversPane")))
             for (const auto* label : pane->findChildren<QLabel*>())
@@ -85,12 +85,12 @@ class ShellServersTest : public QObject {
         const bool queued = QTest::qWaitFor([&] { return waiting() > 0; }, 5'000);
         m_console->context().selection->selectPayment(stuck->xid);
         const QString command = QStringLiteral("COMMIT PREPARED '%1';").arg(QString::fromStdString(stuck->payment->refs.reference));
-        const bool there = QTest::qWaitFor([&] { return told().contains(QStringLiteral("LOCK TABLE orders")); }, 5'000);
+        const bool there = QTest::qWaitFor([&] { return reported().contains(QStringLiteral("LOCK TABLE orders")); }, 5'000);
         waits.join();
-        QVERIFY2(queued && there, qPrintable(told()));
+        QVERIFY2(queued && there, qPrintable(reported()));
         for (const QString& line :
              {QStringLiteral("drill-pg"), QStringLiteral("postgres"), QStringLiteral("drill"), QStringLiteral("orders"), command})
-            QVERIFY2(told().contains(line), qPrintable(line + QStringLiteral(" in ") + told()));
+            QVERIFY2(reported().contains(line), qPrintable(line + QStringLiteral(" in ") + reported()));
         QVERIFY(m_console->press(QStringLiteral("copyCommand")));
         QCOMPARE(QGuiApplication::clipboard()->text(), command);
         // One event for each answer that says something else, with a title of one line.
@@ -100,8 +100,8 @@ class ShellServersTest : public QObject {
         QVERIFY2(asked >= 1 && asked <= 3, qPrintable(titles.join(u'\n')));
         QVERIFY(!titles.join(QString()).contains(u'\n'));
         // The session has given up, and nobody has touched the window.
-        QTRY_VERIFY_WITH_TIMEOUT(!told().contains(QStringLiteral("LOCK TABLE orders")), 10'000);
-        QVERIFY(told().contains(QStringLiteral("nobody")));
+        QTRY_VERIFY_WITH_TIMEOUT(!reported().contains(QStringLiteral("LOCK TABLE orders")), 10'000);
+        QVERIFY(reported().contains(QStringLiteral("nobody")));
     }
 
     // The advice rests on its manager's log, whatever people write down later.

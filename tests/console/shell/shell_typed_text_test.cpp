@@ -274,8 +274,8 @@ class ShellTypedTextTest : public QObject {
         console.context().navigator->run(QStringLiteral("money.parked"));
         QTRY_VERIFY(console.find<QTableView>(QStringLiteral("parkedTable")) && console.rows(QStringLiteral("parkedTable")).size() == 2);
         QVERIFY2(readable(console.window()).contains(payerShown), qPrintable(readable(console.window())));
-        const QStringList parked = wrongIn(console.window(), QStringLiteral("parked payments"));
-        QVERIFY2(parked.isEmpty(), qPrintable(parked.join(u'\n')));
+        const QStringList scheduled = wrongIn(console.window(), QStringLiteral("parked payments"));
+        QVERIFY2(scheduled.isEmpty(), qPrintable(scheduled.join(u'\n')));
         console.find<QTableView>(QStringLiteral("parkedTable"))
             ->setCurrentIndex(console.find<QTableView>(QStringLiteral("parkedTable"))->model()->index(1, 1));
         QVERIFY(console.press(QStringLiteral("parked.withdraw")));

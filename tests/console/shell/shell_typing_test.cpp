@@ -6,7 +6,7 @@
 #include "console/support/story_support.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
-#include "view/advice/told.h"
+#include "view/advice/customer_informed.h"
 
 using namespace indoubt;
 using namespace indoubt::console;
@@ -95,11 +95,11 @@ class ShellTypingTest : public QObject {
         QCOMPARE(m_console->context().session->person(), QStringLiteral("Ben Roth"));
         QVERIFY(!run("person.ben"));  // that is you
         QVERIFY(run("payment.told"));
-        const auto told = [&] {
+        const auto reported = [&] {
             const auto order = payment()->order;
-            return order && order->actor == "Ben Roth" && !advice::told_in(order->reason).empty();
+            return order && order->actor == "Ben Roth" && !advice::informed_in(order->reason).empty();
         };
-        QTRY_VERIFY(told());
+        QTRY_VERIFY(reported());
         QTRY_VERIFY(m_console->text(QStringLiteral("customerTold")).contains(QStringLiteral("Ben Roth told them")));
         QVERIFY(run("person.ana"));
     }

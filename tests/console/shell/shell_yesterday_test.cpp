@@ -35,8 +35,8 @@ class ShellYesterdayTest : public QObject {
         m_parts = std::make_unique<console::shell::Parts>();
         m_parts->executor.setClient(client);
         // A window that opens now may still be told of it. This one is not: what it finds it has asked for.
-        m_untold = std::make_unique<console::shell::Parts>();
-        m_untold->executor.setClient(client);
+        m_not_delivered = std::make_unique<console::shell::Parts>();
+        m_not_delivered->executor.setClient(client);
         m_parts->feed.attach(client);
         QTRY_VERIFY_WITH_TIMEOUT(m_parts->feed.view().nodes().size() == 4, 10000);
     }
@@ -44,15 +44,15 @@ class ShellYesterdayTest : public QObject {
         m_parts->feed.detach();
         m_parts->executor.setClient(nullptr);
         m_parts.reset();
-        m_untold->executor.setClient(nullptr);
-        m_untold.reset();
+        m_not_delivered->executor.setClient(nullptr);
+        m_not_delivered.reset();
     }
 
     void the_payments_list_finds_it_data() { quoted(); }
     void the_payments_list_finds_it() {
         QFETCH(QString, said);
-        PaymentsModel model(m_untold->context);
-        auto filter = console::feed::compilePaymentFilter(said, m_untold->context);
+        PaymentsModel model(m_not_delivered->context);
+        auto filter = console::feed::compilePaymentFilter(said, m_not_delivered->context);
         QVERIFY(filter.ok);
         model.setFilter(filter.matches, PaymentsModel::Order::NewestFirst, said);
         model.showTo(10);
@@ -65,8 +65,8 @@ class ShellYesterdayTest : public QObject {
     void the_desk_finds_it_data() { quoted(); }
     void the_desk_finds_it() {
         QFETCH(QString, said);
-        console::desk::QueueModel queue(m_untold->context, nullptr);
-        auto filter = console::feed::compilePaymentFilter(said, m_untold->context);
+        console::desk::QueueModel queue(m_not_delivered->context, nullptr);
+        auto filter = console::feed::compilePaymentFilter(said, m_not_delivered->context);
         queue.setFilter(filter.matches, said);
         QTRY_COMPARE_WITH_TIMEOUT(queue.rowCount(), 1, 15000);
         QCOMPARE(queue.xidAt(0), m_xid);
@@ -80,14 +80,14 @@ class ShellYesterdayTest : public QObject {
     }
     void the_palette_finds_it_and_it_opens() {
         QFETCH(QString, said);
-        console::shell::PaymentProvider payments(m_untold->context);
+        console::shell::PaymentProvider payments(m_not_delivered->context);
         said.remove(u'"');
         const auto found = [&] {
             const auto items = payments.search(said);
             return items.isEmpty() || !items.front().enabled ? QString() : items.front().text;
         };
         QTRY_COMPARE_WITH_TIMEOUT(found(), QStringLiteral("INV-2042"), 15000);
-        QSignalSpy opened(&m_untold->navigator, &console::feed::Navigator::paymentRequested);
+        QSignalSpy opened(&m_not_delivered->navigator, &console::feed::Navigator::paymentRequested);
         payments.choose(payments.search(said).front().id);
         QCOMPARE(opened.size(), 1);
         QCOMPARE(opened.front().at(1).value<base::Xid>(), m_xid);
@@ -177,7 +177,7 @@ class ShellYesterdayTest : public QObject {
 
   private:
     tests::LiveCluster m_cluster;
-    std::unique_ptr<console::shell::Parts> m_parts, m_untold;
+    std::unique_ptr<console::shell::Parts> m_parts, m_not_delivered;
     base::Xid m_xid;
 };
 

@@ -29,13 +29,13 @@ class PastCluster : public FakeCluster {
         if (halting) halting(sink, {then, m_log.end()});
         return nullptr;
     }
-    base::Result<client::Moment> moment(std::int64_t at_hlc, std::size_t) override {
+    base::Result<client::PointInTime> moment(std::int64_t at_hlc, std::size_t) override {
         ++asked;
         if (broken) return base::unavailable("node T is down");
         const auto at = static_cast<std::size_t>(std::ranges::upper_bound(m_log, at_hlc, {}, &events::Event::hlc) - m_log.begin());
         const std::size_t begin = std::min(at - std::min(at, stretch / 2), m_log.size() - std::min(stretch, m_log.size()));
         const std::size_t end = std::min(begin + stretch, m_log.size());
-        client::Moment moment;
+        client::PointInTime moment;
         moment.state.assign(m_log.begin(), m_log.begin() + static_cast<std::ptrdiff_t>(begin));
         moment.events.assign(m_log.begin() + static_cast<std::ptrdiff_t>(begin), m_log.begin() + static_cast<std::ptrdiff_t>(end));
         moment.from_hlc = moment.events.front().hlc;
@@ -63,13 +63,13 @@ class PastCluster : public FakeCluster {
     // As the hub restates it: what nodes are, and what accounts hold.
     std::vector<events::Event> state() const {
         view::View view;
-        std::vector<events::Event> told;
+        std::vector<events::Event> delivered;
         for (std::size_t i = 0; i < m_from; ++i) {
             view.fold(m_log[i]);
             const auto* record = m_log[i].record();
             if (!record || (record->kind != events::RecordKind::shape && record->kind != events::RecordKind::incarnation)) continue;
-            told.push_back(m_log[i]);
-            told.back().durable = false;
+            delivered.push_back(m_log[i]);
+            delivered.back().durable = false;
         }
         for (const auto& row : view.accounts()) {
             auto record = std::make_shared<events::Record>();
@@ -81,9 +81,9 @@ class PastCluster : public FakeCluster {
             event.hlc = event.at_ns = view.last_hlc();
             event.kind = events::EventKind::balance;
             event.payload = events::RecordPtr(std::move(record));
-            told.push_back(std::move(event));
+            delivered.push_back(std::move(event));
         }
-        return told;
+        return delivered;
     }
     const std::vector<events::Event> m_log;
     const std::size_t m_from;

@@ -61,8 +61,8 @@ class ShiftPicturesTest : public QObject {
     // Ana asks to force one branch of a payment whose coordinator is gone, and Ben sits here.
     static base::Xid askBen(tests::ConsoleUnderTest& console) {
         auto& client = console.client();
-        const view::PeopleOrder second{view::PeopleOrder::Change::second, {}, {100000, base::Currency::of("EUR")}, "Ana Ruiz", "", "once"};
-        if (!client.change_people(second).ok() || !client.add_fault("crash before force COMMIT at T", "Ana Ruiz").ok()) return {};
+        const view::UserChange second{view::UserChange::Change::second, {}, {100000, base::Currency::of("EUR")}, "Ana Ruiz", "", "once"};
+        if (!client.change_users(second).ok() || !client.add_fault("crash before force COMMIT at T", "Ana Ruiz").ok()) return {};
         const auto paid = client.submit(tests::story_payment("INV-2050", 120000, 600), std::nullopt, client::Wait::none);
         const auto prepared = [](const view::Transaction& t) {
             return t.branches.size() == 3 && std::ranges::all_of(t.branches, [](const auto& branch) { return branch.in_doubt(); });
@@ -115,8 +115,8 @@ class ShiftPicturesTest : public QObject {
         console::shell::ReportWindow* report = nullptr;
         QTRY_VERIFY_WITH_TIMEOUT((report = console.find<console::shell::ReportWindow>(QStringLiteral("reportWindow"))) && report->report(),
                                  20'000);
-        const QString told = report->findChild<QTextBrowser*>()->toPlainText();
-        QVERIFY2(told.contains(QStringLiteral("Payments by outcome")), qPrintable(told));
+        const QString reported = report->findChild<QTextBrowser*>()->toPlainText();
+        QVERIFY2(reported.contains(QStringLiteral("Payments by outcome")), qPrintable(reported));
         tests::keepPicture(report->grab().toImage(), QStringLiteral("shift-3-report"));
         QVERIFY(console.press(QStringLiteral("reportClose")));
     }

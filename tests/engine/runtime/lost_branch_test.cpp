@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A participant that has lost its log: what it may say of payments that only the others still tell of.
-#include "engine/runtime/amends.h"
 #include "engine/runtime/core.h"
+#include "engine/runtime/repair_records.h"
 #include "support/nodes.h"
 #include "support/test_main.h"
 
@@ -118,7 +118,7 @@ class LostBranchTest : public QObject {
     // B may have said NO, for there was no such account.
     void a_payment_in_doubt_opens_no_account_and_its_commit_does() {
         Loser b;
-        (void)b.step(Amends{1, {in_doubt(7, "NL1", eur), in_doubt(8, "NL2", eur)}});
+        (void)b.step(RepairRecords{1, {in_doubt(7, "NL1", eur), in_doubt(8, "NL2", eur)}});
         QCOMPARE(b.core->instances(), std::size_t{2});
         QVERIFY(b.core->books().ledger().accounts().empty());
         QVERIFY(b.remembers());
@@ -135,7 +135,7 @@ class LostBranchTest : public QObject {
 
     void what_is_in_doubt_holds_an_account_as_soon_as_somebody_opens_it_again() {
         Loser b;
-        (void)b.step(Amends{1, {in_doubt(7, "NL1", eur)}});
+        (void)b.step(RepairRecords{1, {in_doubt(7, "NL1", eur)}});
         const std::string why = b.refusal_of(OpenAccounts{2, {{"NL1", "Ana", jpy, 900}}});
         QVERIFY2(why.find("names the account NL1 in EUR") != std::string::npos, why.c_str());
         QVERIFY(b.core->books().ledger().accounts().empty());
@@ -150,13 +150,13 @@ class LostBranchTest : public QObject {
 
     void nobody_commits_a_payment_in_a_currency_that_its_account_is_not_kept_in() {
         Loser b;
-        (void)b.step(Amends{1, {in_doubt(7, "NL1", eur), in_doubt(8, "NL1", jpy)}});
+        (void)b.step(RepairRecords{1, {in_doubt(7, "NL1", eur), in_doubt(8, "NL1", jpy)}});
         (void)b.step(from_coordinator(MessageKind::commit, {T, 1, 8}));
         QCOMPARE(b.core->books().ledger().find("NL1")->currency, jpy);
         const std::string why = b.refusal_of(OperatorOrder{2, {T, 1, 7}, commit::OrderKind::force_commit, nullptr, 0, {}});
         QVERIFY2(why.find("had not agreed") != std::string::npos, why.c_str());
         QCOMPARE(b.refusal_of(OperatorOrder{3, {T, 1, 7}, commit::OrderKind::force_rollback, nullptr, 0, {}}), std::string());
-        (void)b.step(Amends{4, {in_doubt(9, "NL1", eur)}});
+        (void)b.step(RepairRecords{4, {in_doubt(9, "NL1", eur)}});
         QVERIFY(!b.core->instance({T, 1, 9}, false));
         QCOMPARE(b.core->books().ledger().find("NL1")->posted_minor, std::int64_t{500});
         QVERIFY(b.remembers());
@@ -202,7 +202,7 @@ class LostBranchTest : public QObject {
         for (const auto& record : proved(true)) QVERIFY(record->kind != RecordKind::prepared);
 
         Loser b;
-        QVERIFY(!b.step(Amends{1, found}).empty());  // it asks
+        QVERIFY(!b.step(RepairRecords{1, found}).empty());  // it asks
         (void)b.step(from_coordinator(MessageKind::commit, {T, 1, 7}));
         QCOMPARE(b.core->books().ledger().find("NL1")->posted_minor, std::int64_t{500});
     }
@@ -239,7 +239,7 @@ class LostBranchTest : public QObject {
         auto said = b.step(prepare);
         QVERIFY(said.size() == 1 && said.front().kind == MessageKind::vote_no);
 
-        (void)b.step(Amends{1, was_read(A, true, {})});
+        (void)b.step(RepairRecords{1, was_read(A, true, {})});
         QVERIFY(!b.core->losses().open());
         (void)b.step(OpenAccounts{2, {{"NL1", "Ana", eur, 0}}});
         said = b.step(prepare);

@@ -366,7 +366,7 @@ const std::vector<Lie>& lies() {
                  if (event.kind == EventKind::submit && event.note() && event.note()->payment) begun.insert(event.note()->payment->idempotency_key);
              bool any = false;
              for (Event& event : trace) {
-                 if (!appends(event, RecordKind::parked) || !begun.contains(event.record()->idempotency_key)) continue;
+                 if (!appends(event, RecordKind::scheduled) || !begun.contains(event.record()->idempotency_key)) continue;
                  auto later = std::make_shared<events::Parking>(*event.record()->parking);
                  later->due = "2010-01-09";
                  own_record(event)->parking = std::move(later);
@@ -377,7 +377,7 @@ const std::vector<Lie>& lies() {
         {"a parked payment is said to be paid, and is not", "2pc-pa", "Parked payments", "never committed",
          [](Trace& trace) {
              const auto aborted = std::find_if(trace.begin(), trace.end(), [](const Event& e) { return appends(e, RecordKind::decision) && e.record()->outcome == events::Outcome::abort; });
-             const auto over = std::find_if(trace.begin(), trace.end(), [](const Event& e) { return appends(e, RecordKind::parked_over) && e.record()->parking->end == events::ParkedEnd::started; });
+             const auto over = std::find_if(trace.begin(), trace.end(), [](const Event& e) { return appends(e, RecordKind::scheduled_over) && e.record()->parking->end == events::ParkedEnd::started; });
              if (aborted == trace.end() || over == trace.end()) return false;
              auto other = std::make_shared<events::Parking>(*over->record()->parking);
              other->xid = aborted->xid;
@@ -386,12 +386,12 @@ const std::vector<Lie>& lies() {
          }},
         {"a parked payment is given up for lack of funds on its day", "2pc-pa", "Parked payments", "before its day has ended",
          [](Trace& trace) {
-             const auto over = std::find_if(trace.begin(), trace.end(), [](const Event& e) { return appends(e, RecordKind::parked_over) && e.record()->parking->end == events::ParkedEnd::refused; });
+             const auto over = std::find_if(trace.begin(), trace.end(), [](const Event& e) { return appends(e, RecordKind::scheduled_over) && e.record()->parking->end == events::ParkedEnd::refused; });
              if (over == trace.end()) return false;
              own_record(*over)->refusal = events::Refusal::insufficient_funds;
              return true;
          }},
-        {"a parked payment is forgotten", "raft-2pc", "Parked payments", "still waits", without(RecordKind::parked_over)},
+        {"a parked payment is forgotten", "raft-2pc", "Parked payments", "still waits", without(RecordKind::scheduled_over)},
     };
     return list;
 }

@@ -85,7 +85,7 @@ class ExploreLikelyTest : public QObject {
         QCOMPARE(near->violations.front().scenario, asked->violations.front().scenario);
     }
 
-    void what_likely_ways_miss_the_complete_search_finds() {
+    void what_likely_traces_miss_the_complete_search_finds() {
         ExploreOptions options = three_and_a_crash("x-premature-end");
         options.setup.participants = 2;
         options.likely_states_max = 10;
@@ -99,7 +99,7 @@ class ExploreLikelyTest : public QObject {
         setup.participants = 1;
         ClusterModel model(setup);
         StateSet seen(model.words());
-        const LikelyWay found = search_likely_ways(model, {});
+        const LikelyTrace found = search_likely_traces(model, {});
         QVERIFY(found.invariant.empty());
         QCOMPARE(found.states, search(model, {}, seen).states);
     }

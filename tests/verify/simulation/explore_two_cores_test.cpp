@@ -5,8 +5,8 @@
 #include <latch>
 
 #include "support/test_main.h"
+#include "verify/simulation/explore/helper_thread.h"
 #include "verify/simulation/explore/reduced_model.h"
-#include "verify/simulation/explore/second_core.h"
 
 using namespace indoubt::simulation::explore;
 

@@ -42,9 +42,9 @@ class ExploreWatchedTest : public QObject {
         QVERIFY(search(watched.model(), {}, seen).complete);
         std::size_t longer = 0;
         for (std::uint32_t id = 0; id < seen.size(); ++id) {
-            const std::vector<std::uint32_t> way = watched.way_to(seen, id);
-            longer += way.size() > seen.path(id).size();
-            std::vector<std::uint32_t> state = end_of(watched.cluster(), way);
+            const std::vector<std::uint32_t> trace_steps = watched.trace_to(seen, id);
+            longer += trace_steps.size() > seen.path(id).size();
+            std::vector<std::uint32_t> state = end_of(watched.cluster(), trace_steps);
             QVERIFY(!state.empty());
             for (std::uint32_t node = 0; node < watched.cluster().nodes(); ++node)
                 QCOMPARE(watched.cluster().local(state.data(), node).deeds, watched.deeds(seen.state(id), node));
@@ -75,11 +75,11 @@ class ExploreWatchedTest : public QObject {
 
   private:
     // Empty: a step is not possible.
-    static std::vector<std::uint32_t> end_of(ClusterModel& model, const std::vector<std::uint32_t>& way) {
+    static std::vector<std::uint32_t> end_of(ClusterModel& model, const std::vector<std::uint32_t>& trace_steps) {
         Successors next(model.words());
         model.initial(next);
         std::vector<std::uint32_t> state(next.state(0), next.state(0) + model.words());
-        for (const std::uint32_t action : way) {
+        for (const std::uint32_t action : trace_steps) {
             next.clear();
             model.successors(state.data(), next);
             std::size_t i = 0;

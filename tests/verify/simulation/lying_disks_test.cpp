@@ -33,7 +33,7 @@ class LyingDisksTest : public QObject {
                     deliver("YES", node, "T");
         return text;
     }
-    static std::string told(const std::string& outcome) {
+    static std::string reported(const std::string& outcome) {
         std::string text;
         for (const std::string node : {"A", "B", "C"}) text += deliver(outcome, "T", node);
         for (const std::string node : {"A", "B", "C"}) text += sync(node);
@@ -67,7 +67,7 @@ class LyingDisksTest : public QObject {
         QFETCH(QString, lost);
         std::string text = voted("2pc");
         for (const QChar node : who) text += lie(QString(node).toStdString(), 1);
-        const auto result = run(text + sync("T") + told("COMMIT"));
+        const auto result = run(text + sync("T") + reported("COMMIT"));
         QCOMPARE(result.transactions.front().outcome, std::string("mixed"));
         QCOMPARE(result.transactions.front().nodes.front().state, std::string("committed"));
         for (const std::string node : {"A", "B", "C"}) {

@@ -69,16 +69,16 @@ class PaidForGoodTest : public QObject {
             for (const NodeId node : world.participants()) world.open_accounts(node, seed_accounts(node));
             QVERIFY(world.run_until(300 * ms));
             for (int years = 0; years < 3; ++years) {
-                int paid = 0, told = 0;
+                int paid = 0, reported = 0;
                 for (int number = 1; number <= 12; ++number) {
                     QVERIFY(world.submit(transfer_of(number), std::nullopt, [&](const runtime::OutAnswer& answer) {
                         if (!answer.applied) return;
-                        ++told;
+                        ++reported;
                         if (answer.outcome == Outcome::commit && !answer.duplicate) ++paid;
                     }));
                     QVERIFY(world.run_until(world.now_ns() + 1500 * ms));
                 }
-                QCOMPARE(told, 12);
+                QCOMPARE(reported, 12);
                 QCOMPARE(paid, years == 0 ? 12 : 0);
                 QCOMPARE(world.core(A)->books().ledger().find("A-EUR-1")->posted_minor, std::int64_t{100'000 - 12 * 100});
                 for (const NodeId node : world.nodes()) world.snapshot(node);
@@ -108,7 +108,7 @@ class PaidForGoodTest : public QObject {
                 for (const NodeId node : world.nodes()) {
                     if (!world.core(node)) continue;
                     const auto keys = known(world, node);
-                    std::map<base::Digest128, base::Xid> told;
+                    std::map<base::Digest128, base::Xid> reported;
                     std::vector<ports::Paid> found;
                     const auto read = runtime::read_paid(world.core(node)->config());
                     for (const auto* event : log_of(world.trace(), node)) read(*event, found);
@@ -116,7 +116,7 @@ class PaidForGoodTest : public QObject {
                         const auto at = keys.find(paid.key);
                         QVERIFY2(at != keys.end() && at->second == paid.xid,
                                  qPrintable(QString("seed %1: %2").arg(seed).arg(paid.xid.text().c_str())));
-                        told.emplace(paid.key, paid.xid);
+                        reported.emplace(paid.key, paid.xid);
                         ++compared;
                     }
                     if (protocol == "raft-2pc") continue;  // what its log has not summed up yet, the group tells once more
@@ -125,7 +125,7 @@ class PaidForGoodTest : public QObject {
                             return event.record() && event.xid == xid && event.record()->kind == events::RecordKind::decision &&
                                    event.record()->outcome == Outcome::commit;
                         });
-                        QVERIFY2(told.contains(key) || !moved, qPrintable(QString("seed %1: %2").arg(seed).arg(xid.text().c_str())));
+                        QVERIFY2(reported.contains(key) || !moved, qPrintable(QString("seed %1: %2").arg(seed).arg(xid.text().c_str())));
                     }
                 }
             };

@@ -11,7 +11,7 @@
 #include "view/advice/remedy.h"
 #include "view/fold/damage.h"
 #include "view/fold/decision_record.h"
-#include "view/queries/stands_since.h"
+#include "view/queries/state_since.h"
 #include "view/timeline/timeline_model.h"
 
 using namespace indoubt;

@@ -27,7 +27,7 @@ QString forReader(QString filter, const Context& context) {
     const auto found = times.match(filter);
     if (!found.hasMatch()) return filter;
     const auto hlc = [&](int part) { return QDateTime::fromString(found.captured(part), Qt::ISODate).toSecsSinceEpoch() * 1'000'000'000; };
-    return filter.replace(found.capturedStart(), found.capturedLength(), stretchText(hlc(1), hlc(2), context.feed->nowHlc(), context.session->zone()));
+    return filter.replace(found.capturedStart(), found.capturedLength(), timeRangeText(hlc(1), hlc(2), context.feed->nowHlc(), context.session->zone()));
 }
 
 }  // namespace
@@ -47,7 +47,7 @@ QString filterOf(const Context& context, const QString& causeKey) {
     return term + (there == 1 ? qs(cause->place()) : causeKey);
 }
 
-QString stretchText(std::int64_t fromHlc, std::int64_t toHlc, std::int64_t nowHlc, Zone zone) {
+QString timeRangeText(std::int64_t fromHlc, std::int64_t toHlc, std::int64_t nowHlc, Zone zone) {
     const auto time = [utc = zone == Zone::Utc](std::int64_t hlc) {
         return QDateTime::fromSecsSinceEpoch(hlc / 1'000'000'000, utc ? Qt::UTC : Qt::LocalTime);
     };

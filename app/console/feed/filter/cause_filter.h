@@ -13,7 +13,7 @@ std::vector<base::Xid> paymentsOf(const Context& context, const QString& causeKe
 // "cause:node-down.T": finds just the payments that the card counts, and those that join them.
 QString filterOf(const Context& context, const QString& causeKey);
 // "09:15:30..09:16:04", for a term of the filter. Both ends belong to it, to the second; with a date where it is not of today.
-QString stretchText(std::int64_t fromHlc, std::int64_t toHlc, std::int64_t nowHlc, Zone zone);
+QString timeRangeText(std::int64_t fromHlc, std::int64_t toHlc, std::int64_t nowHlc, Zone zone);
 bool asksForCause(const QString& filter);  // one that lasts, or may
 // "182 wait for it, too, ..." where none is listed under the cause that the filter names; empty: none does.
 QString listedElsewhere(const Context& context, const QString& filter);

@@ -24,7 +24,7 @@ PaymentsBegun::PaymentsBegun(const Context& context, QObject* parent) : QObject(
     });
 }
 
-bool PaymentsBegun::toldAll() const {
+bool PaymentsBegun::deliveredAll() const {
     const Feed& feed = *m_context.feed;
     return feed.wholeHlc() == 0 || (feed.span().first_hlc != 0 && feed.wholeHlc() <= feed.span().first_hlc);
 }
@@ -39,10 +39,10 @@ std::optional<quint64> PaymentsBegun::count() const {
     const Feed& feed = *m_context.feed;
     const quint64 here = feed.view().begun();
     if (feed.isFar()) {
-        const bool told = feed.view().flow_since() != 0 || feed.stretch().first;
-        return told && (feed.stretch().missing.isEmpty() || canBeRead()) ? std::optional(here) : std::nullopt;
+        const bool delivered = feed.view().flow_since() != 0 || feed.stretch().first;
+        return delivered && (feed.stretch().missing.isEmpty() || canBeRead()) ? std::optional(here) : std::nullopt;
     }
-    if (toldAll()) return here;
+    if (deliveredAll()) return here;
     if (!m_before) return std::nullopt;
     return static_cast<quint64>(static_cast<qint64>(here) + *m_before);
 }
@@ -53,7 +53,7 @@ void PaymentsBegun::look() {
         m_wait = on_disk_s;
         m_patience = again_s;
     }
-    if (m_busy || toldAll() || !canBeRead() || !feed.connected() || feed.reading() || feed.span().first_hlc == 0 ||
+    if (m_busy || deliveredAll() || !canBeRead() || !feed.connected() || feed.reading() || feed.span().first_hlc == 0 ||
         !m_context.executor->hasClient())
         return;
     const view::View& newest = feed.newest();
@@ -80,12 +80,12 @@ void PaymentsBegun::ask() {
         const std::int64_t since = then.flow_since();
         return std::pair(quint64{then.begun()}, std::make_shared<const PaidBefore>(PaidBefore{then.flow(since), since, at / of_a_second}));
     };
-    m_context.executor->run(this, {}, count, [this, of = m_counted](const auto& told) {
+    m_context.executor->run(this, {}, count, [this, of = m_counted](const auto& delivered) {
         m_busy = false;
         m_wait = m_patience = std::min(std::max(2 * m_patience, again_s), again_most_s);  // what is behind is read meanwhile
-        if (of.atHlc != m_counted.atHlc || !told.ok()) return;
-        m_before = static_cast<qint64>(told->first) - static_cast<qint64>(of.here);
-        m_paid = told->second;
+        if (of.atHlc != m_counted.atHlc || !delivered.ok()) return;
+        m_before = static_cast<qint64>(delivered->first) - static_cast<qint64>(of.here);
+        m_paid = delivered->second;
         m_patience = 0;
         m_counted.atHlc = 0;
         emit changed();

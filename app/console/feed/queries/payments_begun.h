@@ -34,7 +34,7 @@ class PaymentsBegun : public QObject {
         std::int64_t atHlc = 0;
         quint64 here = 0, gaps = 0;
     };
-    bool toldAll() const;
+    bool deliveredAll() const;
     bool canBeRead() const;  // the logs that say what has begun
     void look();
     void ask();

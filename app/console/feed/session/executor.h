@@ -78,10 +78,10 @@ class Executor : public QObject {
             if (source.stop_requested()) return;
             giveWay();
             const auto tell = [&](Part part) {
-                auto told = std::make_shared<Part>(std::move(part));
-                QMetaObject::invokeMethod(this, [this, source, guard, take, told] {
-                    if (guard && !source.stop_requested()) take(std::move(*told));
-                    else m_scans.start([rest = std::make_shared<Part>(std::move(*told))] {});  // a large answer is not freed here
+                auto delivered = std::make_shared<Part>(std::move(part));
+                QMetaObject::invokeMethod(this, [this, source, guard, take, delivered] {
+                    if (guard && !source.stop_requested()) take(std::move(*delivered));
+                    else m_scans.start([rest = std::make_shared<Part>(std::move(*delivered))] {});  // a large answer is not freed here
                 }, Qt::QueuedConnection);
             };
             look(source.get_token(), tell);

@@ -40,8 +40,8 @@ Session::Session(QObject* parent) : QObject(parent), m_person(sandboxPerson()), 
 }
 
 QString Session::roleWord() const {
-    if (!m_people.owner) {  // with a token of one's own, what that allows most
-        const view::Person& you = m_people.you;
+    if (!m_users.owner) {  // with a token of one's own, what that allows most
+        const view::Person& you = m_users.you;
         return you.administer ? tr("administrator") : you.approve ? tr("may approve") : you.act ? tr("may act") : tr("may look");
     }
     switch (m_role) {
@@ -72,7 +72,7 @@ void Session::setRole(Role role) {
 void Session::setCluster(theme::Environment environment, const QString& name, bool faultsAllowed) {
     if (environment == m_environment && name == m_cluster && faultsAllowed == m_faultsAllowed) return;
     const bool same = environment == m_environment;
-    if (!m_people.owner) m_people = {{}, {}, {{}, true, true, true}, true, true};  // of another token
+    if (!m_users.owner) m_users = {{}, {}, {{}, true, true, true}, true, true};  // of another token
     m_environment = environment;
     m_cluster = name;
     m_faultsAllowed = faultsAllowed;
@@ -87,9 +87,9 @@ void Session::setCluster(theme::Environment environment, const QString& name, bo
     emit preferencesChanged();
 }
 
-void Session::setPeople(const view::People& people) {
-    if (people == m_people) return;
-    m_people = people;
+void Session::setUsers(const view::Users& people) {
+    if (people == m_users) return;
+    m_users = people;
     if (!people.owner) m_person = QString::fromStdString(people.you.name);
     emit personChanged();
     emit clusterChanged();  // whether somebody else can be chosen
@@ -97,9 +97,9 @@ void Session::setPeople(const view::People& people) {
 }
 
 QString Session::whyNot(bool view::Person::*right) const {
-    if (m_people.you.*right) return {};
+    if (m_users.you.*right) return {};
     QStringList names;
-    for (const view::Person& person : m_people.people)
+    for (const view::Person& person : m_users.people)
         if (person.*right) names << QString::fromStdString(person.name);
     const QString word = right == &view::Person::act ? tr("act") : right == &view::Person::approve ? tr("approve") : tr("administer");
     return names.isEmpty() ? tr("You do not have the right to %1; the owner of the cluster gives it").arg(word)

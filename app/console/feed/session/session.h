@@ -10,7 +10,7 @@
 
 #include "base/ids.h"
 #include "ui/theme/tokens.h"
-#include "view/fold/people.h"
+#include "view/fold/users.h"
 
 namespace indoubt::console::feed {
 
@@ -38,10 +38,10 @@ class Session : public QObject {
     }
     void setPerson(const QString& name, Role role);      // sandbox only: elsewhere nobody acts under another's name; remembered
     void setRole(Role role);
-    bool personCanBeChosen() const { return m_environment == theme::Environment::Sandbox && m_people.owner; }
+    bool personCanBeChosen() const { return m_environment == theme::Environment::Sandbox && m_users.owner; }
     // Who may do what at the cluster, and whose token this console has: with a token of one's own, one is that person.
-    void setPeople(const view::People& people);
-    const view::People& people() const { return m_people; }
+    void setUsers(const view::Users& people);
+    const view::Users& people() const { return m_users; }
     QString whyNot(bool view::Person::*right) const;     // who sits here lacks this right; empty: they have it
 
     theme::Environment environment() const { return m_environment; }
@@ -74,7 +74,7 @@ class Session : public QObject {
   private:
     QString m_person;
     QString m_cluster;
-    view::People m_people{{}, {}, {{}, true, true, true}, true, true};  // until a cluster says more; an older one knows nobody but its owner
+    view::Users m_users{{}, {}, {{}, true, true, true}, true, true};  // until a cluster says more; an older one knows nobody but its owner
     Role m_role = Role::Owner;
     theme::Environment m_environment = theme::Environment::Sandbox;
     Zone m_zone = Zone::Local;

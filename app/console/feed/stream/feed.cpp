@@ -42,7 +42,7 @@ void Feed::attach(std::shared_ptr<client::OperatorClient> client) {
     m_attached = m_reading = true;
     m_wholeHlc = m_wallNs();  // until the cluster says more
     m_span = {};
-    m_behind = m_turnedAway = false;
+    m_behind = m_rejectedPayments = false;
     m_oldMarks.clear();
     inside->ask.start();
     inside->pool.start([inside, client] {
@@ -72,7 +72,7 @@ void Feed::drain() {
     if (p.restarted) {
         m_marks.clear();
         m_activity.clear();
-        m_told = {};
+        m_watermark = {};
         askClock();
         m_mode = TimeMode::Live;
         m_far = m_loading = false;

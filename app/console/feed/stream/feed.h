@@ -22,7 +22,7 @@
 #include "client/api/operator_client.h"
 #include "feed/stream/last_causes.h"
 #include "view/store/event_store.h"
-#include "view/fold/told_time.h"
+#include "view/fold/watermark_clock.h"
 #include "view/fold/view.h"
 
 namespace indoubt::console::feed {
@@ -135,7 +135,7 @@ class Feed : public QObject {
     events::Position lastPosition() const;
 
     // As of when view() is, in the cluster's hybrid clock: ages are nowHlc() - x. Live it is the moment up to which the cluster has told
-    // everything, which is now unless events are late (view/fold/told_time.h); in the past it is the cut's.
+    // everything, which is now unless events are late (view/fold/watermark_clock.h); in the past it is the cut's.
     std::int64_t nowHlc() const;
     std::int64_t pastHlc() const { return isPast() ? nowHlc() : 0; }  // which moment is shown, 0: now. Of another one a list keeps no row under the hand
     std::int64_t liveHlc() const;                               // without contact it stands where contact was lost
@@ -151,7 +151,7 @@ class Feed : public QObject {
     // acted on.
     bool outOfTouch() const { return m_attached && !m_connection.isEmpty(); }
     // And it will not by itself: whoever sits here is no longer let in. connection() says why. Over when another token stands in its file.
-    bool turnedAway() const { return outOfTouch() && m_turnedAway; }
+    bool rejectedCount() const { return outOfTouch() && m_rejectedPayments; }
     bool actable() const { return isLive() && !outOfTouch(); }
     // In touch, and the cluster has not told yet all that is so: what view() does not have may be all the same.
     bool reading() const { return connected() && m_reading; }
@@ -194,7 +194,7 @@ class Feed : public QObject {
     std::int64_t runningHlc() const;
     void heard(const Publication& news, bool past);
     void askClock();
-    void clockTold(const base::Result<client::ClusterClock>& clock, std::int64_t askedAtNs, std::int64_t cameAtNs);
+    void clockReceived(const base::Result<client::ClusterClock>& clock, std::int64_t askedAtNs, std::int64_t cameAtNs);
     void contact(const QString& trouble);
     bool inWindow(std::int64_t hlc) const;                      // the one that is shown has that moment
     bool canAsk() const;
@@ -231,8 +231,8 @@ class Feed : public QObject {
     std::int64_t m_cutHlc = 0, m_aimHlc = 0;                    // the moment shown; the one that was asked for, 0: an event was
     std::int64_t m_lostHlc = 0;                                 // 0: in touch, or never was
     QString m_connection, m_stream;                             // the second: as the stream of events says
-    bool m_attached = false, m_steps = false, m_reading = false, m_turnedAway = false;
-    view::ToldTime m_told;                                      // what time it is, as the cluster says
+    bool m_attached = false, m_steps = false, m_reading = false, m_rejectedPayments = false;
+    view::WatermarkClock m_watermark;                                      // what time it is, as the cluster says
     std::int64_t m_lastHlc = 0, m_lastHlcAtNs = 0, m_lagNs = 0; // where it does not
     std::int64_t m_endsAfterNs = 0;                             // 0: time runs
     bool m_behind = false;

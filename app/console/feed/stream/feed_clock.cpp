@@ -17,7 +17,7 @@ constexpr std::int64_t late_most_ns = 10'000'000'000, fresh_ns = 2'000'000'000; 
 
 std::int64_t Feed::runningHlc() const {
     if (m_endsAfterNs > 0) return m_lastHlc + m_endsAfterNs;
-    if (m_attached && m_told.known()) return m_reading ? m_told.now(steadyNs()) : m_told.hlc(steadyNs());
+    if (m_attached && m_watermark.known()) return m_reading ? m_watermark.now(steadyNs()) : m_watermark.hlc(steadyNs());
     const std::int64_t wall = m_wallNs(), since = m_lastHlc ? m_lastHlc + (steadyNs() - m_lastHlcAtNs) : 0;
     // Simulated and recorded time is far from ours: follow the events alone. A cluster lives now, however long it has been idle.
     if (!m_attached && m_lastHlc && wall - m_lastHlc > day_ns) return since;
@@ -25,7 +25,7 @@ std::int64_t Feed::runningHlc() const {
 }
 
 std::int64_t Feed::lagNs() const {
-    if (m_attached && m_told.known()) return m_reading ? 0 : m_told.late_ns(steadyNs());
+    if (m_attached && m_watermark.known()) return m_reading ? 0 : m_watermark.late_ns(steadyNs());
     // An older service does not say what time it is there. What came late after a gap says nothing of now: a stream that is read and silent
     // is not behind.
     return steadyNs() - m_lastHlcAtNs > fresh_ns ? 0 : m_lagNs;
@@ -35,7 +35,7 @@ bool Feed::behind() const { return m_behind && lagNs() > behind_until_ns; }
 
 void Feed::heard(const Publication& news, bool past) {
     const std::int64_t now = steadyNs();
-    m_told.heard(news.heardHlc, now);
+    m_watermark.heard(news.heardHlc, now);
     m_lastHlc = news.lastHlc;
     m_lastHlcAtNs = now;
     // From the event to here. What is told of the past is old without anybody being late: then only our own share.
@@ -57,22 +57,22 @@ void Feed::askClock() {
             this,
             [this, client, clock, asked, came] {
                 m_inside->asks = false;
-                if (client == m_inside->client) clockTold(clock, asked, came);
+                if (client == m_inside->client) clockReceived(clock, asked, came);
             },
             Qt::QueuedConnection);
     });
 }
 
 // Without an answer and without events the cluster is not there, although nothing has broken: its process may be suspended.
-void Feed::clockTold(const base::Result<client::ClusterClock>& clock, std::int64_t askedAtNs, std::int64_t cameAtNs) {
+void Feed::clockReceived(const base::Result<client::ClusterClock>& clock, std::int64_t askedAtNs, std::int64_t cameAtNs) {
     if (clock) {
-        m_told.answered({clock->now_hlc, clock->told_hlc, clock->newest_hlc}, askedAtNs, cameAtNs);
+        m_watermark.answered({clock->now_hlc, clock->told_hlc, clock->newest_hlc}, askedAtNs, cameAtNs);
         if (m_connection != m_stream) contact(m_stream);
     } else if (clock.error().code == base::ErrorCode::unimplemented) {
         m_inside->ask.stop();
     } else if (clock.error().code == base::ErrorCode::unauthenticated) {
         m_inside->ask.stop();  // until the stream is back
-        m_turnedAway = true;
+        m_rejectedPayments = true;
         contact(m_stream.isEmpty() ? qs(clock.error().message) : m_stream);
     } else if (clock.error().code == base::ErrorCode::deadline_exceeded && m_connection.isEmpty() && m_lastHlcAtNs < askedAtNs) {
         contact(tr("The cluster does not answer."));
@@ -84,7 +84,7 @@ void Feed::contact(const QString& trouble) {
     const bool was = m_connection.isEmpty();
     const std::int64_t now = runningHlc();
     m_connection = trouble;
-    if (trouble.isEmpty() && std::exchange(m_turnedAway, false) && m_attached) m_inside->ask.start();
+    if (trouble.isEmpty() && std::exchange(m_rejectedPayments, false) && m_attached) m_inside->ask.start();
     m_lostHlc = m_connection.isEmpty() ? 0 : was && m_lastHlc ? now : m_lostHlc;
     emit connectionChanged(m_connection);
 }

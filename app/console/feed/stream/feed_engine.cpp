@@ -16,7 +16,7 @@ namespace {
 using Clock = std::chrono::steady_clock;
 constexpr auto publish_interval = std::chrono::milliseconds(33);
 constexpr auto silence = std::chrono::milliseconds(300);
-constexpr auto told_silence = std::chrono::seconds(5);  // an older service dates what was missed by its newest event
+constexpr auto reported_silence = std::chrono::seconds(5);  // an older service dates what was missed by its newest event
 constexpr auto patience = std::chrono::seconds(20);  // by then something is shown in any case
 constexpr std::size_t slice_events = 4096;          // between two looks at orders: some milliseconds
 constexpr std::size_t overlap_events_max = 16384;   // an heir begins so far back, so that what comes late finds its place in it
@@ -38,7 +38,7 @@ void addActivity(std::vector<ActivitySecond>& activity, std::int64_t second, qui
 
 // A reader that was away too long, or too slow, has missed events, and is told the state anew.
 bool tellsAnew(const events::Event& event) {
-    return event.kind == events::EventKind::gap && event.note() && event.note()->text.ends_with(view::told_anew);
+    return event.kind == events::EventKind::gap && event.note() && event.note()->text.ends_with(view::delivered_anew);
 }
 
 }  // namespace
@@ -350,7 +350,7 @@ void FeedEngine::answerSeek() {
 void FeedEngine::seeWhetherWhole() {
     if (!m_reading) return;
     const auto now = Clock::now();
-    if (m_missed && now - m_batchAt >= told_silence) goOn();
+    if (m_missed && now - m_batchAt >= reported_silence) goOn();
     const bool late = now - m_beganAt >= patience, broken = m_draft.connection && !m_draft.connection->empty();
     const bool silent = now - m_batchAt >= silence || m_history.now().last_hlc() >= m_behindHlc;
     if (m_inTouch && !m_says && !m_missed && (silent || late)) {

@@ -8,8 +8,8 @@
 namespace indoubt::console::feed {
 
 namespace {
-constexpr std::size_t stretch_events = 20'000;  // some seconds of full load, or a quiet day; a few megabytes
-constexpr std::size_t told_max = 32;            // as view::History keeps
+constexpr std::size_t range_events = 20'000;  // some seconds of full load, or a quiet day; a few megabytes
+constexpr std::size_t delivered_max = 32;     // as view::History keeps
 }  // namespace
 
 PastWindow::PastWindow(std::function<void(PastShown&&)> show) : m_show(std::move(show)) {
@@ -26,7 +26,7 @@ void PastWindow::load(std::shared_ptr<client::OperatorClient> client, quint64 nu
     m_latest = number;
     m_thread.start([this, client = std::move(client), number, aim] {
         if (m_latest != number) return;
-        auto moment = client->moment(aim.hlc, stretch_events);
+        auto moment = client->moment(aim.hlc, range_events);
         if (m_latest != number) return;
         if (!moment.ok()) {
             PastShown none;
@@ -39,7 +39,7 @@ void PastWindow::load(std::shared_ptr<client::OperatorClient> client, quint64 nu
         m_about = std::move(*moment);
         m_about.state = {};
         m_about.events = {};
-        for (const auto& [xid, events] : m_told) tellHere(xid, events);
+        for (const auto& [xid, events] : m_delivered) tellHere(xid, events);
         const auto& rows = m_history->events();
         const auto at = aim.event.empty() ? view::no_row : rows.find(aim.event);
         const auto behind = static_cast<std::int64_t>(at != view::no_row ? rows.position_of(at) + 1 : m_history->cut_at(aim.hlc));
@@ -90,9 +90,9 @@ void PastWindow::tell(const base::Xid& xid, std::vector<events::Event> events) {
             if (m_shown != 0 && m_shown == m_latest)
                 this->show(m_shown, m_behind == view::no_row ? 0 : m_history->events().position_of(m_behind) + 1, true);
         }
-        std::erase_if(m_told, [&](const auto& one) { return one.first == xid; });
-        m_told.emplace_back(xid, std::move(events));
-        if (m_told.size() > told_max) m_told.erase(m_told.begin());
+        std::erase_if(m_delivered, [&](const auto& one) { return one.first == xid; });
+        m_delivered.emplace_back(xid, std::move(events));
+        if (m_delivered.size() > delivered_max) m_delivered.erase(m_delivered.begin());
     });
 }
 

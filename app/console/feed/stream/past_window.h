@@ -52,10 +52,10 @@ class PastWindow {
     std::atomic<quint64> m_latest = 0;
     // The thread's own.
     std::optional<view::History> m_history;
-    client::Moment m_about;               // without its events
+    client::PointInTime m_about;          // without its events
     view::RowId m_behind = view::no_row;  // what was last shown ends with it,
     quint64 m_shown = 0;                  // and answered this order
-    std::vector<std::pair<base::Xid, std::vector<events::Event>>> m_told;
+    std::vector<std::pair<base::Xid, std::vector<events::Event>>> m_delivered;
     QThreadPool m_thread;
 };
 

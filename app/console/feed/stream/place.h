@@ -23,7 +23,7 @@ class Navigator : public QObject {
     void openFiltered(const QString& place, const QString& filter) { emit filterRequested(place, filter); }
     void say(const QString& text, bool problem = false) { emit noticeRequested(text, problem); }  // short notice at the window's foot
     // What somebody waits for or has to know about a payment: it stays until it is read, also over lunch. `hlc`: since when it is so; 0: now.
-    void tell(const QString& text, const base::Xid& xid, std::int64_t hlc = 0) { emit newsRequested(text, xid, hlc); }
+    void tell(const QString& text, const base::Xid& xid, std::int64_t hlc = 0) { emit notificationsRequested(text, xid, hlc); }
     void run(const QString& command) { emit commandRequested(command); }                           // by id of the registry
     void runFor(const QString& command, const QString& cause) { emit remedyRequested(command, cause); }  // a cause's step (feed/text/cause_words.h), for its payments only
     void report(const base::Xid& xid) { emit reportRequested(xid); }
@@ -34,7 +34,7 @@ class Navigator : public QObject {
     void paymentRequested(const QString& place, const base::Xid& xid);
     void filterRequested(const QString& place, const QString& filter);
     void noticeRequested(const QString& text, bool problem);
-    void newsRequested(const QString& text, const base::Xid& xid, std::int64_t hlc);
+    void notificationsRequested(const QString& text, const base::Xid& xid, std::int64_t hlc);
     void commandRequested(const QString& command);
     void remedyRequested(const QString& command, const QString& cause);
     void reportRequested(const base::Xid& xid);

@@ -16,7 +16,7 @@
 #include "view/fold/foreign.h"
 #include "view/fold/obstacles.h"
 #include "view/fold/other_program.h"
-#include "view/fold/turned_away.h"
+#include "view/fold/rejections.h"
 
 namespace indoubt::console::feed {
 
@@ -111,14 +111,14 @@ void fillFault(CauseWords& words, const view::FaultRow& fault, bool away) {
 
 // A link that is whole again brings no vote back that was lost: only what is decided is told again.
 void fillWhole(CauseWords& words, const view::View& view, const view::Cause& cause) {
-    const std::size_t votes = view::still_collected(view, cause), told = cause.payments.size() - votes;
+    const std::size_t votes = view::still_collected(view, cause), delivered = cause.payments.size() - votes;
     if (votes == 0) return;
     const QString id = qs(cause.payments.front().coordinator.name());
     const bool aborts = !view.shape() || !commit::declared_of(view.shape()->protocol.name).acceptors;
     const QString end = aborts ? counted(votes, Causes::tr("1 is aborted when %1's time for votes runs out."), Causes::tr("%1 are aborted when %2's time for votes runs out."))
                                : counted(votes, Causes::tr("1 is decided when %1's time for votes runs out."), Causes::tr("%1 are decided when %2's time for votes runs out."));
     words.best = end.arg(id);
-    if (told > 0) words.remark = counted(told, Causes::tr("1 is decided, and told again within seconds."), Causes::tr("%1 are decided, and told again within seconds."));
+    if (delivered > 0) words.remark = counted(delivered, Causes::tr("1 is decided, and told again within seconds."), Causes::tr("%1 are decided, and told again within seconds."));
     else words.steps = {{Causes::tr("Settle"), QString::fromLatin1(settle_at_desk)}};  // to ask again brings no vote
 }
 

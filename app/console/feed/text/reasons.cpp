@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <optional>
 
-#include "view/advice/told.h"
+#include "view/advice/customer_informed.h"
 #include "base/ids.h"
 #include "events/alert.h"
 #include "events/hand_over.h"
-#include "events/lapse.h"
-#include "events/second_person.h"
+#include "events/approval_expiry.h"
+#include "events/approval.h"
 #include "feed/text/customer_words.h"
 #include "feed/text/said.h"
 #include "feed/text/wording.h"
@@ -26,11 +26,11 @@ static std::optional<events::Alert> alertIn(std::string_view actor, std::string_
     return events::alert_of(note);
 }
 
-static bool lapsed(std::string_view action) { return action == events::note_of(events::Lapse{}).action; }
+static bool invalidated(std::string_view action) { return action == events::note_of(events::Expiry{}).action; }
 
 QString reasonText(std::string_view actor, std::string_view action, std::string_view reason) {
     const auto alert = alertIn(actor, action, reason);
-    if (lapsed(action)) return factsText(reason);
+    if (invalidated(action)) return factsText(reason);
     // Why an order was refused the service says.
     if (!alert) return action.starts_with(events::refused_action({})) ? said(reason) : reasonText(reason);
     const QString read = said(alert->text);
@@ -38,7 +38,7 @@ QString reasonText(std::string_view actor, std::string_view action, std::string_
 }
 
 QString actorText(std::string_view actor, std::string_view action) {
-    if (lapsed(action)) return said(actor);  // the cluster
+    if (invalidated(action)) return said(actor);  // the cluster
     const auto alert = alertIn(actor, action, {});
     return alert ? QCoreApplication::translate("Reasons", "rule %1").arg(qs(alert->rule)) : qs(actor);
 }
@@ -53,7 +53,7 @@ QString reasonText(std::string_view text) {
     if (const auto [by, why] = events::approved_of(text); !by.empty())
         return why.empty() ? QCoreApplication::translate("Reasons", "approved by %1").arg(qs(by))
                            : QCoreApplication::translate("Reasons", "approved by %1: %2").arg(qs(by), qs(why));
-    if (const auto sentences = advice::told_in(text); !sentences.empty())
+    if (const auto sentences = advice::informed_in(text); !sentences.empty())
         return QCoreApplication::translate("Reasons", "told the customer: %1").arg(saidToCustomer(sentences));
     return qs(text);
 }

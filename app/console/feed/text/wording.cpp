@@ -14,7 +14,7 @@
 #include "events/references.h"
 #include "feed/text/said.h"
 #include "view/fold/damage.h"
-#include "view/fold/forced_ways.h"
+#include "view/fold/forced_outcomes.h"
 
 namespace indoubt::console::feed {
 
@@ -228,9 +228,9 @@ QString stateWord(const view::Transaction& t) {
     if (t.contradictory()) return Wording::tr("contradictory");
     if (view::compensated(t)) return Wording::tr("%1, compensated").arg(theme::stateWord(stateOf(t)));
     if (t.damage) return Wording::tr("damage");
-    if (const auto ways = view::forced_ways(t); !ways.empty())  // not Transaction::heuristic: nobody can force "mixed"
-        return ways.size() > 1                                  ? Wording::tr("forced both ways")
-               : ways.front().outcome == events::Outcome::commit ? Wording::tr("forced COMMIT")
+    if (const auto outcomes = view::forced_outcomes(t); !outcomes.empty())  // not Transaction::heuristic: nobody can force "mixed"
+        return outcomes.size() > 1                                  ? Wording::tr("forced both ways")
+               : outcomes.front().outcome == events::Outcome::commit ? Wording::tr("forced COMMIT")
                                                                  : Wording::tr("forced ROLLBACK");
     if (waitsForSomebody(t)) return Wording::tr("decided");
     return theme::stateWord(stateOf(t));

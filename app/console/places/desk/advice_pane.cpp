@@ -20,7 +20,7 @@
 #include "places/desk/log_reading.h"
 #include "places/desk/outcome_check.h"
 #include "places/desk/request_box.h"
-#include "places/desk/told_box.h"
+#include "places/desk/informed_box.h"
 #include "feed/text/reasons.h"
 #include "feed/text/said.h"
 #include "ui/theme/metrics.h"
@@ -259,8 +259,8 @@ QWidget* AdvicePane::makeCustomer() {
     m_customer = wrapped({}, TextRole::Body, Ink::Text, box);
     m_customer->setObjectName(QStringLiteral("customerWords"));
     lines->addWidget(m_customer);
-    m_told = new ToldBox(m_context, box);
-    lines->addWidget(m_told);
+    m_informed = new InformedBox(m_context, box);
+    lines->addWidget(m_informed);
     m_beside = wrapped({}, TextRole::Small, Ink::Muted, box);
     m_beside->setObjectName(QStringLiteral("alsoOpen"));
     m_beside->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
@@ -339,8 +339,8 @@ void AdvicePane::refresh() {
     mark(m_settles, words.settles.isEmpty() ? Markup() : Markup::of(tr("<span style='color:%1'>Would settle it:</span> %2"), muted, words.settles));
     m_customer->setProperty("plain", words.customer);
     mark(m_customer, Markup::of(QStringLiteral("<span style='font-size:15px'>\"%1\"</span>"), words.customer));
-    m_told->show(*transaction);
-    m_told->parentWidget()->setVisible(!words.customer.isEmpty());  // databases have none
+    m_informed->show(*transaction);
+    m_informed->parentWidget()->setVisible(!words.customer.isEmpty());  // databases have none
     mark(m_beside, alsoOpen(view, *transaction, theme::tokensOf(this).text));
     put(m_off, off);
     fillActions(words, !off.isEmpty());

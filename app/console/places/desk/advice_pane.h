@@ -20,7 +20,7 @@ namespace indoubt::console::desk {
 
 class FactsList;
 class RequestBox;
-class ToldBox;
+class InformedBox;
 
 class AdvicePane : public widgets::Surface {
     Q_OBJECT
@@ -84,7 +84,7 @@ class AdvicePane : public widgets::Surface {
     widgets::TextLabel *m_title, *m_reason, *m_settles, *m_customer, *m_customerHead, *m_nothing, *m_result, *m_off, *m_why, *m_beside, *m_forceWhy;
     QVBoxLayout* m_actions;
     RequestBox* m_request;
-    ToldBox* m_told;
+    InformedBox* m_informed;
     QBoxLayout* m_halves;
     FactsList *m_rests, *m_next;
     QWidget *m_case, *m_rule, *m_resultBox;

@@ -12,7 +12,7 @@
 #include "events/stake.h"
 #include "feed/text/customer_words.h"
 #include "feed/text/evidence.h"
-#include "feed/text/off_by.h"
+#include "feed/text/discrepancy.h"
 #include "feed/text/said.h"
 #include "feed/queries/vote_time.h"
 #include "view/fold/damage.h"

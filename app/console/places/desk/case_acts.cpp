@@ -96,10 +96,10 @@ void CasePane::handOver() {
     if (from.empty()) leaveClaim();
     if (from.empty()) return send(remarkOn(m_xid, client::Action::claim, {}, {}, 0), done);
     auto* dialog = new HandOverDialog(m_context, m_xid, from, this);
-    connect(dialog, &HandOverDialog::decided, this, [this, owner, from, mine, done, xid = m_xid](const QString& words, qint64 lookAgainNs) {
+    connect(dialog, &HandOverDialog::decided, this, [this, owner, from, mine, done, xid = m_xid](const QString& words, qint64 reminderNs) {
         const std::string now = owner(xid);
         const auto action = mine ? events::OrderKind::release_claim : client::Action::claim;
-        if (now == from) return send(remarkOn(xid, action, words, {}, lookAgainNs), done);
+        if (now == from) return send(remarkOn(xid, action, words, {}, reminderNs), done);
         m_context.navigator->say(named(xid, now.empty() ? tr("Not recorded. It has been released since.")
                                                         : tr("Not recorded. %1 has claimed it since.").arg(qs(now))),
                                  true);
@@ -113,10 +113,10 @@ void CasePane::writeNote() {
     // sent again as they were, with their key and their time, and are written once. What was refused is refused for good by its key.
     auto unanswered = std::make_shared<std::map<QStringList, client::OrderRequest>>();
     connect(dialog, &NoteDialog::written, this,
-            [this, dialog, unanswered, xid = m_xid](const QString& words, const QString& ticket, const QString& due, qint64 lookAgainNs) {
+            [this, dialog, unanswered, xid = m_xid](const QString& words, const QString& ticket, const QString& due, qint64 reminderNs) {
                 const QStringList typed{words, ticket, due};
                 const auto [sent, first] = unanswered->try_emplace(typed);
-                if (first) sent->second = remarkOn(xid, client::Action::note, words, ticket, lookAgainNs);
+                if (first) sent->second = remarkOn(xid, client::Action::note, words, ticket, reminderNs);
                 const auto then = [dialog = QPointer<NoteDialog>(dialog), unanswered,
                                    typed](const base::Result<client::OrderReply>& reply) {
                     const auto is = [&](base::ErrorCode code) { return !reply.ok() && reply.error().code == code; };
@@ -130,11 +130,11 @@ void CasePane::writeNote() {
 }
 
 client::OrderRequest CasePane::remarkOn(const base::Xid& xid, client::Action action, const QString& words, const QString& ticket,
-                                        qint64 lookAgainNs) const {
+                                        qint64 reminderNs) const {
     client::OrderRequest request;
     request.xid = xid;
     request.action = action;
-    request.look_again_ns = lookAgainNs;
+    request.look_again_ns = reminderNs;
     m_context.session->sign(request, words.toStdString(), ticket.toStdString());
     return request;
 }

@@ -11,7 +11,7 @@
 #include "places/desk/request_box.h"
 #include "places/desk/words.h"
 #include "events/hand_over.h"
-#include "events/lapse.h"
+#include "events/approval_expiry.h"
 #include "events/references.h"
 #include "feed/text/reasons.h"
 #include "feed/text/said.h"
@@ -263,32 +263,32 @@ QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed:
     for (const auto& event : events)
         if (event.kind == events::EventKind::order && event.note() && event.note()->order) given.insert(nameOf(event, events::as_given(*event.note()->order)));
     QList<CellRow> rows;
-    bool lapsed = request && request->end == view::ForceRequest::End::none && !request->changed.empty();
-    const auto addLapse = [&] {
+    bool invalidated = request && request->end == view::ForceRequest::End::none && !request->changed.empty();
+    const auto addExpiry = [&] {
         CellRow row;
         row.cells = {text(feed::timeText(request->changed_hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(qs(request->asked_by), Tone::Reference), text({}),
                      text(tr("the request has lapsed")), text(feed::factsText(request->changed), Tone::Muted)};
         rows << row;
-        lapsed = false;
+        invalidated = false;
     };
     for (const auto& event : events) {
         const auto* note = event.note();
         const auto* record = event.kind == events::EventKind::append ? event.record() : nullptr;
-        const bool told = note && (event.kind == events::EventKind::order || event.kind == events::EventKind::refuse), written = record && record->kind == events::RecordKind::order;
-        const auto order = events::as_given(told ? note->order : written ? record->order : nullptr);
+        const bool informed = note && (event.kind == events::EventKind::order || event.kind == events::EventKind::refuse), written = record && record->kind == events::RecordKind::order;
+        const auto order = events::as_given(informed ? note->order : written ? record->order : nullptr);
         if (!order || (written && given.contains(nameOf(event, *order)))) continue;
-        const auto lapse = events::lapse_of(*order);
+        const auto approval_expiry = events::expiry_of(*order);
         const bool unanswered = request && request->end == view::ForceRequest::End::none;
-        if (unanswered && lapse && lapse->asked_hlc == request->asked_hlc) continue;  // addLapse() says it
+        if (unanswered && approval_expiry && approval_expiry->asked_hlc == request->asked_hlc) continue;  // addExpiry() says it
         const bool refused = event.kind == events::EventKind::refuse;
-        if (lapsed && event.hlc > request->changed_hlc) addLapse();
+        if (invalidated && event.hlc > request->changed_hlc) addExpiry();
         CellRow row;
         row.cells = {text(feed::timeText(event.hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(feed::actorText(order->actor, order->action), Tone::Reference), plate(event.node),
                      text(refused ? tr("refused: %1").arg(feed::said(note->text)) : feed::orderText(order->action)), text(feed::reasonText(order->actor, order->action, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
                           (order->look_again_ns > 0 ? u' ' + tr("Look again %1.").arg(feed::momentText(order->look_again_ns, event.hlc, session.zone(), feed::Precision::Minutes)) : QString()), Tone::Muted)};
         rows << row;
     }
-    if (lapsed) addLapse();
+    if (invalidated) addExpiry();
     return rows;
 }
 

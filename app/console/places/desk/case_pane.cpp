@@ -314,7 +314,7 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     if (m_context.session->databases() && decided && !t.damage) m_state->setText(tr("decided, not carried out"));
     const bool forced = t.heuristic != events::Heuristic::none;
     m_heuristic->setVisible(forced && !t.damage);
-    m_heuristic->setText(tr("forced: %1").arg(forcedWays(t)));
+    m_heuristic->setText(tr("forced: %1").arg(forcedOutcomes(t)));
     const std::int64_t due = t.look_again_ns ? t.look_again_ns : t.next_due_ns();  // the payment's own due time stands in the advice, too
     m_due->setVisible(due != 0 && (t.open() || t.look_again_ns != 0));
     m_due->setText((t.look_again_ns ? tr("look again %1") : tr("due %1")).arg(t.look_again_ns ? feed::hourText(due, now, m_context.session->zone()) : feed::dueText(due, now, m_context.session->zone())));

@@ -56,7 +56,7 @@ class CasePane : public widgets::Surface {
     void followEvent();
     QString named(const base::Xid& xid, const QString& text) const;
     client::OrderRequest remarkOn(const base::Xid& xid, client::Action action, const QString& words, const QString& ticket,
-                                  qint64 lookAgainNs) const;
+                                  qint64 reminderNs) const;
     void send(const client::OrderRequest& remark, const QString& done,
               const std::function<void(const base::Result<client::OrderReply>&)>& then = {});
     void showWhatIf(const view::Transaction& transaction);

@@ -11,7 +11,7 @@
 #include "events/order.h"
 #include "feed/text/said.h"
 #include "places/desk/case_pane.h"
-#include "view/advice/told.h"
+#include "view/advice/customer_informed.h"
 #include "view/filter/order_filter.h"
 
 namespace indoubt::console::desk {
@@ -24,13 +24,13 @@ struct Remark {
     std::int64_t hlc = 0;
 };
 
-// What the customer was told stands beside what to tell them (told_box.h).
+// What the customer was told stands beside what to tell them (informed_box.h).
 Remark remarkOf(const std::string& actor, const std::string& action, const std::string& reason, std::int64_t hlc) {
     using events::OrderKind;
     const bool note = action == events::word(OrderKind::note);
     if (!note && action != events::word(OrderKind::claim) && action != events::word(events::OrderKind::release_claim)) return {};
     const std::string why = events::take_over_of(reason).why;
-    if (why.empty() || !advice::told_in(why).empty()) return {};
+    if (why.empty() || !advice::informed_in(why).empty()) return {};
     return {CasePane::tr("%1: %2").arg(feed::qs(actor), feed::qs(why)), note, hlc};
 }
 

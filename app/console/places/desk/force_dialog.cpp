@@ -8,18 +8,18 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
-#include "view/advice/told.h"
+#include "view/advice/customer_informed.h"
 #include "base/written_amount.h"
 #include "places/desk/due_field.h"
 #include "places/desk/request_box.h"
 #include "places/desk/verdict_delegate.h"
-#include "events/second_person.h"
+#include "events/approval.h"
 #include "feed/text/reasons.h"
 #include "feed/text/said.h"
 #include "feed/queries/vote_time.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
-#include "view/queries/second_above.h"
+#include "view/queries/approval_threshold.h"
 #include "ui/widgets/data_table.h"
 #include "ui/widgets/labels.h"
 
@@ -70,7 +70,7 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
         const auto lookAgain = due->read();
         if (!lookAgain) return;
         const QString text = words->text().trimmed();
-        emit written(told->isChecked() ? feed::exact(advice::told_note({text.toStdString()})) : text, ticket->text().trimmed(), due->typed(), *lookAgain);
+        emit written(told->isChecked() ? feed::exact(advice::informed_note({text.toStdString()})) : text, ticket->text().trimmed(), due->typed(), *lookAgain);
         hide();  // it goes when the note is recorded
     });
 }
@@ -150,30 +150,30 @@ ForceDialog::ForceDialog(const feed::Context& context, const base::Xid& xid, con
     m_second = new widgets::TextLabel;
     m_second->setWordWrap(true);
     body()->addWidget(m_second);
-    showSecondPerson();
+    showApproval();
     actButton()->setObjectName(QStringLiteral("forceConfirm"));
     connect(this, &DialogFrame::acted, this, &ForceDialog::carryOut);
     connect(context.feed, &feed::Feed::advanced, this, &ForceDialog::review);
-    if (context.executor->hasClient()) askPeople();
+    if (context.executor->hasClient()) askUsers();
 }
 
 // The limit may be another one than when the window was opened.
-void ForceDialog::askPeople() {
+void ForceDialog::askUsers() {
     setBusy(true, tr("Reading who has to approve this..."));
-    m_context.executor->run(this, {}, [](client::OperatorClient& c) { return c.people(); }, [this](const base::Result<view::People>& people) {
+    m_context.executor->run(this, {}, [](client::OperatorClient& c) { return c.people(); }, [this](const base::Result<view::Users>& people) {
         if (!people.ok() && people.error().code != base::ErrorCode::unimplemented) {  // an older cluster asks nobody
             setBusy(true, tr("It cannot be read who has to approve this: %1").arg(feed::said(people.error().message)));
-            return QTimer::singleShot(1000, this, &ForceDialog::askPeople);
+            return QTimer::singleShot(1000, this, &ForceDialog::askUsers);
         }
-        if (people.ok()) m_context.session->setPeople(*people);
-        showSecondPerson();
+        if (people.ok()) m_context.session->setUsers(*people);
+        showApproval();
         setBusy(false);
     });
 }
 
 // Above a set amount the button only asks, and whoever presses it knows who answers.
-void ForceDialog::showSecondPerson(bool changed) {
-    const view::People& people = m_context.session->people();
+void ForceDialog::showApproval(bool changed) {
+    const view::Users& people = m_context.session->people();
     const auto transaction = m_context.feed->newest().find(m_xid);
     const auto above = transaction ? view::second_above(people.second_above, *transaction) : std::nullopt;
     const bool commits = m_force.outcome == events::Outcome::commit;
@@ -225,7 +225,7 @@ void ForceDialog::review() {
 void ForceDialog::sayAsked() {
     const auto& view = m_context.feed->newest();
     const auto transaction = view.find(m_xid);
-    const view::People& people = m_context.session->people();
+    const view::Users& people = m_context.session->people();
     const QString facts = transaction ? feed::factsText(view::evidence_of(*transaction, view.nodes())) : QString();
     m_context.navigator->say(tr("The request for %1 is made; nothing is forced yet. Who may approve it: %2. It holds until one of these facts changes: %3.")
                                  .arg(transaction ? feed::referenceText(*transaction) : qs(m_xid.short_text()), approversText(people, m_context.session->actor(), people.owner), facts));
@@ -236,13 +236,13 @@ void ForceDialog::carryOut() {
     request.xid = m_xid;
     request.action = m_force.outcome == events::Outcome::commit ? client::Action::force_commit : client::Action::force_rollback;
     request.branch = m_force.branch;
-    m_context.session->sign(request, advice::forced_and_told(m_reason->text().trimmed().toStdString(), m_told->text().trimmed().toStdString()),
+    m_context.session->sign(request, advice::forced_and_informed(m_reason->text().trimmed().toStdString(), m_told->text().trimmed().toStdString()),
                             m_ticket->text().trimmed().toStdString());
     disconnect(m_context.feed, &feed::Feed::advanced, this, &ForceDialog::review);
     setBusy(true, m_asks ? tr("Asking for a second person's approval...") : tr("Carrying out..."));
     // Reasons take minutes to write. What the button says is held against the limit once more before anything is sent.
     struct Answer {
-        std::optional<view::People> changed;  // then nothing was sent
+        std::optional<view::Users> changed;  // then nothing was sent
     };
     const auto carry = [request, asks = m_asks, transaction = m_context.feed->newest().find(m_xid)](client::OperatorClient& c) -> base::Result<Answer> {
         const auto people = c.people();
@@ -253,8 +253,8 @@ void ForceDialog::carryOut() {
     };
     m_context.executor->run(this, windowTitle(), carry, [this](const base::Result<Answer>& answer) {
         if (answer.ok() && answer->changed) {
-            m_context.session->setPeople(*answer->changed);
-            showSecondPerson(true);
+            m_context.session->setUsers(*answer->changed);
+            showApproval(true);
             setBusy(false);
             connect(m_context.feed, &feed::Feed::advanced, this, &ForceDialog::review);
             return review();

@@ -25,8 +25,8 @@ class NoteDialog : public widgets::DialogFrame {
     NoteDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent);
 
   signals:
-    // `due`: as it was typed, and lookAgainNs as DueField reads that now. Whoever takes it ends the dialog.
-    void written(const QString& words, const QString& ticket, const QString& due, qint64 lookAgainNs);
+    // `due`: as it was typed, and reminderNs as DueField reads that now. Whoever takes it ends the dialog.
+    void written(const QString& words, const QString& ticket, const QString& due, qint64 reminderNs);
 };
 
 // Takes a forced branch off the lists; who did so says what was compared, or how the damage was made good.
@@ -49,8 +49,8 @@ class ForceDialog : public widgets::DialogFrame {
 
   private:
     void review();
-    void askPeople();
-    void showSecondPerson(bool changed = false);  // since somebody read it here
+    void askUsers();
+    void showApproval(bool changed = false);  // since somebody read it here
     void carryOut();
     void sayAsked();
     void addBooks(const WhatIf& what, const QString& coordinator);

@@ -6,18 +6,19 @@
 #include "feed/text/said.h"
 #include "feed/text/wording.h"
 #include "places/desk/words.h"
-#include "view/fold/forced_ways.h"
+#include "view/fold/forced_outcomes.h"
 
 namespace indoubt::console::desk {
 
-QString forcedWays(const view::Transaction& transaction) {
-    QStringList ways;
-    for (const view::ForcedWay& way : view::forced_ways(transaction)) {
+QString forcedOutcomes(const view::Transaction& transaction) {
+    QStringList outcomes;
+    for (const view::ForcedOutcome& forced_outcome : view::forced_outcomes(transaction)) {
         QStringList nodes;
-        for (const auto node : way.at) nodes << feed::qs(node.name());
-        ways << (way.outcome == events::Outcome::commit ? tr("COMMIT at %1") : tr("ROLLBACK at %1")).arg(feed::listed(nodes));
+        for (const auto node : forced_outcome.at) nodes << feed::qs(node.name());
+        outcomes
+            << (forced_outcome.outcome == events::Outcome::commit ? tr("COMMIT at %1") : tr("ROLLBACK at %1")).arg(feed::listed(nodes));
     }
-    return ways.join(QStringLiteral(", "));
+    return outcomes.join(QStringLiteral(", "));
 }
 
 }  // namespace indoubt::console::desk

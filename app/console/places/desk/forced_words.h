@@ -7,6 +7,6 @@
 
 namespace indoubt::console::desk {
 
-QString forcedWays(const view::Transaction& transaction);  // empty: nothing was forced
+QString forcedOutcomes(const view::Transaction& transaction);  // empty: nothing was forced
 
 }  // namespace indoubt::console::desk

@@ -27,8 +27,8 @@ QString saidTogether(const std::vector<std::string>& sentences) {
 // It is decided: the servers that have it prepared are told, and that is no choice any more.
 AdviceAction carryOut(const view::View& view, const commit::Advice& advised, bool commits) {
     const int count = static_cast<int>(advised.to_tell.size());
-    const QString way = commits ? QStringLiteral("COMMIT") : QStringLiteral("ROLLBACK");
-    AdviceAction action{Act::Deliver, count == 1 ? tr("%1 at 1 server").arg(way) : tr("%1 at %2 servers").arg(way).arg(count),
+    const QString resolution = commits ? QStringLiteral("COMMIT") : QStringLiteral("ROLLBACK");
+    AdviceAction action{Act::Deliver, count == 1 ? tr("%1 at 1 server").arg(resolution) : tr("%1 at %2 servers").arg(resolution).arg(count),
                         advised.node};
     const auto away =
         std::find_if(advised.to_tell.begin(), advised.to_tell.end(), [&](const base::NodeId& node) { return !feed::reached(view, node); });

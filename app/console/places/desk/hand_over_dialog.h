@@ -15,7 +15,7 @@ class HandOverDialog : public widgets::DialogFrame {
     HandOverDialog(const feed::Context& context, const base::Xid& xid, const std::string& from, QWidget* parent);
 
   signals:
-    void decided(const QString& remark, qint64 lookAgainNs);  // as DueField reads it
+    void decided(const QString& remark, qint64 reminderNs);  // as DueField reads it
 
   private:
     QLineEdit* m_remark;

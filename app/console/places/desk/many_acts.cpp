@@ -108,14 +108,14 @@ void ManyPane::askForAbort(const Payments& payments, const QString& words) {
 void ManyPane::remark(client::Action action) {
     emit ordering();
     // The list goes on while somebody writes a reason: meant are those of when it was asked for.
-    const auto send = [this, action, payments = m_payments](const std::string& reason, std::int64_t lookAgainNs) {
+    const auto send = [this, action, payments = m_payments](const std::string& reason, std::int64_t reminderNs) {
         const batch::Wanted wanted{action, m_context.session->actor()};
         const auto summary = feed::summaryOf(m_context.feed->view(), *payments, wanted);
         start(payments,
               action == client::Action::claim              ? tr("Claim")
               : action == events::OrderKind::release_claim ? tr("Release")
                                                            : tr("Note"),
-              wanted, summary.groups(), reason, lookAgainNs);
+              wanted, summary.groups(), reason, reminderNs);
     };
     if (action == client::Action::claim) return send({}, 0);
     if (action == events::OrderKind::release_claim) {
@@ -137,7 +137,7 @@ void ManyPane::remark(client::Action action) {
 }
 
 void ManyPane::start(const Payments& payments, const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups,
-                     const std::string& reason, std::int64_t lookAgainNs) {
+                     const std::string& reason, std::int64_t reminderNs) {
     if (busy()) return;
     m_orderedFor = payments;
     m_ordered = what;
@@ -145,7 +145,7 @@ void ManyPane::start(const Payments& payments, const QString& what, const batch:
     m_secondInPlace = false;
     m_firstOfTwo = !groups.empty() && groups.front().order && groups.front().order->order == client::Action::refuse;
     m_stop->setEnabled(true);
-    m_orders.start(what, wanted, std::move(groups), {wanted.actor, reason, {}, feed::newKey(), lookAgainNs});
+    m_orders.start(what, wanted, std::move(groups), {wanted.actor, reason, {}, feed::newKey(), reminderNs});
     showRun();
 }
 

@@ -32,7 +32,7 @@ namespace {
 
 constexpr int advice_beside = 259, beside_from = 740;  // as wide as the advice on one payment; below it stands under the rest
 constexpr int look_again_ms = 100;
-constexpr std::int64_t told_late_ns = 2'000'000'000;  // what an order has set off is over by then, or waits for something else
+constexpr std::int64_t delivered_late_ns = 2'000'000'000;  // what an order has set off is over by then, or waits for something else
 
 int heightFor(qsizetype rows) { return theme::grid::tableHead + static_cast<int>(rows) * theme::grid::row + 1; }
 
@@ -53,10 +53,10 @@ ManyPane::ManyPane(const feed::Context& context, QWidget* parent) : QWidget(pare
     m_halves->addWidget(new widgets::Rule(Qt::Vertical, false, this));
     m_halves->addWidget(makeAdvice());
     connect(&m_orders, &feed::ManyOrders::progressed, this, &ManyPane::showRun);
-    connect(&m_orders, &feed::ManyOrders::finished, this, &ManyPane::awaitNews);
-    m_lookAgain.setSingleShot(true);
-    m_lookAgain.setInterval(look_again_ms);
-    connect(&m_lookAgain, &QTimer::timeout, this, &ManyPane::refresh);
+    connect(&m_orders, &feed::ManyOrders::finished, this, &ManyPane::awaitNotification);
+    m_reminderField.setSingleShot(true);
+    m_reminderField.setInterval(look_again_ms);
+    connect(&m_reminderField, &QTimer::timeout, this, &ManyPane::refresh);
     addCommands();
     showRun();
 }
@@ -215,14 +215,14 @@ void ManyPane::refresh() {
         m_words->setText(m_context.feed->notKnown());
         m_verdicts->setRows({});
         showActions({});
-        if (m_untold) m_lookAgain.start();
+        if (m_not_delivered) m_reminderField.start();
         return showRun();
     }
     m_looking = true;
     const batch::Wanted wanted{std::nullopt, m_context.session->actor()};
     m_context.executor->background(
         this, {},
-        [view = m_context.feed->view(), payments = m_payments, came = m_came, order = m_order, wanted, ordered = m_untold] {
+        [view = m_context.feed->view(), payments = m_payments, came = m_came, order = m_order, wanted, ordered = m_not_delivered] {
             Looked looked{feed::summaryOf(view, *payments, wanted)};
             looked.claimed = std::any_of(payments->begin(), payments->end(), [&](const base::Xid& xid) {
                 const auto payment = view.find(xid);
@@ -236,18 +236,17 @@ void ManyPane::refresh() {
             looked.order = order;
             looked.rows = paymentRows(looked.summary, *payments, came.get(), looked.order);
             for (const auto& group : looked.summary.groups())
-                looked.untold = looked.untold ||
-                                (ordered && group.order && std::any_of(group.payments.begin(), group.payments.end(), [&](const auto& one) {
-                                     return ordered->contains(one.xid);
-                                 }));
+                looked.unreported = looked.unreported || (ordered && group.order &&
+                                                          std::any_of(group.payments.begin(), group.payments.end(),
+                                                                      [&](const auto& one) { return ordered->contains(one.xid); }));
             return looked;
         },
-        [this, payments = m_payments, came = m_came, ordered = m_untold](const Looked& looked) {
+        [this, payments = m_payments, came = m_came, ordered = m_not_delivered](const Looked& looked) {
             m_looking = false;
-            if (payments != m_payments || came != m_came || ordered != m_untold) return refresh();
+            if (payments != m_payments || came != m_came || ordered != m_not_delivered) return refresh();
             if (m_orders.running() && m_orderedFor == m_payments) return;  // it was asked for before
-            if (looked.untold && mayBeTold()) return m_lookAgain.start();
-            if (std::exchange(m_untold, nullptr)) showResults();
+            if (looked.unreported && mayBeDelivered()) return m_reminderField.start();
+            if (std::exchange(m_not_delivered, nullptr)) showResults();
             showSummary(looked);
         });
 }
@@ -261,8 +260,8 @@ void ManyPane::offerMore(std::size_t payments) {
 }
 
 ManyPane::Came ManyPane::came() const {
-    const bool told = m_orderedFor == m_payments && !busy() && m_orders.all() > 0;
-    if (told) return {m_came, std::make_shared<const feed::ManyOrders::Results>(m_orders.results()), m_orders.leftOut()};
+    const bool reported = m_orderedFor == m_payments && !busy() && m_orders.all() > 0;
+    if (reported) return {m_came, std::make_shared<const feed::ManyOrders::Results>(m_orders.results()), m_orders.leftOut()};
     return m_result->isVisibleTo(this) ? Came{m_came, m_before.ordered, m_before.leftOut} : Came{m_came, nullptr, {}};
 }
 
@@ -276,7 +275,7 @@ void ManyPane::goOnWith(const Came& came) {
 }
 
 // Without contact nobody tells anything.
-bool ManyPane::mayBeTold() const { return !m_context.feed->outOfTouch() && m_context.feed->liveHlc() < m_toldBy; }
+bool ManyPane::mayBeDelivered() const { return !m_context.feed->outOfTouch() && m_context.feed->liveHlc() < m_deliveredBy; }
 
 void ManyPane::showSummary(const Looked& looked) {
     const batch::Summary& summary = looked.summary;
@@ -467,13 +466,13 @@ void ManyPane::showRun() {
 QString ManyPane::named(const QString& text) const { return tr("%1: %2").arg(m_ordered, text); }
 
 // All is done, and what the view knows is older: it would offer the same once more, for a moment.
-void ManyPane::awaitNews() {
+void ManyPane::awaitNotification() {
     auto ordered = std::make_shared<Ordered>();
     feed::ManyOrders::Results came = m_orders.results();
     for (const auto& [payment, outcome] : came)
         if (!m_remarked && outcome.end != batch::End::not_tried && outcome.end != batch::End::refused) ordered->insert(payment.xid);
-    m_untold = std::move(ordered);
-    m_toldBy = m_context.feed->liveHlc() + m_context.feed->lagNs() + told_late_ns;
+    m_not_delivered = std::move(ordered);
+    m_deliveredBy = m_context.feed->liveHlc() + m_context.feed->lagNs() + delivered_late_ns;
     if (m_orderedFor == m_payments) {
         if (m_remarked) std::erase_if(came, [](const auto& one) { return one.outcome.end == batch::End::done; });  // each stands as it did
         m_came = came.empty() ? nullptr : std::make_shared<const feed::ManyOrders::Results>(std::move(came));

@@ -60,11 +60,11 @@ class ManyPane : public QWidget {
         bool awaited = false;  // one of them is over, nobody has it, and somebody is to look at it again
         QList<widgets::CellRow> rows = {};
         std::vector<base::Xid> order = {};
-        bool untold = false;  // some that were just ordered look as they did before
+        bool unreported = false;  // some that were just ordered look as they did before
     };
     using Ordered = std::unordered_set<base::Xid, base::IdHash>;
-    bool busy() const { return m_orders.running() || m_untold; }
-    bool mayBeTold() const;
+    bool busy() const { return m_orders.running() || m_not_delivered; }
+    bool mayBeDelivered() const;
     void addCommands();  // of the buttons in the head, by name: together.cpp
     QWidget* makeCase();
     QWidget* makeAdvice();
@@ -79,7 +79,7 @@ class ManyPane : public QWidget {
     QString nextStepText(const QList<ManyAction>& actions) const;
     void giveWordsRoom();
     void showRun();
-    void awaitNews();
+    void awaitNotification();
     void showResults();
     QString named(const QString& text) const;
     void act(const QString& words);
@@ -91,7 +91,7 @@ class ManyPane : public QWidget {
     void remark(client::Action action);
     // `payments`: those that were shown when the button was pressed.
     void start(const Payments& payments, const QString& what, const batch::Wanted& wanted, std::vector<batch::Group> groups,
-               const std::string& reason, std::int64_t lookAgainNs = 0);
+               const std::string& reason, std::int64_t reminderNs = 0);
     // Asks why first: it goes into the log. A remark may say when to look at them again, as DueField reads it; else that is 0.
     enum class Why { Order, Note, Release };
     widgets::DialogFrame* askWhy(Why why, const QString& title, const QString& words, const QString& act,
@@ -107,9 +107,9 @@ class ManyPane : public QWidget {
     QList<ManyAction> m_offered;    // empty: nothing, or not known yet
     QList<QPushButton*> m_buttons;  // one for each that was offered since these payments were chosen
     bool m_looking = false;
-    std::shared_ptr<const Ordered> m_untold;  // the orders are over, and nothing is shown of that yet; null: none are
-    std::int64_t m_toldBy = 0;                // by then the view has heard of them
-    QTimer m_lookAgain;
+    std::shared_ptr<const Ordered> m_not_delivered;  // the orders are over, and nothing is shown of that yet; null: none are
+    std::int64_t m_deliveredBy = 0;                  // by then the view has heard of them
+    QTimer m_reminderField;
     std::shared_ptr<const feed::ManyOrders::Results> m_came;  // of the last order for these payments
     Came m_before;                                            // in another language
     std::vector<base::Xid> m_order;                           // of the rows: it stays as long as they say of the same

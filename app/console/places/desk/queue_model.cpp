@@ -284,7 +284,7 @@ bool QueueModel::belongs(Queue queue, const view::Transaction& t, std::int64_t n
         case Queue::Watched: return m_context.session->watches(t.xid);
         case Queue::ToApprove: return t.to_approve() && !askedMyself(*m_context.session, *t.request) && m_context.session->whyNot(&view::Person::approve).isEmpty();
         case Queue::PastDue: return view::past_due(t, now);
-        case Queue::LookAgain: return t.look_again_ns != 0 && t.look_again_ns <= now;  // open or over, until somebody has looked
+        case Queue::Reminders: return t.look_again_ns != 0 && t.look_again_ns <= now;  // open or over, until somebody has looked
     }
     return false;
 }
@@ -341,7 +341,7 @@ std::vector<base::Xid> QueueModel::collect() {
         if (cause.kind == view::Cause::Kind::damage || cause.kind == view::Cause::Kind::heuristic)
             for (const auto& xid : cause.payments)
                 if (const auto t = view.find(xid)) look(*t);
-    for (const auto& xid : view.to_look_at_again())
+    for (const auto& xid : view.reminder_due())
         if (const auto t = view.find(xid)) look(*t);
     for (const auto& xid : *m_context.session->watched())
         if (const auto t = view.find(xid)) look(*t);

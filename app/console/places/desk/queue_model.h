@@ -21,7 +21,7 @@
 
 namespace indoubt::console::desk {
 
-enum class Queue { Stuck, Undelivered, Waiting, Heuristic, Damage, Watched, ToApprove, PastDue, LookAgain };
+enum class Queue { Stuck, Undelivered, Waiting, Heuristic, Damage, Watched, ToApprove, PastDue, Reminders };
 inline constexpr int queue_count = 9;
 enum class Whose { All, Mine, Unclaimed };  // of the queue or cause; but Mine are all that somebody has claimed, wherever they stand
 

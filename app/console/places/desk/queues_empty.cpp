@@ -2,7 +2,7 @@
 #include "feed/filter/filter_hint.h"
 #include "feed/text/wording.h"
 #include "places/desk/queues_pane.h"
-#include "places/desk/to_tell_pane.h"
+#include "places/desk/reminders_pane.h"
 #include "ui/widgets/filter_field.h"
 #include "ui/widgets/labels.h"
 
@@ -62,7 +62,7 @@ void QueuesPane::showEmpty() {
             case Queue::PastDue:
                 m_empty->setText(tr("No open payment is past its due time."));
                 break;
-            case Queue::LookAgain:
+            case Queue::Reminders:
                 m_empty->setText(tr("No payment is to be looked at again by now."));
                 break;
             case Queue::ToApprove:

@@ -25,7 +25,7 @@ static constexpr Queue usual[] = {Queue::Damage,  Queue::Heuristic, Queue::Stuck
 bool QueuesPane::shows(Queue queue) const {
     if (m_model->count(queue) > 0 || m_model->queue() == queue) return true;
     const bool always = queue == Queue::Stuck || queue == Queue::Undelivered || queue == Queue::Watched;
-    return queue != Queue::ToApprove && queue != Queue::LookAgain && (always || !m_context.session->databases());
+    return queue != Queue::ToApprove && queue != Queue::Reminders && (always || !m_context.session->databases());
 }
 
 int QueuesPane::usualQueues() const {

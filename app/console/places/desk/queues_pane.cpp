@@ -15,7 +15,7 @@
 #include <utility>
 
 #include "places/desk/causes_box.h"
-#include "places/desk/to_tell_pane.h"
+#include "places/desk/reminders_pane.h"
 #include "feed/text/cause_words.h"
 #include "feed/filter/filter_hint.h"
 #include "feed/filter/filter_language.h"
@@ -40,7 +40,7 @@ class QueuesPane::Language {
 
 QueuesPane::~QueuesPane() = default;
 
-static constexpr Queue seldom[] = {Queue::ToApprove, Queue::LookAgain};  // on top while there is something in them: else they only take room
+static constexpr Queue seldom[] = {Queue::ToApprove, Queue::Reminders};  // on top while there is something in them: else they only take room
 
 static QString whoseKey() { return QStringLiteral("desk/whose"); }
 
@@ -86,7 +86,7 @@ QueuesPane::QueuesPane(const feed::Context& context, QWidget* parent) : QWidget(
     m_group = new QButtonGroup(this);
     m_group->setExclusive(true);
     addQueue(Queue::ToApprove, theme::Glyph::Check, tr("to approve"));
-    addQueue(Queue::LookAgain, theme::Glyph::Clock, tr("to look at again"));
+    addQueue(Queue::Reminders, theme::Glyph::Clock, tr("to look at again"));
     for (const Queue queue : seldom) m_rows[int(queue)]->hide();
     addQueue(Queue::Stuck, theme::Glyph::InDoubt, tr("in doubt > 2 s"));
     addQueue(Queue::Undelivered, theme::Glyph::Committing, tr("decided, not delivered"));
@@ -315,7 +315,7 @@ void QueuesPane::openUrgent() {
         markQueue();
     }
     if (m_byHand || m_model->count(Whose::All) > 0 || !m_filter->text().isEmpty()) return;
-    for (const Queue queue : {Queue::Stuck, Queue::Damage, Queue::Undelivered, Queue::Heuristic, Queue::Waiting, Queue::LookAgain})
+    for (const Queue queue : {Queue::Stuck, Queue::Damage, Queue::Undelivered, Queue::Heuristic, Queue::Waiting, Queue::Reminders})
         if (m_model->count(queue) > 0) return open(queue);
 }
 

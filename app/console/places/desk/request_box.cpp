@@ -18,7 +18,7 @@
 #include "ui/theme/theme.h"
 #include "ui/widgets/labels.h"
 #include "view/audit/past_requests.h"
-#include "view/queries/second_above.h"
+#include "view/queries/approval_threshold.h"
 
 namespace indoubt::console::desk {
 
@@ -71,12 +71,12 @@ QString wantedText(const view::View& view, const view::ForceRequest& request) {
 }
 
 bool askedMyself(const feed::Session& session, const view::ForceRequest& request) {
-    const view::People& people = session.people();
+    const view::Users& people = session.people();
     if (people.owner && request.owner && !people.practises) return true;
     return qs(request.asked_by).compare(session.person(), Qt::CaseInsensitive) == 0;
 }
 
-QString approversText(const view::People& people, const std::string& asker, bool by_owner) {
+QString approversText(const view::Users& people, const std::string& asker, bool by_owner) {
     QStringList names;
     for (const auto& person : people.people)
         if (person.approve && qs(person.name).compare(qs(asker), Qt::CaseInsensitive) != 0) names << qs(person.name);

@@ -72,6 +72,6 @@ QString wantedText(const view::View& view, const view::ForceRequest& request);
 bool askedMyself(const feed::Session& session, const view::ForceRequest& request);
 
 // Who may approve what `asker` asks for: "Ben Roth or the owner of the cluster". `by_owner`: with the cluster's own token.
-QString approversText(const view::People& people, const std::string& asker, bool by_owner);
+QString approversText(const view::Users& people, const std::string& asker, bool by_owner);
 
 }  // namespace indoubt::console::desk

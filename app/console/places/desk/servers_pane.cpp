@@ -53,12 +53,12 @@ static QString silence(const view::View& view, base::NodeId server) {
 QList<ServersPane::Line> ServersPane::linesOf(const view::Transaction& t, const std::vector<events::Event>& events) const {
     const auto& view = m_context.feed->view();
     const std::int64_t now = m_context.feed->nowHlc();
-    const auto told = advice::told_at_servers(events);
+    const auto evidence = advice::evidence_at_servers(events);
     QList<Line> lines;
     for (const auto& branch : t.branches) {
-        const auto there = std::find_if(told.begin(), told.end(), [&](const auto& one) { return one.node == branch.node; });
+        const auto there = std::find_if(evidence.begin(), evidence.end(), [&](const auto& one) { return one.node == branch.node; });
         const bool reached = feed::reached(view, branch.node), prepared = branch.in_doubt();
-        const QString asked = there == told.end()
+        const QString asked = there == evidence.end()
                                   ? QString()
                                   : tr("asked at %1").arg(feed::timeText(there->hlc, m_context.session->zone(), feed::Precision::Seconds));
         lines << Line{Line::Kind::Server, feed::nodeTitle(view, branch.node), prepared ? asked : QString(), qs(branch.node.name())};
@@ -66,9 +66,9 @@ QList<ServersPane::Line> ServersPane::linesOf(const view::Transaction& t, const 
             lines << Line{Line::Kind::Words, tr("state"), feed::said(branch.state()), {}};
         else if (!reached)
             lines << Line{Line::Kind::Words, tr("state"), silence(view, branch.node), {}};
-        else if (there == told.end())
+        else if (there == evidence.end())
             lines << Line{Line::Kind::Words, tr("state"), tr("The server is being asked..."), {}};
-        if (!prepared || there == told.end()) continue;
+        if (!prepared || there == evidence.end()) continue;
         for (const events::AtServer& one : there->branches) {
             for (const auto& fact : advice::facts_of(one, t.decision, now - there->hlc)) {
                 using Kind = advice::ServerFact::Kind;

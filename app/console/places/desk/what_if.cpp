@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "events/stake.h"
-#include "feed/text/off_by.h"
+#include "feed/text/discrepancy.h"
 #include "feed/text/said.h"
 #include "places/desk/case_cells.h"
 #include "places/desk/case_facts.h"

@@ -40,7 +40,7 @@ Standing standingOf(const workload::OrderResult& result) {
             return result.duplicate ? Standing::PaidBefore : Standing::Paid;
         case workload::OrderOutcome::rejected:
             return result.not_begun ? Standing::NotBegun : result.suspected ? Standing::Suspected : Standing::Refused;
-        case workload::OrderOutcome::parked:
+        case workload::OrderOutcome::scheduled:
             return Standing::Kept;
         case workload::OrderOutcome::unknown:
             break;

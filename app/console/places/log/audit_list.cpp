@@ -13,8 +13,8 @@
 #include "feed/text/said.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/typed_text.h"
+#include "view/audit/bulk_actions.h"
 #include "view/audit/order_result.h"
-#include "view/audit/presses.h"
 #include "view/filter/order_filter.h"
 #include "view/fold/written_time.h"
 
@@ -50,7 +50,7 @@ const std::string& auditKey(const view::GivenOrder& order, AuditColumn column) {
 }
 
 // The first order says who, when, what and why.
-view::GivenOrder headOf(const view::Press& press, const view::GivenOrder& first) {
+view::GivenOrder headOf(const view::BulkAction& press, const view::GivenOrder& first) {
     view::GivenOrder head = first;
     head.node = {};
     head.xid = {};
@@ -72,7 +72,7 @@ view::GivenOrder headAgain(const view::GivenOrder& head, const std::vector<view:
     std::vector<view::GivenOrder> its;
     std::copy_if(orders.begin(), orders.end(), std::back_inserter(its),
                  [&](const view::GivenOrder& order) { return order.press == head.press && order.action == head.action; });
-    return headOf(view::presses_in(its).front(), its.front());
+    return headOf(view::bulk_actions_in(its).front(), its.front());
 }
 
 void putAuditInOrder(AuditList& list, AuditSort sort) {
@@ -80,10 +80,10 @@ void putAuditInOrder(AuditList& list, AuditSort sort) {
         std::uint32_t place;
         const std::vector<std::uint32_t>* orders;  // null: it is one itself
     };
-    const std::vector<view::Press> presses = view::presses_in(list.orders);
+    const std::vector<view::BulkAction> bulk_actions = view::bulk_actions_in(list.orders);
     std::vector<Row> rows;
     list.heads.clear();
-    for (const view::Press& press : presses) {
+    for (const view::BulkAction& press : bulk_actions) {
         if (press.payments == 0) {
             rows.push_back({press.orders.front(), nullptr});
             continue;
@@ -137,17 +137,18 @@ AuditListPtr auditJoined(const AuditList& before, const client::OrderList& answe
     return list;
 }
 
-AuditListPtr auditRetold(const AuditList& shown, const AuditList& next) {
+AuditListPtr auditRefreshed(const AuditList& shown, const AuditList& next) {
     constexpr std::size_t newest = 200;  // what is older has ended long since
     std::shared_ptr<AuditList> now;
     std::set<std::string> changed;  // heads, which say how all of theirs stand
     for (std::size_t i = 0; i < std::min(newest, next.orders.size()); ++i) {
-        const view::GivenOrder& told = next.orders[i];
-        const auto at = std::lower_bound(shown.orders.begin(), shown.orders.end(), told, newerOrder);
-        if (at == shown.orders.end() || newerOrder(told, *at) || (at->outcome == told.outcome && at->result == told.result)) continue;
+        const view::GivenOrder& reported = next.orders[i];
+        const auto at = std::lower_bound(shown.orders.begin(), shown.orders.end(), reported, newerOrder);
+        if (at == shown.orders.end() || newerOrder(reported, *at) || (at->outcome == reported.outcome && at->result == reported.result))
+            continue;
         if (!now) now = std::make_shared<AuditList>(shown);
-        now->orders[static_cast<std::size_t>(at - shown.orders.begin())] = told;
-        if (!told.press.empty()) changed.insert(auditHeadKey(told));
+        now->orders[static_cast<std::size_t>(at - shown.orders.begin())] = reported;
+        if (!reported.press.empty()) changed.insert(auditHeadKey(reported));
     }
     if (now && !changed.empty())
         for (view::GivenOrder& head : now->heads)

@@ -40,7 +40,7 @@ inline std::string auditHeadKey(const view::GivenOrder& head) { return head.pres
 // With an answer of the cluster: it may repeat what `before` has, and then it knows better. `older`: it goes on where that ended.
 AuditListPtr auditJoined(const AuditList& before, const client::OrderList& answer, bool older, AuditSort sort);
 // The rows that are shown with what `next` says of them now; null: the same.
-AuditListPtr auditRetold(const AuditList& shown, const AuditList& next);
+AuditListPtr auditRefreshed(const AuditList& shown, const AuditList& next);
 // How many rows there are of what was ordered after that moment; an open one counts once.
 int auditRowsAfter(const AuditList& list, std::int64_t hlc);
 AuditListPtr auditSorted(const AuditList& list, AuditSort sort);

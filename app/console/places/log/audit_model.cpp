@@ -155,7 +155,7 @@ void AuditModel::goOn() {
 // Under the hand rows keep their places: it is told how many are new. How their payments ended is told in them.
 void AuditModel::hold(const AuditListPtr& list) {
     m_next = list;
-    if (const AuditListPtr now = auditRetold(*m_list, *list)) {
+    if (const AuditListPtr now = auditRefreshed(*m_list, *list)) {
         m_list = now;
         repaint();
     }

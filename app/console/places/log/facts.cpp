@@ -9,8 +9,8 @@
 #include "feed/text/reasons.h"
 #include "feed/text/said.h"
 #include "feed/text/wording.h"
-#include "view/fold/tries.h"
-#include "view/fold/turned_away.h"
+#include "view/fold/retries.h"
+#include "view/fold/rejections.h"
 
 namespace indoubt::console::log {
 namespace {
@@ -367,7 +367,7 @@ QString detailText(const events::Event& e, const feed::Session* session) {
         if (!n.amount.currency.empty() && n.amount.minor && e.kind != EventKind::unlock)
             parts << feed::amountText(n.amount.minor, n.amount.currency, e.kind == EventKind::apply);
         if (e.kind == EventKind::apply) parts << Words::tr("balance %1").arg(feed::amountText(n.balance_minor, n.amount.currency));
-        if (!n.other.empty()) parts << Words::tr("behind %1").arg(said(events::text(events::in_the_way(n))));
+        if (!n.other.empty()) parts << Words::tr("behind %1").arg(said(events::text(events::lock_blockers(n))));
         if (!n.text.empty())
             parts << said(forPeople(n));
         else if (n.refusal != events::Refusal::none)

@@ -107,7 +107,7 @@ class LogPane : public feed::Place {
     LogFilter* m_filter;
     feed::FilterHint* m_hint;
     OlderEvents* m_past;
-    std::int64_t m_pastMoment = 0;  // as of which it was asked; 0: now
+    std::int64_t m_pastState = 0;  // as of which it was asked; 0: now
     LogModel* m_model;
     widgets::DataTable* m_table = nullptr;
     widgets::FilterField* m_field = nullptr;

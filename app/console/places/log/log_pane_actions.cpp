@@ -102,7 +102,7 @@ feed::CsvTable LogPane::asTable() const {
     question.zone = feed::clockOf(context().session->zone());
     if (feed().isPast()) question.until_hlc = feed().nowHlc() + 1;
     const bool whole = m_mode != LogMode::OnePayment && (feed().hasOlder() || feed().isFar() || m_filter->running());
-    const auto rows = [listed, whole, question, watched = context().session->watched(), told = feed().newestRows(),
+    const auto rows = [listed, whole, question, watched = context().session->watched(), delivered = feed().newestRows(),
                        look](client::OperatorClient* client, const std::stop_token& stop, const feed::CsvTable::Add& add) mutable -> base::Result<QString> {
         if (!client || !whole) {
             listed(stop, add);
@@ -111,7 +111,7 @@ feed::CsvTable LogPane::asTable() const {
         question.watched = watched.get();
         std::size_t next = 0;
         const auto missing = client::find_events(
-            *client, question, [&]() -> std::optional<events::Event> { return next < told.size() ? std::optional(told.event(told.at(next++))) : std::nullopt; },
+            *client, question, [&]() -> std::optional<events::Event> { return next < delivered.size() ? std::optional(delivered.event(delivered.at(next++))) : std::nullopt; },
             [&](const events::Event& event, const view::PaymentPtr& payment) {
                 add(view::event_cells(event, payment, look));
                 return !stop.stop_requested();

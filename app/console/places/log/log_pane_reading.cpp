@@ -43,8 +43,8 @@ void LogPane::addReading() {
 // Of one payment everything is told anyway. Memory that has let go of old events changes no question.
 void LogPane::askPast(bool again) {
     if (m_compiled.empty() || m_mode == LogMode::OnePayment) return m_past->forget();
-    const bool same = m_past->asked() && m_past->filter() == m_text && m_pastMoment == feed().pastHlc();
-    m_pastMoment = feed().pastHlc();
+    const bool same = m_past->asked() && m_past->filter() == m_text && m_pastState == feed().pastHlc();
+    m_pastState = feed().pastHlc();
     if (same)
         m_past->follow();
     else if (!again)

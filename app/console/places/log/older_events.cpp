@@ -14,7 +14,7 @@
 namespace indoubt::console::log {
 namespace {
 
-constexpr std::size_t stretch_events = 20'000;
+constexpr std::size_t range_events = 20'000;
 constexpr std::size_t found_most = 100'000;  // some 20 MB
 constexpr int again_ms = 3000;               // after trouble
 constexpr qint64 rest_most_ms = 500;
@@ -113,7 +113,7 @@ void OlderEvents::next() {
 
 // On a worker. The stretch tells also what became of its payments a moment later: they are judged by that, as in an export.
 base::Result<OlderEvents::Stretch> OlderEvents::look(client::OperatorClient& client, const client::EventQuestion& question) {
-    auto moment = client.moment(question.until_hlc - 1, stretch_events);
+    auto moment = client.moment(question.until_hlc - 1, range_events);
     if (!moment) return moment.error();
     const view::History history(moment->state, moment->events);
     const view::EventRows& rows = history.events();

@@ -217,7 +217,8 @@ void CloseAccountDialog::foresee() {
         if (!plan.ok()) return setBlockedWhy(feed::errorText(plan.error()));
         QStringList words;
         if (!plan->under_way.empty()) words << tr("Under way, and awaited: %1.").arg(listedReferences(plan->under_way));
-        if (!plan->parked.empty()) words << tr("Waits for its day, and will be refused then: %1.").arg(listedReferences(plan->parked));
+        if (!plan->scheduled.empty())
+            words << tr("Waits for its day, and will be refused then: %1.").arg(listedReferences(plan->scheduled));
         m_underWay->setText(words.join(u' '));
     });
 }

@@ -11,13 +11,13 @@
 
 #include "base/wide_sum.h"
 #include "feed/actions/may_order.h"
-#include "feed/text/off_by.h"
+#include "feed/text/discrepancy.h"
 #include "feed/filter/row_language.h"
 #include "feed/text/wording.h"
 #include "places/money/account_bar.h"
 #include "places/money/accounts_model.h"
 #include "places/money/list_model.h"
-#include "places/money/parked_page.h"
+#include "places/money/scheduled_page.h"
 #include "places/money/open_account_dialog.h"
 #include "places/money/positions_page.h"
 #include "places/money/waits_pane.h"
@@ -94,10 +94,10 @@ void MoneyPlace::makePages(QWidget* accounts) {
     m_pages->setObjectName(QStringLiteral("moneyPages"));
     m_pages->setAccessibleName(tr("Page of Money"));
     head->addLeft(m_pages);
-    m_parked = new ParkedPage(context(), this);
+    m_scheduled = new ScheduledPage(context(), this);
     m_stack = new QStackedWidget(this);
     m_stack->addWidget(accounts);
-    m_stack->addWidget(m_parked);
+    m_stack->addWidget(m_scheduled);
     m_positions = new PositionsPage(context(), this);
     m_stack->addWidget(m_positions);
     auto* outer = theme::tight<QVBoxLayout>(this);
@@ -107,9 +107,9 @@ void MoneyPlace::makePages(QWidget* accounts) {
         m_stack->setCurrentIndex(page);
         activate();
     });
-    connect(m_parked, &ParkedPage::counted, this, [this](std::size_t waiting) { m_pages->setLabel(Parked, waiting == 0 ? tr("Parked") : tr("Parked %1").arg(feed::countText(waiting))); });
+    connect(m_scheduled, &ScheduledPage::counted, this, [this](std::size_t waiting) { m_pages->setLabel(Scheduled, waiting == 0 ? tr("Parked") : tr("Parked %1").arg(feed::countText(waiting))); });
     context().commands->add(this, {QStringLiteral("money.parked"), tr("Payments that wait for their day"), tr("Money, Parked"), {}, theme::Glyph::Clock, [this] {
-                                       openPage(Parked);
+                                       openPage(Scheduled);
                                        context().navigator->open(id());
                                    }, {}});
     context().commands->add(this, {QStringLiteral("money.positions"), tr("What banks owe each other, and settling it"), tr("Money, Positions"), {}, theme::Glyph::Clock, [this] {
@@ -317,8 +317,8 @@ void MoneyPlace::activate() {
 }
 
 void MoneyPlace::refresh() {
-    m_parked->refresh();
-    if (m_pages->currentIndex() == Parked) return;
+    m_scheduled->refresh();
+    if (m_pages->currentIndex() == Scheduled) return;
     if (m_pages->currentIndex() == Positions) return m_positions->refresh();
     m_accounts->refresh();
     if (!m_dirty && feed().isPast()) return;
@@ -409,8 +409,8 @@ void MoneyPlace::showSums() {
 
 bool MoneyPlace::focusFilter() {
     if (m_pages->currentIndex() == Positions) return m_positions->focusFilter();
-    if (m_pages->currentIndex() == Parked) {
-        m_parked->focusFilter();
+    if (m_pages->currentIndex() == Scheduled) {
+        m_scheduled->focusFilter();
         return true;
     }
     m_field->setFocus(Qt::ShortcutFocusReason);
@@ -425,7 +425,7 @@ void MoneyPlace::setFilter(const QString& filter) {
 }
 
 QList<QWidget*> MoneyPlace::regions() const {
-    if (m_pages->currentIndex() == Parked) return QList<QWidget*>{m_pages} + m_parked->regions();
+    if (m_pages->currentIndex() == Scheduled) return QList<QWidget*>{m_pages} + m_scheduled->regions();
     if (m_pages->currentIndex() == Positions) return QList<QWidget*>{m_pages} + m_positions->regions();
     return {m_pages, m_accountsTable, m_sumsTable, m_locks, m_locks->currentIndex() == Waits ? m_waits->table() : m_holdsTable, m_historyTable};
 }

@@ -17,7 +17,7 @@ class AccountChanges;
 class AccountsModel;
 class Bookings;
 class ListModel;
-class ParkedPage;
+class ScheduledPage;
 class PositionsPage;
 class WaitsPane;
 
@@ -32,7 +32,7 @@ class MoneyPlace : public feed::Place {
     void setFilter(const QString& filter) override;
     QList<QWidget*> regions() const override;
 
-    enum Page { Accounts, Parked, Positions };
+    enum Page { Accounts, Scheduled, Positions };
     enum Locks { Holds, Waits };  // beside the accounts
     void openPage(Page page);
 
@@ -57,7 +57,7 @@ class MoneyPlace : public feed::Place {
     void setUnmasked(bool on);
     widgets::SegmentedControl *m_pages = nullptr, *m_locks = nullptr;
     QStackedWidget* m_stack = nullptr;
-    ParkedPage* m_parked = nullptr;
+    ScheduledPage* m_scheduled = nullptr;
     PositionsPage* m_positions = nullptr;
     WaitsPane* m_waits = nullptr;
     std::size_t m_held = 0;

@@ -9,7 +9,7 @@
 #include "base/written_amount.h"
 #include "feed/text/said.h"
 #include "feed/text/wording.h"
-#include "payments/types/asked_for.h"
+#include "payments/types/request_limits.h"
 #include "payments/types/words.h"
 #include "places/timeline/legs_preview.h"
 #include "ui/widgets/labels.h"

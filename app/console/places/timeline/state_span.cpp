@@ -2,8 +2,8 @@
 #include "places/timeline/state_span.h"
 
 #include "feed/text/wording.h"
-#include "view/fold/forced_ways.h"
-#include "view/queries/stands_since.h"
+#include "view/fold/forced_outcomes.h"
+#include "view/queries/state_since.h"
 
 namespace indoubt::console::timeline {
 

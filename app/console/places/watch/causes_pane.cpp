@@ -338,9 +338,9 @@ void CausesPane::showNothing(std::int64_t now) {
     const bool past = m_context.feed->isPast();
     QString words = oldest > 0 ? tr("Oldest in doubt: %1.").arg(feed::ageText(oldest)) : past ? tr("Nothing was in doubt.") : tr("Nothing is in doubt.");
     if (m_context.feed->actable()) countLast(now);
-    const bool told = m_last.wasOver(now);
-    if (told) words += u'\n' + m_last.words(m_context.feed->liveHlc(), m_context.session->zone());
-    const bool opens = told && !m_last.filter(m_context.feed->liveHlc(), m_context.session->zone()).isEmpty();
+    const bool delivered = m_last.wasOver(now);
+    if (delivered) words += u'\n' + m_last.words(m_context.feed->liveHlc(), m_context.session->zone());
+    const bool opens = delivered && !m_last.filter(m_context.feed->liveHlc(), m_context.session->zone()).isEmpty();
     if (!opens) widgets::restFocus(m_open);
     m_open->setVisible(opens);
     if (const QString notKnown = m_context.feed->notKnownThen(); !notKnown.isEmpty()) {

@@ -88,7 +88,7 @@ void LastIncident::see(const view::View& view, const std::vector<view::Cause>& c
 }
 
 void LastIncident::list(const view::Cause& cause) {
-    const bool alone = !view::told_afterwards(cause.kind);
+    const bool alone = !view::reported_afterwards(cause.kind);
     for (const auto& xid : cause.payments) {
         const auto found = m_listed->find(xid);
         if (found != m_listed->end() && (found->second || !alone)) continue;
@@ -134,7 +134,7 @@ WhoWaited LastIncident::count(const view::View& view, const std::vector<Past>& c
         const view::Transaction& t = view.at(i);
         const auto waits = [&](bool seen) {
             return std::any_of(causes.begin(), causes.end(), [&](const Past& past) {
-                return view::told_afterwards(past.cause.kind) && view::waited_for(t, past.cause, past.gone_hlc, nowHlc, seen);
+                return view::reported_afterwards(past.cause.kind) && view::waited_for(t, past.cause, past.gone_hlc, nowHlc, seen);
             });
         };
         if (waits(false)) {
@@ -214,8 +214,8 @@ QString LastIncident::filter(std::int64_t nowHlc, feed::Zone zone) const {
     if (m_waited.first_hlc == 0) return xidTerm(m_waited.named);
     QStringList causes;
     for (const Past& past : m_causes)
-        if (view::told_afterwards(past.cause.kind)) causes << feed::qs(view::ended_id(past.cause, past.gone_hlc));
-    const QString times = feed::stretchText(m_waited.first_hlc, m_waited.last_hlc + 1'000'000'000, nowHlc, zone);
+        if (view::reported_afterwards(past.cause.kind)) causes << feed::qs(view::ended_id(past.cause, past.gone_hlc));
+    const QString times = feed::timeRangeText(m_waited.first_hlc, m_waited.last_hlc + 1'000'000'000, nowHlc, zone);
     const QString ruled = QStringLiteral("at:%1 cause:").arg(times) + causes.join(u',');
     return m_waited.named.empty() ? ruled : QStringLiteral("(%1) or %2").arg(ruled, xidTerm(m_waited.named));
 }

@@ -98,17 +98,17 @@ void PaymentsModel::rebuild(bool anew) {
         if (!predicate) content->known.reserve(view.size() + view.size() / 4);  // what comes next finds room: growing takes milliseconds
         const auto begun = Clock::now();
         auto next = begun + first_after;
-        std::size_t told = 0;
+        std::size_t listed = 0;
         bool first = true;
         feed::Sorting<base::Xid> keys;
         for (std::size_t i = view.size(); i > 0; --i) {
             if (i % asked_between == 0) {
                 if (stop.stop_requested()) return;
                 const auto time = Clock::now();
-                const bool news = content->rows.size() > told || (first && time >= begun + empty_after);  // what does not match goes soon, too
-                if (inParts && news && told < shown_at_first && time >= next) {
+                const bool news = content->rows.size() > listed || (first && time >= begun + empty_after);  // what does not match goes soon, too
+                if (inParts && news && listed < shown_at_first && time >= next) {
                     tell(Built{std::make_shared<Content>(*content), std::exchange(first, false), false});
-                    told = content->rows.size();
+                    listed = content->rows.size();
                     next = time + then_after;
                 }
             }

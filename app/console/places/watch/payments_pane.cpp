@@ -329,8 +329,8 @@ void PaymentsPane::showCounts() {
     const auto& view = m_context.feed->view();
     const quint64 here = m_model->matching();
     const auto begun = m_begun->count();
-    const bool told = !m_context.feed->connected() || m_context.feed->span().first_hlc != 0;  // how far the history goes back
-    const bool older = begun ? *begun > view.size() : !told || view.dropped() > 0 || m_context.feed->hasOlder();
+    const bool delivered = !m_context.feed->connected() || m_context.feed->span().first_hlc != 0;  // how far the history goes back
+    const bool older = begun ? *begun > view.size() : !delivered || view.dropped() > 0 || m_context.feed->hasOlder();
     const bool part = older && !m_model->older().whole() && m_model->order() == M::Order::NewestFirst;  // whatever is stuck is here
     // A number that depends on how much was read says so.
     if (here == 0 && (partly || (m_filter.isEmpty() && !begun))) m_count->setText(QStringLiteral("?"));

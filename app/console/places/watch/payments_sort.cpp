@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "events/in_the_way.h"
+#include "events/lock_blockers.h"
 #include "events/references.h"
 #include "places/watch/payments_model.h"
 #include "view/fold/text_match.h"

@@ -24,7 +24,7 @@ namespace indoubt::console::watch {
 
 namespace {
 
-constexpr rules::Way ringingWays[] = {rules::Way::desktop, rules::Way::webhook, rules::Way::mail};
+constexpr rules::ChannelKind optionalChannels[] = {rules::ChannelKind::desktop, rules::ChannelKind::webhook, rules::ChannelKind::mail};
 constexpr std::int64_t spansOffered[] = {30, 60, 300, 900, 3600, 4 * 3600, 24 * 3600};
 constexpr int form_width = 400;
 
@@ -97,11 +97,11 @@ QWidget* RuleEditor::makeForm() {
     m_within->setObjectName(QStringLiteral("rule.within"));
     m_within->setAccessibleName(tr("Of payments that ended within"));
     form->addRow(tr("Within"), m_within);
-    for (const rules::Way way : ringingWays) {
+    for (const rules::ChannelKind channel : optionalChannels) {
         auto* check = new QCheckBox(box);
-        check->setObjectName(QStringLiteral("rule.way.") + QString::fromLatin1(rules::word(way).data()));
-        form->addRow(m_ways.isEmpty() ? tr("Rings also by") : QString(), check);
-        m_ways << check;
+        check->setObjectName(QStringLiteral("rule.way.") + QString::fromLatin1(rules::word(channel).data()));
+        form->addRow(m_channels.isEmpty() ? tr("Rings also by") : QString(), check);
+        m_channels << check;
     }
     // What was found is the answer to another question as soon as one of these changes.
     for (auto* field : std::initializer_list<QLineEdit*>{m_filter, m_limit})
@@ -167,7 +167,8 @@ void RuleEditor::begin(const rules::Rule& rule, bool isKept) {
     m_within->clear();
     for (const std::int64_t span : spans) m_within->addItem(spanText(span), static_cast<qlonglong>(span));
     m_within->setCurrentIndex(m_within->findData(static_cast<qlonglong>(rule.within_s)));
-    for (qsizetype i = 0; i < m_ways.size(); ++i) m_ways[i]->setChecked(std::ranges::find(rule.ring, ringingWays[i]) != rule.ring.end());
+    for (qsizetype i = 0; i < m_channels.size(); ++i)
+        m_channels[i]->setChecked(std::ranges::find(rule.notify_via, optionalChannels[i]) != rule.notify_via.end());
     m_problem.clear();
     m_trial->forget();
     showActions();
@@ -201,18 +202,19 @@ base::Result<rules::Rule> RuleEditor::ruleNamed(const QString& name) const {
     rule.filter = m_filter->text().toStdString();
     rule.when = std::string(rules::word(measure)) + '>' + limit.toStdString();
     rule.within_s = m_within->currentData().toLongLong();
-    for (qsizetype i = 0; i < m_ways.size(); ++i)
-        if (m_ways[i]->isChecked()) rule.ring.push_back(ringingWays[i]);
+    for (qsizetype i = 0; i < m_channels.size(); ++i)
+        if (m_channels[i]->isChecked()) rule.notify_via.push_back(optionalChannels[i]);
     return rules::valid(std::move(rule));
 }
 
 void RuleEditor::showActions() {
     const bool spans = static_cast<rules::Measure>(m_measure->currentIndex()) != rules::Measure::age;
     feed::allow(m_within, spans ? QString() : tr("It is about payments that are open now"));
-    for (qsizetype i = 0; i < m_ways.size(); ++i) {
-        const bool nowhere = (ringingWays[i] == rules::Way::webhook && m_list.ways.webhook.empty()) ||
-                             (ringingWays[i] == rules::Way::mail && m_list.ways.mail.empty());
-        m_ways[i]->setText(nowhere ? tr("%1 (no address yet)").arg(wayName(ringingWays[i])) : wayName(ringingWays[i]));
+    for (qsizetype i = 0; i < m_channels.size(); ++i) {
+        const bool nowhere = (optionalChannels[i] == rules::ChannelKind::webhook && m_list.channels.webhook.empty()) ||
+                             (optionalChannels[i] == rules::ChannelKind::mail && m_list.channels.mail.empty());
+        m_channels[i]->setText(nowhere ? tr("%1 (no address yet)").arg(channelName(optionalChannels[i]))
+                                       : channelName(optionalChannels[i]));
     }
     const auto written = rule();
     const auto sameName = [&](const client::RuleState& one) { return written && one.rule.name == written->name; };

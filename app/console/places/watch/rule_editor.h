@@ -53,7 +53,7 @@ class RuleEditor : public widgets::Surface {
     QLineEdit *m_name, *m_limit;
     widgets::FilterField* m_filter;
     QComboBox *m_measure, *m_within;
-    QList<QCheckBox*> m_ways;  // by ringingWays
+    QList<QCheckBox*> m_channels;  // by optionalChannels
     widgets::TextLabel* m_note;
     QPushButton *m_try, *m_keep, *m_cancel;
     RuleTrial* m_trial = nullptr;

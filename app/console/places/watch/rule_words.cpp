@@ -41,15 +41,15 @@ QString limitText(const rules::Rule& rule) {
     return {};
 }
 
-QString wayName(rules::Way way) {
-    switch (way) {
-        case rules::Way::window:
+QString channelName(rules::ChannelKind channel) {
+    switch (channel) {
+        case rules::ChannelKind::window:
             return Rules::tr("Window");
-        case rules::Way::desktop:
+        case rules::ChannelKind::desktop:
             return Rules::tr("Desktop");
-        case rules::Way::webhook:
+        case rules::ChannelKind::webhook:
             return Rules::tr("Webhook");
-        case rules::Way::mail:
+        case rules::ChannelKind::mail:
             return Rules::tr("Mail");
     }
     return {};

@@ -10,10 +10,10 @@
 #include "feed/actions/may_order.h"
 #include "feed/text/said.h"
 #include "feed/text/wording.h"
+#include "places/watch/channels_pane.h"
 #include "places/watch/rule_editor.h"
 #include "places/watch/rule_words.h"
 #include "places/watch/suggested_rules.h"
-#include "places/watch/ways_pane.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/cells_model.h"
@@ -42,7 +42,7 @@ RulesPage::RulesPage(const feed::Context& context, QWidget* parent) : QWidget(pa
         m_context.navigator->say(tr("The rule \"%1\" is kept: %2.").arg(feed::qs(rule.name), limitText(rule)));
         choose(rule.name);
     });
-    connect(m_ways, &WaysPane::changed, this, &RulesPage::refresh);
+    connect(m_channels, &ChannelsPane::changed, this, &RulesPage::refresh);
     connect(context.feed, &feed::Feed::secondPassed, this, [this] {
         if (isVisible()) refresh();
     });
@@ -70,13 +70,13 @@ QWidget* RulesPage::makeList() {
     for (auto* button : {m_remove, m_edit, m_new}) m_head->addRight(button);
     makeTable();
     m_suggested = new SuggestedRules(page);
-    m_ways = new WaysPane(m_context, page);
+    m_channels = new ChannelsPane(m_context, page);
     auto* outer = theme::tight<QVBoxLayout>(page);
     outer->addWidget(m_head);
     outer->addWidget(m_suggested);
     outer->addWidget(m_table, 1);
     outer->addWidget(new widgets::Rule(Qt::Horizontal, false, page));
-    outer->addWidget(m_ways);
+    outer->addWidget(m_channels);
     connect(m_suggested, &SuggestedRules::chosen, this, [this](const rules::Rule& rule) {
         write(rule);
         m_editor->attempt();
@@ -129,7 +129,7 @@ void RulesPage::take(const base::Result<client::RuleList>& answer) {
     if (answer.ok()) {
         m_list = *answer;
         if (m_chosen.empty() && !m_list->rules.empty()) m_chosen = m_list->rules.front().rule.name;
-        m_ways->setWays(m_list->ways, feed::said(m_list->trouble));
+        m_channels->setChannels(m_list->channels, feed::said(m_list->trouble));
         m_editor->setKept(*m_list);
     }
     showList();
@@ -139,21 +139,21 @@ void RulesPage::showList() {
     const std::int64_t now = m_context.feed->liveHlc();
     QList<widgets::CellRow> rows;
     std::vector<rules::Rule> kept;
-    int current = -1, ringing = 0;
+    int current = -1, firingCount = 0;
     if (m_list)
         for (const auto& [rule, since, says] : m_list->rules) {
             kept.push_back(rule);
-            QStringList ways;
-            for (const rules::Way way : rule.ring) ways << wayName(way);
-            const bool rings = since != 0;
-            ringing += rings ? 1 : 0;
+            QStringList channels;
+            for (const rules::ChannelKind channel : rule.notify_via) channels << channelName(channel);
+            const bool firing = since != 0;
+            firingCount += firing ? 1 : 0;
             if (rule.name == m_chosen) current = static_cast<int>(rows.size());
             const QString when =
-                rings ? tr("since %1").arg(feed::momentText(since, now, m_context.session->zone())) : tr("no", "a rule does not ring");
+                firing ? tr("since %1").arg(feed::momentText(since, now, m_context.session->zone())) : tr("no", "a rule does not ring");
             rows << widgets::CellRow{{{feed::qs(rule.name), widgets::Tone::Strong},
                                       {when,
-                                       rings ? widgets::Tone::Strong : widgets::Tone::Muted,
-                                       rings ? theme::Glyph::Bell : theme::Glyph::None,
+                                       firing ? widgets::Tone::Strong : widgets::Tone::Muted,
+                                       firing ? theme::Glyph::Bell : theme::Glyph::None,
                                        {},
                                        {},
                                        {},
@@ -162,8 +162,8 @@ void RulesPage::showList() {
                                       {limitText(rule)},
                                       {rule.filter.empty() ? tr("all", "payments") : feed::qs(rule.filter),
                                        rule.filter.empty() ? widgets::Tone::Muted : widgets::Tone::Mono},
-                                      {feed::listed(ways)}},
-                                     rings ? widgets::RowTint::Blocked : widgets::RowTint::None,
+                                      {feed::listed(channels)}},
+                                     firing ? widgets::RowTint::Blocked : widgets::RowTint::None,
                                      feed::qs(rule.name)};
         }
     m_rows->setRows(rows);
@@ -173,7 +173,7 @@ void RulesPage::showList() {
                                                    QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     const bool stale = m_list && !m_problem.isEmpty();
     m_head->setRemark(stale ? tr("as they were; the cluster does not tell") : tr("what is too much, as of now"));
-    m_head->setRight(ringing == 0 ? QString() : feed::counted(static_cast<std::uint64_t>(ringing), tr("1 rings"), tr("%1 ring")));
+    m_head->setRight(firingCount == 0 ? QString() : feed::counted(static_cast<std::uint64_t>(firingCount), tr("1 rings"), tr("%1 ring")));
     m_empty->setVisible(rows.isEmpty());
     m_suggested->offer(m_list ? rules::suggested_beside(kept) : std::vector<rules::Rule>());
     if (m_list)
@@ -200,7 +200,7 @@ void RulesPage::showActions() {
     m_suggested->allow(whyNot);
     feed::allow(m_edit, none);
     feed::allow(m_remove, none);
-    m_ways->showActions();
+    m_channels->showActions();
     m_editor->showActions();
 }
 
@@ -267,7 +267,7 @@ bool RulesPage::focusFilter() {
 
 QList<QWidget*> RulesPage::regions() const {
     if (m_stack->currentWidget() == m_editor) return m_editor->regions();
-    return {m_table, m_new, m_ways};
+    return {m_table, m_new, m_channels};
 }
 
 }  // namespace indoubt::console::watch

@@ -16,7 +16,7 @@ namespace indoubt::console::watch {
 
 class RuleEditor;
 class SuggestedRules;
-class WaysPane;
+class ChannelsPane;
 
 class RulesPage : public QWidget {
     Q_OBJECT
@@ -53,7 +53,7 @@ class RulesPage : public QWidget {
     widgets::EmptyState* m_empty;
     QPushButton *m_new, *m_edit, *m_remove;
     SuggestedRules* m_suggested;
-    WaysPane* m_ways;
+    ChannelsPane* m_channels;
     RuleEditor* m_editor;
 };
 

@@ -15,7 +15,7 @@
 #include "places/imports/file_page.h"
 #include "places/imports/file_run.h"
 #include "ui/theme/metrics.h"
-#include "view/fold/turned_away.h"
+#include "view/fold/rejections.h"
 #include "places/watch/causes_pane.h"
 #include "places/watch/cluster_map.h"
 #include "places/watch/cluster_pane.h"
@@ -147,7 +147,7 @@ void WatchPlace::showPages() {
 }
 
 // What broke comes first. What only payments tell of, a slow node, stands for as long as some wait for it: no line that changes every second.
-std::vector<view::Cause>::iterator WatchPlace::toldFirst(std::vector<view::Cause>& open) const {
+std::vector<view::Cause>::iterator WatchPlace::shownFirst(std::vector<view::Cause>& open) const {
     using Kind = view::Cause::Kind;
     const auto passing = [](const view::Cause& cause) { return cause.kind == Kind::no_answer || cause.kind == Kind::not_delivered || cause.kind == Kind::lock_wait; };
     const auto first = std::find_if(open.begin(), open.end(), [&](const auto& cause) { return !passing(cause) || !cause.payments.empty(); });
@@ -174,7 +174,7 @@ void WatchPlace::showAlert() {
         else open.push_back(std::move(cause));
     }
     if (open.empty()) return showCalm(quiet);
-    const auto first = toldFirst(open);
+    const auto first = shownFirst(open);
     std::rotate(open.begin(), first, first + 1);
     const view::Cause* alerted = &open.front();
     const auto words = feed::headOf(view, *alerted, now, session);

@@ -52,7 +52,7 @@ class WatchPlace : public feed::Place {
   private:
     void showAlert();
     void showCalm(int quiet);
-    std::vector<view::Cause>::iterator toldFirst(std::vector<view::Cause>& open) const;
+    std::vector<view::Cause>::iterator shownFirst(std::vector<view::Cause>& open) const;
     void showPages();
     void addRules();
     widgets::AlertBar* m_alert;

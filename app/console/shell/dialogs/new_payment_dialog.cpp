@@ -445,7 +445,7 @@ void NewPaymentDialog::submit() {
                                     m_context.selection->selectPayment(answer->xid);
                                     emit submitted(answer->xid);
                                 } else {
-                                    emit parked(qs(payment->refs.reference), feed::dayText(answer->parked_until));
+                                    emit scheduled(qs(payment->refs.reference), feed::dayText(answer->parked_until));
                                 }
                                 accept();
                             });

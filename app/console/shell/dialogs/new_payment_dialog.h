@@ -46,7 +46,7 @@ class NewPaymentDialog : public QDialog {
 
   signals:
     void submitted(const base::Xid& xid);  // taken, not yet decided
-    void parked(const QString& reference, const QString& day);  // kept until then
+    void scheduled(const QString& reference, const QString& day);  // kept until then
     void fileWanted();                     // many at once: the dialog has closed
 
   private:

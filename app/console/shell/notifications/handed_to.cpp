@@ -7,8 +7,8 @@
 
 #include "events/order.h"
 #include "feed/text/wording.h"
+#include "shell/notifications/notification_groups.h"
 #include "shell/notifications/taken_over.h"
-#include "shell/notifications/told_together.h"
 #include "view/filter/order_filter.h"
 
 namespace indoubt::console::shell {
@@ -54,8 +54,8 @@ void HandedTo::ask() {
     const std::string me = m_context.session->actor();
     if (const QString key = personKey(QStringLiteral("handed"), feed.newest().shape()->tag(), me); key != m_key) {
         m_key = key;
-        m_told = std::max<std::int64_t>(QSettings().value(key).toLongLong(), feed.liveHlc() - releasesBack);
-        m_from = m_newFrom = m_told + 1;
+        m_notified = std::max<std::int64_t>(QSettings().value(key).toLongLong(), feed.liveHlc() - releasesBack);
+        m_from = m_newFrom = m_notified + 1;
         m_secondsToAll = 0;
         m_seen.clear();
     }
@@ -87,14 +87,14 @@ void HandedTo::take(const client::OrderList& answer) {
     const std::string_view release = events::word(events::OrderKind::release_claim);
     const std::string* remark = nullptr;  // thousands that were released together have one
     bool names = false;
-    ToldTogether news;
+    NotificationGroups news;
     std::int64_t newest = 0;
     for (const view::GivenOrder& order : answer.orders) {
         if (order.action != release || order.actor == me || order.xid.empty() || view::is_refused(order)) continue;
         if (!remark || *remark != order.reason) names = namesPerson(qs(order.reason), qs(me));
         remark = &order.reason;
         if (!names) continue;
-        if (order.hlc <= m_told || !m_seen.emplace(order.node, order.lsn).second) continue;
+        if (order.hlc <= m_notified || !m_seen.emplace(order.node, order.lsn).second) continue;
         newest = std::max(newest, order.hlc);
         const auto payment = m_context.feed->newest().find(order.xid);
         if (payment && !payment->claimed_by.empty()) continue;  // somebody has it by now
@@ -105,7 +105,7 @@ void HandedTo::take(const client::OrderList& answer) {
     const auto sentence = [](const QString& who, const QString& what, const QString& why) {
         return tr("%1 has released %2 and names you: %3").arg(who, what, why);
     };
-    for (const News::Line& line : news.lines(sentence)) emit told(line);
+    for (const Notifications::Line& line : news.lines(sentence)) emit notified(line);
 }
 
 }  // namespace indoubt::console::shell

@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include "shell/notifications/news.h"
+#include "shell/notifications/notifications.h"
 
 namespace indoubt::console::shell {
 
@@ -20,7 +20,7 @@ class HandedTo : public QObject {
     HandedTo(const feed::Context& context, QObject* parent);
 
   signals:
-    void told(const indoubt::console::shell::News::Line& line);
+    void notified(const indoubt::console::shell::Notifications::Line& line);
 
   private:
     void ask();
@@ -28,7 +28,7 @@ class HandedTo : public QObject {
 
     feed::Context m_context;
     QString m_key;                                            // where it is remembered up to when this person has been told on this cluster
-    std::int64_t m_told = 0;                                  // that moment, as of the start
+    std::int64_t m_notified = 0;                              // that moment, as of the start
     std::int64_t m_from = 0;                                  // what is older need not be asked for again: every log has told it
     std::int64_t m_newFrom = 0;                               // the same of the logs that can be asked
     std::set<std::pair<base::NodeId, std::uint64_t>> m_seen;  // by log and record: told since

@@ -7,8 +7,8 @@
 #include "events/hand_over.h"
 #include "events/order.h"
 #include "feed/text/wording.h"
+#include "shell/notifications/notification_groups.h"
 #include "shell/notifications/open_look.h"
-#include "shell/notifications/told_together.h"
 #include "view/filter/order_filter.h"
 
 namespace indoubt::console::shell {
@@ -84,7 +84,7 @@ void TakenOver::look(const std::vector<view::TransactionPtr>& claimed) {
 }
 
 void TakenOver::tell(const std::vector<view::TransactionPtr>& taken) {
-    ToldTogether news;
+    NotificationGroups news;
     for (const auto& payment : taken) {
         const LastClaim claim = lastClaim(*m_context.feed, *payment);
         news.add(payment->claimed_by, claim.why, payment->xid, feed::referenceText(*payment), claim.hlc);
@@ -93,7 +93,7 @@ void TakenOver::tell(const std::vector<view::TransactionPtr>& taken) {
         return why.isEmpty() ? tr("%1 has taken over %2 from you, without a remark.").arg(who, what)
                              : tr("%1 has taken over %2 from you: %3").arg(who, what, why);
     };
-    for (const News::Line& line : news.lines(sentence)) emit told(line);
+    for (const Notifications::Line& line : news.lines(sentence)) emit notified(line);
 }
 
 }  // namespace indoubt::console::shell

@@ -5,7 +5,7 @@
 #include <QObject>
 #include <set>
 
-#include "shell/notifications/news.h"
+#include "shell/notifications/notifications.h"
 
 namespace indoubt::console::shell {
 
@@ -18,7 +18,7 @@ class TakenOver : public QObject {
     TakenOver(const feed::Context& context, QObject* parent);
 
   signals:
-    void told(const indoubt::console::shell::News::Line& line);
+    void notified(const indoubt::console::shell::Notifications::Line& line);
 
   private:
     void look(const std::vector<view::TransactionPtr>& claimed);  // of those that are open

@@ -101,30 +101,30 @@ report::Span incidentWith(std::vector<Trouble> troubles, report::Span shown) {
     return shown;
 }
 
-report::Span incidentOfRule(std::vector<Trouble> troubles, report::Span rings) {
+report::Span incidentOfRule(std::vector<Trouble> troubles, report::Span firing) {
     std::erase_if(troubles, [&](const Trouble& one) {  // nobody has mended it for long: it is another matter
-        return rings.from_hlc - one.from_hlc > an_hour && one.until_hlc >= rings.until_hlc;
+        return firing.from_hlc - one.from_hlc > an_hour && one.until_hlc >= firing.until_hlc;
     });
-    report::Span all = rings;  // it rings for all that it has seen, also if there was some quiet between
-    for (auto one = incidentAt(troubles, rings.until_hlc); one && rings.from_hlc - one->until_hlc <= rules_look_back;
+    report::Span all = firing;  // it rings for all that it has seen, also if there was some quiet between
+    for (auto one = incidentAt(troubles, firing.until_hlc); one && firing.from_hlc - one->until_hlc <= rules_look_back;
          one = incidentAt(troubles, one->from_hlc - 1))
         all = {std::min(one->from_hlc, all.from_hlc), std::max(one->until_hlc, all.until_hlc)};
     return all;
 }
 
-std::vector<Trouble> ringsOver(const view::EventRows& rows, std::int64_t sinceHlc) {
-    std::vector<Trouble> rings;
+std::vector<Trouble> resolvedAlerts(const view::EventRows& rows, std::int64_t sinceHlc) {
+    std::vector<Trouble> firing;
     rows.scan(rows.lower_bound(sinceHlc), rows.size(), [&](std::size_t, view::RowId id, const view::EventRow& row) {
         if (!row.is(view::EventRow::is_record) || row.what != static_cast<std::uint8_t>(events::RecordKind::order)) return true;
         const Event event = rows.event(id);
         const auto alert = event.record() && event.record()->order ? events::alert_of(*event.record()->order) : std::nullopt;
-        if (alert && !alert->rings && alert->rule != events::test_alert_rule) rings.push_back({alert->since_ns, event.hlc, false});
+        if (alert && !alert->firing && alert->rule != events::test_alert_rule) firing.push_back({alert->since_ns, event.hlc, false});
         return true;
     });
-    return rings;
+    return firing;
 }
 
-report::Span untilSettled(report::Span incident, const view::View& newest, const std::vector<Trouble>& rings, std::int64_t nowHlc) {
+report::Span untilSettled(report::Span incident, const view::View& newest, const std::vector<Trouble>& firing, std::int64_t nowHlc) {
     std::vector<Trouble> waits;
     std::vector<std::pair<std::int64_t, std::int64_t>> ordered;  // of payments: when they began, and the last order
     for (std::size_t i = 0; i < newest.size(); ++i) {
@@ -143,7 +143,7 @@ report::Span untilSettled(report::Span incident, const view::View& newest, const
     const auto goesOn = [&](std::int64_t from, std::int64_t until) {
         if (from <= over && until - over <= an_hour) incident.until_hlc = std::max(incident.until_hlc, until);
     };
-    for (const Trouble& ring : rings) goesOn(ring.from_hlc, ring.until_hlc);
+    for (const Trouble& fired_alert : firing) goesOn(fired_alert.from_hlc, fired_alert.until_hlc);
     for (const auto& [begun, last] : ordered) goesOn(begun, last);
     return incident;
 }

@@ -28,12 +28,12 @@ std::optional<report::Span> incidentAt(std::vector<Trouble> troubles, std::int64
 report::Span incidentWith(std::vector<Trouble> troubles, report::Span shown);
 
 // What a rule rings for: rules look back, so it may have been over by then, and have had pauses. Nothing broke: the time since it rings.
-report::Span incidentOfRule(std::vector<Trouble> troubles, report::Span rings);
+report::Span incidentOfRule(std::vector<Trouble> troubles, report::Span firing);
 
 // Rules that rang and are over, since then.
-std::vector<Trouble> ringsOver(const view::EventRows& rows, std::int64_t sinceHlc);
+std::vector<Trouble> resolvedAlerts(const view::EventRows& rows, std::int64_t sinceHlc);
 // With the end of the last payment that it held up, and of what rang for it, for until then something is wrong; and with the last order
 // about one of those payments: people go on for a while after the last breakdown has been mended.
-report::Span untilSettled(report::Span incident, const view::View& newest, const std::vector<Trouble>& rings, std::int64_t nowHlc);
+report::Span untilSettled(report::Span incident, const view::View& newest, const std::vector<Trouble>& firing, std::int64_t nowHlc);
 
 }  // namespace indoubt::console::shell

@@ -71,22 +71,22 @@ report::Span ReportCommands::proposedSpan() const {
     const auto causes = feed.view().causes(shown);
     auto cause = std::find_if(causes.begin(), causes.end(), [key = m_alerted()](const auto& one) { return feed::keyOf(one) == key; });
     if (cause == causes.end() && feed.isPast()) cause = causes.begin();  // the bar tells of now
-    const auto stretchOf = [&](const view::Cause& one) {
+    const auto rangeOf = [&](const view::Cause& one) {
         return report::Span{one.since_hlc, wasDoneOnce(one) ? one.since_hlc : one.over() ? one.mended_hlc : shown};
     };
-    const bool rings = cause != causes.end() && cause->kind == view::Cause::Kind::rule;
+    const bool firing = cause != causes.end() && cause->kind == view::Cause::Kind::rule;
     for (auto one = causes.begin(); one != causes.end(); ++one) {
         if (one != cause && m_acknowledged(*one))  // it lasts, and is another matter
             std::erase_if(troubles, [&](const Trouble& trouble) { return trouble.from_hlc == one->since_hlc; });
-        else if (one == cause ? !rings : !waitsForAPerson(*one))
-            troubles.push_back({stretchOf(*one).from_hlc, stretchOf(*one).until_hlc});
+        else if (one == cause ? !firing : !waitsForAPerson(*one))
+            troubles.push_back({rangeOf(*one).from_hlc, rangeOf(*one).until_hlc});
     }
     const std::int64_t at = cause == causes.end() ? shown : cause->since_hlc;
     const bool lasts = cause != causes.end() && !wasDoneOnce(*cause);
-    auto incident = rings   ? std::optional(incidentOfRule(std::move(troubles), stretchOf(*cause)))
-                    : lasts ? std::optional(incidentWith(std::move(troubles), stretchOf(*cause)))
+    auto incident = firing  ? std::optional(incidentOfRule(std::move(troubles), rangeOf(*cause)))
+                    : lasts ? std::optional(incidentWith(std::move(troubles), rangeOf(*cause)))
                             : incidentAt(std::move(troubles), at);
-    if (incident) incident = untilSettled(*incident, feed.newest(), ringsOver(feed.newestRows(), incident->from_hlc), now);
+    if (incident) incident = untilSettled(*incident, feed.newest(), resolvedAlerts(feed.newestRows(), incident->from_hlc), now);
     if (incident)
         return {std::max(incident->from_hlc, std::min(at, incident->until_hlc) - a_shift) - around_it,
                 std::min(now, incident->until_hlc + around_it)};

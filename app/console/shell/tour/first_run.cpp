@@ -128,8 +128,8 @@ void FirstRun::settleAfterStart() {
     if (m_bad.empty()) m_bad = findByKey(m_key);
     const auto t = m_bad.empty() ? view::TransactionPtr() : view.find(m_bad);
     if (t && m_page->panel()->xid() != m_bad) m_page->showPayment(m_bad, QStringLiteral("INV-2042"));
-    const bool told = m_context.feed->notKnown().isEmpty(), committed = t && t->state == view::PaymentState::committed;
-    if (t ? t->open() || (committed && !t->ended) : !told) {
+    const bool reported = m_context.feed->notKnown().isEmpty(), committed = t && t->state == view::PaymentState::committed;
+    if (t ? t->open() || (committed && !t->ended) : !reported) {
         m_card->setBusy(true, tr("T reads its log."));
         return;
     }

@@ -44,9 +44,9 @@ AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
     };
     m_form = new QFormLayout;
     m_form->setSpacing(10);
-    m_way = new QComboBox(this);
-    m_way->setObjectName(QStringLiteral("attach.way"));
-    m_way->addItems({tr("by its address"), tr("by a service of PostgreSQL"), tr("by an option file of MariaDB")});
+    m_method = new QComboBox(this);
+    m_method->setObjectName(QStringLiteral("attach.way"));
+    m_method->addItems({tr("by its address"), tr("by a service of PostgreSQL"), tr("by an option file of MariaDB")});
     m_address = field("address");
     m_choose = widgets::secondaryButton(tr("Choose..."), this);
     auto* place = new QHBoxLayout;
@@ -63,7 +63,7 @@ AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
         m_where->addItem(word, QString::fromLatin1(name));
     m_password = field("password");
     m_password->setEchoMode(QLineEdit::Password);
-    m_form->addRow(tr("Reach it"), m_way);
+    m_form->addRow(tr("Reach it"), m_method);
     m_form->addRow(tr("Address"), place);
     m_form->addRow(tr("Group"), m_group);
     m_form->addRow(tr("Name"), m_name);
@@ -87,7 +87,7 @@ AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
     row->addWidget(m_go);
     lines->addLayout(row);
     m_buttons = {drill, m_go};
-    connect(m_way, &QComboBox::currentIndexChanged, this, &AttachDialog::showWay);
+    connect(m_method, &QComboBox::currentIndexChanged, this, &AttachDialog::showMethod);
     connect(m_choose, &QPushButton::clicked, this, [this] {
         if (const QString file = QFileDialog::getOpenFileName(this, tr("An option file of MariaDB")); !file.isEmpty())
             m_address->setText(file);
@@ -95,31 +95,31 @@ AttachDialog::AttachDialog(QWidget* parent) : QDialog(parent) {
     connect(m_go, &QPushButton::clicked, this, &AttachDialog::attach);
     connect(drill, &QPushButton::clicked, this, &AttachDialog::practise);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
-    showWay();
+    showMethod();
 }
 
 AttachDialog::~AttachDialog() { m_pool.waitForDone(); }
 
-void AttachDialog::showWay() {
-    const int way = m_way->currentIndex();
-    m_address->setPlaceholderText(way == Address   ? QStringLiteral("postgresql://ana@db1/orders")
-                                  : way == Service ? tr("its name in pg_service.conf")
-                                                   : QStringLiteral("~/bank.cnf"));
+void AttachDialog::showMethod() {
+    const int method = m_method->currentIndex();
+    m_address->setPlaceholderText(method == Address   ? QStringLiteral("postgresql://ana@db1/orders")
+                                  : method == Service ? tr("its name in pg_service.conf")
+                                                      : QStringLiteral("~/bank.cnf"));
     qobject_cast<QLabel*>(m_form->labelForField(m_form->itemAt(1, QFormLayout::FieldRole)->layout()))
-        ->setText(way == Address   ? tr("Address")
-                  : way == Service ? tr("Service")
-                                   : tr("File"));
-    m_choose->setVisible(way == OptionFile);
-    m_group->setVisible(way == OptionFile);
-    m_form->labelForField(m_group)->setVisible(way == OptionFile);
+        ->setText(method == Address   ? tr("Address")
+                  : method == Service ? tr("Service")
+                                      : tr("File"));
+    m_choose->setVisible(method == OptionFile);
+    m_group->setVisible(method == OptionFile);
+    m_form->labelForField(m_group)->setVisible(method == OptionFile);
     m_password->hide();
     m_form->labelForField(m_password)->hide();
     QStringList services;
-    if (way == Service)
+    if (method == Service)
         for (const auto& name : databases::known_services()) services << QString::fromStdString(name);
     delete m_address->completer();
-    if (way == Service) m_address->setCompleter(new QCompleter(services, m_address));
-    say(way == Address
+    if (method == Service) m_address->setCompleter(new QCompleter(services, m_address));
+    say(method == Address
             ? tr("Or mariadb://ana@db2. Leave out the password: it is read from ~/.pgpass or ~/.my.cnf, or you are asked for it.")
         : services.isEmpty() ? tr("The password is read from the same file, or you are asked for it.")
                              : tr("There are: %1.").arg(services.join(QStringLiteral(", "))),
@@ -129,9 +129,9 @@ void AttachDialog::showWay() {
 AttachedServer AttachDialog::server() const {
     const QString typed = m_address->text().trimmed();
     std::string place = typed.toStdString();
-    if (m_way->currentIndex() == Service)
+    if (m_method->currentIndex() == Service)
         place = databases::uri_of_service(place);
-    else if (m_way->currentIndex() == OptionFile)
+    else if (m_method->currentIndex() == OptionFile)
         place =
             databases::uri_of_option_file(typed.startsWith(QLatin1String("~/")) ? QDir::home().filePath(typed.mid(2)).toStdString() : place,
                                           m_group->text().trimmed().toStdString());

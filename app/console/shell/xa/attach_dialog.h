@@ -35,8 +35,8 @@ class AttachDialog : public QDialog {
     std::shared_ptr<drill::Stuck> practice() const { return m_practice; }
 
   private:
-    enum Way : int { Address, Service, OptionFile };
-    void showWay();
+    enum AttachMethod : int { Address, Service, OptionFile };
+    void showMethod();
     databases::AttachedServer server() const;
     void attach();
     void judge(const databases::AttachedServer& server, const databases::Candidate& found);
@@ -45,7 +45,7 @@ class AttachDialog : public QDialog {
     void say(const QString& text, bool busy);
 
     QFormLayout* m_form;
-    QComboBox *m_way, *m_where;
+    QComboBox *m_method, *m_where;
     QLineEdit *m_address, *m_group, *m_name, *m_password;
     QPushButton *m_choose, *m_go;
     widgets::TextLabel* m_said;

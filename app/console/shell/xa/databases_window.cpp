@@ -60,14 +60,14 @@ bool DatabasesWindow::ready(Options& options, QWidget* window) {
                 ? QString::fromStdString((m_practice->logs().parent_path() / "indoubt").string())  // goes with its servers
                 : QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/indoubt/databases-") +
                       environment;
-    m_shown = m_told = attached();
+    m_shown = m_reported = attached();
     m_timer.start(between_looks_ms);
     return true;
 }
 
 std::vector<AttachedServer> DatabasesWindow::attached() const {
     const auto all = Attached::read(Attached::file());
-    if (!all) return m_told;  // it is being written, or damaged: nothing is known to have changed
+    if (!all) return m_reported;  // it is being written, or damaged: nothing is known to have changed
     std::vector<AttachedServer> here;
     for (const auto& server : all->servers())
         if (QString::fromStdString(server.environment) == m_environment) here.push_back(server);
@@ -75,9 +75,9 @@ std::vector<AttachedServer> DatabasesWindow::attached() const {
 }
 
 void DatabasesWindow::look() {
-    if (auto now = attached(); now != m_told) {
-        m_told = std::move(now);
-        if (m_told != m_shown) emit serversChanged(false);
+    if (auto now = attached(); now != m_reported) {
+        m_reported = std::move(now);
+        if (m_reported != m_shown) emit serversChanged(false);
     }
     if (m_question || QApplication::activeModalWidget()) return;
     for (const auto& wanted : TypedPasswords::here().wanted())
@@ -134,7 +134,7 @@ void DatabasesWindow::attachMore(QWidget* window) {
     if (dialog.exec() != QDialog::Accepted) return;
     if (dialog.practice()) m_practice = dialog.practice();
     if (dialog.environment() != m_environment) return emit attachedElsewhere(dialog.environment());
-    m_told = attached();
+    m_reported = attached();
     emit serversChanged(true);
 }
 
@@ -154,7 +154,7 @@ QString DatabasesWindow::detach(QWidget* window) {
     if (const auto written = all->write(); !written) return feed::said(written.error().message);
     for (const auto& server : before)
         if (server.name == called) TypedPasswords::here().forget(server.uri);
-    m_told = attached();
+    m_reported = attached();
     emit serversChanged(true);
     return {};
 }

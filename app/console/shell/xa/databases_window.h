@@ -29,10 +29,10 @@ class DatabasesWindow : public QObject {
     bool ready(Options& options, QWidget* window);
     QString readDecisions(QWidget* window);  // of a directory that is asked for; what came of it, empty: nothing was chosen
     void attachMore(QWidget* window);
-    QString detach(QWidget* window);                     // one that is chosen; why not, empty: it is done, or nothing was chosen
-    bool showsAll() const { return m_told == m_shown; }  // that are attached now
-    QString withoutPassword() const;                     // a server that waits for one; empty: none does
-    void askForPassword();                               // of that one, also if nobody wanted to type it before
+    QString detach(QWidget* window);                         // one that is chosen; why not, empty: it is done, or nothing was chosen
+    bool showsAll() const { return m_reported == m_shown; }  // that are attached now
+    QString withoutPassword() const;                         // a server that waits for one; empty: none does
+    void askForPassword();                                   // of that one, also if nobody wanted to type it before
 
   signals:
     // Other servers are attached now than this window shows: those that it had are shown when it begins anew. `here`: by its own user.
@@ -48,7 +48,7 @@ class DatabasesWindow : public QObject {
     QWidget* m_window = nullptr;
     QString m_environment;
     bool m_choosesDirectory = false;
-    std::vector<databases::AttachedServer> m_shown, m_told;
+    std::vector<databases::AttachedServer> m_shown, m_reported;
     QSet<QString> m_notNow;  // URIs whose password nobody wanted to type
     QPointer<QInputDialog> m_question;
     QTimer m_timer;

@@ -158,20 +158,20 @@ void stripes(QPainter& p, const QRectF& box, const QColor& colour) {
 
 }  // namespace
 
-EnvironmentBand::EnvironmentBand(QWidget* parent) : QWidget(parent), m_search(new SearchButton(this)), m_news(new BellButton(this)), m_person(new PersonButton(this)) {
+EnvironmentBand::EnvironmentBand(QWidget* parent) : QWidget(parent), m_search(new SearchButton(this)), m_notifications(new BellButton(this)), m_person(new PersonButton(this)) {
     setFixedHeight(theme::grid::band);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     connect(m_search, &QAbstractButton::clicked, this, [this] { emit searchRequested({}); });
     connect(m_search, &SearchButton::typed, this, &EnvironmentBand::searchRequested);
-    connect(m_news, &QAbstractButton::clicked, this, &EnvironmentBand::newsRequested);
-    m_news->setAccessibleName(tr("News for you, also what you have closed"));
-    m_news->setToolTip(m_news->accessibleName());
-    m_news->hide();
+    connect(m_notifications, &QAbstractButton::clicked, this, &EnvironmentBand::notificationsRequested);
+    m_notifications->setAccessibleName(tr("News for you, also what you have closed"));
+    m_notifications->setToolTip(m_notifications->accessibleName());
+    m_notifications->hide();
     m_person->hide();
 }
 
-void EnvironmentBand::setNewsVisible(bool visible) {
-    m_news->setVisible(visible);
+void EnvironmentBand::setNotificationsVisible(bool visible) {
+    m_notifications->setVisible(visible);
     update();
 }
 
@@ -259,7 +259,7 @@ void EnvironmentBand::place() {
     m_search->setGeometry(x, 4, width, 24);
     const int person = m_person->sizeHint().width();
     m_person->setGeometry(this->width() - person - rightInset(), 4, person, 24);
-    m_news->setGeometry(m_person->x() - 28, 4, 24, 24);
+    m_notifications->setGeometry(m_person->x() - 28, 4, 24, 24);
 }
 
 void EnvironmentBand::resizeEvent(QResizeEvent*) { place(); }
@@ -289,7 +289,7 @@ void EnvironmentBand::paintEvent(QPaintEvent*) {
     if (room.width() > 24)
         p.drawText(room, Qt::AlignVCenter | Qt::AlignLeft, QFontMetrics(p.font()).elidedText(m_detail, Qt::ElideRight, room.width()));
 
-    const int right = m_news->isVisibleTo(this) ? m_news->x() - 8 : m_person->isVisibleTo(this) ? m_person->x() - 12 : width() - rightInset() - 4;
+    const int right = m_notifications->isVisibleTo(this) ? m_notifications->x() - 8 : m_person->isVisibleTo(this) ? m_person->x() - 12 : width() - rightInset() - 4;
     QRect notice(m_search->geometry().right() + 12, 0, right - m_search->geometry().right() - 12, height() - line);
     p.drawText(notice, Qt::AlignVCenter | Qt::AlignRight, QFontMetrics(p.font()).elidedText(m_notice, Qt::ElideRight, notice.width()));
 }

@@ -24,7 +24,7 @@ class EnvironmentBand : public QWidget {
     void setNotice(const QString& text);                          // "T does not answer", right of the search field
     void setPerson(const QString& name, const QString& role);     // "Ana Ruiz", "owner"
     void setPersonMenu(QMenu* menu);                              // not owned; nullptr: no chevron
-    void setNewsVisible(bool visible);                            // a bell before the person
+    void setNotificationsVisible(bool visible);                            // a bell before the person
     // The word for the title bar and for every action dialog: "PRODUCTION Rhein".
     static QString environmentWord(theme::Environment environment);
     // The plate at the left of a band as high as `band`; returns its width. Dialogs draw the same one.
@@ -33,7 +33,7 @@ class EnvironmentBand : public QWidget {
 
   signals:
     void searchRequested(const QString& typed);  // click, Enter, or a first typed character: open the palette with it
-    void newsRequested();
+    void notificationsRequested();
 
   protected:
     void paintEvent(QPaintEvent*) override;
@@ -46,7 +46,7 @@ class EnvironmentBand : public QWidget {
     theme::Environment m_environment = theme::Environment::Sandbox;
     QString m_unknown, m_cluster, m_detail, m_notice;
     SearchButton* m_search;
-    QPushButton *m_news, *m_person;
+    QPushButton *m_notifications, *m_person;
 };
 
 }  // namespace indoubt::console::widgets

@@ -28,9 +28,9 @@ class SecondEnter : public QObject {
         if (event->type() == QEvent::FocusOut || event->type() == QEvent::MouseButtonPress) deleteLater();
         if (event->type() != QEvent::KeyPress) return false;
         const auto* pressed = static_cast<QKeyEvent*>(event);
-        const bool presses = pressed->key() == Qt::Key_Return || pressed->key() == Qt::Key_Enter || pressed->key() == Qt::Key_Space;
-        if (presses && m_since.elapsed() < handRestMs()) return true;
-        if (presses || pressed->text().isEmpty()) deleteLater();  // an arrow: somebody goes on from here
+        const bool bulk_actions = pressed->key() == Qt::Key_Return || pressed->key() == Qt::Key_Enter || pressed->key() == Qt::Key_Space;
+        if (bulk_actions && m_since.elapsed() < handRestMs()) return true;
+        if (bulk_actions || pressed->text().isEmpty()) deleteLater();  // an arrow: somebody goes on from here
         return false;
     }
 

@@ -187,7 +187,7 @@ class Check {
             }
         AdvisorFlaw made{unsound, words_of(one.evidence), verdict, says, {}};
         if (state != StateSet::none)
-            for (const std::uint32_t action : m_watched.way_to(m_seen, state)) made.steps.push_back(m_cluster.describe(action));
+            for (const std::uint32_t action : m_watched.trace_to(m_seen, state)) made.steps.push_back(m_cluster.describe(action));
         m_report.flaws.push_back(std::move(made));
     }
 

@@ -174,9 +174,9 @@ HeardModel::View HeardModel::look(std::uint32_t members, std::uint32_t heard, co
     Members quiet;
     std::map<Set, Members> events, at_once;
     const auto reach = [&](const Member& member) {
-        std::vector<Spent>& ways = seen[member.what];
-        if (std::any_of(ways.begin(), ways.end(), [&](const Spent& other) { return other.within(member.spent()); })) return;
-        ways.push_back(member.spent());
+        std::vector<Spent>& alternatives = seen[member.what];
+        if (std::any_of(alternatives.begin(), alternatives.end(), [&](const Spent& other) { return other.within(member.spent()); })) return;
+        alternatives.push_back(member.spent());
         waiting[member.crashes + member.restarts].push_back(member);
     };
     const auto fresh_of = [&](std::uint32_t sends) {

@@ -15,7 +15,7 @@ class LikelySearch {
   public:
     explicit LikelySearch(ClusterModel& model) : m_model(model), m_seen(model.words()), m_next(model.words()) {}
 
-    LikelyWay go(const Bounds& bounds, const std::function<bool()>& goes_on) {
+    LikelyTrace go(const Bounds& bounds, const std::function<bool()>& goes_on) {
         m_model.initial(m_next);
         take(StateSet::none, 0);
         while (m_found.invariant.empty() && !m_turns.empty() && m_seen.size() < bounds.states_max &&
@@ -92,7 +92,7 @@ class LikelySearch {
             if (!fresh) continue;
             m_found.invariant = m_model.violated(m_seen.state(id));
             if (!m_found.invariant.empty()) {
-                m_found.way = shortened(m_model, m_seen.path(id), m_found.invariant);
+                m_found.trace_steps = shortened(m_model, m_seen.path(id), m_found.invariant);
                 return;
             }
             const Situation situation = situation_of(m_seen.state(id));
@@ -109,12 +109,12 @@ class LikelySearch {
     Successors m_next;
     std::map<Situation, Share> m_shares;
     std::set<std::pair<std::uint64_t, Situation>> m_turns;  // situations in which states wait, by what they have paid
-    LikelyWay m_found;
+    LikelyTrace m_found;
 };
 
 }  // namespace
 
-LikelyWay search_likely_ways(ClusterModel& model, const Bounds& bounds, const std::function<bool()>& goes_on) {
+LikelyTrace search_likely_traces(ClusterModel& model, const Bounds& bounds, const std::function<bool()>& goes_on) {
     return LikelySearch(model).go(bounds, goes_on);
 }
 

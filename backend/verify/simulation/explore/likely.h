@@ -16,13 +16,13 @@
 
 namespace indoubt::simulation::explore {
 
-struct LikelyWay {
-    std::string invariant;           // broken; empty: none was found
-    std::vector<std::uint32_t> way;  // to it, shortened
-    std::uint64_t states = 0;        // looked at
+struct LikelyTrace {
+    std::string invariant;                   // broken; empty: none was found
+    std::vector<std::uint32_t> trace_steps;  // to it, shortened
+    std::uint64_t states = 0;                // looked at
 };
 
 // Ends at the first violation, at the bounds of states and memory, or when `goes_on` returns false.
-LikelyWay search_likely_ways(ClusterModel& model, const Bounds& bounds, const std::function<bool()>& goes_on = {});
+LikelyTrace search_likely_traces(ClusterModel& model, const Bounds& bounds, const std::function<bool()>& goes_on = {});
 
 }  // namespace indoubt::simulation::explore

@@ -24,10 +24,10 @@ std::optional<Scout::Finding> Scout::look(ClusterSetup setup, const Bounds& boun
     pthread_setname_np(pthread_self(), "explore-likely");
     setup.patient = !setup.accurate_detector;
     ClusterModel model(setup);
-    const LikelyWay found = search_likely_ways(model, bounds, [this] { return !m_called_off; });
+    const LikelyTrace found = search_likely_traces(model, bounds, [this] { return !m_called_off; });
     if (found.invariant.empty()) return {};
     m_has_found = true;
-    return Finding{told(model, found.invariant, found.way), found.states};
+    return Finding{told(model, found.invariant, found.trace_steps), found.states};
 }
 
 }  // namespace indoubt::simulation::explore

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <chrono>
 
-#include "verify/simulation/explore/second_core.h"
+#include "verify/simulation/explore/helper_thread.h"
 
 namespace indoubt::simulation::explore {
 namespace {

@@ -5,8 +5,8 @@
 #include <span>
 #include <vector>
 
+#include "verify/simulation/explore/helper_thread.h"
 #include "verify/simulation/explore/search.h"
-#include "verify/simulation/explore/second_core.h"
 
 namespace indoubt::simulation::explore {
 

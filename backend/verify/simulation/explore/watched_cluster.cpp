@@ -69,19 +69,19 @@ std::uint32_t WatchedCluster::shown_by(std::uint32_t local) {
     return m_shown[local];
 }
 
-std::vector<std::uint32_t> WatchedCluster::way_to(const StateSet& seen, std::uint32_t id) {
+std::vector<std::uint32_t> WatchedCluster::trace_to(const StateSet& seen, std::uint32_t id) {
     if (!m_reduced) return seen.path(id);
-    std::vector<std::uint32_t> through, way;
+    std::vector<std::uint32_t> through, trace_steps;
     for (; seen.parent(id) != StateSet::none; id = seen.parent(id)) through.push_back(id);
     Successors first(m_cluster->words());
     m_cluster->initial(first);
     std::vector<std::uint32_t> state(first.state(0), first.state(0) + m_cluster->words());
-    for (auto next = through.rbegin(); next != through.rend(); ++next) go_on_to(seen.state(*next), state, way);
-    return way;
+    for (auto next = through.rbegin(); next != through.rend(); ++next) go_on_to(seen.state(*next), state, trace_steps);
+    return trace_steps;
 }
 
 // One step of the reduced search is one of the cluster, after steps that the reduced search does not see: nodes say what it took as said.
-void WatchedCluster::go_on_to(const std::uint32_t* target, std::vector<std::uint32_t>& state, std::vector<std::uint32_t>& way) {
+void WatchedCluster::go_on_to(const std::uint32_t* target, std::vector<std::uint32_t>& state, std::vector<std::uint32_t>& trace_steps) {
     const auto image = [this](const std::uint32_t* exact) {
         return m_reduced->image(exact, [this](std::uint32_t local) { return m_class[local]; });
     };
@@ -96,8 +96,8 @@ void WatchedCluster::go_on_to(const std::uint32_t* target, std::vector<std::uint
             const std::vector<std::uint32_t> there = image(next.state(i));
             if (there == here) alike.insert(next.state(i), id, next.action(i));
             if (!std::equal(there.begin(), there.end(), target)) continue;
-            for (const std::uint32_t action : alike.path(id)) way.push_back(action);
-            way.push_back(next.action(i));
+            for (const std::uint32_t action : alike.path(id)) trace_steps.push_back(action);
+            trace_steps.push_back(next.action(i));
             state.assign(next.state(i), next.state(i) + m_cluster->words());
             return;
         }

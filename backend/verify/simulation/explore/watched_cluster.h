@@ -51,12 +51,12 @@ class WatchedCluster {
     view::View together(const std::vector<std::uint32_t>& sights) const { return m_sights->together(sights); }
 
     // Actions of cluster() that lead to this state of the search. Only an exact search makes it a shortest way.
-    std::vector<std::uint32_t> way_to(const StateSet& seen, std::uint32_t id);
+    std::vector<std::uint32_t> trace_to(const StateSet& seen, std::uint32_t id);
 
   private:
     void start(const ClusterSetup& setup);
     std::uint32_t shown_by(std::uint32_t local);
-    void go_on_to(const std::uint32_t* target, std::vector<std::uint32_t>& state, std::vector<std::uint32_t>& way);
+    void go_on_to(const std::uint32_t* target, std::vector<std::uint32_t>& state, std::vector<std::uint32_t>& trace_steps);
 
     const bool m_memory;
     std::unique_ptr<ClusterModel> m_cluster;

@@ -18,7 +18,7 @@ class DeskApproversTest : public QObject {
     void any_one_of_them_is_enough() {
         QFETCH(QStringList, names);
         QFETCH(QString, text);
-        view::People people;
+        view::Users people;
         for (const QString& name : names) people.people.push_back({name.toStdString(), true, true, false});
         QCOMPARE(console::desk::approversText(people, "ana ruiz", false), text);
     }

@@ -52,13 +52,13 @@ class DeskDueTest : public QObject {
         Script s;
         const auto xid = s.xid(1);
         const auto payment = s.payment("INV-2050");
-        const auto note = [&](std::int64_t lookAgainNs) {
+        const auto note = [&](std::int64_t reminderNs) {
             events::Record record;
             record.kind = RecordKind::order;
             record.forced = true;
             record.xid = xid;
             events::OperatorNote order{"ana", "call her back once it is settled", "", "note", "", 0};
-            order.look_again_ns = lookAgainNs;
+            order.look_again_ns = reminderNs;
             record.order = std::make_shared<events::OperatorNote>(std::move(order));
             s.append(s.T, std::move(record));
             s.sync(s.T);
@@ -85,7 +85,7 @@ class DeskDueTest : public QObject {
         place.resize(1368, 828);
         place.show();
         place.activate();
-        const auto* queue = place.findChild<widgets::CountRow*>(QStringLiteral("queue.%1").arg(int(desk::Queue::LookAgain)));
+        const auto* queue = place.findChild<widgets::CountRow*>(QStringLiteral("queue.%1").arg(int(desk::Queue::Reminders)));
         const auto* due = place.findChild<QWidget*>(QStringLiteral("caseDue"));
         QVERIFY(queue->isHidden() && due->isVisible());
         s.wait_ns(2 * minute);

@@ -72,10 +72,10 @@ class DeskFirstTest : public QObject {
         fed.session().watch(*xid);
         QSignalSpy looked(&fed.feed(), &feed::Feed::secondPassed);
         QTRY_VERIFY(looked.size() >= 2);
-        QSignalSpy told(fed.context().navigator, &feed::Navigator::newsRequested);
+        QSignalSpy reported(fed.context().navigator, &feed::Navigator::notificationsRequested);
         QVERIFY(client.node(base::NodeId::of("T"), client::NodeAction::restart, "test").ok());
-        QTRY_VERIFY(!told.isEmpty());
-        const QString text = told[0][0].toString();
+        QTRY_VERIFY(!reported.isEmpty());
+        const QString text = reported[0][0].toString();
         QVERIFY2(text.contains(QStringLiteral("answers again")) && text.contains(QStringLiteral("WAITS")), qPrintable(text));
         QVERIFY(fed.session().watches(*xid));  // and it is told when it is settled
     }

@@ -90,23 +90,23 @@ class DeskForcedTest : public QObject {
     }
 
     void the_customer_is_told_what_was_forced_at_the_payers_bank() {
-        const auto told = [](std::initializer_list<std::pair<const char*, DeskCase::Order>> orders) {
+        const auto reported = [](std::initializer_list<std::pair<const char*, DeskCase::Order>> orders) {
             auto made = undetermined();
             for (const auto& [node, order] : orders) made->order(node, order);
             const DeskRead read(*made);
             return read.words().title + QStringLiteral(": ") + read.words().customer;
         };
-        QVERIFY(told({}).contains(QStringLiteral("is reserved")));
+        QVERIFY(reported({}).contains(QStringLiteral("is reserved")));
         // The payee's bank alone changes nothing for the payer.
-        QVERIFY(told({{"B", DeskCase::Order::ForceRollback}}).contains(QStringLiteral("is reserved")));
-        const QString released = told({{"A", DeskCase::Order::ForceRollback}});
+        QVERIFY(reported({{"B", DeskCase::Order::ForceRollback}}).contains(QStringLiteral("is reserved")));
+        const QString released = reported({{"A", DeskCase::Order::ForceRollback}});
         QVERIFY2(released.startsWith(QStringLiteral("Undetermined")) && released.contains(QStringLiteral("no longer reserved")) &&
                      released.contains(QStringLiteral("do not pay again")),
                  qPrintable(released));
         const QString all =
-            told({{"A", DeskCase::Order::ForceRollback}, {"B", DeskCase::Order::ForceRollback}, {"C", DeskCase::Order::ForceRollback}});
+            reported({{"A", DeskCase::Order::ForceRollback}, {"B", DeskCase::Order::ForceRollback}, {"C", DeskCase::Order::ForceRollback}});
         QVERIFY2(all.contains(QStringLiteral("no longer reserved")), qPrintable(all));
-        const QString taken = told({{"A", DeskCase::Order::ForceCommit}});
+        const QString taken = reported({{"A", DeskCase::Order::ForceCommit}});
         QVERIFY2(taken.contains(QStringLiteral("has been taken")) && !taken.contains(QStringLiteral("reserved")), qPrintable(taken));
     }
 

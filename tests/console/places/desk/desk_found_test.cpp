@@ -5,7 +5,7 @@
 #include <QScrollBar>
 #include <QSettings>
 
-#include "console/support/told_history.h"
+#include "console/support/delivered_history.h"
 #include "feed/filter/filter_language.h"
 #include "places/desk/queues_pane.h"
 #include "shell/startup/parts.h"
@@ -21,16 +21,16 @@ using console::desk::QueuesPane;
 
 class DeskFoundTest : public QObject {
     Q_OBJECT
-    static constexpr std::uint64_t told = 300, shown = 1500;  // payments that only the logs know, and that the console holds
+    static constexpr std::uint64_t reported = 300, shown = 1500;  // payments that only the logs know, and that the console holds
 
     void setUp() {
         QSettings().clear();
-        m_cluster = std::make_shared<tests::ToldHistory>(told);
+        m_cluster = std::make_shared<tests::DeliveredHistory>(reported);
         m_parts = std::make_unique<console::shell::Parts>();
         m_parts->executor.setClient(m_cluster);
         m_script = {};
         m_script.wait_ns(3600'000'000'000);
-        for (std::uint64_t i = told + 1; i <= told + shown; ++i)
+        for (std::uint64_t i = reported + 1; i <= reported + shown; ++i)
             m_script.commit(m_script.xid(i), m_script.payment("NEW-" + std::to_string(i), 1000 + static_cast<std::int64_t>(i)));
         tell();
         QTRY_COMPARE_WITH_TIMEOUT(m_parts->feed.view().size(), std::size_t{shown}, 30'000);
@@ -76,9 +76,9 @@ class DeskFoundTest : public QObject {
             model.showTo(rows - 1);
             QTRY_VERIFY(model.rowCount() > rows || model.settled());
         }
-        QTRY_COMPARE(model.rowCount(), static_cast<int>(told + shown));
+        QTRY_COMPARE(model.rowCount(), static_cast<int>(reported + shown));
         for (int row = 0; row < model.rowCount(); row += 50)
-            QCOMPARE(model.xidAt(row).counter, told + shown - static_cast<std::uint64_t>(row));
+            QCOMPARE(model.xidAt(row).counter, reported + shown - static_cast<std::uint64_t>(row));
         QCOMPARE(model.index(model.rowCount() - 1, QueueModel::Reference).data().toString(), QStringLiteral("OLD-1"));
     }
 
@@ -88,7 +88,7 @@ class DeskFoundTest : public QObject {
         model.setSort(console::feed::ColumnSort{QueueModel::OnHold, false});
         QTRY_COMPARE(model.index(0, QueueModel::Reference).data().toString(), QStringLiteral("OLD-1"));
         model.setSort(console::feed::ColumnSort{QueueModel::OnHold, true});
-        QTRY_COMPARE(model.index(0, QueueModel::Reference).data().toString(), QStringLiteral("NEW-%1").arg(told + shown));
+        QTRY_COMPARE(model.index(0, QueueModel::Reference).data().toString(), QStringLiteral("NEW-%1").arg(reported + shown));
     }
 
     // However long the history is: of the older ones only the first of the order are held.
@@ -99,17 +99,17 @@ class DeskFoundTest : public QObject {
         model.setFilter(all(), QStringLiteral("amount>1"));
         const auto reference = [&](int row) { return model.index(row, QueueModel::Reference).data().toString(); };
         model.setSort(console::feed::ColumnSort{QueueModel::OnHold, false});
-        QTRY_VERIFY_WITH_TIMEOUT(model.settled() && model.older().gone() == told - 50, 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(model.settled() && model.older().gone() == reported - 50, 60'000);
         for (int row = 0; row < 50; ++row) QTRY_COMPARE(reference(row), QStringLiteral("OLD-%1").arg(row + 1));
-        QCOMPARE(reference(50), QStringLiteral("NEW-%1").arg(told + 1));
+        QCOMPARE(reference(50), QStringLiteral("NEW-%1").arg(reported + 1));
         QVERIFY2(model.older().words().contains(QStringLiteral("the first 50 in this order")), qPrintable(model.older().words()));
         // Another order needs others of them.
         model.setSort(console::feed::ColumnSort{QueueModel::Reference, true});
-        QTRY_VERIFY_WITH_TIMEOUT(model.settled() && model.older().gone() == told - 50, 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(model.settled() && model.older().gone() == reported - 50, 60'000);
         QTRY_COMPARE(reference(0), QStringLiteral("OLD-99"));
         QCOMPARE(reference(1), QStringLiteral("OLD-98"));
         model.setSort({});
-        QTRY_COMPARE(reference(0), QStringLiteral("NEW-%1").arg(told + shown));
+        QTRY_COMPARE(reference(0), QStringLiteral("NEW-%1").arg(reported + shown));
         QVERIFY(!model.settled());
     }
 
@@ -119,15 +119,15 @@ class DeskFoundTest : public QObject {
         QueueModel model(m_parts->context, nullptr);
         model.setFilter(all(), QStringLiteral("amount>1"));
         model.setSort(console::feed::ColumnSort{QueueModel::OnHold, false});
-        QTRY_VERIFY(model.settled() && model.matching() == told + shown);
-        for (std::uint64_t i = told + shown + 1; i <= told + shown + later; ++i)
+        QTRY_VERIFY(model.settled() && model.matching() == reported + shown);
+        for (std::uint64_t i = reported + shown + 1; i <= reported + shown + later; ++i)
             m_script.commit(m_script.xid(i), m_script.payment("NEW-" + std::to_string(i), 1000 + static_cast<std::int64_t>(i)));
         tell();
-        const base::Xid first = m_script.xid(told + 1);
+        const base::Xid first = m_script.xid(reported + 1);
         QTRY_VERIFY_WITH_TIMEOUT(!m_parts->feed.view().find(first), 60'000);
-        QTRY_COMPARE_WITH_TIMEOUT((model.refresh(), model.matching()), std::size_t{told + shown + later}, 30'000);
+        QTRY_COMPARE_WITH_TIMEOUT((model.refresh(), model.matching()), std::size_t{reported + shown + later}, 30'000);
         QTRY_VERIFY(model.settled());
-        QTRY_COMPARE(model.rowOf(first), static_cast<int>(told));
+        QTRY_COMPARE(model.rowOf(first), static_cast<int>(reported));
     }
 
     // So many come at once that others may have come and left unseen: the logs are asked again, and answer late.
@@ -136,7 +136,7 @@ class DeskFoundTest : public QObject {
         QueueModel model(m_parts->context, nullptr);
         model.setFilter(all(), QStringLiteral("amount>1"));
         model.setSort(console::feed::ColumnSort{QueueModel::OnHold, false});
-        QTRY_VERIFY(model.settled() && model.matching() == told + shown);
+        QTRY_VERIFY(model.settled() && model.matching() == reported + shown);
         const auto listed = [&] {
             std::vector<std::uint64_t> numbers;
             for (int row = 0; row < 400; ++row) numbers.push_back(model.xidAt(row).counter);
@@ -149,10 +149,10 @@ class DeskFoundTest : public QObject {
         m_cluster->slow = true;
         const int asked = m_cluster->asked;
         constexpr std::uint64_t later = 5000;
-        for (std::uint64_t i = told + shown + 1; i <= told + shown + later; ++i)
+        for (std::uint64_t i = reported + shown + 1; i <= reported + shown + later; ++i)
             m_script.commit(m_script.xid(i), m_script.payment("NEW-" + std::to_string(i), 1000 + static_cast<std::int64_t>(i)));
         tell();
-        QTRY_VERIFY_WITH_TIMEOUT(!m_parts->feed.view().find(m_script.xid(told + shown)), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!m_parts->feed.view().find(m_script.xid(reported + shown)), 60'000);
         QTRY_VERIFY_WITH_TIMEOUT((model.refresh(), m_cluster->asked > asked), 60'000);
         m_cluster->slow = false;
         QTRY_VERIFY_WITH_TIMEOUT((model.refresh(), model.settled()), 60'000);
@@ -168,7 +168,7 @@ class DeskFoundTest : public QObject {
         QTRY_VERIFY((model.showTo(model.rowCount() - 1), model.settled()));
         const auto lost = [&] {
             int rows = 0;
-            for (std::uint64_t i = 1; i <= told; ++i) rows += model.rowOf(m_script.xid(i)) < 0;
+            for (std::uint64_t i = 1; i <= reported; ++i) rows += model.rowOf(m_script.xid(i)) < 0;
             return rows;
         };
         QTRY_COMPARE(lost(), 0);
@@ -176,10 +176,10 @@ class DeskFoundTest : public QObject {
         connect(&model, &QueueModel::refreshed, this, [&] { most = std::max(most, lost()); });
         m_cluster->slow = true;
         const int asked = m_cluster->asked;
-        for (std::uint64_t i = told + shown + 1; i <= told + shown + 5000; ++i)
+        for (std::uint64_t i = reported + shown + 1; i <= reported + shown + 5000; ++i)
             m_script.commit(m_script.xid(i), m_script.payment("NEW-" + std::to_string(i), 1000 + static_cast<std::int64_t>(i)));
         tell();
-        QTRY_VERIFY_WITH_TIMEOUT(!m_parts->feed.view().find(m_script.xid(told + shown)), 60'000);
+        QTRY_VERIFY_WITH_TIMEOUT(!m_parts->feed.view().find(m_script.xid(reported + shown)), 60'000);
         QTRY_VERIFY_WITH_TIMEOUT((model.refresh(), m_cluster->asked > asked || most > 0), 60'000);
         m_cluster->slow = false;
         QTRY_VERIFY_WITH_TIMEOUT((model.refresh(), !model.older().searching()), 60'000);
@@ -241,7 +241,7 @@ class DeskFoundTest : public QObject {
         QVERIFY(button->toolTip().contains(QStringLiteral("all that match")));
         pane.chooseAll();
         QVERIFY(chosen.size() >= shown);
-        QTRY_COMPARE(chosen.size(), std::size_t{told + shown});
+        QTRY_COMPARE(chosen.size(), std::size_t{reported + shown});
     }
 
     // Another customer's payment stayed open beside it, until Enter was pressed twice.
@@ -250,7 +250,7 @@ class DeskFoundTest : public QObject {
         pane.resize(360, 800);
         pane.show();
         const auto& open = [this]() -> const base::Xid& { return m_parts->selection.xid(); };
-        m_parts->selection.selectPayment(m_script.xid(told + 1));
+        m_parts->selection.selectPayment(m_script.xid(reported + 1));
         pane.setFilter(QStringLiteral("ref:NEW-777"));
         QTRY_COMPARE((pane.refresh(), open()), m_script.xid(777));
         QCOMPARE(pane.table()->currentIndex().row(), 0);
@@ -262,10 +262,10 @@ class DeskFoundTest : public QObject {
         pane.setFilter(QStringLiteral("ref:NEW-778"));
         QTRY_COMPARE((pane.refresh(), pane.model()->matching()), std::size_t{1});
         QVERIFY(!pane.model()->settled());
-        m_parts->selection.selectPayment(m_script.xid(told + 2));
+        m_parts->selection.selectPayment(m_script.xid(reported + 2));
         m_cluster->slow = false;
         QTRY_VERIFY((pane.refresh(), pane.model()->settled()));
-        QCOMPARE(open(), m_script.xid(told + 2));
+        QCOMPARE(open(), m_script.xid(reported + 2));
     }
 
     // Whoever gives an order for all of them reads its results for those, whatever has ended meanwhile.
@@ -276,7 +276,7 @@ class DeskFoundTest : public QObject {
         pane.show();
         std::vector<base::Xid> chosen;
         connect(&pane, &QueuesPane::manyChosen, this, [&](const std::vector<base::Xid>& payments) { chosen = payments; });
-        const auto xids = leaveInDoubt(told + shown + 1, stuck);
+        const auto xids = leaveInDoubt(reported + shown + 1, stuck);
         m_cluster->slow = true;
         pane.setFilter(QStringLiteral("is:stuck"));
         QTRY_COMPARE((pane.refresh(), pane.model()->matching()), std::size_t{stuck});
@@ -299,7 +299,7 @@ class DeskFoundTest : public QObject {
         pane.show();
         std::vector<base::Xid> chosen;
         connect(&pane, &QueuesPane::manyChosen, this, [&](const std::vector<base::Xid>& payments) { chosen = payments; });
-        leaveInDoubt(told + shown + 1, 30);
+        leaveInDoubt(reported + shown + 1, 30);
         m_cluster->slow = true;
         pane.setFilter(QStringLiteral("is:stuck"));
         QTRY_COMPARE((pane.refresh(), pane.model()->matching()), std::size_t{30});
@@ -327,7 +327,7 @@ class DeskFoundTest : public QObject {
         pane.show();
         std::vector<base::Xid> chosen;
         connect(&pane, &QueuesPane::manyChosen, this, [&](const std::vector<base::Xid>& payments) { chosen = payments; });
-        const auto xids = leaveInDoubt(told + shown + 1, 30);
+        const auto xids = leaveInDoubt(reported + shown + 1, 30);
         m_cluster->slow = true;
         pane.setFilter(QStringLiteral("is:stuck"));
         QTRY_COMPARE((pane.refresh(), pane.model()->matching()), std::size_t{30});
@@ -338,7 +338,7 @@ class DeskFoundTest : public QObject {
         m_cluster->slow = false;
         QTRY_VERIFY_WITH_TIMEOUT((pane.refresh(), pane.model()->settled()), 30'000);
         QVERIFY(chosen.empty());
-        leaveInDoubt(told + shown + 101, 2);
+        leaveInDoubt(reported + shown + 101, 2);
         QTRY_COMPARE_WITH_TIMEOUT((pane.refresh(), pane.model()->matching()), std::size_t{2}, 30'000);
         QVERIFY(chosen.empty());
     }
@@ -348,7 +348,7 @@ class DeskFoundTest : public QObject {
         QueuesPane pane(m_parts->context, nullptr);
         pane.resize(360, 800);
         pane.show();
-        const auto xids = leaveInDoubt(told + shown + 1, stuck);
+        const auto xids = leaveInDoubt(reported + shown + 1, stuck);
         pane.setFilter(QStringLiteral("is:stuck"));
         QTRY_COMPARE((pane.refresh(), pane.model()->matching()), std::size_t{stuck});
         QTRY_VERIFY(pane.model()->looked());
@@ -391,7 +391,7 @@ class DeskFoundTest : public QObject {
   private:
     tests::Script m_script;
     std::map<std::uint64_t, events::PaymentPtr> m_doubted;
-    std::shared_ptr<tests::ToldHistory> m_cluster;
+    std::shared_ptr<tests::DeliveredHistory> m_cluster;
     std::unique_ptr<console::shell::Parts> m_parts;
 };
 

@@ -125,9 +125,9 @@ class DeskHandOverTest : public QObject {
         QVERIFY(handOver(place, QStringLiteral("Take over"), QStringLiteral("Ben is at lunch")));
         QTRY_COMPARE(chip->text(), QStringLiteral("claimed by you"));
         QCOMPARE(chip->toolTip(), QStringLiteral("taken over from ben: Ben is at lunch"));
-        const auto told = m_fed.cluster().client().show(next);
-        QVERIFY(told.ok());
-        QCOMPARE(events::take_over_of((*told)->order->reason).from, std::string("ben"));
+        const auto reported = m_fed.cluster().client().show(next);
+        QVERIFY(reported.ok());
+        QCOMPARE(events::take_over_of((*reported)->order->reason).from, std::string("ben"));
 
         desk::DeskPlace again(m_fed.context());
         QCOMPARE(whose(again)->currentIndex(), 2);

@@ -4,7 +4,7 @@
 #include <QSettings>
 #include <QTableView>
 
-#include "events/lapse.h"
+#include "events/approval_expiry.h"
 #include "feed/text/reasons.h"
 #include "places/desk/case_facts.h"
 #include "places/desk/desk_place.h"
@@ -91,32 +91,32 @@ class DeskHistoryTest : public QObject {
         request.asked_hlc = 100;
         request.changed = "C forced COMMIT";
         request.changed_hlc = 200;
-        std::vector<events::Event> told;
+        std::vector<events::Event> reported;
         const auto tell = [&](const events::OperatorNote& order) {
             auto note = std::make_shared<const events::OperatorNote>(order);
             events::Event event;
             event.node = base::NodeId::of("A");
-            event.hlc = 300 + static_cast<std::int64_t>(told.size());
+            event.hlc = 300 + static_cast<std::int64_t>(reported.size());
             event.kind = events::EventKind::order;
             events::Note given;
             given.order = note;
             event.payload = std::make_shared<const events::Note>(given);
-            told.push_back(event);
+            reported.push_back(event);
             events::Record record;
             record.kind = events::RecordKind::order;
             record.order = note;
             event.kind = events::EventKind::append;
             event.payload = std::make_shared<const events::Record>(record);
-            told.push_back(event);
+            reported.push_back(event);
         };
-        tell(events::note_of(events::Lapse{request.asked_hlc, request.changed}));
-        const auto rows = console::desk::historyRows(told, parts.session, &request);
+        tell(events::note_of(events::Expiry{request.asked_hlc, request.changed}));
+        const auto rows = console::desk::historyRows(reported, parts.session, &request);
         QCOMPARE(rows.size(), 1);
         QCOMPARE(rows.front().cells[1].text, QStringLiteral("Ana Ruiz"));
-        tell(events::note_of(events::Lapse{50, "T is up again"}));  // an earlier request: nothing else tells of its end
-        QCOMPARE(console::desk::historyRows(told, parts.session, &request).size(), 2);
+        tell(events::note_of(events::Expiry{50, "T is up again"}));  // an earlier request: nothing else tells of its end
+        QCOMPARE(console::desk::historyRows(reported, parts.session, &request).size(), 2);
         request.end = view::ForceRequest::End::declined;  // withdrawn since: that it had lapsed only this line tells
-        QCOMPARE(console::desk::historyRows(told, parts.session, &request).size(), 2);
+        QCOMPARE(console::desk::historyRows(reported, parts.session, &request).size(), 2);
     }
     void why_it_lapsed_is_told_in_chinese_too() {
         console::shell::speak(console::shell::Language::Chinese);
@@ -125,7 +125,7 @@ class DeskHistoryTest : public QObject {
         event.node = base::NodeId::of("A");
         event.kind = events::EventKind::order;
         events::Note given;
-        given.order = std::make_shared<const events::OperatorNote>(events::note_of(events::Lapse{50, "T came back"}));
+        given.order = std::make_shared<const events::OperatorNote>(events::note_of(events::Expiry{50, "T came back"}));
         event.payload = std::make_shared<const events::Note>(given);
         const console::shell::Parts parts;
         const auto rows = console::desk::historyRows({event}, parts.session, nullptr);

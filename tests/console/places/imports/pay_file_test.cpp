@@ -145,10 +145,10 @@ class PayFileTest : public QObject {
         QVERIFY(untilReady(console));
         QCOMPARE(tests::kindsOf(console), (QStringList{"Paid before 1", "Kept until their day 1"}));
         QVERIFY(!payButton(console)->isEnabled());
-        const auto parked = console.client().parked("state:waiting", 10);
-        QVERIFY(parked.ok() && parked->payments.size() == 1);
+        const auto scheduled = console.client().scheduled("state:waiting", 10);
+        QVERIFY(scheduled.ok() && scheduled->payments.size() == 1);
 
-        QVERIFY(console.client().withdraw_parked({"Bill R-2", "ana", "paid in cash", "", ""}).ok());
+        QVERIFY(console.client().withdraw_scheduled({"Bill R-2", "ana", "paid in cash", "", ""}).ok());
         QVERIFY(tests::dropOn(console.window(), {QUrl::fromLocalFile(path)}));
         QTRY_COMPARE(tests::kindsOf(console), (QStringList{"Suspected duplicates 1", "Paid before 1"}));
         QCOMPARE(tests::cellOf(console, QStringLiteral("Bill R-2"), FileRows::Why),

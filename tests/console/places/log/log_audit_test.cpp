@@ -181,7 +181,7 @@ class LogAuditTest : public QObject {
         const auto shown = auditJoined({}, first, false, {});
         QCOMPARE(shown->heads.size(), std::size_t{1});
         const auto next = auditJoined(*shown, given(1, 3, "k", false), false, {});
-        const auto retold = auditRetold(*shown, *next);
+        const auto retold = auditRefreshed(*shown, *next);
         QVERIFY(retold);
         QCOMPARE(retold->heads.front().result, std::string("done"));
         QCOMPARE(retold->shown, shown->shown);

@@ -227,7 +227,7 @@ void LogPaneTest::what_a_cause_comes_to_keep_is_found_later() {
     log::LogPane pane(s.context());
     tests::Script script;
     script.all_yes(script.xid(1), script.payment("INV-1"));
-    const std::size_t told = script.log.size();
+    const std::size_t received = script.log.size();
     s.show({script.log, script.xid(1), 0});
     pane.setFilter(QStringLiteral("cause:node-down.T"));
     QVERIFY(settled(pane));
@@ -235,7 +235,7 @@ void LogPaneTest::what_a_cause_comes_to_keep_is_found_later() {
     script.crash(script.T);
     script.wait_ns(5'000'000'000);
     script.ask(script.xid(1), script.A);
-    s.show({{script.log.begin() + static_cast<std::ptrdiff_t>(told), script.log.end()}, script.xid(1), 0});
+    s.show({{script.log.begin() + static_cast<std::ptrdiff_t>(received), script.log.end()}, script.xid(1), 0});
     const auto its = std::count_if(script.log.begin(), script.log.end(), [](const events::Event& e) { return !e.xid.empty(); });
     const auto found = [&] {
         emit s.feed->secondPassed();

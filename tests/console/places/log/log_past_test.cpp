@@ -19,7 +19,7 @@ using namespace indoubt::console;
 
 class LogPastTest : public QObject {
     Q_OBJECT
-    static constexpr std::uint64_t payments = 40, told = 36;  // the console hears of the last four only
+    static constexpr std::uint64_t payments = 40, received = 36;  // the console hears of the last four only
 
   private slots:
     void initTestCase() {
@@ -27,7 +27,7 @@ class LogPastTest : public QObject {
         tests::Script s;
         for (std::uint64_t i = 1; i <= payments; ++i) {
             s.commit(s.xid(i), s.payment("INV-" + std::to_string(i), 1000));
-            if (i == told) m_from = s.log.size();
+            if (i == received) m_from = s.log.size();
         }
         m_log = std::move(s.log);
     }

@@ -40,7 +40,7 @@ class BookingsCluster : public tests::FakeCluster {
     const view::View m_view;
 };
 
-std::vector<events::Event> toldLate(const std::vector<events::Event>& before) {
+std::vector<events::Event> deliveredLate(const std::vector<events::Event>& before) {
     operators::Folded folded;
     for (const auto& event : before) folded.fold(events::Event(event));
     return folded.restate();
@@ -65,20 +65,20 @@ class MoneyHistoryTest : public QObject {
         const auto late = script.log.begin() + static_cast<std::ptrdiff_t>(first);
         shell::Parts parts;
         parts.executor.setClient(std::make_shared<BookingsCluster>(script));
-        parts.feed.inject(toldLate({script.log.begin(), late}));
+        parts.feed.inject(deliveredLate({script.log.begin(), late}));
         QTRY_VERIFY(parts.feed.view().account(node, tests::mara));
         money::Bookings bookings(parts.context, nullptr);
         const auto show = [&] { bookings.show(*parts.feed.view().account(node, tests::mara)); };
         show();
         const view::View then = tests::fold({script.log.begin(), late}), now = tests::fold(script.log);
         const QString all = written(then.postings(node, tests::mara));
-        const auto told = connect(&bookings, &money::Bookings::changed, &bookings, [&] {
+        const auto reported = connect(&bookings, &money::Bookings::changed, &bookings, [&] {
             QVERIFY2(all.endsWith(written(bookings.all())), qPrintable(written(bookings.all())));  // also as far as it was read
         });
         bookings.want(100);
         QTRY_VERIFY(bookings.whole());
         QCOMPARE(written(bookings.all()), all);
-        disconnect(told);
+        disconnect(reported);
         parts.feed.inject({late, script.log.end()});
         QTRY_COMPARE(parts.feed.view().last_hlc(), now.last_hlc());
         show();
@@ -130,7 +130,7 @@ class MoneyHistoryTest : public QObject {
         const auto cluster = std::make_shared<BookingsCluster>(s);
         cluster->complete = false;
         parts.executor.setClient(cluster);
-        parts.feed.inject(toldLate(s.log));
+        parts.feed.inject(deliveredLate(s.log));
         QTRY_VERIFY(parts.feed.view().account(s.A, tests::mara));
         money::Bookings bookings(parts.context, nullptr);
         bookings.show(*parts.feed.view().account(s.A, tests::mara));

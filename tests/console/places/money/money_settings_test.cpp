@@ -101,12 +101,12 @@ class MoneySettingsTest : public QObject {
         QTRY_VERIFY(
             place.findChild<widgets::ElidedLabel*>(QStringLiteral("account.settings"))->text().startsWith(QStringLiteral("frozen")));
         auto* history = place.findChild<widgets::DataTable*>(QStringLiteral("accountHistoryTable"))->model();
-        const auto told = [&] {
+        const auto reported = [&] {
             for (int row = 0; row < history->rowCount(); ++row)
                 if (history->index(row, 1).data().toString().contains(QStringLiteral("court order 17"))) return true;
             return false;
         };
-        QTRY_VERIFY_WITH_TIMEOUT(told(), 10'000);
+        QTRY_VERIFY_WITH_TIMEOUT(reported(), 10'000);
     }
 
     void a_closed_account_gives_what_is_left_to_the_one_that_was_chosen() {

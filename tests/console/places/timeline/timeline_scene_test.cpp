@@ -392,8 +392,8 @@ void TimelineSceneTest::what_a_takeover_cost_stands_beside_what_was_due() {
     QVERIFY(cost.known && cost.messages.extra > 0);
     CostBox box;
     box.setCost(cost);
-    const QString told = QStringLiteral("Cost: messages %1/%2 +%3 from faults").arg(cost.messages.seen).arg(cost.messages.expected).arg(cost.messages.extra);
-    QVERIFY2(box.accessibleName().startsWith(told), qPrintable(box.accessibleName()));
+    const QString reported = QStringLiteral("Cost: messages %1/%2 +%3 from faults").arg(cost.messages.seen).arg(cost.messages.expected).arg(cost.messages.extra);
+    QVERIFY2(box.accessibleName().startsWith(reported), qPrintable(box.accessibleName()));
 }
 
 INDOUBT_TEST(TimelineSceneTest);

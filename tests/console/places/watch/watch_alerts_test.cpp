@@ -63,17 +63,17 @@ class WatchAlertsTest : public QObject {
     // The console is ended and started again, as after a crash.
     void what_was_acknowledged_stays_so_after_a_new_start_and_what_comes_anew_does_not() {
         auto made = undetermined();
-        const Trace told{made->takeEvents(), made->xid(), 0};
+        const Trace notified{made->takeEvents(), made->xid(), 0};
         {
             Surroundings all;
-            all.show(told);
+            all.show(notified);
             Open watch(all);
             QTRY_VERIFY(!watch.alert->isCalm());
             emit watch.alert->acknowledged();
             QVERIFY(watch.alert->isCalm());
         }
         Surroundings all;
-        all.show(told);
+        all.show(notified);
         Open watch(all);
         QTRY_VERIFY2(watch.alert->text().contains(QStringLiteral("1 that you acknowledged")), qPrintable(watch.alert->text()));
         QVERIFY(watch.alert->isCalm());

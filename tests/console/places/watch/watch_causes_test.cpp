@@ -99,7 +99,7 @@ class WatchCausesTest : public QObject {
     }
 
     // Its last payment ended seconds after the link was whole again, and Watch told that time as the end of the cut.
-    void a_cause_that_is_over_ended_when_it_was_mended() {
+    void a_cause_that_is_over_ended_when_it_was_repaired() {
         Script s(false);
         s.now = QDateTime::currentMSecsSinceEpoch() * 1'000'000;
         s.start();
@@ -117,10 +117,10 @@ class WatchCausesTest : public QObject {
             for (const auto* label : watch.pane->findChildren<QLabel*>()) words << label->text();
             return words.join(u'\n');
         };
-        auto told = static_cast<std::ptrdiff_t>(s.log.size());
+        auto reported = static_cast<std::ptrdiff_t>(s.log.size());
         const auto goOn = [&] {
-            watch.all.show(Trace{{s.log.begin() + told, s.log.end()}, s.xid(1), 0});
-            told = static_cast<std::ptrdiff_t>(s.log.size());
+            watch.all.show(Trace{{s.log.begin() + reported, s.log.end()}, s.xid(1), 0});
+            reported = static_cast<std::ptrdiff_t>(s.log.size());
         };
         s.note(EventKind::fault_off, s.T, {}, rule("cut T and B"));
         const QString until = QStringLiteral("until ") + feed::timeText(s.now, watch.all.session->zone(), feed::Precision::Seconds);

@@ -4,7 +4,7 @@
 #include <QSignalSpy>
 #include <atomic>
 
-#include "console/support/told_history.h"
+#include "console/support/delivered_history.h"
 #include "feed/filter/filter_language.h"
 #include "places/watch/payments_model.h"
 #include "shell/startup/parts.h"
@@ -12,7 +12,7 @@
 
 using namespace indoubt;
 using console::watch::PaymentsModel;
-using tests::ToldHistory;
+using tests::DeliveredHistory;
 
 class WatchHistoryTest : public QObject {
     Q_OBJECT
@@ -31,7 +31,7 @@ class WatchHistoryTest : public QObject {
   private slots:
     // The console has seen payments 301 to 340; the logs know all since 1.
     void init() {
-        m_cluster = std::make_shared<ToldHistory>(300);
+        m_cluster = std::make_shared<DeliveredHistory>(300);
         m_parts = std::make_unique<console::shell::Parts>();
         m_parts->executor.setClient(m_cluster);
         m_script = {};
@@ -80,18 +80,18 @@ class WatchHistoryTest : public QObject {
         m_model->setOlderMost(50);
         m_model->showTo(10'000);
         QTRY_COMPARE(m_model->rowCount(), 90);
-        int told = 90;
+        int reported = 90;
         connect(m_model.get(), &PaymentsModel::rowsInserted, this,
-                [&](const QModelIndex&, int first, int last) { told += last - first + 1; });
+                [&](const QModelIndex&, int first, int last) { reported += last - first + 1; });
         connect(m_model.get(), &PaymentsModel::rowsRemoved, this,
-                [&](const QModelIndex&, int first, int last) { told -= last - first + 1; });
-        connect(m_model.get(), &PaymentsModel::modelReset, this, [&] { told = m_model->rowCount(); });
+                [&](const QModelIndex&, int first, int last) { reported -= last - first + 1; });
+        connect(m_model.get(), &PaymentsModel::modelReset, this, [&] { reported = m_model->rowCount(); });
         bool joined = false;
         for (std::uint64_t last = 440; last <= 4040 && !joined; last += 100) {
             pay(last - 99, last);
             QTRY_COMPARE(reference(0), QStringLiteral("NEW-%1").arg(last));
             QTRY_VERIFY(m_model->older().found().size() >= 50);  // the logs are asked again where events were folded away
-            QCOMPARE(m_model->rowCount(), told);
+            QCOMPARE(m_model->rowCount(), reported);
             joined = m_model->older().found().size() > 50;
         }
         QVERIFY(joined);
@@ -235,7 +235,7 @@ class WatchHistoryTest : public QObject {
 
   private:
     tests::Script m_script;
-    std::shared_ptr<ToldHistory> m_cluster;
+    std::shared_ptr<DeliveredHistory> m_cluster;
     std::unique_ptr<console::shell::Parts> m_parts;
     std::unique_ptr<PaymentsModel> m_model;
     std::unique_ptr<QAbstractItemModelTester> m_tester;

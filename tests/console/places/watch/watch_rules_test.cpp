@@ -46,7 +46,7 @@ class WatchRulesTest : public QObject {
     }
 
   private slots:
-    void a_rule_is_tried_kept_rings_and_is_removed() {
+    void a_rule_is_tried_kept_fires_and_is_removed() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
         QVERIFY(payAndBeRefused(console));
@@ -154,15 +154,15 @@ class WatchRulesTest : public QObject {
     void the_alerts_of_a_restored_copy_are_let_out_by_a_button() {
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());
-        QVERIFY(console.client().rules().set(rules::WaysChange{{}, std::vector<std::string>{"ops@example.org"}, true}, {"Mara"}).ok());
+        QVERIFY(console.client().rules().set(rules::ChannelsChange{{}, std::vector<std::string>{"ops@example.org"}, true}, {"Mara"}).ok());
         QVERIFY(openRules(console));
         QTRY_VERIFY(console.text(QStringLiteral("ways.off")).contains(QStringLiteral("restored from a backup")));
         QVERIFY(!button(console, "ways.test.mail")->isEnabled());
         console.shoot(QStringLiteral("rules-off"));
         QVERIFY(console.press(QStringLiteral("ways.on")));
         QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("ways.off")));
-        const auto ways = console.client().rules().list()->ways;
-        QVERIFY(!ways.off && ways.mail.size() == 1);
+        const auto channels = console.client().rules().list()->channels;
+        QVERIFY(!channels.off && channels.mail.size() == 1);
     }
 
     // What was found is the answer to what was asked then; and to try something makes no rule of it.
@@ -194,7 +194,7 @@ class WatchRulesTest : public QObject {
         QVERIFY(!button(console, "rule.keep")->isEnabled());
     }
 
-    void each_way_is_tried_by_a_button_and_says_what_came_of_it() {
+    void each_channel_is_tried_by_a_button_and_says_what_came_of_it() {
         tests::AlertServer server;
         tests::ConsoleUnderTest console(false);
         QVERIFY(console.untilLive());

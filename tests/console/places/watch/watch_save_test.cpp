@@ -5,7 +5,7 @@
 #include <QPushButton>
 #include <QSignalSpy>
 
-#include "console/support/told_history.h"
+#include "console/support/delivered_history.h"
 #include "feed/filter/filter_language.h"
 #include "places/watch/payments_file.h"
 #include "places/watch/payments_pane.h"
@@ -15,7 +15,7 @@
 #include "ui/widgets/export_dialog.h"
 
 using namespace indoubt;
-using tests::ToldHistory;
+using tests::DeliveredHistory;
 
 class WatchSaveTest : public QObject {
     Q_OBJECT
@@ -36,7 +36,7 @@ class WatchSaveTest : public QObject {
     void init() {
         m_path = m_directory.filePath(QStringLiteral("payments.csv"));
         QFile::remove(m_path);
-        m_cluster = std::make_shared<ToldHistory>(300);
+        m_cluster = std::make_shared<DeliveredHistory>(300);
         m_cluster->looked_at_most = 70;
         m_parts = std::make_unique<console::shell::Parts>();
         m_parts->executor.setClient(m_cluster);
@@ -125,7 +125,7 @@ class WatchSaveTest : public QObject {
     QTemporaryDir m_directory;
     QString m_path;
     QWidget m_window;
-    std::shared_ptr<ToldHistory> m_cluster;
+    std::shared_ptr<DeliveredHistory> m_cluster;
     std::unique_ptr<console::shell::Parts> m_parts;
 };
 

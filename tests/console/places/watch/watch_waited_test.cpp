@@ -41,8 +41,8 @@ class ScriptedCluster : public FakeCluster {
         }
         return found;
     }
-    base::Result<client::Moment> moment(std::int64_t at, std::size_t) override {
-        client::Moment moment;
+    base::Result<client::PointInTime> moment(std::int64_t at, std::size_t) override {
+        client::PointInTime moment;
         for (const auto& event : m_log)
             if (event.hlc <= at) moment.state.push_back(event);
         return moment;

@@ -131,8 +131,8 @@ class WidgetsFocusTest : public QObject {
     void enter_ticks_nothing() {
         DialogFrame dialog(theme::Environment::Sandbox, "Local sandbox", "Note", nullptr);
         auto* words = dialog.addField(QStringLiteral("Note"));
-        auto* told = new QCheckBox(QStringLiteral("The customer was told this"), &dialog);
-        dialog.body()->addWidget(told);
+        auto* reported = new QCheckBox(QStringLiteral("The customer was told this"), &dialog);
+        dialog.body()->addWidget(reported);
         dialog.setSafeButton(QStringLiteral("Cancel"));
         dialog.setActButton(QStringLiteral("Write it down"), false);
         dialog.show();
@@ -140,9 +140,9 @@ class WidgetsFocusTest : public QObject {
         QVERIFY(QTest::qWaitForWindowActive(&dialog));
         QTest::keyClicks(words, QStringLiteral("an internal remark"));
         QTest::keyClick(words, Qt::Key_Return);
-        QCOMPARE(dialog.focusWidget(), told);
-        QTest::keyClick(told, Qt::Key_Return);
-        QVERIFY(!told->isChecked());
+        QCOMPARE(dialog.focusWidget(), reported);
+        QTest::keyClick(reported, Qt::Key_Return);
+        QVERIFY(!reported->isChecked());
         QCOMPARE(dialog.focusWidget(), dialog.actButton());
     }
 

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The user commands: users, their tokens and permissions, and the four-eyes approval threshold.
+#include <algorithm>
+#include <filesystem>
+
+#include "base/money.h"
+#include "cli/common/context.h"
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+#include "net/security/token.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+using PeopleChange = view::UserChange::Change;
+
+struct PersonOptions {
+    std::string name, token_file, reason, above;
+    std::vector<std::string> may;
+    bool off = false;
+};
+
+std::string permissions_of(const view::Person& person) {
+    std::string words;
+    for (const auto& [may, word] :
+         {std::pair(person.act, "act"), std::pair(person.approve, "approve"), std::pair(person.administer, "administer")})
+        if (may) words += (words.empty() ? "" : ", ") + std::string(word);
+    return words.empty() ? "look" : words;
+}
+
+Json person_json(const view::Person& person) {
+    return {{"name", person.name}, {"act", person.act}, {"approve", person.approve}, {"administer", person.administer}};
+}
+
+void list_users(Context& context) {
+    auto* client = context.client();
+    if (!client) return;
+    const auto people = client->people();
+    if (!people) return context.fail(people.error());
+    if (context.json) {
+        Json all = Json::array(), above = Json::array();
+        for (const auto& person : people->people) all.push_back(person_json(person));
+        for (const auto& amount : people->second_above)
+            above.push_back({{"amount_minor", amount.minor}, {"currency", amount.currency.code()}});
+        return context.print({{"people", all}, {"second_above", above}, {"you", person_json(people->you)}, {"owner", people->owner}});
+    }
+    Table table({{"PERSON"}, {"MAY"}});
+    for (const auto& person : people->people) table.row({person.name, permissions_of(person)});
+    if (table.empty())
+        say("Nobody has a token of their own yet: indoubtctl user add NAME --permissions act,approve --token-file FILE\n");
+    else
+        table.print();
+    for (const auto& amount : people->second_above)
+        say("A forced outcome of more than {} needs a second person.\n", base::text(amount, true));
+    if (people->owner)
+        say("You have the cluster's own token, and may do everything.\n");
+    else
+        say("You are {}.\n", people->you.name);
+}
+
+base::Result<view::Person> person_of(const PersonOptions& options) {
+    view::Person person{options.name, false, false, false};
+    for (const std::string& right : options.may) {
+        if (right == "act")
+            person.act = true;
+        else if (right == "approve")
+            person.approve = true;
+        else if (right == "administer")
+            person.administer = true;
+        else if (right != "look")
+            return base::invalid_argument("--permissions takes act, approve and administer, with commas between them; not \"" + right +
+                                          "\"");
+    }
+    return person;
+}
+
+// Before the token is made: it is told once.
+base::Result<> can_be_written(const std::filesystem::path& file) {
+    std::error_code code;
+    if (std::filesystem::exists(std::filesystem::symlink_status(file, code)))
+        return base::failed_precondition("there is a file " + file.string() + " already, and it is not overwritten; name another one");
+    const auto directory = file.has_parent_path() ? file.parent_path() : std::filesystem::path(".");
+    if (!std::filesystem::is_directory(directory, code)) return base::invalid_argument("there is no directory " + directory.string());
+    return base::Ok{};
+}
+
+void change_person(Context& context, const PersonOptions& options, PeopleChange what) {
+    auto* client = context.client();
+    if (!client) return;
+    const bool makes_token = what == PeopleChange::add || what == PeopleChange::token;
+    if (makes_token)
+        if (auto can = can_be_written(options.token_file); !can) return context.fail(can.error());
+    auto person = person_of(options);
+    if (!context.take(person)) return;
+    view::UserChange order{what, *person, {}, context.actor, options.reason, Context::new_key()};
+    const auto token = client->change_users(order);
+    if (!token) return context.fail(token.error());
+    if (makes_token)
+        if (auto written = security::write_token_file(options.token_file, *token); !written)
+            return context.fail(
+                {written.error().code, written.error().message + ". The token is lost; `indoubtctl user rotate-token` makes another one"});
+    if (context.json)
+        return context.print({{"person", person_json(*person)}, {"token_file", makes_token ? Json(options.token_file) : Json()}});
+    switch (what) {
+        case PeopleChange::add:
+            say("{} may {}. ", options.name, permissions_of(*person));
+            break;
+        case PeopleChange::set:
+            return say("{} may {}.\n", options.name, permissions_of(*person));
+        case PeopleChange::remove:
+            return say("{} is removed, and their token is worth nothing any more.\n", options.name);
+        case PeopleChange::token:
+            say("The token before is worth nothing any more. ");
+            break;
+        case PeopleChange::second:
+            break;
+    }
+    say("The token is in {}; give that file to {} alone: indoubtctl --token-file FILE ...\n", options.token_file, options.name);
+}
+
+void approval_threshold(Context& context, const PersonOptions& options) {
+    // "1000EUR", "1000 EUR"; with --off the currency alone
+    const auto letters =
+        std::find_if(options.above.begin(), options.above.end(), [](char c) { return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z'); });
+    std::string number(options.above.begin(), letters), code(letters, options.above.end());
+    std::erase(number, ' ');
+    std::transform(code.begin(), code.end(), code.begin(),
+                   [](char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c; });
+    const auto currency = base::Currency::parse(code);
+    if (!currency || options.off != number.empty())
+        return context.fail(base::invalid_argument("write an amount and its currency, such as 1000EUR; or with --off the currency alone"));
+    events::Amount above{-1, *currency};
+    if (!options.off) {
+        const auto amount = base::parse_amount(number, *currency);
+        if (!amount) return context.fail(amount.error());
+        above = *amount;
+    }
+    auto* client = context.client();
+    if (!client) return;
+    const auto done = client->change_users({PeopleChange::second, {}, above, context.actor, options.reason, Context::new_key()});
+    if (!done) return context.fail(done.error());
+    if (context.json)
+        return context.print({{"currency", currency->code()}, {"second_above_minor", options.off ? Json() : Json(above.minor)}});
+    if (options.off)
+        say("Forced outcomes in {} need no second person any more.\n", currency->code());
+    else
+        say("A forced outcome of more than {} needs a second person now. This holds for {} only: in a currency without a limit of its "
+            "own, whoever may act forces any amount alone.\n",
+            base::text(above, true), currency->code());
+}
+
+}  // namespace
+
+void add_person_commands(CLI::App& app, Context& context) {
+    auto* person = app.add_subcommand("user", "manage users, their permissions and four-eyes approval");
+    person->require_subcommand(1);
+    auto options = std::make_shared<PersonOptions>();
+    const auto command = [&](const char* name, const char* help, PeopleChange what) {
+        auto* one = person->add_subcommand(name, help);
+        one->add_option("name", options->name, "the user's name, as shown in the audit log")->required()->type_name("NAME");
+        if (what == PeopleChange::add || what == PeopleChange::set)
+            one->add_option("--permissions", options->may, "comma-separated list of act, approve and administer; look means read-only")
+                ->delimiter(',')
+                ->type_name("LIST")
+                ->required(what == PeopleChange::set);  // left out, it would take every right away
+        if (what == PeopleChange::add || what == PeopleChange::token)
+            one->add_option("--token-file", options->token_file, "a new file to write the token to; the token cannot be retrieved later")
+                ->required()
+                ->type_name("FILE");
+        one->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
+        one->callback([&context, options, what] { change_person(context, *options, what); });
+    };
+    person->add_subcommand("list", "list the users and the approval thresholds")->callback([&context] { list_users(context); });
+    command("add", "add a user and create their token", PeopleChange::add);
+    command("set", "replace a user's permissions", PeopleChange::set);
+    command("remove", "remove a user and revoke their token", PeopleChange::remove);
+    command("rotate-token", "create a new token for a user and revoke the old one", PeopleChange::token);
+    auto* above = person->add_subcommand("approval-threshold", "require four-eyes approval for forced outcomes above an amount");
+    above->add_option("amount", options->above, "an amount and its currency, such as 1000EUR; with --off, only the currency")
+        ->required()
+        ->type_name("AMOUNT");
+    above->add_flag("--off", options->off, "remove the threshold for this currency");
+    above->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT");
+    above->callback([&context, options] { approval_threshold(context, *options); });
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The scheduled commands: payments with a future execution date.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "cli/common/json.h"
+#include "cli/common/render.h"
+#include "events/references.h"
+
+namespace indoubt::cli {
+
+namespace {
+
+constexpr std::size_t scheduled_most = 100'000;
+
+struct ScheduledOptions {
+    std::string filter, payment, reason, ticket;
+    std::size_t limit = 100;
+};
+
+const std::string& party_name(const events::Party& party) { return party.name.empty() ? party.account : party.name; }
+
+std::string end_of(const client::ParkedPayment& scheduled) {
+    if (scheduled.state == "started") return scheduled.xid.short_text();
+    return scheduled.actor.empty() ? scheduled.reason : scheduled.actor + ": " + scheduled.reason;
+}
+
+void list(Context& context, const ScheduledOptions& options) {
+    auto* client = context.client();
+    if (!client) return;
+    auto found = client->scheduled(options.filter, options.limit);
+    if (!context.take(found)) return;
+    context.message(missing_coverage(found->coverage));
+    context.message(found->missing);
+    if (context.json)
+        return context.print({{"parked", list_of(found->payments)},
+                              {"matched", found->matched},
+                              {"missing", found->missing},
+                              {"coverage", to_json(found->coverage)}});
+    if (found->payments.empty()) {
+        say("{}\n", options.filter.empty() ? "No payment waits for its day." : "No such payment waits for its day, or has waited of late.");
+        return;
+    }
+    Table table({{"DAY"},
+                 {"AMOUNT", Align::right},
+                 {"FROM", Align::left, 28},
+                 {"TO", Align::left, 28},
+                 {"REFERENCE", Align::left, 35},
+                 {"STATE"},
+                 {""}});
+    for (const auto& scheduled : found->payments) {
+        const events::Payment& payment = *scheduled.payment;
+        table.row({scheduled.due, money(payment.amount.minor, payment.amount.currency), party_name(payment.debtor),
+                   party_name(payment.creditor), events::best_reference(payment), scheduled.state, end_of(scheduled)});
+    }
+    table.print();
+    if (found->matched > found->payments.size())
+        say("{} of {}; more with --limit\n", count_text(found->payments.size()), count_text(found->matched));
+}
+
+// One that waits goes before others of that name.
+base::Result<client::ParkedPayment> find_scheduled(client::OperatorClient& client, const std::string& name) {
+    auto found = client.scheduled("", scheduled_most);
+    if (!found) return found.error();
+    const client::ParkedPayment* best = nullptr;
+    int waiting = 0;
+    for (const auto& scheduled : found->payments) {
+        if (scheduled.payment->idempotency_key == name) return scheduled;
+        if (!events::is_named(scheduled.payment->refs, name)) continue;
+        const bool waits = scheduled.state == "waiting";
+        waiting += waits;
+        if (!best || (waits && best->state != "waiting") || (!waits && best->state != "waiting" && scheduled.over_ns > best->over_ns))
+            best = &scheduled;
+    }
+    if (!best) return base::not_found("no payment that waits for its day fits \"" + name + "\"; see `indoubtctl scheduled list`");
+    if (waiting > 1)
+        return base::failed_precondition("\"" + name + "\" fits " + std::to_string(waiting) +
+                                         " payments that wait; name one by its key, as `indoubtctl scheduled list --json` has it");
+    return *best;
+}
+
+void print_scheduled(const client::ParkedPayment& scheduled) {
+    const events::Payment& payment = *scheduled.payment;
+    say("{}  {}  {} to {}\n", events::best_reference(payment), money(payment.amount.minor, payment.amount.currency),
+        party_name(payment.debtor), party_name(payment.creditor));
+    if (scheduled.state == "waiting")
+        say("{} until {}, and paid on that day\n", state_colour(scheduled.state), scheduled.due);
+    else
+        say("{} ({}){}\n", state_colour(scheduled.state), local_time(scheduled.over_ns),
+            end_of(scheduled).empty() ? "" : ": " + end_of(scheduled));
+    say("key {}, taken {}{}\n", payment.idempotency_key, local_time(scheduled.parked_ns),
+        payment.by.empty() ? "" : ", made by " + payment.by);
+}
+
+void show(Context& context, const ScheduledOptions& options) {
+    auto* client = context.client();
+    if (!client) return;
+    auto scheduled = find_scheduled(*client, options.payment);
+    if (!context.take(scheduled)) return;
+    if (context.json) return context.print(to_json(*scheduled));
+    print_scheduled(*scheduled);
+}
+
+void withdraw(Context& context, const ScheduledOptions& options) {
+    auto* client = context.client();
+    if (!client) return;
+    client::Coverages coverage;
+    auto scheduled = client->withdraw_scheduled({options.payment, context.actor, options.reason, options.ticket, {}}, &coverage);
+    if (!context.take(scheduled)) return;
+    if (context.json) return context.print(with_coverage(to_json(*scheduled), coverage));
+    print_scheduled(*scheduled);
+}
+
+}  // namespace
+
+void add_scheduled_commands(CLI::App& app, Context& context) {
+    auto* scheduled = app.add_subcommand("scheduled", "list and cancel payments with a future execution date");
+    scheduled->require_subcommand(1);
+    auto options = std::make_shared<ScheduledOptions>();
+
+    auto* all = scheduled->add_subcommand("list", "list scheduled payments by date, including those that ended in the last 30 days");
+    all->add_option("--filter", options->filter,
+                    "a filter such as 'due<1d'; state: accepts waiting, started, refused, withdrawn and expired")
+        ->type_name("EXPR");
+    all->add_option("--limit", options->limit, "the maximum number of rows")
+        ->capture_default_str()
+        ->check(CLI::Range(std::size_t{1}, scheduled_most));
+    all->callback([&context, options] { list(context, *options); });
+
+    auto* one = scheduled->add_subcommand("show", "show one scheduled payment");
+    one->add_option("payment", options->payment, "the payment's reference or idempotency key")->required();
+    one->callback([&context, options] { show(context, *options); });
+
+    auto* end = scheduled->add_subcommand("cancel", "cancel a scheduled payment that has not started");
+    end->add_option("payment", options->payment, "the payment's reference or idempotency key")->required();
+    end->add_option("--reason", options->reason, "the reason to record in the audit log")->type_name("TEXT")->required();
+    end->add_option("--ticket", options->ticket, "a ticket number to record in the audit log")->type_name("TEXT");
+    end->callback([&context, options] { withdraw(context, *options); });
+}
+
+}  // namespace indoubt::cli

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/desk/informed_box.h"
+
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "feed/actions/may_order.h"
+#include "feed/text/customer_words.h"
+#include "feed/text/wording.h"
+#include "places/desk/together.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/rest_focus.h"
+#include "view/advice/customer.h"
+#include "view/advice/customer_informed.h"
+#include "view/filter/order_filter.h"
+
+namespace indoubt::console::desk {
+
+using feed::qs;
+
+InformedBox::InformedBox(const feed::Context& context, QWidget* parent)
+    : QWidget(parent),
+      m_context(context),
+      m_button(widgets::secondaryButton(tr("I told the customer this"), this, true)),
+      m_informed(new widgets::TextLabel({}, theme::TextRole::Small, widgets::Ink::Muted, this)) {
+    m_button->setObjectName(QStringLiteral("toldCustomer"));
+    m_informed->setObjectName(QStringLiteral("customerTold"));
+    m_informed->setWordWrap(true);
+    widgets::letFocusRest(this);                   // when the button goes off: not in a list elsewhere
+    m_informed->setProperty("indoubtRing", true);  // the focus goes there from the button, and Tab goes on behind it
+    auto* lines = theme::tight<QVBoxLayout>(this, 6);
+    lines->addWidget(m_button, 0, Qt::AlignLeft);
+    lines->addWidget(m_informed);
+    connect(m_button, &QPushButton::clicked, this, &InformedBox::writeDown);
+    const auto informed = [this] {
+        m_context.navigator->openPayment(QStringLiteral("desk"), m_context.selection->xid());
+        if (const auto payment = m_context.feed->view().find(m_context.selection->xid())) show(*payment);
+        writeDown();
+    };
+    m_context.commands->add(this, {QStringLiteral("payment.told"),
+                                   tr("I told the customer this"),
+                                   tr("writes down what the Desk says to tell them"),
+                                   {},
+                                   theme::Glyph::None,
+                                   informed,
+                                   [this] {
+                                       if (const QString several = whyNotOne(m_context); !several.isEmpty()) return several;
+                                       return m_context.feed->newest().find(m_context.selection->xid()) ? feed::whyNotNow(m_context)
+                                                                                                        : tr("no payment is selected");
+                                   }});
+}
+
+void InformedBox::say(const QString& words) {
+    if (words.isEmpty() && m_informed->hasFocus()) m_button->setFocus(Qt::OtherFocusReason);  // it was not written down
+    m_informed->setVisible(!words.isEmpty());
+    if (m_informed->text() != words) m_informed->setText(words);
+}
+
+void InformedBox::show(const view::Transaction& payment) {
+    m_xid = payment.xid;
+    m_words = advice::customer_words(m_context.feed->view(), payment);
+    feed::allow(m_button, feed::whyNoOrder(m_context), tr("Writes these words into the log, with your name and the time"));
+    if (m_writing == m_xid) return;
+    std::vector<view::GivenOrder> orders;
+    for (const auto& event : m_context.feed->eventsOf(m_xid))
+        if (auto order = view::given_order(event)) orders.push_back(std::move(*order));
+    const auto informed = advice::last_informed(orders);
+    if (!informed && m_written == m_xid) return;  // the record is on its way: until then the words stay
+    if (!informed) return say({});
+    const QString when = feed::momentText(informed->hlc, m_context.feed->nowHlc(), m_context.session->zone());
+    say(informed->sentences == m_words
+            ? tr("%1 told them this at %2.").arg(qs(informed->by), when)
+            : tr("%1 told them at %2: \"%3\"").arg(qs(informed->by), when, feed::saidToCustomer(informed->sentences)));
+}
+
+void InformedBox::writeDown() {
+    if (m_writing == m_xid || m_xid.empty()) return;
+    client::OrderRequest request;
+    request.xid = m_xid;
+    request.action = client::Action::note;
+    m_context.session->sign(request, advice::informed_note(m_words));
+    m_writing = m_xid;
+    say(tr("Writing it down..."));
+    if (m_button->hasFocus()) m_informed->setFocus(Qt::ShortcutFocusReason);  // whoever types on must not write it down again
+    m_context.executor->run(
+        this, tr("write down what the customer was told"), [request](client::OperatorClient& c) { return c.order(request); },
+        [this, xid = m_xid](const base::Result<client::OrderReply>& reply) {
+            if (m_writing == xid) m_writing = {};  // another one may be on its way since
+            if (reply.ok()) m_written = xid;
+            if (const auto payment = m_context.feed->view().find(m_xid)) show(*payment);
+            m_context.navigator->say(reply.ok() ? tr("Written down: others see what the customer was told.")
+                                                : tr("Not written down. %1").arg(feed::errorText(reply.error())),
+                                     !reply.ok());
+        });
+}
+
+}  // namespace indoubt::console::desk

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/money/scheduled_page.h"
+
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include "feed/actions/may_order.h"
+#include "feed/filter/filter_language.h"
+#include "feed/text/days.h"
+#include "feed/text/wording.h"
+#include "places/money/scheduled_rows.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/cards.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/delegates.h"
+#include "ui/widgets/dialog_frame.h"
+#include "ui/widgets/filter_field.h"
+#include "ui/widgets/filter_row.h"
+#include "ui/widgets/labels.h"
+#include "ui/widgets/pane_head.h"
+
+namespace indoubt::console::money {
+
+using feed::qs;
+
+ScheduledPage::ScheduledPage(const feed::Context& context, QWidget* parent)
+    : QWidget(parent), m_context(context), m_rows(new ScheduledRows(context, this)) {
+    setObjectName(QStringLiteral("parkedPage"));
+    m_head = new widgets::PaneHead(tr("Parked"), this);
+    m_head->setRemark(tr("payments that wait for their day"));
+    m_withdraw = widgets::secondaryButton(tr("Withdraw..."), this, true);
+    m_withdraw->setObjectName(QStringLiteral("parked.withdraw"));
+    m_head->addRight(m_withdraw);
+    connect(m_withdraw, &QPushButton::clicked, this, &ScheduledPage::withdraw);
+    makeTable();
+    auto* outer = theme::tight<QVBoxLayout>(this);
+    outer->addWidget(m_head);
+    outer->addWidget(makeFilterRow());
+    outer->addWidget(new widgets::Rule(Qt::Horizontal, false, this));
+    outer->addWidget(m_table, 1);
+    connect(m_rows, &ScheduledRows::listed, this, &ScheduledPage::showList);
+    context.commands->add(this, {QStringLiteral("parked.withdraw"),
+                                 tr("Withdraw the chosen payment before its day"),
+                                 {},
+                                 {},
+                                 theme::Glyph::Close,
+                                 [this] { withdraw(); },
+                                 [this] { return feed::insideSentence(whyNotWithdraw()); }});
+    showActions();
+}
+
+ScheduledPage::~ScheduledPage() = default;
+
+QWidget* ScheduledPage::makeFilterRow() {
+    m_language = feed::paymentFilterLanguage(m_context);
+    m_field = new widgets::FilterField(this);
+    m_field->setObjectName(QStringLiteral("parkedFilter"));
+    m_field->setAccessibleName(tr("Filter parked payments"));
+    m_field->setResults([this] { return m_table; });
+    m_field->setFieldHint(QStringLiteral("state:waiting ref: party: account: amount: file:"));
+    m_field->setKeyHintText(QStringLiteral("Ctrl F"));
+    connect(m_field, &widgets::FilterField::filterChanged, m_rows, &ScheduledRows::setFilter);
+    auto* row = new QWidget(this);
+    auto* line = widgets::layOutFilterRow(row);
+    line->addWidget(m_field);
+    return row;
+}
+
+void ScheduledPage::makeTable() {
+    m_table = new widgets::DataTable("parkedTable", tr("Parked payments"), m_rows, this);
+    m_table->setStretchMinimum(140);
+    m_table->placeColumn(ScheduledRows::Day, 1);
+    m_table->setColumnHidden(ScheduledRows::Day, true);  // the heads name it, while there are heads
+    connect(m_table->horizontalHeader(), &QHeaderView::sectionClicked, this, [this](int column) {
+        m_table->letGo();
+        m_rows->setSort(feed::afterClick(m_rows->sort(), column));
+        m_table->setColumnHidden(ScheduledRows::Day, !m_rows->sort());
+    });
+    m_table->setItemDelegateForColumn(ScheduledRows::Amount, new widgets::AmountDelegate(m_table));
+    m_empty = new widgets::EmptyState(m_table->viewport());
+    m_empty->setObjectName(QStringLiteral("parked.empty"));
+    m_empty->followParent(8, 130);
+    m_empty->hide();  // until the first list is there
+    m_pay = m_empty->setAction(tr("New payment"));
+    connect(m_pay, &QPushButton::clicked, this, [this] { m_context.navigator->run(QStringLiteral("payment.new")); });
+    connect(m_table, &widgets::DataTable::holdChanged, m_rows, &ScheduledRows::setHeld);
+    connect(m_rows, &ScheduledRows::waiting, m_table, &widgets::DataTable::setWaiting);
+    connect(m_table, &widgets::DataTable::rowChosen, this, [this](const QModelIndex& index) {
+        const auto* row = m_rows->rowAt(index.row());
+        m_chosen = row ? row->key() : std::string();
+        if (row && !row->xid().empty()) m_context.selection->selectPayment(row->xid());
+        showActions();
+    });
+    connect(m_table, &widgets::DataTable::rowActivated, this, [this](const QModelIndex& index) {
+        if (const auto* row = m_rows->rowAt(index.row()); row && !row->xid().empty())
+            m_context.navigator->openPayment(QStringLiteral("timeline"), row->xid());
+    });
+}
+
+void ScheduledPage::refresh() {
+    m_rows->refresh();
+    if (m_reading && !m_context.feed->reading()) showList();  // an empty list is the same, and now it is known to be empty
+    showActions();
+    emit counted(m_context.feed->view().scheduled_waiting());
+}
+
+void ScheduledPage::showList() {
+    const auto& list = m_rows->list();
+    m_reading = m_context.feed->reading();
+    if (const int row = m_rows->rowOf(m_chosen); row >= 0)
+        m_table->selectionModel()->setCurrentIndex(m_rows->index(row, 0), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    const auto sum = list.waiting;
+    m_head->setRight(list.order.empty() ? QString() : feed::counted(sum, tr("1 waits"), tr("%1 wait")));
+    m_empty->setVisible(list.order.empty());
+    m_pay->hide();
+    if (!list.problem.isEmpty())
+        m_empty->setText(tr("This filter cannot be read."), list.problem, theme::Glyph::Undetermined);
+    else if (list.filtered)
+        m_empty->setText(tr("0 match."));
+    else if (m_reading)
+        m_empty->setText(m_context.feed->notKnown(), {}, theme::Glyph::Undetermined);
+    else {
+        m_empty->setText(tr("Nothing waits for its day."),
+                         tr("A payment with a day ahead is kept here, paid on that day, and can be withdrawn before: choose the day when "
+                            "you pay, or open a file whose payments name it."));
+        m_pay->show();
+    }
+    showActions();
+}
+
+QString ScheduledPage::whyNotWithdraw() const {
+    const QString why = feed::whyNoOrder(m_context);
+    const auto row = m_chosen.empty() ? std::nullopt : m_context.feed->view().scheduled(m_chosen);
+    return why.isEmpty() && (!row || row->over) ? tr("None that waits is chosen") : why;
+}
+
+void ScheduledPage::showActions() {
+    feed::allow(m_pay, feed::whyNoOrder(m_context));
+    feed::allow(m_withdraw, whyNotWithdraw());
+}
+
+void ScheduledPage::withdraw() {
+    const auto row = m_context.feed->view().scheduled(m_chosen);
+    if (!row || row->over) return;
+    const auto& payment = *row->payment();
+    auto* dialog = new widgets::DialogFrame(m_context.session->environment(), m_context.session->cluster(),
+                                            tr("Withdraw %1").arg(feed::referenceText(payment.refs)), window());
+    dialog->setObjectName(QStringLiteral("withdrawDialog"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    const auto name = [this](const events::Party& party) {
+        return party.name.empty() ? feed::accountText(party.account, *m_context.session) : qs(party.name);
+    };
+    dialog->addWords(tr("%1 from %2 to %3 would be paid on %4. Withdrawn, it is not. Nothing is on hold for it.")
+                         .arg(feed::amountText(payment.amount.minor, payment.amount.currency), name(payment.debtor), name(payment.creditor),
+                              feed::dayText(row->due())));
+    dialog->beginRow();
+    auto* reason = dialog->addField(tr("Reason"));
+    auto* ticket = dialog->addField(tr("Ticket"), false);
+    dialog->endRow();
+    dialog->setSafeButton(tr("Let it wait"));
+    dialog->setActButton(tr("Withdraw"), false);
+    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, reason, ticket, key = row->key()] {
+        order(key, reason->text().trimmed(), ticket->text().trimmed());
+        dialog->accept();
+    });
+    dialog->open();
+}
+
+void ScheduledPage::order(const std::string& key, const QString& reason, const QString& ticket) {
+    client::WithdrawOrder order;
+    order.payment = key;
+    m_context.session->sign(order, reason.toStdString(), ticket.toStdString());
+    m_table->letGo();  // the list shows what comes of it
+    m_context.executor->run(
+        this, tr("withdraw the payment"), [order](client::OperatorClient& c) { return c.withdraw_scheduled(order); },
+        [this](const base::Result<client::ParkedPayment>& answer) {
+            if (!answer.ok()) return m_context.navigator->say(tr("It was not withdrawn. %1").arg(feed::errorText(answer.error())), true);
+            m_context.navigator->say(tr("%1 is withdrawn: it will not be paid.").arg(feed::referenceText(answer->payment->refs)));
+        });
+}
+
+void ScheduledPage::focusFilter() {
+    m_field->setFocus(Qt::ShortcutFocusReason);
+    m_field->selectAll();
+}
+
+void ScheduledPage::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    const bool small = width() < 1060;
+    m_table->setColumnHidden(ScheduledRows::Account, small);
+    m_table->setWidths(small ? widgets::Widths{{"remark", 200}} : widgets::Widths());
+}
+
+QList<QWidget*> ScheduledPage::regions() const { return {m_table, m_withdraw}; }
+
+}  // namespace indoubt::console::money

@@ -1,0 +1,295 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "places/money/scheduled_rows.h"
+
+#include <QCoreApplication>
+#include <algorithm>
+#include <utility>
+
+#include "feed/text/days.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "ui/widgets/amount.h"
+#include "ui/widgets/roles.h"
+#include "view/filter/scheduled_filter.h"
+#include "view/fold/text_match.h"
+
+namespace indoubt::console::money {
+
+using feed::qs;
+using widgets::Tone;
+
+namespace {
+
+struct Scheduled {
+    Q_DECLARE_TR_FUNCTIONS(Scheduled)
+};
+
+theme::Glyph signOf(events::ParkedEnd end) {
+    switch (end) {
+        case events::ParkedEnd::none:
+            return theme::Glyph::Clock;
+        case events::ParkedEnd::started:
+            return theme::Glyph::Committed;
+        case events::ParkedEnd::refused:
+            return theme::Glyph::Aborted;
+        case events::ParkedEnd::withdrawn:
+            return theme::Glyph::Close;
+        case events::ParkedEnd::expired:
+            return theme::Glyph::Undetermined;
+    }
+    return theme::Glyph::None;
+}
+
+// What each column puts a payment in order by.
+feed::SortKey scheduledKey(const view::ScheduledRow& row, int column) {
+    const events::Payment& payment = *row.payment();
+    const auto letters = [](const std::string& text) { return feed::SortKey{view::lower(text), 0, text.empty()}; };
+    switch (column) {
+        case ScheduledRows::State:
+            return {{}, static_cast<std::int64_t>(row.end()), false};
+        case ScheduledRows::Reference:
+            return letters(events::best_reference(payment));
+        case ScheduledRows::Parties:
+            return letters(payment.debtor.name + ' ' + payment.creditor.name);
+        case ScheduledRows::Account:
+            return letters(payment.creditor.account);
+        case ScheduledRows::Amount:
+            return {payment.amount.currency.code(), payment.amount.minor, false};
+        case ScheduledRows::Since:
+            return {{}, row.scheduled_hlc, false};
+        case ScheduledRows::Day:
+            return {row.due(), 0, false};
+        default:
+            return letters(row.over ? row.actor() + ' ' + row.reason() : payment.refs.file);
+    }
+}
+
+}  // namespace
+
+QString scheduledWord(events::ParkedEnd end) {
+    switch (end) {
+        case events::ParkedEnd::none:
+            return Scheduled::tr("waits");
+        case events::ParkedEnd::started:
+            return Scheduled::tr("begun", "a payment that has waited for its day");
+        case events::ParkedEnd::refused:
+            return Scheduled::tr("refused");
+        case events::ParkedEnd::withdrawn:
+            return Scheduled::tr("withdrawn");
+        case events::ParkedEnd::expired:
+            return Scheduled::tr("expired");
+    }
+    return {};
+}
+
+ScheduledList listScheduled(const view::View& view, const std::string& filter, std::int64_t now_ns, view::Zone zone,
+                            const feed::ChosenSort& sort) {
+    ScheduledList list;
+    list.lost_ns = view.scheduled_lost_ns();
+    list.filtered = !filter.empty();
+    const auto wanted = view::ScheduledFilter::parse(filter);
+    if (!wanted) {
+        list.problem = feed::said(wanted.error().message);
+        return list;
+    }
+    view::FilterContext about;
+    about.view = &view;
+    about.now_hlc = now_ns;
+    about.zone = zone;
+    for (auto& row : view.scheduled())
+        if (wanted->matches(row, about)) list.rows.push_back(std::move(row));
+    if (sort) {
+        feed::Sorting<std::int32_t> sorting;
+        for (const auto& row : list.rows) {
+            list.waiting += row.over ? 0 : 1;
+            sorting.emplace_back(scheduledKey(row, sort->column), static_cast<std::int32_t>(sorting.size()));
+        }
+        feed::putInOrder(sorting, sort->down);
+        for (const auto& [key, place] : sorting) list.order.push_back(place);
+        return list;
+    }
+    const auto begin = [&list](const std::string& due) {
+        list.order.push_back(-1 - static_cast<std::int32_t>(list.days.size()));
+        list.days.push_back({due, 0, {}});
+    };
+    const auto take = [&list](std::int32_t place) {
+        const auto& payment = list.rows[static_cast<std::size_t>(place)].payment();
+        list.order.push_back(place);
+        ++list.days.back().payments;
+        events::add(list.days.back().sums, payment->amount);
+    };
+    std::vector<std::int32_t> over;
+    for (std::size_t i = 0; i < list.rows.size(); ++i) {  // by day, as the view has them
+        const auto& row = list.rows[i];
+        if (row.over) {
+            over.push_back(static_cast<std::int32_t>(i));
+            continue;
+        }
+        if (list.days.empty() || list.days.back().due != row.due()) begin(row.due());
+        take(static_cast<std::int32_t>(i));
+        ++list.waiting;
+    }
+    if (over.empty()) return list;
+    std::stable_sort(over.begin(), over.end(), [&list](std::int32_t a, std::int32_t b) {
+        return list.rows[static_cast<std::size_t>(a)].over_hlc > list.rows[static_cast<std::size_t>(b)].over_hlc;
+    });
+    begin("");
+    for (const std::int32_t place : over) take(place);
+    return list;
+}
+
+ScheduledRows::ScheduledRows(const feed::Context& context, QObject* parent) : ColumnsModel(parent), m_context(context) {
+    m_columns = describe();
+    connect(context.session, &feed::Session::preferencesChanged, this, &ScheduledRows::repaint);
+}
+
+void ScheduledRows::setFilter(const QString& filter) {
+    m_filter = filter.trimmed();
+    m_asked = false;
+    m_wanted = true;
+    refresh();
+}
+
+void ScheduledRows::setSort(const feed::ChosenSort& sort) {
+    m_sort = sort;
+    emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
+    m_asked = false;
+    m_wanted = true;
+    refresh();
+}
+
+void ScheduledRows::refresh() {
+    if (const std::int64_t moment = m_context.feed->pastHlc(); moment != m_moment) {  // another fold, which counts its versions by itself
+        m_moment = moment;
+        m_asked = false;
+        m_wanted = true;
+    }
+    const std::uint64_t version = m_context.feed->view().scheduled_version();
+    if (m_asked && version == m_version) return;
+    m_asked = true;
+    m_version = version;
+    ask();
+}
+
+void ScheduledRows::ask() {
+    if (m_asking) {
+        m_again = true;
+        return;
+    }
+    m_asking = true;
+    auto work = [view = m_context.feed->view(), filter = m_filter.toStdString(), now = m_context.feed->nowHlc(),
+                 zone = feed::clockOf(m_context.session->zone()),
+                 sort = m_sort] { return std::make_shared<const ScheduledList>(listScheduled(view, filter, now, zone, sort)); };
+    m_context.executor->background(this, {}, work, [this](const std::shared_ptr<const ScheduledList>& list) {
+        m_asking = false;
+        if (m_held && !m_wanted) {
+            m_next = list;
+            emit waiting(std::max(1, static_cast<int>(list->rows.size()) - static_cast<int>(m_list->rows.size())));
+        } else {
+            take(list);
+        }
+        if (std::exchange(m_again, false))
+            ask();
+        else
+            m_wanted = false;
+    });
+}
+
+void ScheduledRows::setHeld(bool held) {
+    m_held = held;
+    if (!held && m_next) take(m_next);
+}
+
+void ScheduledRows::take(std::shared_ptr<const ScheduledList> list) {
+    m_next.reset();
+    beginResetModel();
+    m_list = std::move(list);
+    endResetModel();
+    emit waiting(0);
+    emit listed();
+}
+
+const view::ScheduledRow* ScheduledRows::rowAt(int row) const {
+    if (row < 0 || row >= rowCount()) return nullptr;
+    const std::int32_t place = m_list->order[static_cast<std::size_t>(row)];
+    return place < 0 ? nullptr : &m_list->rows[static_cast<std::size_t>(place)];
+}
+
+int ScheduledRows::rowOf(const std::string& key) const {
+    for (int row = 0; row < rowCount(); ++row)
+        if (const auto* one = rowAt(row); one && one->key() == key) return row;
+    return -1;
+}
+
+int ScheduledRows::rowCount(const QModelIndex& parent) const { return parent.isValid() ? 0 : static_cast<int>(m_list->order.size()); }
+
+ScheduledRows::Columns ScheduledRows::describe() const {
+    using Row = view::ScheduledRow;
+    constexpr auto left = Qt::AlignLeft;
+    const auto reference = [](const Row& row) { return feed::referenceText(row.payment()->refs); };
+    const auto parties = [](const Row& row) { return feed::partiesText(row.payment()->debtor, row.payment()->creditor); };
+    const auto account = [this](const Row& row) { return feed::accountText(row.payment()->creditor.account, *m_context.session); };
+    const auto amount = [](const Row& row) { return feed::amountText(row.payment()->amount.minor, row.payment()->amount.currency); };
+    const auto taken = [this](const Row& row) {
+        return feed::timeText(row.scheduled_hlc, m_context.session->zone(), feed::Precision::Minutes);
+    };
+    const auto remark = [](const Row& row) {
+        if (!row.over) return qs(row.payment()->refs.file);
+        if (row.end() == events::ParkedEnd::started) return tr("begun on %1").arg(feed::dayText(row.due()));
+        const QString who = qs(row.actor()), why = feed::said(row.reason());
+        return who.isEmpty() ? why : why.isEmpty() ? who : tr("%1: %2", "a person, and their reason").arg(who, why);
+    };
+    return {{{"state", tr("state"), 116}, [](const Row& row) { return scheduledWord(row.end()); }},
+            {{"reference", tr("reference"), 148, left, Tone::Reference}, reference},
+            {{"parties", tr("debtor → creditor"), -1}, parties},
+            {{"creditor_account", tr("creditor's account"), 190, left, Tone::MonoMuted}, account},
+            {{"amount", tr("amount"), 128, Qt::AlignRight}, amount},
+            {{"taken", tr("taken"), 116, left, Tone::MonoMuted}, taken},
+            {{"remark", tr("remark"), 260, left, Tone::Muted}, remark},
+            {{"day", tr("day"), 124, left, Tone::Muted}, [](const Row& row) { return feed::dayText(row.due()); }}};
+}
+
+QVariant ScheduledRows::headerData(int section, Qt::Orientation orientation, int role) const {
+    const QVariant head = ColumnsModel::headerData(section, orientation, role);
+    return head.isValid() && role == Qt::DisplayRole ? head.toString() + feed::sortArrow(m_sort, section) : head;
+}
+
+QVariant ScheduledRows::headData(const ScheduledDay& day, int column, int role) const {
+    if (column != 0) return {};
+    switch (role) {
+        case Qt::DisplayRole:
+        case widgets::GroupRole:
+            return day.due.empty() ? tr("Waits no more") : feed::dayText(day.due);
+        case widgets::TailRole:
+            return QStringLiteral("%1  ·  %2")
+                .arg(feed::counted(day.payments, tr("1 payment"), tr("%1 payments")), feed::amountsText(day.sums));
+        case widgets::GlyphRole:
+            return int(day.due.empty() ? theme::Glyph::Log : theme::Glyph::Clock);
+        default:
+            return {};
+    }
+}
+
+QVariant ScheduledRows::data(const QModelIndex& index, int role) const {
+    if (!index.isValid()) return {};
+    const int column = index.column();
+    const auto* row = rowAt(index.row());
+    if (!row)
+        return headData(m_list->days[static_cast<std::size_t>(-1 - m_list->order[static_cast<std::size_t>(index.row())])], column, role);
+    switch (role) {
+        case Qt::DisplayRole:
+            return m_columns[column].text(*row);
+        case Qt::TextAlignmentRole:
+            return widgets::alignment(m_columns[column]);
+        case widgets::GlyphRole:
+            return column == State ? QVariant(int(signOf(row->end()))) : QVariant();
+        case widgets::ToneRole:
+            return int(row->over && m_columns[column].tone == Tone::Text ? Tone::Muted : m_columns[column].tone);
+        case widgets::AmountRole:
+            return column == Amount ? QVariant::fromValue(feed::amountOf(row->payment()->amount)) : QVariant();
+        default:
+            return {};
+    }
+}
+
+}  // namespace indoubt::console::money

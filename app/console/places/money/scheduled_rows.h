@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Payments that wait for their day: each day under a head that counts and sums it, and last those that wait no more. Put in order on a
+// worker, from the same fold as everything else; a filter is the one of all lists. In the order of a column they stand without heads, and
+// each names its day.
+#pragma once
+#include <memory>
+
+#include "feed/queries/column_sort.h"
+#include "feed/stream/place.h"
+#include "ui/widgets/column.h"
+#include "view/fold/written_time.h"
+
+namespace indoubt::console::money {
+
+struct ScheduledDay {
+    std::string due;  // empty: they wait no more
+    std::size_t payments = 0;
+    std::map<base::Currency, std::int64_t> sums;
+};
+struct ScheduledList {
+    std::vector<view::ScheduledRow> rows;
+    std::vector<ScheduledDay> days;
+    std::vector<std::int32_t> order;  // places in `rows`; a head is -1 minus its place in `days`
+    std::size_t waiting = 0;          // of those that match
+    bool filtered = false;
+    QString problem;           // of the filter
+    std::int64_t lost_ns = 0;  // what was taken from then on may be missing
+};
+ScheduledList listScheduled(const view::View& view, const std::string& filter, std::int64_t now_ns, view::Zone zone,
+                            const feed::ChosenSort& sort = {});
+
+class ScheduledRows : public widgets::ColumnsModel<widgets::TextColumn<view::ScheduledRow>> {
+    Q_OBJECT
+  public:
+    enum Column { State, Reference, Parties, Account, Amount, Since, Remark, Day };
+    ScheduledRows(const feed::Context& context, QObject* parent);
+    void setFilter(const QString& filter);
+    void setSort(const feed::ChosenSort& sort);
+    const feed::ChosenSort& sort() const { return m_sort; }
+    void refresh();           // if something has changed
+    void setHeld(bool held);  // rows keep their places; a new list waits, unless somebody asks for another filter
+    const ScheduledList& list() const { return *m_list; }
+    const view::ScheduledRow* rowAt(int row) const;  // null: it is a head
+    int rowOf(const std::string& key) const;
+
+    int rowCount(const QModelIndex& parent = {}) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+
+  signals:
+    void listed();
+    void waiting(int payments);
+
+  private:
+    QVariant headData(const ScheduledDay& day, int column, int role) const;
+    Columns describe() const;
+    void ask();
+    void take(std::shared_ptr<const ScheduledList> list);
+    feed::Context m_context;
+    QString m_filter;
+    feed::ChosenSort m_sort;
+    std::shared_ptr<const ScheduledList> m_list = std::make_shared<const ScheduledList>();
+    std::shared_ptr<const ScheduledList> m_next;
+    std::uint64_t m_version = 0;
+    std::int64_t m_moment = 0;
+    bool m_held = false, m_wanted = true, m_asked = false, m_asking = false, m_again = false;
+};
+
+QString scheduledWord(events::ParkedEnd end);
+
+}  // namespace indoubt::console::money

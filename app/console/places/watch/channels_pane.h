@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Where alerts go, beside every window: each way with its address and a button that tries it. What came of that stands beside the button.
+#pragma once
+#include <QList>
+#include <QWidget>
+
+#include "client/api/rule_calls.h"
+#include "feed/stream/place.h"
+#include "ui/widgets/fwd.h"
+
+class QGridLayout;
+class QLineEdit;
+class QPushButton;
+
+namespace indoubt::console::watch {
+
+class ChannelsPane : public QWidget {
+    Q_OBJECT
+  public:
+    ChannelsPane(const feed::Context& context, QWidget* parent);
+    void setChannels(const rules::ChannelSettings& channels, const QString& trouble);  // as they are kept; what somebody types stays
+    void showActions();
+
+  signals:
+    void changed(const indoubt::rules::ChannelSettings& channels);
+
+  private:
+    struct Line {
+        rules::ChannelKind channel;
+        QLineEdit* address;  // null: it needs none
+        QPushButton *keep, *test;
+        widgets::ElidedLabel* outcome;
+        bool busy = false;
+    };
+    void addLine(QGridLayout* lines, rules::ChannelKind channel, const QString& words);
+    QString kept(rules::ChannelKind channel) const;
+    void keep(qsizetype line);
+    void turnOn();
+    void test(qsizetype line);
+    void say(qsizetype line, const QString& text);
+    feed::Context m_context;
+    rules::ChannelSettings m_channels;
+    QList<Line> m_lines;
+    widgets::TextLabel* m_trouble;
+    QWidget* m_off;  // stands there while alerts of a restored copy stay in the windows
+    widgets::TextLabel* m_whyOff;
+    QPushButton* m_turnOn;
+};
+
+}  // namespace indoubt::console::watch

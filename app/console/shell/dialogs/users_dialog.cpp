@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/dialogs/users_dialog.h"
+
+#include <QHeaderView>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QVBoxLayout>
+#include <algorithm>
+
+#include "base/written_amount.h"
+#include "feed/actions/may_order.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "ui/theme/metrics.h"
+#include "ui/widgets/cells_model.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/labels.h"
+
+namespace indoubt::console::shell {
+
+using feed::qs;
+using widgets::Markup;
+using widgets::Tone;
+
+namespace {
+
+constexpr int users_at_once = 6;
+
+QString permissionsText(const view::Person& person) {
+    QStringList may;
+    if (person.act) may << UsersDialog::tr("act");
+    if (person.approve) may << UsersDialog::tr("approve");
+    if (person.administer) may << UsersDialog::tr("administer");
+    return may.isEmpty() ? UsersDialog::tr("look") : feed::listed(may);
+}
+
+QString limitText(const events::Amount& limit) { return feed::amountText(limit.minor, limit.currency); }
+
+}  // namespace
+
+UsersDialog::UsersDialog(const feed::Context& context, QWidget* parent)
+    : DialogFrame(context.session->environment(), context.session->cluster(), tr("People and rights"), parent), m_context(context) {
+    setObjectName(QStringLiteral("peopleDialog"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    m_users = new widgets::CellsModel({{"person", tr("person"), -1}, {"may", tr("may"), 240}}, this);
+    m_table = new widgets::DataTable("peopleTable", tr("People and what they may do"), m_users, this);
+    m_table->setFocusPolicy(Qt::TabFocus);
+    body()->addWidget(m_table);
+    addWords(Markup::of(tr("Everybody may look. In a terminal, <b>%1</b> gives somebody a token of their own, and rights."),
+                        QStringLiteral("indoubtctl user add")));
+    m_limits = addWords({});
+    m_limits->setObjectName(QStringLiteral("peopleLimits"));
+    beginRow();
+    m_amount = addField(tr("Two people above"), false);
+    m_amount->setObjectName(QStringLiteral("secondAbove"));
+    m_amount->setPlaceholderText(tr("no amount: one is enough"));
+    m_currency = addField(tr("Currency"), false);
+    m_currency->setObjectName(QStringLiteral("secondCurrency"));
+    m_currency->setMaximumWidth(90);
+    m_currency->setMaxLength(3);
+    m_reason = addField(tr("Reason"), false);
+    m_reason->setObjectName(QStringLiteral("secondReason"));
+    m_reason->setMaxLength(120);  // 500 bytes in any script
+    endRow();
+    const auto& limits = context.session->people().second_above;
+    const events::Amount now = limits.empty() ? events::Amount{-1, base::Currency::of("EUR")} : limits.front();
+    m_currency->setText(qs(now.currency.code()));
+    if (now.minor >= 0) m_amount->setText(qs(base::decimal_text(now.minor, now.currency.minor_digits())));
+    setSafeButton(tr("Close"));
+    setActButton(tr("Set the amount"), false);
+    actButton()->setObjectName(QStringLiteral("secondSet"));
+    if (context.session->databases()) {  // nothing there has an amount
+        for (auto* label : findChildren<QLabel*>())
+            if (label == m_limits || (label->buddy() && qobject_cast<QLineEdit*>(label->buddy()))) label->hide();
+        for (QWidget* part : std::initializer_list<QWidget*>{m_amount, m_currency, m_reason, actButton()}) part->hide();
+    }
+    showPeople();
+    connect(m_amount, &QLineEdit::textChanged, this, &UsersDialog::review);
+    connect(m_currency, &QLineEdit::textChanged, this, &UsersDialog::review);
+    connect(context.session, &feed::Session::personChanged, this, &UsersDialog::showPeople);
+    connect(context.feed, &feed::Feed::timeChanged, this, &UsersDialog::review);
+    connect(this, &DialogFrame::acted, this, &UsersDialog::carryOut);
+}
+
+// Somebody else may change them meanwhile; what is being typed stays.
+void UsersDialog::showPeople() {
+    const view::Users& people = m_context.session->people();
+    QList<widgets::CellRow> rows{{{{tr("the owner of the cluster")}, {tr("everything")}}}};
+    for (const auto& person : people.people) rows << widgets::CellRow{{{qs(person.name)}, {permissionsText(person)}}};
+    m_users->setRows(rows);
+    m_table->setFixedHeight(theme::grid::tableHead + std::min(static_cast<int>(rows.size()), users_at_once) * theme::grid::row + 1);
+    QStringList limits;
+    for (const auto& limit : people.second_above) limits << limitText(limit);
+    m_limits->setText(
+        limits.isEmpty()
+            ? tr("No forced outcome needs a second person now: whoever may act forces any amount alone.")
+            : tr("Now a forced outcome needs a second person above %1. In any other currency none does.").arg(feed::listed(limits)));
+    review();
+}
+
+base::Result<events::Amount> UsersDialog::typed() const {
+    const auto currency = base::Currency::parse(m_currency->text().trimmed().toUpper().toStdString());
+    if (!currency) return currency.error();
+    const std::string amount = m_amount->text().trimmed().toStdString();
+    return amount.empty() ? base::Result<events::Amount>(events::Amount{-1, *currency}) : base::typed_amount(amount, *currency);
+}
+
+void UsersDialog::review() {
+    if (m_context.session->databases()) return;
+    const QString off = feed::whyNoOrder(m_context, &view::Person::administer);
+    for (auto* field : {m_amount, m_currency, m_reason}) feed::allow(field, off);
+    if (!off.isEmpty()) return setBlockedWhy(off);
+    const auto wanted = typed();
+    const bool known = base::Currency::parse(m_currency->text().trimmed().toUpper().toStdString()).ok();
+    if (!wanted) return setBlockedWhy(feed::said(wanted.error().message), known ? m_amount : m_currency);
+    const auto& limits = m_context.session->people().second_above;
+    const bool holds = wanted->minor < 0
+                           ? std::none_of(limits.begin(), limits.end(), [&](const auto& one) { return one.currency == wanted->currency; })
+                           : std::find(limits.begin(), limits.end(), *wanted) != limits.end();
+    setBlockedWhy(holds ? tr("That is how it is now.") : QString());
+}
+
+void UsersDialog::carryOut() {
+    const auto wanted = typed();
+    if (!wanted) return;
+    const view::UserChange order{view::UserChange::Change::second,
+                                 {},
+                                 *wanted,
+                                 m_context.session->actor(),
+                                 m_reason->text().trimmed().toStdString(),
+                                 feed::newKey()};
+    setBusy(true, tr("Setting it..."));
+    const auto change = [order](client::OperatorClient& c) -> base::Result<view::Users> {
+        if (auto done = c.change_users(order); !done) return done.error();
+        return c.people();
+    };
+    m_context.executor->run(this, windowTitle(), change, [this, limit = *wanted](const base::Result<view::Users>& people) {
+        setBusy(false);
+        if (!people.ok()) return setBlockedWhy(feed::errorText(people.error()));
+        m_context.navigator->say(limit.minor < 0
+                                     ? tr("A forced outcome in %1 needs no second person any more.").arg(qs(limit.currency.code()))
+                                     : tr("A forced outcome of more than %1 needs a second person now.").arg(limitText(limit)));
+        m_context.session->setUsers(*people);
+        accept();
+    });
+}
+
+}  // namespace indoubt::console::shell

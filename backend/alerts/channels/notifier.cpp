@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "alerts/channels/notifier.h"
+
+#include <pthread.h>
+
+#include <algorithm>
+
+namespace indoubt::channels {
+
+namespace {
+
+constexpr std::chrono::milliseconds longest_pause = std::chrono::minutes(5);
+
+}  // namespace
+
+Notifier::Notifier(std::chrono::milliseconds first_pause, Arrived arrived) : m_first_pause(first_pause), m_arrived(std::move(arrived)) {
+    for (const rules::ChannelKind channel : {rules::ChannelKind::desktop, rules::ChannelKind::webhook, rules::ChannelKind::mail})
+        m_threads.emplace_back([this, channel] {
+            pthread_setname_np(pthread_self(), std::string(rules::word(channel)).c_str());
+            run(channel);
+        });
+}
+
+Notifier::~Notifier() { stop(); }
+
+void Notifier::stop() {
+    {
+        std::lock_guard lock(m_mutex);
+        m_stopping = true;
+    }
+    m_changed.notify_all();
+    for (auto& thread : m_threads)
+        if (thread.joinable()) thread.join();
+}
+
+void Notifier::use(const rules::ChannelSettings& settings) {
+    {
+        std::lock_guard lock(m_mutex);
+        if (m_settings == settings) return;
+        m_settings = settings;
+        for (auto& [channel, jobs] : m_waiting)
+            for (auto& [rule, job] : jobs) job.due = Clock::now();
+    }
+    m_changed.notify_all();
+}
+
+void Notifier::dispatch(const Message& message, const std::vector<rules::ChannelKind>& channels) {
+    {
+        std::lock_guard lock(m_mutex);
+        for (auto& [channel, jobs] : m_waiting) jobs.erase(message.alert.rule);
+        for (const rules::ChannelKind channel : channels)
+            if (channel != rules::ChannelKind::window)  // it reads the nodes' logs
+                m_waiting[channel].insert_or_assign(message.alert.rule, Job{message, ++m_count, Clock::now(), m_first_pause});
+    }
+    m_changed.notify_all();
+}
+
+base::Result<> Notifier::send(rules::ChannelKind channel, const Message& message, const rules::ChannelSettings& settings) const {
+    switch (channel) {
+        case rules::ChannelKind::window:
+            return base::Ok{};  // it reads the nodes' logs
+        case rules::ChannelKind::desktop:
+            return notify_desktop(message);
+        case rules::ChannelKind::webhook:
+            if (settings.webhook.empty())
+                return base::failed_precondition("webhook: no address is set; `indoubtctl channel set --webhook` sets one");
+            return post(settings.webhook, message, m_stopping);
+        case rules::ChannelKind::mail:
+            if (settings.mail.empty())
+                return base::failed_precondition("mail: no address is set; `indoubtctl channel set --mail` sets some");
+            return mail(settings.mail, message, m_stopping);
+    }
+    return base::Ok{};
+}
+
+base::Result<std::string> Notifier::test(rules::ChannelKind channel, const Message& message) {
+    rules::ChannelSettings settings;
+    {
+        std::lock_guard lock(m_mutex);
+        settings = m_settings;
+    }
+    if (settings.off && channel != rules::ChannelKind::window)
+        return base::failed_precondition(
+            "this cluster is a restored copy, and its alerts stay in the windows; `indoubtctl channel set --enable` lets them out");
+    if (auto sent = send(channel, message, settings); !sent) return sent.error();
+    switch (channel) {
+        case rules::ChannelKind::window:
+            return std::string("it stands in every window now, and in `indoubtctl alerts`, for some seconds");
+        case rules::ChannelKind::desktop:
+            return std::string("the desktop has shown it");
+        case rules::ChannelKind::webhook:
+            return std::string("the server at the webhook's address has taken it");
+        case rules::ChannelKind::mail:
+            return std::string("this system's mail program has taken it; whether it arrives shows the mailbox");
+    }
+    return std::string();
+}
+
+std::string Notifier::trouble() const {
+    std::lock_guard lock(m_mutex);
+    std::string all;
+    for (const auto& [channel, text] : m_trouble)
+        if (!text.empty()) all += (all.empty() ? "" : ". ") + text;
+    return all;
+}
+
+void Notifier::run(rules::ChannelKind channel) {
+    std::unique_lock lock(m_mutex);
+    Jobs& jobs = m_waiting[channel];
+    while (!m_stopping) {
+        const auto next =
+            std::min_element(jobs.begin(), jobs.end(), [](const auto& a, const auto& b) { return a.second.due < b.second.due; });
+        if (next == jobs.end() || m_settings.off) {
+            m_changed.wait(lock);
+            continue;
+        }
+        if (const auto due = next->second.due; due > Clock::now()) {
+            m_changed.wait_until(lock, due);
+            continue;
+        }
+        const Job job = next->second;
+        const rules::ChannelSettings settings = m_settings;
+        lock.unlock();
+        const auto sent = send(channel, job.message, settings);
+        if (sent && m_arrived) m_arrived(job.message.alert, channel);
+        lock.lock();
+        if (!m_stopping) tried(channel, job, sent, settings != m_settings);
+    }
+}
+
+void Notifier::tried(rules::ChannelKind channel, const Job& job, const base::Result<>& sent, bool leads_elsewhere) {
+    const std::string& rule = job.message.alert.rule;
+    m_trouble[channel] = sent ? std::string() : "\"" + rule + "\" did not reach anybody. " + sent.error().message;
+    Jobs& jobs = m_waiting[channel];
+    const auto known = jobs.find(rule);
+    const bool newest = known != jobs.end() && known->second.number == job.number;  // else there is more to say of it by now
+    if (sent) {
+        if (newest) jobs.erase(known);
+        for (auto& [name, other] : jobs) other.due = Clock::now();  // the way is open again
+        return;
+    }
+    if (!newest) return;
+    Job& again = known->second;
+    if (++again.tries >= tries_when_over && !again.message.alert.firing) {
+        jobs.erase(known);
+        return;
+    }
+    again.due = Clock::now();
+    if (leads_elsewhere) return;
+    again.due += again.pause;
+    again.pause = std::min(again.pause * 4, longest_pause);
+}
+
+}  // namespace indoubt::channels

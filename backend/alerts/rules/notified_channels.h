@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// On which ways people have heard that a rule rings, and not yet that it is over. Kept on disk, so that after a restart nobody hears it
+// twice and everybody hears it. A value.
+#pragma once
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "alerts/rules/rule.h"
+
+namespace indoubt::rules {
+
+inline constexpr std::string_view notified_file = "alerts.json";
+inline constexpr std::size_t notified_bytes_max = 1u << 20;
+
+class NotifiedChannels {
+  public:
+    // `since_ns`: with the rule's name it says which alert.
+    std::vector<ChannelKind> channels(const std::string& rule, std::int64_t since_ns) const;
+    void heard(const std::string& rule, std::int64_t since_ns, ChannelKind channel);
+    void heard_end(const std::string& rule, ChannelKind channel);
+
+    std::string written() const;
+    static NotifiedChannels read(std::string_view text);  // of what cannot be read nobody has heard: twice is better than never
+
+  private:
+    struct Alert {
+        std::int64_t since_ns = 0;
+        std::vector<ChannelKind> channels;
+    };
+    std::map<std::string, Alert> m_alerts;  // by rule
+};
+
+}  // namespace indoubt::rules

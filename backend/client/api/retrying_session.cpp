@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "client/api/retrying_session.h"
+
+#include <chrono>
+#include <condition_variable>
+#include <map>
+#include <mutex>
+#include <thread>
+
+namespace indoubt::workload {
+
+namespace {
+
+using Clock = std::chrono::steady_clock;
+using client::SubmitReply;
+
+class PatientSession final : public client::SubmitSession {
+  public:
+    PatientSession(std::unique_ptr<client::SubmitSession> session, Patience patience)
+        : m_session(std::move(session)), m_patience(patience) {}
+
+    ~PatientSession() override {
+        {
+            const std::lock_guard lock(m_mutex);
+            m_closing = true;
+            m_changed.notify_all();
+        }
+        if (m_thread.joinable()) m_thread.join();
+        m_session.reset();  // whatever is under way is answered
+        for (const auto& [due, order] : m_due)
+            order->done(base::unavailable("nothing was paid, and the session was closed before it was tried again"));
+    }
+
+    void submit(const events::Payment& payment, client::Wait wait, Done done) override {
+        const auto end = Clock::now() + std::chrono::milliseconds(m_patience.end_ms);
+        send(std::make_shared<Order>(Order{payment, wait, std::move(done), end, std::chrono::milliseconds(m_patience.first_ms), 1}));
+    }
+
+    base::Result<std::vector<base::Result<SubmitReply>>> compare(const std::vector<events::Payment>& file) override {
+        return m_session->compare(file);
+    }
+    void allow_duplicates() override { m_session->allow_duplicates(); }
+
+  private:
+    struct Order {
+        events::Payment payment;
+        client::Wait wait;
+        Done done;
+        Clock::time_point end;
+        std::chrono::milliseconds pause;
+        int tries;
+    };
+    using OrderPtr = std::shared_ptr<Order>;
+
+    void send(const OrderPtr& order) {
+        m_session->submit(order->payment, order->wait, [this, order, tried = order->tries](const base::Result<SubmitReply>& reply) {
+            if (order->tries == tried) answered(order, reply);  // else the end of a try that was given up
+        });
+    }
+
+    void answered(const OrderPtr& order, const base::Result<SubmitReply>& reply) {
+        if (!only_waited(reply)) return order->done(reply);
+        {
+            const std::lock_guard lock(m_mutex);
+            const auto due = Clock::now() + order->pause;
+            if (!m_closing && due < order->end) {
+                order->pause = std::min(order->pause * 2, std::chrono::milliseconds(m_patience.most_ms));
+                ++order->tries;
+                m_due.emplace(due, order);
+                if (!m_thread.joinable()) m_thread = std::thread([this] { run(); });
+                m_changed.notify_all();
+                return;
+            }
+        }
+        SubmitReply last = *reply;
+        last.text += ", tried " + std::to_string(order->tries) + " times";
+        order->done(last);
+    }
+
+    void run() {
+        std::unique_lock lock(m_mutex);
+        while (!m_closing) {
+            if (m_due.empty()) {
+                m_changed.wait(lock);
+            } else if (const auto due = m_due.begin()->first; Clock::now() < due) {
+                m_changed.wait_until(lock, due);
+            } else {
+                const OrderPtr order = m_due.begin()->second;
+                m_due.erase(m_due.begin());
+                lock.unlock();
+                send(order);
+                lock.lock();
+            }
+        }
+    }
+
+    std::unique_ptr<client::SubmitSession> m_session;
+    const Patience m_patience;
+    std::mutex m_mutex;
+    std::condition_variable m_changed;
+    std::multimap<Clock::time_point, OrderPtr> m_due;  // to be tried again
+    std::thread m_thread;                              // there is one from the first of them on
+    bool m_closing = false;
+};
+
+}  // namespace
+
+bool only_waited(const base::Result<SubmitReply>& reply) {
+    if (!reply || reply->outcome != events::Outcome::abort) return false;
+    return reply->refusal == events::Refusal::lock_timeout || reply->refusal == events::Refusal::too_many_waiters;
+}
+
+std::unique_ptr<client::SubmitSession> patient(std::unique_ptr<client::SubmitSession> session, Patience patience) {
+    return std::make_unique<PatientSession>(std::move(session), patience);
+}
+
+}  // namespace indoubt::workload

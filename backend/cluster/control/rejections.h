@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Counts the payments that were turned away because the coordinator was down or suspended, or because several managers had no leader.
+// Thousands may come in a second, so it tells the hub once a second how many there were, and more rarely the longer it lasts. What somebody
+// tries again within a minute counts once. The payments themselves it hands on at once, for rules that count only some of them.
+#pragma once
+#include <chrono>
+#include <condition_variable>
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <string>
+#include <thread>
+#include <utility>
+
+#include "cluster/control/recent_keys.h"
+#include "cluster/node/clock.h"
+#include "service/hub/hub.h"
+
+namespace indoubt::cluster {
+
+class Rejections {
+  public:
+    Rejections(operators::Hub& hub, const HostClock& clock);  // before the hub starts
+    ~Rejections() { stop(); }
+    Rejections(const Rejections&) = delete;
+    Rejections& operator=(const Rejections&) = delete;
+
+    // Any thread, quick. `protocol`: what the payment would have been made by.
+    void add(base::NodeId node, const std::string& why, events::PaymentPtr payment, const events::ProtocolChoice& protocol);
+    void stop();  // tells what it has; before the hub stops
+
+  private:
+    using Time = std::chrono::steady_clock::time_point;
+    void run();
+    void tell();  // m_mutex
+
+    operators::Hub& m_hub;
+    operators::HubSource& m_source;
+    const HostClock& m_clock;
+    std::mutex m_mutex;  // what follows
+    std::condition_variable m_changed;
+    std::map<std::pair<base::NodeId, std::string>, std::uint64_t> m_counts;  // not told yet: by who was away, and why
+    RecentKeys m_keys;                                                       // of payments that were counted
+    Time m_since, m_latest;                                                  // the first one turned away, and the last
+    std::int64_t m_latest_hlc = 0;
+    std::uint64_t m_reported = 0;
+    bool m_stopping = false;
+    std::thread m_thread;
+};
+
+}  // namespace indoubt::cluster

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/history/history_replay.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <utility>
+
+#include "cluster/history/awaited_past.h"
+#include "cluster/history/open_orders.h"
+#include "cluster/history/recent_history.h"
+#include "events/alert.h"
+
+namespace indoubt::cluster {
+
+static constexpr std::size_t last_records = 5'000;  // of long logs so many are told with their payments
+
+// What it has written of people's orders for payments that the others know to be open.
+static std::vector<events::Event> late_orders(const Life& late, const operators::Hub& hub) {
+    const auto known = hub.with_view([](const view::View& now) { return now.open_transactions(); });
+    const std::set<base::Xid> open(known.begin(), known.end());
+    auto orders = open_orders(late, open);
+    for (const auto& event : late.recovered().tail) {
+        if (!event->record() || event->record()->kind != events::RecordKind::order || !open.contains(event->xid)) continue;
+        orders.push_back(*event);
+        orders.back().durable = false;  // it is on disk: no sync will come that makes it so
+    }
+    return orders;
+}
+
+bool tell_in_turn(LateClaims& late, operators::Hub& hub, operators::HubSource& past) {
+    past.push(std::exchange(late.branches, {}));
+    if (!late.others.empty() && !hub.catch_up() && !hub.catch_up()) return false;
+    past.push(std::exchange(late.others, {}));
+    return true;
+}
+
+void HistoryReplay::tell_history() {
+    // The view is a fold over events, and events of earlier lives of this process are only in the logs: tell again what is open
+    // anywhere, and of small logs everything, before the nodes' first events of today (their balances replace the sums).
+    std::set<base::Xid> open;
+    std::size_t total = 0;
+    bool whole = true, lossy = false;
+    for (const auto& node : m_members) {
+        auto life = node->life();
+        if (!life) continue;
+        for (const auto& xid : life->core().open()) open.insert(xid);
+        total += life->recovered().tail.size();
+        whole = whole && life->recovered().snapshot_lsn == 0;
+        lossy = lossy || life->core().losses().any();  // nobody knows all its balances
+    }
+    whole = whole && total <= m_events_max;
+    if (!whole) m_hub.tells_from(m_clock.host_ns());
+    const Xids last = whole || lossy ? Xids{} : last_payments(m_members, std::min(m_events_max, last_records));
+    AwaitedPast awaited = whole ? AwaitedPast{} : awaited_past(m_members, m_orders_file, open, m_index_wait);
+    m_lacks_claims = !awaited.all;
+    operators::HubSource& source = *(m_past = &m_hub.add_source());
+    for (const auto& node : m_members) {
+        auto life = node->life();
+        if (!life) {
+            tell_refused(*node);
+            m_not_delivered.insert(node->id());
+            continue;
+        }
+        const auto& recovered = life->recovered();
+        std::vector<events::Event> delivered;
+        const auto wanted = [&](const events::Record& record, bool all) {
+            const bool of_the_books = record.kind == events::RecordKind::account || record.kind == events::RecordKind::account_set ||
+                                      record.kind == events::RecordKind::lost || record.kind == events::RecordKind::scheduled ||
+                                      record.kind == events::RecordKind::scheduled_over;
+            const bool alert =
+                record.kind == events::RecordKind::order && record.xid.empty() && record.order && events::alert_of(*record.order);
+            return of_the_books || alert ||
+                   (!record.xid.empty() &&
+                    (all || open.contains(record.xid) || last.contains(record.xid) || awaited.xids.contains(record.xid)));
+        };
+        RecordTimes times;
+        auto orders = open_orders(*life, open, orders_read_most, &times);
+        std::map<base::Xid, std::int64_t> dated;  // the last record of each payment: those of one keep their order
+        for (const auto& record : recovered.snapshot) {
+            if (!wanted(*record, false) || awaited.xids.contains(record->xid)) continue;  // their log records are sent below
+            events::Event event;  // a snapshot has no times: what the log cannot date is before everything that it can
+            event.node = node->id();
+            event.seq = delivered.size() + 1;
+            event.lsn = 1;
+            event.hlc = event.at_ns = 1 + static_cast<std::int64_t>(delivered.size());
+            if (const auto time = times.find({record->xid, record->kind, record->coordinator}); time != times.end())
+                dated[record->xid] = std::max(dated[record->xid], time->second);
+            if (const auto time = dated.find(record->xid); time != dated.end()) event.hlc = event.at_ns = time->second;
+            // Account lines are balances as of the snapshot, and nobody knows when that was: no incarnation says so.
+            event.kind = record->kind == events::RecordKind::account ? events::EventKind::balance : events::EventKind::append;
+            event.xid = record->xid;
+            event.payload = record;
+            delivered.push_back(std::move(event));
+        }
+        std::move(orders.begin(), orders.end(), std::back_inserter(delivered));
+        auto& before = awaited.before[node->id()];
+        std::move(before.begin(), before.end(), std::back_inserter(delivered));
+        for (const auto& event : recovered.tail) {
+            if (!event->record() || !wanted(*event->record(), whole)) continue;
+            delivered.push_back(*event);
+            delivered.back().durable = false;                                      // it is on disk: no sync will come that makes it so
+            if (!whole && event->record()->kind == events::RecordKind::account) {  // what was posted since is not told with it
+                delivered.back().kind = events::EventKind::balance;
+                delivered.back().incarnation = 0;
+            }
+        }
+        if (!last.empty() && m_members.shape().participates(node->id())) {
+            auto accounts = accounts_before(*life, node->id(), delivered);
+            std::erase_if(delivered, [](const auto& event) { return event.kind == events::EventKind::balance; });
+            delivered.insert(delivered.begin(), std::make_move_iterator(accounts.begin()), std::make_move_iterator(accounts.end()));
+            std::int64_t place = 0;  // what has none in the log is told by its place here
+            for (auto& event : delivered) {
+                if (event.incarnation != 0) continue;
+                event.seq = static_cast<std::uint64_t>(++place);
+                if (event.xid.empty() || event.hlc <= std::ssize(recovered.snapshot)) event.hlc = event.at_ns = place;
+            }
+        }
+        source.push(std::move(delivered));
+    }
+    m_lacks_claims = m_lacks_claims || !m_not_delivered.empty();
+}
+
+bool HistoryReplay::tell_late_claims(const SaidPlaces& said) {
+    if (m_late.others.empty()) m_late = late_claims(m_members, said, m_hub.with_view([](const view::View& now) { return now; }));
+    return tell_in_turn(m_late, m_hub, *m_past) && m_late.all;
+}
+
+// What its accounts were opened with, or their balances of today would count as that. Its payments are told by the others' records, but for
+// what people have said of them.
+void HistoryReplay::tell_books(const Node& late) {
+    const auto life = late.life();
+    if (m_not_delivered.erase(late.id()) == 0 || !life) return;
+    std::vector<events::Event> delivered = late_orders(*life, m_hub);
+    const bool whole = life->recovered().snapshot_lsn == 0;
+    for (const auto& event : life->recovered().tail) {
+        const events::Record* record = event->record();
+        if (!whole || !record || (record->kind != events::RecordKind::account && record->kind != events::RecordKind::account_set)) continue;
+        delivered.push_back(*event);
+        delivered.back().durable = false;
+    }
+    m_past->push(std::move(delivered));
+}
+
+// Who folds events must hear of a node that makes none: it has ended, in some life of before.
+void HistoryReplay::tell_refused(const Node& node) {
+    const auto facts = node.facts();
+    auto note = std::make_shared<events::Note>();
+    note->text = "it did not start: " + facts.problem;
+    events::Event event;
+    event.node = facts.node;
+    event.seq = ++m_refusals;
+    event.hlc = event.at_ns = m_clock.host_ns();
+    event.kind = events::EventKind::crash;
+    event.payload = std::shared_ptr<const events::Note>(std::move(note));
+    m_past->push({std::move(event)});
+}
+
+}  // namespace indoubt::cluster

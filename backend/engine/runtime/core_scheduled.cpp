@@ -1,0 +1,359 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Payments that wait for their day. Whoever may begin payments keeps them: the coordinator in its log, a Raft group in its own. On its day
+// one is submitted like any other, under the same idempotency key, by the one driver. So it may be begun twice, by a crash or a change of
+// leader, and is paid once; and its waiting is over only once its outcome is on disk, or it would be lost.
+// engine/runtime/due_payments.h decides in which order the payments of a day begin, and when one that lacked funds is retried.
+#include <algorithm>
+
+#include "engine/runtime/core.h"
+#include "engine/runtime/digest.h"
+
+namespace indoubt::runtime {
+
+using commit::TimerKind;
+using events::Outcome;
+using events::ParkedEnd;
+using events::RecordKind;
+using events::RecordPtr;
+using Step = ScheduledPayments::Step;
+
+namespace {
+
+constexpr std::size_t begun_at_once = 64;  // of those whose day has come: a payroll leaves room for others
+constexpr std::int64_t again_first_ms = 1000, again_most_ms = 600'000;
+
+OutAnswer kept_until(const events::Record& scheduled, std::uint64_t request) {
+    OutAnswer answer;
+    answer.request = request;
+    answer.applied = true;  // there is nothing more to wait for
+    answer.parked_until = scheduled.parking->due;
+    answer.text = "kept until " + answer.parked_until + ", and paid on that day";
+    return answer;
+}
+
+// Lack of funds is final only once the payment's day is over.
+bool retries_for_funds(const ScheduledPayments::Entry& entry, const OutAnswer& answer, Day today) {
+    return answer.outcome == Outcome::abort && answer.refusal == events::Refusal::insufficient_funds && today <= entry.due;
+}
+
+}  // namespace
+
+bool Core::may_begin_payments() const {
+    return m_started && (m_instances.contains({Xid{}, true}) ? leadership().established : m_config.is_coordinator());
+}
+
+// False: it may begin now.
+bool Core::park(const Submit& submit, const base::Digest128& key, std::uint64_t token, Outputs& outputs) {
+    if (submit.scheduled || m_today == 0) return false;
+    const auto asked = std::find_if(m_scheduled_asks.begin(), m_scheduled_asks.end(), [&](const ScheduledAsk& ask) {
+        return ask.record->kind == RecordKind::scheduled && ask.record->idempotency_key == submit.payment->idempotency_key;
+    });
+    const auto* known = m_scheduled.find(key);
+    const bool waits = known && known->waits();
+    if (const RecordPtr before = waits ? known->scheduled : asked != m_scheduled_asks.end() ? asked->record : nullptr) {
+        if (!is_payment(payment_digest(*before->payment), *submit.payment)) {
+            base::Error used = key_scheduled_for(submit.payment->idempotency_key, before->parking->due);
+            OutAnswer another;
+            another.request = submit.request;
+            another.code = used.code;
+            another.text = std::move(used.message);
+            outputs.push_back({std::move(another), 0, token});
+            return true;
+        }
+        if (waits && known->due <= m_today) return false;  // its day has come, and whoever asks may begin it
+        OutAnswer again = kept_until(*before, submit.request);
+        again.duplicate = true;
+        if (!waits)
+            m_scheduled_asks.push_back({before, std::move(again), token});
+        else if (known->lsn <= m_synced_lsn)
+            outputs.push_back({std::move(again), 0, token});
+        else
+            m_answers.push_back({known->lsn, std::move(again), token});
+        return true;
+    }
+    const auto due = events::day_of(submit.payment->execution_date);
+    if (!due || *due <= m_today) return false;
+    auto record = std::make_shared<events::Record>();
+    record->kind = RecordKind::scheduled;
+    record->forced = true;
+    record->idempotency_key = submit.payment->idempotency_key;
+    record->payment = submit.payment;
+    // A group begins it with whoever leads then, and only the cluster's own protocol can be led by any.
+    record->protocol = submit.protocol && !m_instances.contains({Xid{}, true}) ? *submit.protocol : events::ProtocolChoice{"", false};
+    record->parking =
+        std::make_shared<const events::Parking>(events::Parking{"dated", submit.payment->execution_date, ParkedEnd::none, {}});
+    OutAnswer kept = kept_until(*record, submit.request);
+    write_scheduled(std::move(record), std::move(kept), token, outputs);
+    return true;
+}
+
+// The clock may have been set back: then the others wait on.
+void Core::on_day(events::Day day, std::uint64_t token, Outputs& outputs) {
+    m_today = day;
+    m_books.begin_day(day);
+    m_scheduled_tries = 0;
+    m_due.retry_all();  // the last attempt for those whose day has ended
+    if (m_scheduled.waiting() > 0) try_scheduled_again(token, outputs);
+}
+
+void Core::try_scheduled_again(std::uint64_t token, Outputs& outputs) {
+    m_scheduled_armed = false;
+    m_scheduled.try_again();
+    if (may_begin_payments()) return begin_scheduled(token, outputs);
+    if (!m_started || m_today == 0 || !m_scheduled.next(m_today) || !m_instances.contains({Xid{}, true})) return;
+    want_leader(token, outputs);
+    wait_with_scheduled(outputs);
+}
+
+// Where nothing is to be decided nobody misses a leader that is gone.
+void Core::want_leader(std::uint64_t token, Outputs& outputs) {
+    const Key group{Xid{}, true};
+    if (m_instances.contains(group)) run(group, commit::Told{commit::ToldKind::asked, {}}, token, outputs);
+}
+
+void Core::begin_scheduled(std::uint64_t token, Outputs& outputs) {
+    if (m_today == 0 || m_scheduled.waiting() == 0 || !may_begin_payments()) return;
+    bool later = false;
+    while (m_scheduled.under_way() < begun_at_once) {
+        for (const auto& key : m_due.take_ready())
+            if (const auto* entry = m_scheduled.find(key); entry && entry->step == Step::held) m_scheduled.set_step(key, Step::rests);
+        const auto* next = m_scheduled.next(m_today);
+        if (!next) break;
+        const RecordPtr scheduled = next->scheduled;
+        const auto key = key_digest(scheduled->idempotency_key);
+        if (next->due + events::scheduled_late_days < m_today) {
+            events::Record over;
+            over.text = "it could not begin on its day, nor in the " + std::to_string(events::scheduled_late_days) +
+                        " days after it; submit it again if it is still to be paid";
+            end_scheduled(scheduled, ParkedEnd::expired, std::move(over), std::nullopt, token, outputs);
+            continue;
+        }
+        const auto& legs = scheduled->payment->legs;
+        const bool connecting = std::any_of(
+            legs.begin(), legs.end(), [this](const events::Leg& leg) { return !m_peers.contains(leg.node) && !m_away.contains(leg.node); });
+        if (connecting && m_awaits_peers) {  // After a start, the order in which participants connect must not reorder the payments.
+            later = true;
+            break;
+        }
+        if (!m_due.try_start(ScheduledPayments::place(key, *next), *scheduled->payment, m_host_ns)) {
+            m_scheduled.set_step(key, Step::held);
+            continue;
+        }
+        // A participant that has not been heard of in this life would have to refuse, and one that is down says nothing.
+        const bool all_here =
+            !connecting && std::none_of(legs.begin(), legs.end(), [this](const events::Leg& leg) { return m_away.contains(leg.node); });
+        m_scheduled.set_step(key, all_here ? Step::begins : Step::later);
+        later = later || !all_here;
+        if (all_here) outputs.push_back({OutBegin{scheduled}, 0, token});
+    }
+    if (later) wait_with_scheduled(outputs);
+    arm_due_timer(outputs);
+}
+
+// This timer differs from that of wait_with_scheduled() in its `coordinator` flag.
+void Core::arm_due_timer(Outputs& outputs) {
+    const auto next_ns = m_due.next_ns();
+    if (!next_ns || (m_due_armed_ns != 0 && m_due_armed_ns <= *next_ns)) return;
+    m_due_armed_ns = *next_ns;
+    // The host clock jumps ahead when a computer wakes up and timers do not, so a long delay is served in parts.
+    const std::int64_t delay_ms = std::clamp<std::int64_t>((*next_ns - m_host_ns + 999'999) / 1'000'000, 1, again_most_ms);
+    outputs.push_back({OutTimer{Xid{}, false, TimerKind::scheduled, delay_ms, false}, 0, 0});
+}
+
+// A client that submits a scheduled payment again on its day triggers an attempt. If that attempt lacks funds the payment is still
+// scheduled, and the answer must say so: a client that read "aborted" would pay in another way as well.
+bool Core::answer_retried(const base::Digest128& key, OutAnswer& out) const {
+    const auto* entry = m_scheduled.find(key);
+    if (!entry || !entry->waits() || entry->step != Step::begins || !retries_for_funds(*entry, out, m_today)) return false;
+    out = kept_until(*entry->scheduled, 0);
+    out.text = "the funds are insufficient; the payment stays scheduled and is retried until " + out.parked_until + " ends";
+    return true;
+}
+
+// A transaction, scheduled or not, has finished. If it committed, all its participants have booked it.
+void Core::update_due(const Instance& instance, std::uint64_t token, Outputs& outputs) {
+    const auto* entry = instance.key ? m_scheduled.find(*instance.key) : nullptr;
+    if (instance.key && (!entry || !entry->waits() || entry->step == Step::ends)) m_due.forget(*instance.key);
+    if (instance.outcome == Outcome::commit) m_due.booked(instance.payment.get(), m_host_ns);
+    begin_scheduled(token, outputs);
+}
+
+void Core::wait_with_scheduled(Outputs& outputs) {
+    if (m_scheduled_armed) return;
+    m_scheduled_armed = true;
+    const std::int64_t delay_ms = std::min(again_first_ms << std::min(m_scheduled_tries++, 10), again_most_ms);
+    outputs.push_back({OutTimer{Xid{}, true, TimerKind::scheduled, delay_ms, false}, 0, 0});
+}
+
+// What became of a payment that was parked, or may have been.
+void Core::scheduled_answered(const base::Digest128& key, const OutAnswer& answer, std::uint64_t token, Outputs& outputs) {
+    const auto* entry = m_scheduled.find(key);
+    // Of a commit it does not matter who had begun it: a life before this one may have, and died before it could write down the end.
+    if (!entry || !entry->waits() || entry->step == Step::ends || (entry->step != Step::begins && answer.outcome != Outcome::commit))
+        return;
+    const RecordPtr scheduled = entry->scheduled;
+    const bool turned_away =
+        answer.outcome == Outcome::none && answer.code != base::ErrorCode::ok && answer.code != base::ErrorCode::unavailable;
+    if (answer.outcome == Outcome::commit) {
+        m_scheduled_tries = 0;
+        events::Record over;
+        over.outcome = Outcome::commit;
+        over.parking = std::make_shared<const events::Parking>(events::Parking{"", "", ParkedEnd::started, answer.xid});
+        end_scheduled(scheduled, ParkedEnd::started, std::move(over), std::nullopt, token, outputs);
+    } else if (retries_for_funds(*entry, answer, m_today)) {
+        m_scheduled.set_step(key, Step::held);
+        m_due.lacks_funds(key, m_host_ns);
+    } else if (turned_away || (answer.outcome == Outcome::abort && !passes(answer.refusal))) {
+        events::Record over;
+        over.outcome = Outcome::abort;
+        over.refusal = answer.refusal;
+        over.text = answer.text;
+        over.parking = std::make_shared<const events::Parking>(events::Parking{"", "", ParkedEnd::refused, answer.xid});
+        end_scheduled(scheduled, ParkedEnd::refused, std::move(over), std::nullopt, token, outputs);
+    } else {
+        m_scheduled.set_step(key, Step::later);
+        wait_with_scheduled(outputs);
+    }
+    begin_scheduled(token, outputs);
+}
+
+void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outputs& outputs) {
+    OutAnswer answer;
+    answer.request = withdraw.request;
+    const auto turn_away = [&](base::ErrorCode code, std::string text) {
+        answer.code = code;
+        answer.text = std::move(text);
+        outputs.push_back({std::move(answer), 0, token});
+    };
+    if (!may_begin_payments()) {
+        answer.refusal = events::Refusal::not_leader;
+        want_leader(token, outputs);
+        return turn_away(base::ErrorCode::unavailable,
+                         "node " + m_config.self.name() + " does not keep payments that wait now: it does not lead; ask again");
+    }
+    const auto key = key_digest(withdraw.idempotency_key);
+    const auto* entry = m_scheduled.find(key);
+    if (!entry) return turn_away(base::ErrorCode::not_found, "no payment waits under the key \"" + withdraw.idempotency_key + "\"");
+    if (!entry->waits()) {
+        const ParkedEnd end = entry->over->parking->end;
+        if (end != ParkedEnd::withdrawn)
+            return turn_away(base::ErrorCode::failed_precondition,
+                             "this payment waits no more: it is " + std::string(events::word(end)) + ", and nothing was paid");
+        answer.duplicate = true;
+        answer.text = "withdrawn before";
+        if (entry->lsn > m_synced_lsn)
+            m_answers.push_back({entry->lsn, std::move(answer), token});
+        else
+            outputs.push_back({std::move(answer), 0, token});
+        return;
+    }
+    const auto asked = std::find_if(m_scheduled_asks.begin(), m_scheduled_asks.end(), [&](const ScheduledAsk& ask) {
+        return ask.record->kind == RecordKind::scheduled_over && ask.record->idempotency_key == withdraw.idempotency_key;
+    });
+    if (asked != m_scheduled_asks.end()) {  // somebody else has withdrawn it, and the group has yet to agree
+        const RecordPtr over = asked->record;
+        answer.duplicate = true;
+        answer.text = "withdrawn before";
+        m_scheduled_asks.push_back({over, std::move(answer), token});
+        return;
+    }
+    const auto open = m_open_keys.find(key);  // perhaps since a life or a leader of before
+    const bool begun = open != m_open_keys.end() ? m_instances.at(open->second).outcome != Outcome::abort : m_keys.find(key).has_value();
+    if (begun || entry->step == Step::begins || entry->step == Step::ends)
+        return turn_away(base::ErrorCode::failed_precondition,
+                         "its day has come, and it is being paid now; `indoubtctl tx abort` may still stop it");
+    auto note = std::make_shared<events::OperatorNote>(withdraw.note ? *withdraw.note : events::OperatorNote{});
+    if (note->action.empty()) note->action = "withdraw parked";
+    events::Note seen;
+    seen.order = note;
+    seen.text = note->action;
+    observe({}, events::EventKind::order, std::move(seen), 0, token, outputs);
+    events::Record over;
+    over.text = note->reason;
+    over.order = std::move(note);
+    answer.text = "withdrawn";
+    end_scheduled(entry->scheduled, ParkedEnd::withdrawn, std::move(over), std::move(answer), token, outputs);
+    begin_scheduled(token, outputs);  // those that waited behind it
+}
+
+void Core::end_scheduled(const RecordPtr& scheduled, ParkedEnd end, events::Record&& over, std::optional<OutAnswer> answer,
+                         std::uint64_t token, Outputs& outputs) {
+    const auto key = key_digest(scheduled->idempotency_key);
+    m_scheduled.set_step(key, Step::ends);
+    if (end != ParkedEnd::started || !m_open_keys.contains(key)) m_due.forget(key);  // else update_due() follows
+    auto parking = std::make_shared<events::Parking>(*scheduled->parking);
+    parking->end = end;
+    if (over.parking) parking->xid = over.parking->xid;
+    auto record = std::make_shared<events::Record>(std::move(over));
+    record->kind = RecordKind::scheduled_over;
+    record->forced = end != ParkedEnd::started;
+    record->idempotency_key = scheduled->idempotency_key;
+    record->low_water = scheduled->low_water;
+    record->parking = std::move(parking);
+    write_scheduled(std::move(record), std::move(answer), token, outputs);
+}
+
+void Core::write_scheduled(std::shared_ptr<events::Record> record, std::optional<OutAnswer> answer, std::uint64_t token, Outputs& outputs) {
+    record->coordinator = true;
+    record->at_ns = m_now_ns;
+    const Key group{Xid{}, true};
+    if (m_instances.contains(group)) {
+        if (answer) m_scheduled_asks.push_back({record, std::move(*answer), token});
+        events::LogEntry entry;
+        entry.end = !record->forced;  // it hurries nobody
+        entry.record = std::move(record);
+        return run(group, commit::Told{commit::ToldKind::propose, std::move(entry), leadership().term}, token, outputs);
+    }
+    const std::uint64_t lsn = keep_scheduled(std::move(record), token, outputs);
+    if (answer) m_answers.push_back({lsn, std::move(*answer), token});
+}
+
+// Into the log of this node; from now on it counts.
+std::uint64_t Core::keep_scheduled(std::shared_ptr<events::Record> record, std::uint64_t token, Outputs& outputs) {
+    if (record->kind == RecordKind::scheduled && record->low_water == 0) record->low_water = m_next_lsn;
+    if (record->order) chain(*record);
+    m_scheduled.put(record, m_next_lsn);
+    return append(std::move(record), {}, token, 0, outputs);
+}
+
+// The group has agreed to a record: each replica writes it down. Its log keeps it until then, so nobody waits for this disk.
+void Core::agreed(const commit::Told& told, std::uint64_t token, Outputs& outputs) {
+    if (told.index <= m_scheduled.applied()) return;  // told again after a restart
+    auto record = std::make_shared<events::Record>(*told.entry.record);
+    record->forced = false;
+    record->proof_lsn = told.index;
+    m_scheduled.applied(told.index);
+    if (record->kind == RecordKind::scheduled) record->low_water = told.index;
+    keep_scheduled(std::move(record), token, outputs);
+    for (auto ask = m_scheduled_asks.begin(); ask != m_scheduled_asks.end();) {
+        if (ask->record->kind != told.entry.record->kind || ask->record->idempotency_key != told.entry.record->idempotency_key) {
+            ++ask;
+            continue;
+        }
+        outputs.push_back({std::move(ask->answer), 0, ask->token});
+        ask = m_scheduled_asks.erase(ask);
+    }
+    begin_scheduled(token, outputs);
+}
+
+// This node leads no more; null: nothing that it had proposed will be agreed to for sure.
+void Core::not_agreed(const RecordPtr& record, std::uint64_t token, Outputs& outputs) {
+    m_scheduled.rest();
+    m_due = {};
+    for (auto ask = m_scheduled_asks.begin(); ask != m_scheduled_asks.end();) {
+        if (record && ask->record->idempotency_key != record->idempotency_key) {
+            ++ask;
+            continue;
+        }
+        OutAnswer answer;
+        answer.request = ask->answer.request;
+        answer.code = base::ErrorCode::unavailable;
+        answer.refusal = events::Refusal::deposed;
+        answer.text = m_config.self.name() +
+                      " no longer leads: whether this was written down is the next leader's to tell; ask again with the same key";
+        outputs.push_back({std::move(answer), 0, token});
+        ask = m_scheduled_asks.erase(ask);
+    }
+}
+
+}  // namespace indoubt::runtime

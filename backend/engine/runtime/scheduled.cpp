@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "engine/runtime/scheduled.h"
+
+#include <algorithm>
+
+#include "base/limits.h"
+#include "engine/runtime/digest.h"
+#include "events/pointees.h"
+
+namespace indoubt::runtime {
+
+using events::RecordKind;
+using events::RecordPtr;
+using events::Refusal;
+
+namespace {
+
+constexpr std::size_t page_bytes = base::limits::message_bytes_max / 2;
+constexpr ScheduledPayments::Key greatest{~std::uint64_t{0}, ~std::uint64_t{0}};
+
+std::int64_t listed_until_ns(const ScheduledPayments::Entry& entry) {
+    return events::scheduled_listed_until_ns(entry.due, entry.over->at_ns);
+}
+
+}  // namespace
+
+void ScheduledPayments::leave(const Key& key, const Entry& entry) {
+    if (!entry.waits()) {
+        m_ended.erase({listed_until_ns(entry), key});
+        return;
+    }
+    --m_waiting;
+    if (entry.step == Step::begins) --m_under_way;
+    if (entry.step == Step::rests) m_ready.erase(place(key, entry));
+}
+
+void ScheduledPayments::enter(const Key& key, const Entry& entry) {
+    if (!entry.waits()) {
+        m_ended.emplace(listed_until_ns(entry), key);
+        return;
+    }
+    ++m_waiting;
+    if (entry.step == Step::begins) ++m_under_way;
+    if (entry.step == Step::rests) m_ready.insert(place(key, entry));
+}
+
+bool ScheduledPayments::put(const RecordPtr& record, std::uint64_t lsn) {
+    if (!record->parking || record->idempotency_key.empty()) return false;
+    const Key key = key_digest(record->idempotency_key);
+    const auto known = m_entries.find(key);
+    if (record->kind == RecordKind::scheduled) {
+        const auto due = events::day_of(record->parking->due);
+        if (!due || !record->payment) return false;
+        if (known != m_entries.end()) leave(key, known->second);
+        enter(key, m_entries.insert_or_assign(key, Entry{record, nullptr, *due, lsn, Step::rests}).first->second);
+        return true;
+    }
+    if (known == m_entries.end() || !known->second.waits() || known->second.scheduled->low_water != record->low_water) return true;
+    leave(key, known->second);
+    if (record->parking->end == events::ParkedEnd::started) {  // found as any payment
+        m_entries.erase(known);
+    } else {
+        known->second.over = record;
+        known->second.lsn = lsn;
+        known->second.step = Step::rests;
+        enter(key, known->second);
+    }
+    forget_old(record->at_ns);
+    return true;
+}
+
+// By what the records say, not by a clock: a replay forgets the same.
+void ScheduledPayments::forget_old(std::int64_t now_ns) {
+    while (!m_ended.empty() && m_ended.begin()->first < now_ns) {
+        m_entries.erase(m_ended.begin()->second);
+        m_ended.erase(m_ended.begin());
+    }
+}
+
+const ScheduledPayments::Entry* ScheduledPayments::find(const Key& key) const {
+    const auto found = m_entries.find(key);
+    return found == m_entries.end() ? nullptr : &found->second;
+}
+
+void ScheduledPayments::set_step(const Key& key, Step step) {
+    const auto found = m_entries.find(key);
+    if (found == m_entries.end() || !found->second.waits()) return;
+    leave(key, found->second);
+    found->second.step = step;
+    enter(key, found->second);
+}
+
+void ScheduledPayments::rest() {
+    for (const auto& [key, entry] : m_entries)
+        if (entry.waits() && entry.step != Step::rests) set_step(key, Step::rests);
+}
+
+void ScheduledPayments::try_again() {
+    if (m_ready.size() + m_under_way == m_waiting) return;
+    for (const auto& [key, entry] : m_entries)
+        if (entry.waits() && entry.step == Step::later) set_step(key, Step::rests);
+}
+
+const ScheduledPayments::Entry* ScheduledPayments::next(Day today) const {
+    if (m_ready.empty() || std::get<Day>(*m_ready.begin()) > today) return nullptr;
+    return &m_entries.at(std::get<Key>(*m_ready.begin()));
+}
+
+std::vector<ScheduledPayments::Key> ScheduledPayments::waiting_keys() const {
+    std::vector<Key> keys;
+    for (const auto& [key, entry] : m_entries)
+        if (entry.waits()) keys.push_back(key);
+    return keys;
+}
+
+void ScheduledPayments::lose(const events::Record& lost) {
+    if (lost.spans.empty()) return;  // it only tells what became of a loss
+    std::vector<RecordPtr> own;
+    for (const auto& [key, entry] : m_entries)
+        if (entry.waits() && entry.scheduled->proof_lsn == 0) own.push_back(entry.scheduled);
+    for (const RecordPtr& scheduled : own) {
+        auto over = std::make_shared<events::Record>();
+        over->kind = RecordKind::scheduled_over;
+        over->coordinator = over->forced = true;
+        over->idempotency_key = scheduled->idempotency_key;
+        over->low_water = scheduled->low_water;
+        over->at_ns = lost.at_ns;
+        over->text = events::scheduled_before_loss;
+        auto parking = std::make_shared<events::Parking>(*scheduled->parking);
+        parking->end = events::ParkedEnd::refused;
+        over->parking = std::move(parking);
+        put(over, 0);
+    }
+}
+
+ScheduledPayments::Page ScheduledPayments::page(const Key& after, std::uint64_t index) const {
+    Page page{{events::LogEntry{}}, greatest};
+    std::size_t bytes = 0;
+    for (auto at = m_entries.upper_bound(after); at != m_entries.end(); ++at) {
+        const Entry& entry = at->second;
+        if (entry.scheduled->proof_lsn == 0) continue;  // kept here before there was a group
+        bytes += events::rough_bytes(*entry.scheduled) + (entry.over ? events::rough_bytes(*entry.over) : 0);
+        if (bytes > page_bytes && page.entries.size() > 1) break;
+        for (const RecordPtr& record : {entry.scheduled, entry.over}) {
+            if (!record) continue;
+            page.entries.emplace_back().end = true;
+            page.entries.back().record = record;
+        }
+        page.last = at->first;
+        if (std::next(at) == m_entries.end()) page.last = greatest;
+    }
+    if (page.entries.size() == 1) page.last = greatest;
+    events::LogEntry& part = page.entries.front();
+    part.end = true;
+    part.term = index;
+    part.idempotency_key = digest_text(after) + digest_text(page.last);
+    return page;
+}
+
+bool ScheduledPayments::take(const events::LogEntry& entry) {
+    if (entry.record) return put(entry.record, 0);
+    constexpr std::size_t digits = 32;
+    if (!entry.xid.empty() || entry.idempotency_key.size() != 2 * digits) return false;
+    const std::string_view part = entry.idempotency_key;
+    const auto after = digest_from(part.substr(0, digits)), last = digest_from(part.substr(digits));
+    if (after && last) clear(*after, *last, entry.term);
+    return after && last;
+}
+
+void ScheduledPayments::clear(const Key& after, const Key& last, std::uint64_t index) {
+    for (auto at = m_entries.upper_bound(after); at != m_entries.end() && at->first <= last;) {
+        const bool of_the_group = at->second.scheduled->proof_lsn != 0 && at->second.scheduled->proof_lsn <= index;
+        if (of_the_group) leave(at->first, at->second);
+        at = of_the_group ? m_entries.erase(at) : std::next(at);
+    }
+}
+
+std::vector<RecordPtr> ScheduledPayments::records() const {
+    std::vector<RecordPtr> list;
+    for (const auto& [key, entry] : m_entries) {
+        list.push_back(entry.scheduled);
+        if (entry.over) list.push_back(entry.over);
+    }
+    return list;
+}
+
+std::uint64_t ScheduledPayments::hash() const {
+    base::Hasher hasher;
+    for (const auto& [key, entry] : m_entries)
+        hasher.add(key.low).add(events::hash_value(*entry.scheduled)).add(entry.over ? events::hash_value(*entry.over) : 0);
+    return hasher.add(m_applied).value();
+}
+
+bool operator==(const ScheduledPayments& a, const ScheduledPayments& b) {
+    return a.m_applied == b.m_applied &&
+           std::equal(a.m_entries.begin(), a.m_entries.end(), b.m_entries.begin(), b.m_entries.end(), [](const auto& x, const auto& y) {
+               return x.first == y.first && events::same_pointee(x.second.scheduled, y.second.scheduled) &&
+                      events::same_pointee(x.second.over, y.second.over);
+           });
+}
+
+bool passes(Refusal refusal) {
+    switch (refusal) {
+        case Refusal::insufficient_funds:
+        case Refusal::unknown_account:
+        case Refusal::wrong_currency:
+        case Refusal::over_limit:
+        case Refusal::balance_overflow:
+        case Refusal::operator_order:
+        case Refusal::suspected_duplicate:
+        case Refusal::bank_unclear:
+        case Refusal::account_closed:
+        case Refusal::account_frozen:
+        case Refusal::over_ceiling:
+        case Refusal::over_day_limit:
+        case Refusal::type_not_allowed:
+        case Refusal::over_cap:
+        case Refusal::beyond_rest:
+            return false;
+        case Refusal::none:
+        case Refusal::lock_timeout:
+        case Refusal::wrong_incarnation:
+        case Refusal::already_finished:
+        case Refusal::asked_to_refuse:
+        case Refusal::injected:
+        case Refusal::timeout:
+        case Refusal::coordinator_restart:
+        case Refusal::too_many_waiters:
+        case Refusal::not_leader:
+        case Refusal::deposed:
+        case Refusal::terminated:
+        case Refusal::paid_before:
+            return true;
+    }
+    return true;
+}
+
+}  // namespace indoubt::runtime

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A payment that has not begun yet: why it waits, from when on it may begin, and how its waiting ended. It has no XID, for an open one
+// would hold back the forgetting of all newer ones; its idempotency key names it.
+#pragma once
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "base/ids.h"
+
+namespace indoubt::events {
+
+// started: it is an ordinary payment now. refused: by a bank, on its day. withdrawn: by a person. expired: it could not begin for too long.
+enum class ParkedEnd : std::uint8_t { none = 0, started = 1, refused = 2, withdrawn = 3, expired = 4 };
+inline constexpr int scheduled_ends = 4;
+std::string_view word(ParkedEnd end);  // "waiting", "started", ...
+
+struct Parking {
+    std::string why;  // "dated"
+    std::string due;  // not before this day, YYYY-MM-DD
+    ParkedEnd end = ParkedEnd::none;
+    base::Xid xid;  // started, refused: the transaction that it was
+    friend bool operator==(const Parking&, const Parking&) = default;
+};
+
+// A node that lost records may have lost a withdrawal among them. What waited there therefore never begins by itself: it ends as refused,
+// with this text, and a person decides.
+inline constexpr std::string_view scheduled_before_loss =
+    "records of the node that kept it were lost, and with them perhaps its withdrawal; submit it again if it is still to be paid";
+
+inline constexpr int scheduled_late_days = 10;   // so long after its day it is still begun; then it expires, and a person decides
+inline constexpr int scheduled_shown_days = 30;  // so long after its day one that never began is still listed
+// The end of that time, UTC. It counts from the payment's day, not from its withdrawal: a file is imported again around its day, and the
+// withdrawal has to be known then. `due`: in days since 1970-01-01.
+inline std::int64_t scheduled_listed_until_ns(std::int32_t due, std::int64_t over_ns) {
+    constexpr std::int64_t day_ns = 86'400'000'000'000, last_day = 100'000;  // in 2243: a clock in nanoseconds goes on until 2262
+    return std::max(std::min<std::int64_t>(due, last_day) * day_ns, over_ns) + scheduled_shown_days * day_ns;
+}
+
+}  // namespace indoubt::events

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/access/users.h"
+
+#include <google/protobuf/util/json_util.h>
+
+#include <algorithm>
+#include <mutex>
+#include <utility>
+
+#include "base/spelling.h"
+#include "base/utf8.h"
+#include "indoubt/v1/people.pb.h"
+#include "net/security/files.h"
+#include "net/security/token.h"
+#include "service/convert/convert.h"
+#include "storage/disk/directory_files.h"
+#include "view/queries/approval_threshold.h"
+
+namespace indoubt::operators {
+
+namespace {
+
+constexpr std::uint32_t file_version = 1;
+constexpr std::size_t file_bytes_max = 1u << 20, hash_digits = 64;
+
+base::Error damaged(const std::filesystem::path& file, const std::string& why) {
+    return base::data_loss(
+        "the file " + file.string() + ", which says who may do what here, is damaged: " + why +
+        ". Put back a copy; or move it away, and the cluster's own token is the only one, and no forced outcome needs a second person");
+}
+
+std::string fault_of(const v1::PeopleFile& file) {
+    for (const auto& known : file.people()) {
+        if (known.person().name().empty()) return "somebody has no name";
+        if (known.token_hash().size() != hash_digits) return known.person().name() + " has no token";
+    }
+    for (const auto& amount : file.second_above())
+        if (!base::Currency::parse_any(amount.currency())) return "\"" + amount.currency() + "\" is no currency";
+    return {};
+}
+
+}  // namespace
+
+bool same_person(std::string_view a, std::string_view b) { return base::spelled(a) == base::spelled(b); }
+
+bool has(const view::Person& person, unsigned any_of) {
+    const unsigned rights =
+        (person.act ? Right::act : 0u) | (person.approve ? Right::approve : 0u) | (person.administer ? Right::administer : 0u);
+    return any_of == Right::look || (rights & any_of) != 0;
+}
+
+std::string words_of(unsigned rights) {
+    std::string words;
+    constexpr std::pair<unsigned, const char*> all[] = {
+        {Right::act, "act"}, {Right::approve, "approve"}, {Right::administer, "administer"}};
+    for (const auto& [right, word] : all)
+        if ((rights & right) != 0) words += (words.empty() ? "" : " or ") + std::string(word);
+    return words.empty() ? "look" : words;
+}
+
+Users::Users(const std::filesystem::path& directory, std::string environment)
+    : m_file(directory.empty() ? directory : directory / storage::users_file), m_environment(std::move(environment)) {}
+
+base::Result<> Users::load() {
+    std::error_code code;
+    if (m_file.empty() || !std::filesystem::exists(m_file, code)) return base::Ok{};
+    const auto content = security::read_private_file(m_file, file_bytes_max, security::Holds::settings);
+    if (!content) return content.error();
+    v1::PeopleFile file;
+    google::protobuf::util::JsonParseOptions options;
+    options.ignore_unknown_fields = true;  // of a newer version, which is then named
+    const auto parsed = google::protobuf::util::JsonStringToMessage(*content, &file, options);
+    if (!parsed.ok()) return damaged(m_file, std::string(parsed.message()));
+    if (file.version() > file_version)
+        return base::failed_precondition("a newer version of this program wrote " + m_file.string() + "; start the cluster with that one");
+    if (file.version() == 0) return damaged(m_file, "it names no version");
+    if (const std::string fault = fault_of(file); !fault.empty()) return damaged(m_file, fault);
+    State state;
+    for (const auto& known : file.people()) state.people.push_back({from_message(known.person()), known.token_hash()});
+    for (const auto& amount : file.second_above())
+        state.second_above.push_back({amount.minor(), *base::Currency::parse_any(amount.currency())});
+    const std::unique_lock lock(m_mutex);
+    m_state = std::move(state);
+    return base::Ok{};
+}
+
+base::Result<> Users::keep(const State& state) const {
+    if (m_file.empty()) return base::Ok{};
+    v1::PeopleFile file;
+    file.set_version(file_version);
+    for (const Known& known : state.people) {
+        auto* out = file.add_people();
+        out->set_token_hash(known.token_hash);
+        to_message(known.person, *out->mutable_person());
+    }
+    for (const events::Amount& amount : state.second_above) {
+        auto* out = file.add_second_above();
+        out->set_minor(amount.minor);
+        out->set_currency(amount.currency.code());
+    }
+    std::string text;
+    google::protobuf::util::JsonPrintOptions options;
+    options.add_whitespace = true;
+    const auto printed = google::protobuf::util::MessageToJsonString(file, &text, options);
+    if (!printed.ok()) return base::invalid_argument("person.name: " + std::string(printed.message()));
+    return security::write_private_file(m_file, text);
+}
+
+std::optional<Caller> Users::with_token(std::string_view token) const {
+    const std::string hash = security::hash_of_token(token);
+    const std::shared_lock lock(m_mutex);
+    for (const Known& known : m_state.people)
+        if (security::same_token(hash, known.token_hash)) return Caller{known.person, false, known.token_hash};
+    return std::nullopt;
+}
+
+std::string Users::why_gone(const Caller& caller) const {
+    if (caller.owner) return {};
+    const std::shared_lock lock(m_mutex);
+    const auto same_token = [&](const Known& known) { return known.token_hash == caller.token_hash; };
+    if (std::any_of(m_state.people.begin(), m_state.people.end(), same_token)) return {};
+    const std::string& name = caller.person.name;
+    const auto named = [&](const Known& known) { return same_person(known.person.name, name); };
+    if (std::any_of(m_state.people.begin(), m_state.people.end(), named))
+        return name + " has a new token, and the one before is worth nothing any more; use the file with the new one";
+    return name + " was removed from the people of this cluster, and their token is worth nothing any more";
+}
+
+view::Users Users::seen_by(const Caller& caller) const {
+    view::Users all;
+    const std::shared_lock lock(m_mutex);
+    for (const Known& known : m_state.people) all.people.push_back(known.person);
+    all.second_above = m_state.second_above;
+    all.you = caller.person;
+    all.owner = caller.owner;
+    all.practises = practises();
+    return all;
+}
+
+base::Result<Users::State> Users::changed(State state, const view::UserChange& order, const std::string& token) {
+    using Change = view::UserChange::Change;
+    if (order.change == Change::second) {
+        if (order.second_above.currency.empty())
+            return base::invalid_argument("second_above.currency: name the currency that the amount is in, such as EUR");
+        std::erase_if(state.second_above, [&](const events::Amount& one) { return one.currency == order.second_above.currency; });
+        if (order.second_above.minor >= 0) state.second_above.push_back(order.second_above);
+        std::sort(state.second_above.begin(), state.second_above.end(),
+                  [](const auto& a, const auto& b) { return a.currency.code() < b.currency.code(); });
+        return state;
+    }
+    const std::string& name = order.person.name;
+    if (name.empty() || name.size() > base::limits::text_bytes_max || !base::valid_utf8(name))
+        return base::invalid_argument("person.name: a person needs a name of at most " + std::to_string(base::limits::text_bytes_max) +
+                                      " bytes");
+    const auto known =
+        std::find_if(state.people.begin(), state.people.end(), [&](const Known& one) { return same_person(one.person.name, name); });
+    if (order.change == Change::add) {
+        if (known != state.people.end())
+            return base::Error{base::ErrorCode::already_exists, known->person.name +
+                                                                    " is known here already; `indoubtctl user set` changes what they may "
+                                                                    "do, and `user rotate-token` makes them a new token"};
+        if (state.people.size() >= view::users_max)
+            return base::Error{base::ErrorCode::resource_exhausted,
+                               "at most " + std::to_string(view::users_max) + " people are kept; remove somebody first"};
+        state.people.push_back({order.person, security::hash_of_token(token)});
+        std::sort(state.people.begin(), state.people.end(), [](const Known& a, const Known& b) { return a.person.name < b.person.name; });
+        return state;
+    }
+    if (known == state.people.end()) return base::not_found("nobody here is called " + name + "; `indoubtctl user list` names everybody");
+    if (order.change == Change::remove) state.people.erase(known);
+    if (order.change == Change::token) known->token_hash = security::hash_of_token(token);
+    if (order.change == Change::set) known->person = {known->person.name, order.person.act, order.person.approve, order.person.administer};
+    return state;
+}
+
+base::Result<> Users::check(const view::UserChange& order) const {
+    const std::shared_lock lock(m_mutex);
+    if (auto next = changed(m_state, order, {}); !next) return next.error();
+    return base::Ok{};
+}
+
+base::Result<std::string> Users::change(const view::UserChange& order) {
+    using Change = view::UserChange::Change;
+    std::string token;
+    if (order.change == Change::add || order.change == Change::token) {
+        auto made = security::make_token();
+        if (!made) return made.error();
+        token = std::move(*made);
+    }
+    const std::unique_lock lock(m_mutex);
+    auto next = changed(m_state, order, token);
+    if (!next) return next.error();
+    if (auto kept = keep(*next); !kept) return kept.error();
+    m_state = std::move(*next);
+    return token;
+}
+
+std::optional<events::Amount> Users::second_above(const view::Transaction& payment) const {
+    const std::shared_lock lock(m_mutex);
+    return view::second_above(m_state.second_above, payment);
+}
+
+std::string Users::who_may(unsigned any_of, std::string_view but_for) const {
+    constexpr std::size_t named_most = 8;
+    std::vector<std::string> names;
+    {
+        const std::shared_lock lock(m_mutex);
+        for (const Known& known : m_state.people)
+            if (has(known.person, any_of) && !same_person(known.person.name, but_for)) names.push_back(known.person.name);
+    }
+    std::string text;
+    for (std::size_t i = 0; i < std::min(names.size(), named_most); ++i) text += (i == 0 ? "" : ", ") + names[i];
+    return names.size() > named_most ? text + " and " + std::to_string(names.size() - named_most) + " more" : text;
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/actions/action_serializer.h"
+
+#include "events/hand_over.h"
+#include "view/fold/force_request.h"
+
+namespace indoubt::operators {
+
+view::TransactionPtr ActionSerializer::as_written(Host& host, view::TransactionPtr seen) const {
+    if (!seen) return seen;
+    Last last;
+    {
+        const std::lock_guard lock(m_mutex);
+        const auto known = m_last.find(seen->xid);
+        if (known == m_last.end()) return seen;
+        last = known->second;
+    }
+    auto now = std::make_shared<view::Transaction>(*seen);
+    if (last.claimed_by) now->claimed_by = *last.claimed_by;
+    if (last.request) {
+        // People name a request by the time of its record, which the view knows as soon as it has heard of it.
+        const bool heard = seen->request && seen->request->asked_hlc > last.asked_after_hlc;
+        auto request = std::make_shared<view::ForceRequest>(*last.request);
+        if (heard) {
+            request->asked_hlc = seen->request->asked_hlc;
+            request->changed = seen->request->changed;  // a lapse is final, and only the view has seen it
+            request->changed_hlc = seen->request->changed_hlc;
+            if (request->end == view::ForceRequest::End::none) request->ended_hlc = seen->request->ended_hlc;
+        }
+        now->request = std::move(request);
+    }
+    if (last.order) now->order = last.order;
+    host.hub().with_view([&](const view::View& view) { view::judge_request(*now, view.nodes(), host.now_ns()); });
+    return now;
+}
+
+void ActionSerializer::wrote(Host& host, const view::Transaction& seen, const events::OperatorNote& note) {
+    const std::int64_t now = host.now_ns();
+    view::Transaction after = seen;
+    const bool claims = note.action == events::word(events::OrderKind::claim);  // a release is the claim of nobody
+    const bool asks = view::take_request(after, note, now);
+    const std::lock_guard lock(m_mutex);
+    const auto [at, fresh] = m_last.try_emplace(seen.xid);
+    if (fresh) m_order.push_back(seen.xid);
+    if (claims) {
+        at->second.claimed_by = note.actor;
+        at->second.claimed_ns = now;
+    }
+    if (asks) at->second.request = after.request;
+    if (events::asked_of(note.action)) at->second.asked_after_hlc = seen.request ? seen.request->asked_hlc : 0;
+    at->second.order = events::as_given(std::make_shared<const events::OperatorNote>(note));
+    for (; m_order.size() > kept_max; m_order.pop_front()) m_last.erase(m_order.front());
+}
+
+void ActionSerializer::acted(const Xid& xid, Act act) {
+    const std::lock_guard lock(m_mutex);
+    if (const auto known = m_last.find(xid); known != m_last.end()) known->second.act = std::move(act);
+}
+
+std::optional<ActionSerializer::Act> ActionSerializer::last_act(const Xid& xid) const {
+    const std::lock_guard lock(m_mutex);
+    const auto known = m_last.find(xid);
+    return known == m_last.end() ? std::nullopt : known->second.act;
+}
+
+std::int64_t ActionSerializer::claimed_ns(const Xid& xid) const {
+    const std::lock_guard lock(m_mutex);
+    const auto known = m_last.find(xid);
+    return known == m_last.end() ? 0 : known->second.claimed_ns;
+}
+
+}  // namespace indoubt::operators

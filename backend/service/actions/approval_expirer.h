@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Writes down which requests for a second person have lapsed, and why (events/approval_expiry.h). Internal to operator.
+#pragma once
+#include <chrono>
+#include <map>
+#include <vector>
+
+#include "service/host/host.h"
+
+namespace indoubt::operators {
+
+// One thread.
+class ApprovalExpirer {
+  public:
+    explicit ApprovalExpirer(Host& host) : m_host(host), m_since_ns(host.now_ns() - start_ns) {}
+    // `told`: all that happened up to then is in the view. A request may seem to have lapsed until an earlier event is told, too.
+    void look(const std::vector<view::TransactionPtr>& changed, std::int64_t watermark);
+
+  private:
+    // That has lapsed, and no log says so.
+    bool is_news(const view::Transaction& payment) const;
+    bool write(const view::Transaction& payment);
+
+    Host& m_host;
+    static constexpr std::int64_t start_ns = 60'000'000'000;  // the nodes may have begun so long before this
+    const std::int64_t m_since_ns;                            // what changed before is in the logs, and is seen anew at each start
+    using Clock = std::chrono::steady_clock;
+    std::map<Xid, Clock::time_point> m_expired;  // and when that was given to a node; 0: not yet
+};
+
+}  // namespace indoubt::operators

@@ -1,0 +1,463 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/alerts/alert_evaluator.h"
+
+#include <pthread.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <limits>
+#include <set>
+
+#include "events/schedule_alert_rule.h"
+#include "events/test_alert.h"
+#include "net/security/files.h"
+#include "service/host/act_parts.h"
+#include "view/fold/rejections.h"
+
+namespace indoubt::operators {
+namespace {
+
+using namespace std::chrono_literals;
+constexpr auto judged_every = 500ms;
+constexpr auto looked_again_every = 3s, alert_written_most = 2s, first_pause = 2s;
+constexpr std::int64_t late_ns = 1'000'000'000;  // a disk takes a moment to say that a payment is over
+constexpr std::int64_t test_lasts_ns = 20'000'000'000;
+constexpr std::size_t at_the_door_most = 10'000;  // some 15 MB
+constexpr std::size_t orders_at_once = 1000, orders_looked_at = 20'000;
+using events::schedule_alert_rule;
+using events::test_alert_rule;
+
+// The built-in alert has no rule that names its channels, so it uses those that are configured.
+std::vector<rules::ChannelKind> configured_channels(const rules::ChannelSettings& settings) {
+    std::vector<rules::ChannelKind> channels;
+    if (!settings.webhook.empty()) channels.push_back(rules::ChannelKind::webhook);
+    if (!settings.mail.empty()) channels.push_back(rules::ChannelKind::mail);
+    return channels;
+}
+
+std::string path_beside_logs(const Host& host, std::string_view file) {
+    const std::string& directory = host.facts().data_directory;
+    return directory.empty() ? directory : directory + "/" + std::string(file);
+}
+
+// For the audit: all that a rule says. It reads the same whatever the limit.
+std::string written_rule(const rules::Rule& rule) {
+    std::string notify_via(rules::word(rules::ChannelKind::window));
+    for (const rules::ChannelKind channel : rule.notify_via) notify_via += ", " + std::string(rules::word(channel));
+    const std::string payments = rule.filter.empty() ? "*" : rule.filter, span = std::to_string(rule.within_s);
+    return "set rule \"" + rule.name + "\": " + rule.when + " within " + span + " s, payments: " + payments + ", ways: " + notify_via;
+}
+
+// A webhook's address may hold a secret, and everybody may read the audit.
+std::string written_change(const rules::ChannelsChange& change) {
+    std::string parts;
+    const auto add = [&parts](const std::string& name, const std::string& value) {
+        parts += (parts.empty() ? "" : "; ") + name + " = " + (value.empty() ? "-" : value);
+    };
+    if (change.webhook) add("webhook", rules::server_of(*change.webhook));
+    if (change.mail) {
+        std::string all;
+        for (const std::string& address : *change.mail) all += (all.empty() ? "" : ", ") + address;
+        add("mail", all);
+    }
+    if (change.off) add("ways", *change.off ? "off" : "on");
+    return "set where alerts go: " + parts;
+}
+
+}  // namespace
+
+AlertEvaluator::AlertEvaluator(Host& host)
+    : m_host(host),
+      m_path(path_beside_logs(host, rules::book_file)),
+      m_notified_path(path_beside_logs(host, rules::notified_file)),
+      m_started_ns(host.now_ns()),
+      m_alert_notifier(first_pause, [this](const events::Alert& alert, rules::ChannelKind channel) { arrived(alert, channel); }) {
+    {
+        std::lock_guard lock(m_mutex);
+        if (!m_notified_path.empty())
+            if (const auto notified = security::read_private_file(m_notified_path, rules::notified_bytes_max, security::Holds::settings))
+                m_notified = rules::NotifiedChannels::read(*notified);
+        (void)load();
+    }
+    m_thread = std::thread([this] {
+        pthread_setname_np(pthread_self(), "rules");
+        run();
+    });
+}
+
+AlertEvaluator::~AlertEvaluator() { stop(); }
+
+void AlertEvaluator::stop() {
+    {
+        std::lock_guard lock(m_mutex);
+        m_stopping = true;
+    }
+    m_changed.notify_all();
+    m_alert_notifier.stop();  // somebody may wait for it to answer a test
+    if (m_thread.joinable()) m_thread.join();
+    m_keeper.stop();
+}
+
+Result<> AlertEvaluator::load() {
+    m_unreadable = {base::ErrorCode::ok, {}};
+    std::error_code code;
+    if (m_path.empty() || !std::filesystem::exists(m_path, code)) {
+        take_up();
+        return base::Ok{};
+    }
+    const auto text = security::read_private_file(m_path, rules::book_bytes_max, security::Holds::settings);
+    auto book = text ? rules::read_book(*text) : Result<rules::Book>(text.error());
+    if (!book) {
+        m_unreadable = {book.error().code, book.error().message + ". No rule rings until " + m_path + " is mended, or moved away"};
+        return m_unreadable;
+    }
+    m_book = std::move(book).value();
+    m_alert_notifier.use(m_book.channels);
+    m_gauges.clear();
+    for (const auto& rule : m_book.rules) add_gauge(rule, 0);
+    take_up();
+    return base::Ok{};
+}
+
+Result<> AlertEvaluator::keep(rules::Book book) {
+    if (!m_path.empty())
+        if (auto kept = security::write_private_file(m_path, rules::written(book)); !kept) return kept;
+    m_book = std::move(book);
+    m_alert_notifier.use(m_book.channels);
+    return base::Ok{};
+}
+
+// One that comes while payments are made has what the view still knows of its span.
+void AlertEvaluator::add_gauge(const rules::Rule& rule, std::int64_t since_ns) {
+    const std::int64_t from = (m_watermark_ns == 0 ? m_started_ns : m_watermark_ns) - late_ns;
+    m_gauges.erase(rule.name);
+    rules::Gauge& gauge = m_gauges.emplace(rule.name, Kept{rule, rules::Gauge(rule, from)}).first->second.gauge;
+    if (since_ns != 0) gauge.resume(since_ns);
+    if (m_watermark_ns == 0) return;
+    for (const auto& event : m_rejections) gauge.turned_away(event.hlc, view::turned_away(event));
+    for (const auto& payment : m_at_the_door) gauge.turned_away(*payment);
+    const view::View view = m_host.hub().with_view([](const view::View& now) { return now; });
+    for (std::size_t i = 0; i < view.size(); ++i) {
+        const view::Transaction& payment = view.at(i);
+        if (payment.open())
+            gauge.open(payment);
+        else if (m_ends.knows(payment) && payment.ended_hlc > from - (rule.within_s + 1) * 1'000'000'000)
+            gauge.over(payment);
+    }
+}
+
+void AlertEvaluator::run() {
+    resume_firing();
+    for (auto looked = std::chrono::steady_clock::now();;) {
+        {
+            std::unique_lock lock(m_mutex);
+            if (m_changed.wait_for(lock, judged_every, [this] { return m_stopping.load(); })) return;
+            if (const auto now = std::chrono::steady_clock::now(); now - looked >= looked_again_every) {
+                looked = now;
+                if (m_unreadable.code != base::ErrorCode::ok) (void)load();  // whoever has mended it may ask for nothing
+            }
+        }
+        judge();
+        judge_schedule();
+        notify_transitions();
+        write_turns();
+    }
+}
+
+void AlertEvaluator::judge() {
+    Hub& hub = m_host.hub();
+    hub.catch_up();
+    const std::int64_t notified = hub.watermark();  // before the payments are taken: those that ended by then are among them
+    const auto changed = hub.take_changed_payments();
+    const auto turned_away = hub.take_rejected();
+    const auto at_the_door = hub.take_payments_rejected();
+    m_expirer.look(changed, notified);
+    std::lock_guard lock(m_mutex);
+    for (const auto& payment : changed) {
+        const auto news = m_ends.look(*payment);
+        if (news == rules::PaymentEnds::News::known) continue;
+        for (auto& [name, kept] : m_gauges) rules::tell(kept.gauge, news, *payment);
+        if (news == rules::PaymentEnds::News::over && payment->ended_hlc >= m_started_ns) m_totals.add(*payment);
+    }
+    for (const auto& event : turned_away) {
+        const std::uint64_t payments = view::turned_away(event);
+        for (auto& [name, kept] : m_gauges) kept.gauge.turned_away(event.hlc, payments);
+        m_totals.refused += payments;
+        m_totals.turned_away += payments;
+        m_rejections.push_back(event);
+    }
+    for (const auto& payment : at_the_door) {
+        for (auto& [name, kept] : m_gauges) kept.gauge.turned_away(*payment);
+        m_at_the_door.push_back(payment);
+    }
+    const std::int64_t oldest = m_watermark_ns - rules::within_s_most * 1'000'000'000;
+    while (!m_rejections.empty() && m_rejections.front().hlc < oldest) m_rejections.pop_front();
+    while (!m_at_the_door.empty() && (m_at_the_door.size() > at_the_door_most || m_at_the_door.front()->ended_hlc < oldest))
+        m_at_the_door.pop_front();
+    m_watermark_ns = std::max(m_watermark_ns, notified);
+    m_ends.advance(m_watermark_ns);
+    for (auto& [name, kept] : m_gauges)
+        kept.gauge.advance(m_watermark_ns - late_ns, [&](const rules::Gauge::Turn& turn) {
+            m_turns.push_back(
+                {{name, turn.since_ns, turn.firing, turn.text, rules::counted(kept.rule, turn.since_ns)}, kept.rule.notify_via});
+        });
+    if (m_test_until != 0 && m_host.now_ns() > m_test_until) {
+        end_alert(test_alert_rule, m_test_since, "the test is over");
+        m_test_until = 0;
+    }
+}
+
+void AlertEvaluator::judge_schedule() {
+    const view::View view = m_host.hub().with_view([](const view::View& now) { return now; });
+    std::lock_guard lock(m_mutex);
+    const bool fired_before = m_schedule->since_ns() != 0;
+    // Notifications are sent when it fires. Further failures only update its text.
+    if (auto alert = m_schedule->update(view)) m_turns.push_back({std::move(*alert), configured_channels(m_book.channels), fired_before});
+}
+
+Result<> AlertEvaluator::acknowledge_schedule(const events::OperatorNote& by) {
+    {
+        std::lock_guard lock(m_mutex);
+        if (!m_schedule) return base::unavailable("the alerts are still being read from the logs; try again in a moment");
+        if (m_schedule->since_ns() == 0) return base::not_found("the alert \"" + schedule_alert_rule + "\" is not firing");
+    }
+    if (auto written = record(by, "acknowledge alert \"" + schedule_alert_rule + "\""); !written) return written;
+    std::unique_lock lock(m_mutex);
+    if (const std::int64_t since = m_schedule->since_ns(); since != 0) end_alert(schedule_alert_rule, since, "it was acknowledged");
+    m_schedule->acknowledge();
+    // Wait for the end to be written, so that the caller does not see the alert again.
+    const auto until = std::chrono::steady_clock::now() + alert_written_most;
+    while (!m_turns.empty() && !m_stopping && std::chrono::steady_clock::now() < until) m_changed.wait_for(lock, 20ms);
+    lock.unlock();
+    m_host.hub().catch_up();
+    return base::Ok{};
+}
+
+void AlertEvaluator::end_alert(const std::string& rule, std::int64_t since_ns, const std::string& why) {
+    m_turns.push_back({{rule, since_ns, false, why, {}}, {}});
+}
+
+// The logs tell what rang last. A rule that is gone meanwhile rings no more.
+void AlertEvaluator::resume_firing() {
+    std::map<std::string, std::pair<events::Alert, Record>> last;
+    ScheduleAlert schedule;
+    events::Position before{std::numeric_limits<std::int64_t>::max(), {}, 0, 0};
+    for (std::size_t seen = 0; seen < orders_looked_at;) {
+        const auto orders = m_host.orders(before, 0, orders_at_once);
+        for (const auto& event : orders.events) {
+            before = events::position(event);
+            const events::Record* record = event.record();
+            if (!record || !record->order || !record->xid.empty()) continue;
+            const auto alert = events::alert_of(*record->order);
+            const bool is_last = alert && last.try_emplace(alert->rule, *alert, record->order).second;
+            if (is_last && alert->rule == schedule_alert_rule) schedule = ScheduleAlert(*alert, event.hlc);
+        }
+        seen += orders.events.size();
+        if (!orders.more || orders.events.empty()) break;
+    }
+    m_host.hub().catch_up();
+    const auto known = m_host.hub().with_view([](const view::View& view) {
+        std::set<std::string> names;
+        for (const auto& row : view.alerts()) names.insert(events::alert_of(*row.record->order)->rule);
+        return names;
+    });
+    std::vector<Record> again;
+    {
+        std::lock_guard lock(m_mutex);
+        for (const auto& [name, notified] : last) {
+            if (notified.first.firing && !known.contains(name)) again.push_back(notified.second);
+            m_last.emplace(name, notified.first);
+        }
+        m_schedule = std::move(schedule);
+        if (m_unreadable.code == base::ErrorCode::ok) take_up();
+    }
+    for (const Record& note : again) (void)write(note, Repeat::yes);
+}
+
+// The last process may have ended before everybody had heard of it.
+void AlertEvaluator::take_up() {
+    for (const auto& [name, alert] : std::exchange(m_last, {})) {
+        std::vector<rules::ChannelKind> heard = m_notified.channels(name, alert.since_ns), notify_via;
+        const auto kept = m_gauges.find(name);
+        if (!alert.firing) {
+            notify_via = heard;
+        } else if (kept == m_gauges.end() && name != schedule_alert_rule) {
+            end_alert(name, alert.since_ns, "there is no such rule any more");
+        } else {
+            if (kept != m_gauges.end()) kept->second.gauge.resume(alert.since_ns);
+            for (const rules::ChannelKind channel :
+                 kept != m_gauges.end() ? kept->second.rule.notify_via : configured_channels(m_book.channels))
+                if (std::find(heard.begin(), heard.end(), channel) == heard.end()) notify_via.push_back(channel);
+        }
+        if (!notify_via.empty()) m_alert_notifier.dispatch({alert, m_host.facts().shape.name}, notify_via);
+    }
+}
+
+void AlertEvaluator::arrived(const events::Alert& alert, rules::ChannelKind channel) {
+    {
+        std::lock_guard lock(m_mutex);
+        if (alert.firing)
+            m_notified.heard(alert.rule, alert.since_ns, channel);
+        else
+            m_notified.heard_end(alert.rule, channel);
+    }
+    if (m_notified_path.empty()) return;
+    m_keeper.run([this] {
+        std::unique_lock lock(m_mutex);
+        const std::string text = m_notified.written();
+        lock.unlock();
+        (void)security::write_private_file(m_notified_path, text);  // without it people hear it twice
+    });
+}
+
+bool AlertEvaluator::write(const Record& note, Repeat repeat) {
+    auto nodes = m_host.nodes();
+    std::stable_partition(nodes.begin(), nodes.end(), [](const NodeFacts& node) { return node.coordinator; });
+    bool comes = false;
+    for (const NodeFacts& node : nodes) {
+        if (node.state != "up") continue;
+        auto first = first_answer();
+        if (!m_host.remark(node.node, {}, note, std::move(first.callback))) continue;
+        const auto until = std::chrono::steady_clock::now() + alert_written_most;
+        auto state = std::future_status::timeout;
+        while (state != std::future_status::ready && !m_stopping && std::chrono::steady_clock::now() < until)
+            state = first.future.wait_for(50ms);
+        if (state == std::future_status::ready) {
+            if (first.future.get().code == base::ErrorCode::ok) return true;
+            continue;
+        }
+        comes = true;  // that disk stands still
+        if (repeat == Repeat::no || m_stopping) return true;
+    }
+    return comes;
+}
+
+// Before any of them is written down: while no node is up that has to wait, and that is when somebody should come. Whoever has heard that a
+// rule rings hears that it is over, too.
+void AlertEvaluator::notify_transitions() {
+    std::lock_guard lock(m_mutex);
+    for (Turn& turn : m_turns) {
+        if (std::exchange(turn.dispatched, true)) continue;
+        std::vector<rules::ChannelKind> channels = turn.notify_via;
+        if (!turn.alert.firing)
+            for (const rules::ChannelKind channel : m_notified.channels(turn.alert.rule, turn.alert.since_ns))
+                if (std::find(channels.begin(), channels.end(), channel) == channels.end()) channels.push_back(channel);
+        m_alert_notifier.dispatch({turn.alert, m_host.facts().shape.name}, channels);
+    }
+}
+
+void AlertEvaluator::write_turns() {
+    const auto until = std::chrono::steady_clock::now() + alert_written_most;  // the payments of that time are to be judged, too
+    while (!m_stopping && std::chrono::steady_clock::now() < until) {
+        Record note;
+        {
+            std::lock_guard lock(m_mutex);
+            if (m_turns.empty()) return;
+            note = std::make_shared<const events::OperatorNote>(events::note_of(m_turns.front().alert));
+        }
+        if (!write(note, Repeat::yes)) return;
+        std::lock_guard lock(m_mutex);
+        m_turns.pop_front();
+    }
+}
+
+Result<AlertEvaluator::List> AlertEvaluator::list() {
+    std::lock_guard lock(m_mutex);
+    if (m_unreadable.code != base::ErrorCode::ok)
+        if (auto read = load(); !read) return read.error();
+    List list{{}, m_book.channels, m_alert_notifier.trouble()};
+    for (const auto& [name, kept] : m_gauges) list.rules.push_back({kept.rule, kept.gauge.firing_since_ns(), kept.gauge.reading()});
+    return list;
+}
+
+std::string AlertEvaluator::unreadable() {
+    std::lock_guard lock(m_mutex);
+    return m_unreadable.message;
+}
+
+Result<> AlertEvaluator::record(const events::OperatorNote& by, std::string action) {
+    auto note = std::make_shared<events::OperatorNote>(by);
+    note->action = std::move(action);
+    if (!write(note, Repeat::no)) return base::unavailable("no node is up that could write down who ordered it; start one first");
+    return base::Ok{};
+}
+
+Result<rules::Rule> AlertEvaluator::set(rules::Rule given, const events::OperatorNote& by) {
+    auto rule = rules::valid(std::move(given));
+    if (!rule) return rule.error();
+    if (rule->name == schedule_alert_rule)
+        return base::invalid_argument("name: \"" + rule->name + "\" is a built-in alert; choose another");
+    if (auto read = list(); !read) return read.error();
+    {
+        std::lock_guard lock(m_mutex);
+        rules::Book tried = m_book;
+        if (auto fits = rules::set(tried, *rule); !fits) return fits.error();
+    }
+    if (auto written = record(by, written_rule(*rule)); !written) return written.error();
+    std::lock_guard lock(m_mutex);
+    rules::Book book = m_book;
+    if (auto added = rules::set(book, *rule); !added) return added.error();
+    if (auto kept = keep(std::move(book)); !kept) return kept.error();
+    const auto before = m_gauges.find(rule->name);
+    add_gauge(*rule, before == m_gauges.end() ? 0 : before->second.gauge.firing_since_ns());
+    return rule;
+}
+
+Result<rules::ChannelSettings> AlertEvaluator::set(const rules::ChannelsChange& change, const events::OperatorNote& by) {
+    const auto known = list();
+    if (!known) return known.error();
+    rules::ChannelSettings channels = known->channels;
+    rules::change(channels, change);
+    const auto settings = rules::valid(std::move(channels));
+    if (!settings) return settings.error();
+    rules::ChannelsChange exact = change;
+    if (exact.webhook) exact.webhook = settings->webhook;
+    if (exact.mail) exact.mail = settings->mail;
+    if (auto written = record(by, written_change(exact)); !written) return written.error();
+    std::lock_guard lock(m_mutex);
+    rules::Book book = m_book;
+    rules::change(book.channels, exact);
+    if (auto kept = keep(std::move(book)); !kept) return kept.error();
+    return m_book.channels;
+}
+
+Result<> AlertEvaluator::remove(const std::string& name, const events::OperatorNote& by) {
+    if (name == schedule_alert_rule) return acknowledge_schedule(by);
+    const auto known = list();
+    if (!known) return known.error();
+    const auto named = [&name](const auto& one) { return one.name == name; };
+    if (std::none_of(known->rules.begin(), known->rules.end(), [&](const Standing& one) { return named(one.rule); }))
+        return base::not_found("no rule is called \"" + name + "\"; `indoubtctl alert-rule list` has them");
+    if (auto written = record(by, "remove rule \"" + name + "\""); !written) return written;
+    std::lock_guard lock(m_mutex);
+    rules::Book book = m_book;
+    std::erase_if(book.rules, named);
+    if (auto kept = keep(std::move(book)); !kept) return kept;
+    const auto gone = m_gauges.find(name);
+    if (gone == m_gauges.end()) return base::Ok{};
+    if (const std::int64_t since = gone->second.gauge.firing_since_ns(); since != 0) end_alert(name, since, "the rule was removed");
+    m_gauges.erase(gone);
+    return base::Ok{};
+}
+
+Result<std::string> AlertEvaluator::test(rules::ChannelKind channel, const std::string& actor) {
+    const auto known = list();
+    if (!known) return known.error();
+    const std::string who = actor.empty() ? "somebody" : actor;
+    const events::Alert alert{test_alert_rule, m_host.now_ns(), true, "\"" + who + "\" tries whether alerts arrive here", {}};
+    if (channel == rules::ChannelKind::window) {
+        if (!write(std::make_shared<const events::OperatorNote>(events::note_of(alert)), Repeat::yes))
+            return base::unavailable("no node is up that could tell the windows");
+        std::lock_guard lock(m_mutex);
+        m_test_since = alert.since_ns;
+        m_test_until = alert.since_ns + test_lasts_ns;
+    }
+    return m_alert_notifier.test(channel, {alert, m_host.facts().shape.name, true});
+}
+
+rules::Totals AlertEvaluator::totals() const {
+    std::lock_guard lock(m_mutex);
+    return m_totals;
+}
+
+}  // namespace indoubt::operators

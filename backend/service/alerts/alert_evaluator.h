@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Keeps the cluster's rules, and judges by them what happens to payments: a thread `rules` follows the hub and holds up nobody. What it
+// finds is written into a node's log (events/alert.h), and rings on the ways that the rule names. Calls that change something wait for a
+// disk: on a worker.
+#pragma once
+#include <atomic>
+#include <condition_variable>
+#include <deque>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <thread>
+
+#include "alerts/channels/metrics_server.h"
+#include "alerts/channels/notifier.h"
+#include "alerts/rules/book.h"
+#include "alerts/rules/gauge.h"
+#include "alerts/rules/notified_channels.h"
+#include "alerts/rules/payments.h"
+#include "alerts/rules/totals.h"
+#include "service/actions/approval_expirer.h"
+#include "service/alerts/schedule_alert.h"
+#include "service/host/host.h"
+#include "service/host/worker.h"
+
+namespace indoubt::operators {
+
+class AlertEvaluator {
+  public:
+    // Rules are read from the host's data directory, and kept there; without one they last as long as this.
+    explicit AlertEvaluator(Host& host);
+    ~AlertEvaluator();
+    AlertEvaluator(const AlertEvaluator&) = delete;
+    AlertEvaluator& operator=(const AlertEvaluator&) = delete;
+    void stop();
+
+    struct Standing {
+        rules::Rule rule;
+        std::int64_t since_ns = 0;  // since when it rings; 0: it does not
+        std::string reading;
+    };
+    struct List {
+        std::vector<Standing> rules;  // by name
+        rules::ChannelSettings channels;
+        std::string trouble;  // the last alert that did not reach somebody
+    };
+    // All calls: DATA_LOSS while the file cannot be read. It is looked at again each time, so that mending it is enough.
+    Result<List> list();
+    Result<rules::Rule> set(rules::Rule rule, const events::OperatorNote& by);
+    Result<rules::ChannelSettings> set(const rules::ChannelsChange& change, const events::OperatorNote& by);
+    // Removing events::schedule_alert_rule, which is built in, acknowledges its alert.
+    Result<> remove(const std::string& name, const events::OperatorNote& by);
+    Result<std::string> test(rules::ChannelKind channel, const std::string& actor);
+    std::string unreadable();  // why the file cannot be read; empty: it can
+
+    rules::Totals totals() const;  // since this process began
+
+  private:
+    struct Kept {
+        rules::Rule rule;
+        rules::Gauge gauge;
+    };
+    struct Turn {
+        events::Alert alert;
+        std::vector<rules::ChannelKind> notify_via;
+        bool dispatched = false;
+    };
+    enum class Repeat : std::uint8_t { no, yes };
+    using Record = std::shared_ptr<const events::OperatorNote>;
+
+    void run();
+    void judge();
+    void judge_schedule();
+    Result<> acknowledge_schedule(const events::OperatorNote& by);
+    void resume_firing();  // with what rang when the last process ended
+    void take_up();        // m_mutex; the same, once the rules are known
+    void notify_transitions();
+    void write_turns();
+    void arrived(const events::Alert& alert, rules::ChannelKind channel);
+    // Into the log of a node that is up. While its disk stands still, what may be told twice goes to the next one, too.
+    bool write(const Record& note, Repeat repeat);
+    Result<> load();                                                                         // m_mutex
+    Result<> keep(rules::Book book);                                                         // m_mutex; on disk, then here
+    void add_gauge(const rules::Rule& rule, std::int64_t since_ns);                          // m_mutex
+    void end_alert(const std::string& rule, std::int64_t since_ns, const std::string& why);  // m_mutex
+    Result<> record(const events::OperatorNote& by, std::string action);
+
+    Host& m_host;
+    const std::string m_path, m_notified_path;  // empty: no file
+    const std::int64_t m_started_ns;
+    mutable std::mutex m_mutex;  // what follows
+    std::condition_variable m_changed;
+    std::atomic<bool> m_stopping{false};
+    base::Error m_unreadable{base::ErrorCode::ok, {}};
+    rules::Book m_book;
+    std::map<std::string, Kept> m_gauges;
+    rules::PaymentEnds m_ends;
+    ApprovalExpirer m_expirer{m_host};        // beside the rules: only one can ask the hub what has changed
+    std::optional<ScheduleAlert> m_schedule;  // empty until the logs have told whether it was firing
+    rules::Totals m_totals;
+    std::deque<events::Event> m_rejections;          // that tell of payments which were; as long as a rule may ask for them
+    std::deque<view::TransactionPtr> m_at_the_door;  // the last of these payments, for a rule for some of them that comes later
+    std::int64_t m_watermark_ns = 0;
+    std::deque<Turn> m_turns;                     // yet to be written down
+    std::map<std::string, events::Alert> m_last;  // of each rule, before this process began; until it is taken up
+    rules::NotifiedChannels m_notified;
+    std::int64_t m_test_since = 0, m_test_until = 0;  // an alert of nobody, for whoever tries the window
+    Worker m_keeper{"rules-told"};                    // a disk that stands still holds up no alert
+    channels::Notifier m_alert_notifier;
+    std::thread m_thread;
+};
+
+}  // namespace indoubt::operators

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/host/operator_notes.h"
+
+#include <algorithm>
+
+#include "service/host/act_parts.h"
+
+namespace indoubt::operators {
+
+std::optional<NodeId> writer_of(const Host& host, const view::Transaction* payment) {
+    const auto facts = host.nodes();
+    const auto fits = [&](const NodeFacts& node) {
+        return node.state == "up" && (!payment || node.coordinator || (payment->branch(node.node) && payment->branch(node.node)->enrolled));
+    };
+    auto node = std::find_if(facts.begin(), facts.end(), [&](const NodeFacts& one) { return one.coordinator && fits(one); });
+    if (node == facts.end()) node = std::find_if(facts.begin(), facts.end(), fits);
+    return node == facts.end() ? std::nullopt : std::optional(node->node);
+}
+
+std::string not_written_yet(NodeId node) { return "node " + node.name() + " has not written it down yet; look again before repeating it"; }
+
+Result<NodeId> write_down(Host& host, const Xid& xid, const view::Transaction* payment, events::OperatorNote note) {
+    const auto node = writer_of(host, payment);
+    if (!node) return base::unavailable("no node that could write it down is up; start one first");
+    auto first = first_answer();
+    auto sent = host.remark(*node, xid, std::make_shared<events::OperatorNote>(std::move(note)), std::move(first.callback));
+    if (!sent) return sent.error();
+    if (first.future.wait_for(order_answer_most) != std::future_status::ready)
+        return base::Error{base::ErrorCode::deadline_exceeded, not_written_yet(*node)};
+    const auto answer = first.future.get();
+    if (answer.code != base::ErrorCode::ok) return base::Error{answer.code, answer.text};
+    return *node;
+}
+
+}  // namespace indoubt::operators

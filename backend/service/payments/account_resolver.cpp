@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/payments/account_resolver.h"
+
+#include <algorithm>
+
+#include "base/account_number.h"
+#include "engine/ledger/wording.h"
+#include "events/likeness.h"
+#include "service/accounts/aliases.h"
+#include "service/accounts/client_legs.h"
+#include "service/convert/convert.h"
+#include "service/host/act_parts.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr auto answer_most = std::chrono::seconds(10);
+
+struct NamedBank {
+    std::string code;
+    bool certain = false;  // else it may only be what a console writes for want of a better one: the bank of the participant
+};
+
+NamedBank bank_of(const events::Leg& leg, const events::Payment& payment, const events::ClusterShape& shape) {
+    if (!leg.bank.empty()) return {base::bank_code(leg.bank), true};
+    const events::Party& party = leg.kind == events::LegKind::debit ? payment.debtor : payment.creditor;
+    if (party.account != leg.account || party.bic.empty()) return {};
+    const std::string code = base::bank_code(party.bic);
+    const bool own = std::any_of(shape.members.begin(), shape.members.end(),
+                                 [&](const auto& member) { return member.node == leg.node && base::bank_code(member.bic) == code; });
+    return {code, !own || !payment.refs.file.empty()};
+}
+
+// An IBAN identifies the account: no need to ask.
+bool is_settled(const events::Leg& leg, const events::Payment& payment) {
+    if (!leg.bank.empty()) return false;
+    const events::Party& party = leg.kind == events::LegKind::debit ? payment.debtor : payment.creditor;
+    return base::means_iban(leg.account, party.account == leg.account ? party.bic : "");
+}
+
+// It names no bank, and is no IBAN in another spelling. Where every account has one name, nothing about it depends on which there are.
+bool is_plain(const events::Leg& leg, const events::Payment& payment) {
+    if (!leg.bank.empty() || !payment.debtor.bic.empty() || !payment.creditor.bic.empty()) return false;
+    for (const std::string* name : {&leg.account, &payment.debtor.account, &payment.creditor.account})
+        if (name->find('@') != std::string::npos) return false;
+    return !base::is_iban(base::account_number(leg.account));
+}
+
+void take_apart(std::string& number, std::string* bank) {
+    auto parts = base::parts_of(number);
+    if (parts.bank.empty()) return;
+    number = std::move(parts.number);
+    if (bank) *bank = std::move(parts.bank);
+}
+
+}  // namespace
+
+Result<NamedPayment> name_accounts(const view::View& view, const events::ClusterShape& shape, events::PaymentPtr payment) {
+    NamedPayment named;
+    auto changed = std::make_shared<events::Payment>(*payment);
+    // Whoever has an account's name from a list may give that as its number.
+    for (events::Party* party : {&changed->debtor, &changed->creditor}) take_apart(party->account, nullptr);
+    for (events::Leg& leg : changed->legs) {
+        take_apart(leg.account, &leg.bank);
+        if (view::is_other_spelling(view, leg.node, leg.account)) leg.account = base::account_number(leg.account);
+        if (is_settled(leg, *changed)) continue;
+        if (base::is_iban(leg.account)) {
+            leg.bank.clear();
+            continue;
+        }
+        const auto node = node_of_name(view, *changed, leg);
+        if (!node) return node.error();
+        if (*node != leg.node) leg.bank.clear();
+        leg.node = *node;
+        const NamedBank bank = bank_of(leg, *changed, shape);
+        const auto rows = view::accounts_of(view, leg.node, leg.account);
+        auto chosen = view::choose_account(rows, bank.code);
+        if (!chosen.row && !bank.certain) chosen = view::choose_account(rows, "");
+        if (!chosen.unclear.empty())
+            return base::invalid_argument("payment.legs[" + std::to_string(&leg - changed->legs.data()) + "].bank: " + chosen.unclear);
+        leg.bank = bank.certain ? bank.code : "";
+        if (!chosen.row) continue;  // the participant says that there is none
+        if (const std::string number = base::parts_of(chosen.row->account).number;
+            number != leg.account) {  // it was called by another name
+            for (events::Party* party : {&changed->debtor, &changed->creditor})
+                if (party->account == leg.account) party->account = number;
+            leg.account = number;
+        }
+        const auto banks = view::banks_of(*chosen.row);
+        if (const std::string in_name = base::parts_of(chosen.row->account).bank; !in_name.empty())
+            leg.bank = in_name;
+        else if (banks.empty() && bank.certain)
+            named.unowned.emplace_back(*chosen.row, bank.code);
+        else if (banks.size() < 2)
+            leg.bank.clear();
+    }
+    if (auto fits = pays_no_account_of_its_own(*changed); !fits) return fits.error();
+    named.payment = *changed == *payment ? std::move(payment) : std::move(changed);
+    return named;
+}
+
+Result<> settle_bank(Host& host, const view::AccountRow& account, const std::string& named) {
+    const auto still_open = [&] {
+        host.hub().catch_up();
+        const auto now = host.hub().with_view([&](const view::View& view) { return view.account(account.node, account.account); });
+        return now && view::banks_of(*now).empty();
+    };
+    if (!still_open()) return base::Ok{};
+    auto found = host.banks_named(account.node, account.account);
+    if (!found) return found.error();
+    if (!still_open()) return base::Ok{};  // an operator has said it meanwhile
+    events::AccountSettings settings;
+    settings.bank = found->empty() ? named : "";
+    for (const auto& bank : *found) *settings.bank += (settings.bank->empty() ? "" : " ") + bank;
+    events::OperatorNote note;
+    note.actor = "indoubtd";
+    note.action = "set account";
+    note.reason = found->empty() ? "the first payment that names its bank" : "the banks that its payments have named";
+    auto first = first_answer();
+    if (auto sent = host.set_account(account.node, account.account, settings, note, std::move(first.callback)); !sent) return sent;
+    if (first.future.wait_for(answer_most) != std::future_status::ready)
+        return base::unavailable("node " + account.node.name() + " has not yet written down whose account " + account.account +
+                                 " is; try again");
+    if (const auto answer = first.future.get(); answer.code != base::ErrorCode::ok) return base::Error{answer.code, answer.text};
+    host.hub().catch_up();
+    return base::Ok{};
+}
+
+Result<ledger::Verdict> foresee(const view::View& view, const events::Payment& payment) {
+    namespace wording = ledger::wording;
+    for (const events::Leg& leg : payment.legs) {
+        const auto account = view.account(leg.node, leg.name());
+        if (!account) {
+            const view::NodeRow* node = view.node(leg.node);
+            if (!node || node->state == view::NodeState::down || node->state == view::NodeState::unknown)
+                return base::unavailable("node " + leg.node.name() + " is not up, and whether it has the account " + leg.name() +
+                                         " cannot be told; nothing was taken, try again when it is back");
+            return wording::unknown_account(leg.name());
+        }
+        if (account->state == events::AccountState::closed) return wording::account_closed(leg.name(), false);
+        if (account->currency != leg.amount.currency) return wording::wrong_currency(leg.name(), account->currency, leg.amount.currency);
+        if (leg.kind == events::LegKind::debit && account->limit_minor >= 0 && leg.amount.minor > account->limit_minor)
+            return wording::over_limit(leg.name(), account->limit_minor, leg.amount.minor, account->currency);
+    }
+    return ledger::Verdict{};
+}
+
+// Whoever names a day is told at once that there is no such account, and not on that day.
+Result<> AccountResolver::pass_on(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
+    payment = m_cleared.with_positions(std::move(payment));
+    if (payment->legs.size() > static_cast<std::size_t>(base::limits::legs_max))
+        return base::invalid_argument("payment.legs: with a leg for what each bank owes the others there are " +
+                                      std::to_string(payment->legs.size()) + ", and a payment has at most " +
+                                      std::to_string(base::limits::legs_max));
+    const auto day = events::day_of(payment->execution_date);
+    if (!day || *day <= m_host.today()) return m_host.submit(std::move(payment), std::move(protocol), std::move(progress));
+    const auto foreseen = m_host.hub().with_view([&](const view::View& view) { return foresee(view, *payment); });
+    if (!foreseen) return foreseen.error();
+    if (foreseen->vote != events::Vote::no) return m_host.submit(std::move(payment), std::move(protocol), std::move(progress));
+    Progress refused;
+    refused.stage = Progress::Stage::applied;
+    refused.outcome = events::Outcome::abort;
+    refused.refusal = foreseen->refusal;
+    refused.text = foreseen->text;
+    progress(refused);
+    return base::Ok{};
+}
+
+Result<> AccountResolver::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
+                                 LegsBy by) {
+    const auto judge = [&](const events::Payment& named) {
+        return by == LegsBy::client ? client_may_pay(m_host, named) : Result<>(base::Ok{});
+    };
+    const auto all_legs = [&](auto are) {
+        return std::all_of(payment->legs.begin(), payment->legs.end(), [&](const events::Leg& leg) { return are(leg, *payment); });
+    };
+    const bool settled = all_legs(is_settled) || (!m_host.hub().has_other_account_names() && all_legs(is_plain));
+    if (settled) {
+        if (auto fits = pays_no_account_of_its_own(*payment); !fits) return fits;
+        if (auto may = judge(*payment); !may) return may;
+        return pass_on(std::move(payment), std::move(protocol), std::move(progress));
+    }
+    const auto& shape = m_host.facts().shape;
+    auto named = m_host.hub().with_view([&](const view::View& view) { return name_accounts(view, shape, payment); });
+    if (!named) return named.error();
+    if (auto may = judge(*named->payment); !may) return may;
+    if (named->unowned.empty()) return pass_on(std::move(named->payment), std::move(protocol), std::move(progress));
+    const bool queued = m_worker.run([this, payment, by, unowned = std::move(named->unowned), protocol = std::move(protocol), progress] {
+        Result<> done = base::Ok{};
+        for (const auto& [account, bank] : unowned)
+            if (done) done = settle_bank(m_host, account, bank);
+        if (done) done = submit(payment, protocol, progress, by);
+        if (done) return;
+        Progress failed;
+        failed.stage = Progress::Stage::failed;
+        failed.code = done.error().code;
+        failed.text = done.error().message;
+        progress(failed);
+    });
+    return queued ? Result<>(base::Ok{}) : base::unavailable("the cluster is stopping");
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/payments/corrected_rows.h"
+
+#include <string_view>
+#include <unordered_map>
+#include <unordered_set>
+
+namespace indoubt::operators {
+
+namespace {
+
+using events::Likeness;
+
+const std::string& name_of(const Likeness& like) { return like.reference.empty() ? like.end_to_end_id : like.reference; }
+
+// Who pays whom, for what.
+std::string purpose_of(const Likeness& like) { return like.money.substr(0, like.money.rfind(' ') + 1) + name_of(like); }
+
+}  // namespace
+
+std::vector<std::string> perhaps_replaced(const Hub& hub, const std::vector<Likeness>& file, const std::vector<Judged>& judged,
+                                          events::Day today) {
+    std::vector<std::string> words(file.size());
+    std::unordered_multimap<std::string, std::size_t> rows;  // that are new, by purpose
+    std::unordered_set<std::string_view> names;              // most payments are told apart by these, without a copy
+    std::unordered_set<std::string> repeated;                // by key
+    for (std::size_t i = 0; i < file.size(); ++i) {
+        if (judged[i].earlier) repeated.insert(judged[i].earlier->like.key);
+        if (judged[i].repeat != DuplicateKind::none || file[i].money.empty() || name_of(file[i]).empty()) continue;
+        rows.emplace(purpose_of(file[i]), i);
+        names.insert(name_of(file[i]));
+    }
+    if (rows.empty()) return words;
+    const auto tell = [&](const events::Payment& payment, const std::string& what_became) {
+        const auto& refs = payment.refs;
+        if (!names.contains(refs.reference.empty() ? refs.end_to_end_id : refs.reference) || repeated.contains(payment.idempotency_key))
+            return;
+        const auto [from, to] = rows.equal_range(purpose_of(events::likeness_of(payment)));
+        for (auto row = from; row != to; ++row)
+            words[row->second] = "in addition to " + base::text(payment.amount) + " for the same account and reference, " + what_became;
+        rows.erase(from, to);  // one is enough, and ten thousand equal rows cost no more than others
+    };
+    const view::View now = hub.with_view([](const view::View& view) { return view; });
+    for (const view::ScheduledRow& row : now.scheduled())
+        if (!row.over) tell(*row.payment(), "which waits until " + row.due() + ". Withdraw that one if this replaces it");
+    for (std::size_t i = now.size(); i-- > 0 && !rows.empty();) {
+        const view::Transaction& one = now.at(i);
+        if (!one.payment || one.decision != events::Outcome::commit) continue;
+        const events::Day paid = events::day_of_ns(one.decided_hlc);
+        if (paid >= today - events::repeat_days) tell(*one.payment, "paid on " + events::date_text(paid));
+    }
+    return words;
+}
+
+}  // namespace indoubt::operators

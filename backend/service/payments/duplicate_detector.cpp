@@ -1,0 +1,337 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/payments/duplicate_detector.h"
+
+#include <algorithm>
+#include <chrono>
+#include <thread>
+
+#include "service/accounts/aliases.h"
+#include "service/accounts/client_legs.h"
+#include "service/payments/corrected_rows.h"
+
+namespace indoubt::operators {
+namespace {
+
+using events::EarlierPayment;
+using events::Likeness;
+
+constexpr auto undecided_most = std::chrono::seconds(5);  // what a restart left open is decided well before
+constexpr auto undecided_pause = std::chrono::milliseconds(50);
+
+Progress failure(const base::Error& error) {
+    Progress progress;
+    progress.stage = Progress::Stage::failed;
+    progress.code = error.code;
+    progress.text = error.message;
+    return progress;
+}
+
+// Whose log tells what the payer has paid.
+base::NodeId payer_of(const events::Payment& payment) {
+    for (const auto& leg : payment.legs)
+        if (leg.kind == events::LegKind::debit) return leg.node;
+    return {};
+}
+
+// What the service would reject when the row is submitted, so that a preview shows it too.
+base::Result<> check_admission(Host& host, const view::View& view, const events::Payment& payment) {
+    for (const events::Leg& leg : payment.legs)
+        if (const auto node = node_of_name(view, payment, leg); !node) return node.error();
+    return client_may_pay(host, payment);
+}
+
+std::vector<Likeness> likes_of(const std::vector<FileRow>& rows) {
+    std::vector<Likeness> likes;
+    likes.reserve(rows.size());
+    for (const FileRow& row : rows) likes.push_back(row.like);
+    return likes;
+}
+
+}  // namespace
+
+FileRow file_row(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, bool allow_duplicate,
+                 ProgressCallback progress) {
+    if (events::made_before_dates(payment->idempotency_key)) payment = std::make_shared<const events::Payment>(events::with_date(*payment));
+    Likeness like = events::likeness_of(*payment);
+    return {std::move(payment), std::move(like), std::move(protocol), allow_duplicate, std::move(progress)};
+}
+
+class DuplicateDetector::Import {
+  public:
+    struct Job {
+        bool whole_file = false;
+        std::vector<FileRow> rows;
+    };
+    // Guarded by the desk.
+    std::deque<Job> jobs;
+    bool working = false, gone = false;
+    bool alone = true;  // so far no other import has paid anything
+    Earlier inbox;      // what others have paid, still to be told
+
+    FileImport rows;  // of whoever works on its jobs
+};
+
+// A payment of an import, until it is decided.
+struct DuplicateDetector::Flight {
+    std::shared_ptr<Import> import;
+    Likeness like;
+    std::string file;
+    ProgressCallback progress;
+    bool over = false;
+};
+
+std::shared_ptr<DuplicateDetector::Import> DuplicateDetector::begin() {
+    auto import = std::make_shared<Import>();
+    std::lock_guard lock(m_mutex);
+    std::erase_if(m_imports, [](const auto& other) { return other.expired(); });
+    m_imports.push_back(import);
+    return import;
+}
+
+void DuplicateDetector::leave(const std::shared_ptr<Import>& import) {
+    std::lock_guard lock(m_mutex);
+    import->gone = true;
+}
+
+bool DuplicateDetector::others_at_work(const Import& import) const {
+    return std::any_of(m_imports.begin(), m_imports.end(), [&](const auto& other) {
+        const auto alive = other.lock();
+        return alive && alive.get() != &import;
+    });
+}
+
+void DuplicateDetector::compare(const std::shared_ptr<Import>& import, std::vector<FileRow> file) {
+    std::lock_guard lock(m_mutex);
+    add_job(import, true, std::move(file));
+}
+
+void DuplicateDetector::pay(const std::shared_ptr<Import>& import, std::vector<FileRow> rows) {
+    if (pay_at_once(import, rows)) return;
+    std::lock_guard lock(m_mutex);
+    add_job(import, false, std::move(rows));
+}
+
+std::optional<Progress> DuplicateDetector::withdrawn_before(const events::Payment& payment) const {
+    if (payment.execution_date.empty()) return std::nullopt;
+    const auto row = m_host.hub().with_view([&](const view::View& view) { return view.scheduled(payment.idempotency_key); });
+    if (!row || row->end() != events::ParkedEnd::withdrawn) return std::nullopt;
+    Progress progress;
+    progress.stage = Progress::Stage::applied;
+    progress.outcome = events::Outcome::abort;
+    progress.refusal = events::Refusal::suspected_duplicate;
+    progress.text = withdrawn_words(*row->over) + "; nothing was taken now. If it is to be paid all the same, submit it with another key";
+    return progress;
+}
+
+// ---- an import's jobs, one at a time ----
+
+void DuplicateDetector::add_job(const std::shared_ptr<Import>& import, bool whole_file, std::vector<FileRow> rows) {
+    Import& own = *import;
+    own.jobs.push_back({whole_file, std::move(rows)});
+    if (!own.working) own.working = m_worker.run([this, import] { work(import); });
+}
+
+void DuplicateDetector::work(const std::shared_ptr<Import>& import) {
+    for (;;) {
+        Import::Job job;
+        {
+            std::lock_guard lock(m_mutex);
+            if (import->gone) import->jobs.clear();
+            import->working = !import->jobs.empty();
+            if (!import->working) return;
+            job = std::move(import->jobs.front());
+            import->jobs.pop_front();
+        }
+        if (job.whole_file)
+            judge_file(*import, std::move(job.rows));
+        else
+            judge_rows(import, std::move(job.rows));
+    }
+}
+
+void DuplicateDetector::judge_file(Import& import, std::vector<FileRow> file) {
+    LookedUp found = look_up(file);
+    std::erase_if(file, [&](const FileRow& row) {
+        const auto unknown = found.unknown.find(payer_of(*row.payment));
+        if (unknown != found.unknown.end()) row.progress(failure(unknown->second));
+        return unknown != found.unknown.end();
+    });
+    for (const FileRow& row : file) import.rows.looked_up(row.like.money, payer_of(*row.payment));
+    const std::vector<Likeness> likes = likes_of(file);
+    const auto judged = import.rows.judge_file(likes, std::move(found.earlier), m_host.today());
+    const auto replaced = perhaps_replaced(m_host.hub(), likes, judged, m_host.today());
+    const view::View view = m_host.hub().with_view([](const view::View& now) { return now; });
+    for (std::size_t i = 0; i < file.size(); ++i) {
+        Progress answer = answer_of(judged[i]);
+        if (!replaced[i].empty()) answer.text = replaced[i];
+        if (judged[i].repeat == DuplicateKind::none || judged[i].repeat == DuplicateKind::tried_before)
+            if (const auto admitted = check_admission(m_host, view, *file[i].payment); !admitted) answer = failure(admitted.error());
+        file[i].progress(answer);
+    }
+}
+
+void DuplicateDetector::judge_rows(const std::shared_ptr<Import>& import, std::vector<FileRow> all) {
+    Earlier news;
+    std::vector<FileRow> rows = take_groups(import, std::move(all), news);
+    import->rows.heard_of(std::move(news));
+    std::vector<FileRow> strangers;
+    for (const FileRow& row : rows)
+        if (!import->rows.knows(row.like.money, payer_of(*row.payment))) strangers.push_back(row);
+    LookedUp found;
+    if (!strangers.empty()) {
+        found = look_up(strangers);
+        std::erase_if(strangers, [&](const FileRow& row) { return found.unknown.contains(payer_of(*row.payment)); });
+        for (const FileRow& row : strangers) import->rows.looked_up(row.like.money, payer_of(*row.payment));
+        import->rows.heard_of(std::move(found.earlier));
+    }
+    std::vector<bool> allowed;
+    for (const FileRow& row : rows) allowed.push_back(row.allow_duplicate);
+    const auto judged = import->rows.judge(likes_of(rows), allowed, m_host.today());
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        const bool known = import->rows.knows(rows[i].like.money, payer_of(*rows[i].payment));
+        if (known && judged[i].repeat == DuplicateKind::none) {
+            submit(import, std::move(rows[i]));
+            continue;
+        }
+        {
+            std::lock_guard lock(m_mutex);
+            leave_group(*import, rows[i].like.money);
+        }
+        rows[i].progress(known ? answer_of(judged[i]) : failure(found.unknown.at(payer_of(*rows[i].payment))));
+    }
+}
+
+// Where nobody else is at work, rows of a file that was judged whole need no second look.
+bool DuplicateDetector::pay_at_once(const std::shared_ptr<Import>& import, std::vector<FileRow>& rows) {
+    {
+        std::lock_guard lock(m_mutex);
+        if (import->working || !import->alone || others_at_work(*import)) return false;
+        for (const FileRow& row : rows)
+            if (!import->rows.may_be_paid(row.payment->idempotency_key, row.allow_duplicate)) return false;
+        for (const FileRow& row : rows) ++m_groups[row.like.money].under_way[import.get()];
+    }
+    for (FileRow& row : rows) submit(import, std::move(row));
+    return true;
+}
+
+// ---- one money, one import at a time ----
+
+// The rows whose turn it is. What others have paid of their money is among the news, for who leaves a group has told it before.
+std::vector<FileRow> DuplicateDetector::take_groups(const std::shared_ptr<Import>& import, std::vector<FileRow> rows, Earlier& news) {
+    std::vector<FileRow> taken;
+    std::lock_guard lock(m_mutex);
+    for (FileRow& row : rows) {
+        Group& group = m_groups[row.like.money];
+        const bool of_others = group.under_way.size() > (group.under_way.contains(import.get()) ? 1u : 0u);
+        if (of_others) {
+            group.waiting[import].push_back(std::move(row));
+            continue;
+        }
+        ++group.under_way[import.get()];
+        taken.push_back(std::move(row));
+    }
+    news.swap(import->inbox);
+    return taken;
+}
+
+void DuplicateDetector::leave_group(const Import& import, const std::string& money) {
+    const auto group = m_groups.find(money);
+    const auto own = group->second.under_way.find(&import);
+    if (--own->second > 0) return;
+    group->second.under_way.erase(own);
+    if (!group->second.under_way.empty()) return;
+    auto waiting = std::move(group->second.waiting);
+    m_groups.erase(group);
+    for (auto& [other, rows] : waiting) add_job(other, false, std::move(rows));
+}
+
+void DuplicateDetector::submit(const std::shared_ptr<Import>& import, FileRow row) {
+    auto flight = std::make_shared<Flight>(Flight{import, std::move(row.like), row.payment->refs.file, std::move(row.progress)});
+    const ProgressCallback on_progress = [this, flight](const Progress& progress) {
+        if (progress.stage == Progress::Stage::accepted) {
+            std::lock_guard lock(m_mutex);
+            m_under_way.insert(progress.xid);
+        } else if (!std::exchange(flight->over, true)) {
+            ended(*flight, progress);
+        }
+        flight->progress(progress);
+    };
+    if (auto accepted = m_accounts.submit(std::move(row.payment), std::move(row.protocol), on_progress); !accepted)
+        on_progress(failure(accepted.error()));
+}
+
+void DuplicateDetector::ended(Flight& flight, const Progress& progress) {
+    std::lock_guard lock(m_mutex);
+    m_under_way.erase(progress.xid);
+    const auto parked_until = events::day_of(progress.parked_until);
+    if (progress.outcome == events::Outcome::commit || parked_until)
+        for (const auto& other : m_imports)
+            if (const auto alive = other.lock(); alive && alive != flight.import) {
+                alive->alone = false;
+                alive->inbox.push_back(
+                    {progress.xid, flight.like, flight.file, parked_until.value_or(m_host.today()), true, parked_until.has_value()});
+            }
+    leave_group(*flight.import, flight.like.money);
+    // What it knew of a large file takes a while to go, and this is a node's thread.
+    if (flight.import.use_count() == 1) m_worker.run([import = std::move(flight.import)] {});
+    flight.import.reset();
+}
+
+// ---- what the logs tell ----
+
+DuplicateDetector::LookedUp DuplicateDetector::look_up(const std::vector<FileRow>& rows) {
+    std::map<base::NodeId, std::vector<Likeness>> by_payer;
+    for (const FileRow& row : rows) by_payer[payer_of(*row.payment)].push_back(row.like);
+    LookedUp result;
+    for (const auto& [payer, likes] : by_payer) {
+        if (payer.empty()) continue;  // nobody pays: the coordinator says what is wrong with it
+        auto found = m_host.paid_like(payer, likes);
+        auto settled = found ? settle_undecided(payer, *found) : base::Result<>(found.error());
+        if (settled)
+            std::move(found->begin(), found->end(), std::back_inserter(result.earlier));
+        else
+            result.unknown.emplace(payer, settled.error());
+    }
+    // What began since is among those that were paid: the view is read after the logs.
+    auto waiting = m_scheduled.like(m_host.hub(), likes_of(rows));
+    std::move(waiting.begin(), waiting.end(), std::back_inserter(result.earlier));
+    return result;
+}
+
+// A payment that is prepared may still be paid or not. The coordinator's word counts before the branch has written it down; where a node
+// has just come back it takes a moment until there is one.
+base::Result<> DuplicateDetector::settle_undecided(base::NodeId payer, Earlier& found) {
+    using view::PaymentState;
+    const auto until = std::chrono::steady_clock::now() + undecided_most;
+    for (;;) {
+        const auto is_open = [](const EarlierPayment& one) { return !one.decided; };
+        if (std::none_of(found.begin(), found.end(), is_open)) return base::Ok{};
+        m_host.hub().catch_up();
+        std::erase_if(found, [&](EarlierPayment& one) {
+            if (one.decided) return false;
+            {
+                std::lock_guard lock(m_mutex);
+                if (m_under_way.contains(one.xid)) return true;  // of another import, which tells how it ends
+            }
+            const auto transaction = m_host.hub().with_view([&](const view::View& view) { return view.find(one.xid); });
+            const PaymentState state = transaction ? transaction->state : PaymentState::in_doubt;
+            one.decided = state == PaymentState::committing || state == PaymentState::committed;
+            return state == PaymentState::aborting || state == PaymentState::aborted;
+        });
+        std::vector<Likeness> open;
+        for (const EarlierPayment& one : found)
+            if (is_open(one)) open.push_back(one.like);
+        if (open.empty() || std::chrono::steady_clock::now() >= until) return base::Ok{};
+        std::this_thread::sleep_for(undecided_pause);
+        auto again = m_host.paid_like(payer, open);
+        if (!again) return again.error();
+        std::erase_if(found, [&](EarlierPayment& one) {
+            if (one.decided) return false;
+            const auto now = std::find_if(again->begin(), again->end(), [&](const EarlierPayment& other) { return other.xid == one.xid; });
+            if (now != again->end()) one.decided = now->decided;
+            return now == again->end();
+        });
+    }
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/payments/duplicates.h"
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <limits>
+#include <string_view>
+#include <tuple>
+#include <unordered_map>
+#include <unordered_set>
+
+#include "events/record.h"
+
+namespace indoubt::operators {
+namespace {
+
+using events::Day;
+using events::EarlierPayment;
+using events::Likeness;
+
+constexpr std::int64_t any = std::numeric_limits<Day>::max();
+
+// Rows and payments are paired step by step, the best reasons first. Each step sorts what is left and walks through both lists once, so
+// ten thousand equal rows cost no more than others.
+class Pairing {
+  public:
+    Pairing(std::span<const Likeness> rows, std::span<const EarlierPayment> paid, Day today)
+        : m_rows(rows), m_paid(paid), m_today(today), m_verdicts(rows.size()), m_taken(paid.size()) {
+        find_banks();
+        std::unordered_set<std::string_view> money;
+        for (const EarlierPayment& one : paid) {
+            money.insert(one.like.money);
+            m_there[static_cast<std::size_t>(made(one))] = true;
+            const std::string_view row = events::row_of(one.like.key);
+            if (stands_in(one) && !one.like.has_ids()) m_references.emplace(row, one.like.reference);
+        }
+        for (std::size_t i = 0; i < rows.size(); ++i)
+            if (!rows[i].money.empty() && money.contains(rows[i].money)) m_likely.push_back(i);
+        m_left = m_likely.size();
+    }
+
+    std::vector<Verdict> run(RepeatedFiles& files) {
+        for (const Made made : {Made::paid, Made::withdrawn}) {
+            m_made = made;
+            find_the_same();
+        }
+        add_matched_files(0, files);
+        for (const Made made : {Made::paid, Made::withdrawn}) {
+            m_made = made;
+            m_at_any_bank = false;
+            suspect(files);
+            // One number at several banks, and one of the two does not say which is meant: whose money it was, nobody can tell from that.
+            m_at_any_bank = !m_several_payers.empty() || !m_several_payees.empty();
+            if (m_at_any_bank) suspect(files);
+        }
+        m_made = Made::in_vain;
+        m_at_any_bank = false;
+        find_the_same();
+        return std::move(m_verdicts);
+    }
+
+  private:
+    enum class By : std::uint8_t { key, row, row_begun, ids, reference, end_to_end_id, money };
+    enum class Made : std::uint8_t { paid, withdrawn, in_vain };  // the payments that are looked at: what became of them
+    struct Window {
+        std::int64_t from, to;  // the payment's day less the row's
+    };
+    using RowTest = std::function<bool(const Likeness&)>;
+    using PaidTest = std::function<bool(const EarlierPayment&)>;
+
+    static Made made(const EarlierPayment& paid) {
+        if (!paid.over) return Made::paid;
+        const bool maybe_withdrawn =
+            paid.over->parking->end == events::ParkedEnd::withdrawn || paid.over->text == events::scheduled_before_loss;
+        return maybe_withdrawn ? Made::withdrawn : Made::in_vain;
+    }
+
+    void find_the_same() {
+        const auto dated = [](const Likeness& row) { return row.date.has_value(); };
+        const auto undated = [](const Likeness& row) { return !row.date; };
+        const auto all = [](const auto&) { return true; };
+        const auto with_date = [](const EarlierPayment& paid) { return paid.like.date || stands_in(paid); };
+        const auto without_date = [](const EarlierPayment& paid) { return !paid.like.date && !stands_in(paid); };
+        const auto recent = [this](const EarlierPayment& paid) {
+            return paid.paid >= m_today - events::repeat_days &&
+                   paid.paid <= m_today + events::repeat_days;  // or soon: it waits for its day
+        };
+        const auto recent_without_date = [&](const EarlierPayment& paid) { return recent(paid) && without_date(paid); };
+
+        step(DuplicateKind::paid_before, "", {-any, any}, By::key, all, all);
+        for (const By by : {By::row, By::row_begun}) {
+            step(DuplicateKind::paid_before, "", {0, any}, by, dated, stands_in);  // it paid nothing that was still to come
+            step(DuplicateKind::paid_before, "", {-any, any}, by, undated, stands_in);
+        }
+        step(DuplicateKind::paid_before, "", {0, 0}, By::ids, dated, with_date);
+        step(DuplicateKind::paid_before, "", {-any, any}, By::ids, undated, recent_without_date);
+        step(DuplicateKind::paid_before, "", {-any, any}, By::ids, dated, recent_without_date);
+        step(DuplicateKind::paid_before, "", {-any, any}, By::ids, undated, recent);
+    }
+
+    // The files of the payments that were paired since `from` of them were.
+    void add_matched_files(std::size_t from, RepeatedFiles& files) const {
+        for (std::size_t i = from; i < m_matched.size(); ++i)
+            if (const std::string& message = m_paid[m_matched[i]].like.message_id; !message.empty()) files.insert(message);
+    }
+
+    void suspect(RepeatedFiles& files) {
+        constexpr Window close{-events::repeat_days, events::repeat_days}, whenever{-any, any};
+        const auto all = [](const auto&) { return true; };
+        const auto dated = [](const Likeness& row) { return row.date.has_value(); };
+        const auto undated = [](const Likeness& row) { return !row.date; };
+        const auto with_date = [](const EarlierPayment& paid) { return paid.like.date || stands_in(paid); };
+        const auto without_date = [](const EarlierPayment& paid) { return !paid.like.date && !stands_in(paid); };
+
+        constexpr const char *other_date = "the same ids, accounts and amount, and an execution date at most 5 days away",
+                             *late = "the same ids, accounts and amount, and it was due before that payment was made",
+                             *no_date = "the same ids, accounts and amount, and no execution date that tells them apart",
+                             *same_row = "the same row of the same file, and no execution date that tells them apart";
+        step(DuplicateKind::suspected, other_date, close, By::ids, dated, with_date);
+        step(DuplicateKind::suspected, late, {1, any}, By::ids, dated, stands_in);
+        step(DuplicateKind::suspected, no_date, whenever, By::ids, all, without_date);
+        step(DuplicateKind::suspected, no_date, whenever, By::ids, undated, all);
+        for (const By by : {By::row, By::row_begun}) {  // the key names the row, also where its date was added since
+            step(DuplicateKind::suspected, same_row, {0, any}, by, dated, stands_in);
+            step(DuplicateKind::suspected, same_row, whenever, by, dated, without_date);
+            step(DuplicateKind::suspected, same_row, whenever, by, undated, all);
+        }
+        // This message id is the digest of a file: it names another day where somebody read 03/04/2027 the other way this time.
+        const auto of_digest = [](const Likeness& like) { return like.date && like.message_id.starts_with("csv-"); };
+        step(DuplicateKind::suspected, same_row, whenever, By::row, of_digest,
+             [&](const EarlierPayment& one) { return of_digest(one.like); });
+
+        // From here on the ids differ, or there are none. A file that was written anew has new instruction ids; without a reference the
+        // end-to-end id stands for it.
+        constexpr const char *reference = "the same accounts, amount and reference within 5 days",
+                             *nothing = "the same accounts and amount within 5 days, and neither ids nor a reference that tell them apart",
+                             *repeated = "the same accounts and amount within 5 days, in a file that repeats an earlier one";
+        const auto refers = [](const Likeness& like) { return !like.reference.empty(); };
+        const auto no_reference = [](const Likeness& like) { return like.reference.empty(); };
+        const auto no_ids = [](const Likeness& like) { return !like.has_ids(); };
+        const auto nameless = [&](const Likeness& like) { return no_ids(like) && no_reference(like); };
+        const auto paid = [](auto fits) { return [fits](const EarlierPayment& one) { return fits(one.like); }; };
+        // Rows without ids are known by their references: one that was paid says as much of its file as ids would.
+        const std::size_t matched = m_matched.size();
+        step(DuplicateKind::suspected, reference, close, By::reference, no_ids, paid(no_ids));
+        add_matched_files(matched, files);
+        step(DuplicateKind::suspected, reference, close, By::reference, all, all);
+        step(DuplicateKind::suspected, reference, close, By::end_to_end_id, no_reference, all);
+        step(DuplicateKind::suspected, reference, close, By::end_to_end_id, refers, paid(no_reference));
+        step(DuplicateKind::suspected, nothing, close, By::money, nameless, paid(nameless));
+        // What a row lacks may have been added to it, or left out, since it was paid from a file. What somebody paid by hand is no row.
+        const auto in_file = [](auto fits) { return [fits](const EarlierPayment& one) { return !one.file.empty() && fits(one.like); }; };
+        step(DuplicateKind::suspected, nothing, close, By::money, nameless, in_file(no_ids));
+        step(DuplicateKind::suspected, nothing, close, By::money, all, in_file(nameless));
+        if (m_left == 0) return;
+        // Only the payments of a repeated file count: equal amounts in the files of other days are no sign of a duplicate.
+        std::unordered_set<std::string_view> messages;
+        for (const Likeness& row : m_rows)
+            if (!row.message_id.empty()) messages.insert(row.message_id);
+        step(DuplicateKind::suspected, repeated, close, By::money, all,
+             [&](const EarlierPayment& one) { return files.contains(one.like.message_id) || messages.contains(one.like.message_id); });
+    }
+
+    struct Item {
+        std::string_view money, payer_bank, payee_bank, label, label2;
+        std::int64_t day;
+        std::size_t index;
+        auto who() const { return std::tie(money, payer_bank, payee_bank, label, label2); }
+    };
+
+    static bool stands_in(const EarlierPayment& paid) { return !paid.like.date && events::made_before_dates(paid.like.key); }
+
+    // One number can be two accounts, at two banks. Only where two banks are named with it does the bank tell payments apart: a file may
+    // leave it out.
+    void find_banks() {
+        std::unordered_map<std::string_view, std::string_view> payers, payees;
+        const auto look = [&](const Likeness& like) {
+            const auto note = [&](auto& first, std::unordered_set<std::string_view>& several, std::string_view bank) {
+                if (!bank.empty() && first.try_emplace(like.money, bank).first->second != bank) several.insert(like.money);
+            };
+            note(payers, m_several_payers, like.payer_bank);
+            note(payees, m_several_payees, like.payee_bank);
+        };
+        for (const Likeness& row : m_rows) look(row);
+        for (const EarlierPayment& paid : m_paid) look(paid.like);
+    }
+
+    bool lacks_bank(const Likeness& like) const {
+        return (like.payer_bank.empty() && m_several_payers.contains(like.money)) ||
+               (like.payee_bank.empty() && m_several_payees.contains(like.money));
+    }
+
+    // What an older importer had read of this reference, if the same row was paid with it: nothing, or what stands before a comma.
+    std::string_view begun_before(std::string_view row, std::string_view reference) const {
+        std::string_view longest;
+        const auto [from, to] = m_references.equal_range(row);
+        for (auto paid = from; paid != to; ++paid)
+            if (reference.starts_with(paid->second) && reference.substr(paid->second.size()).starts_with(", ") &&
+                paid->second.size() > longest.size())
+                longest = paid->second;
+        return longest;
+    }
+
+    // Nothing: it has no such label, and pairs with nobody.
+    bool fill(Item& item, const Likeness& like, By by, bool made) const {
+        item.money = like.money;
+        if (!m_at_any_bank && m_several_payers.contains(like.money)) item.payer_bank = like.payer_bank;
+        if (!m_at_any_bank && m_several_payees.contains(like.money)) item.payee_bank = like.payee_bank;
+        switch (by) {
+            case By::key:
+                item.label = like.key;
+                break;
+            case By::row:
+                item.label = events::row_of(like.key);
+                if (!like.has_ids()) item.label2 = like.reference;
+                break;
+            case By::row_begun:  // older importers did not read the whole of every reference
+                item.label = events::row_of(like.key);
+                if (!like.has_ids()) item.label2 = made ? like.reference : begun_before(item.label, like.reference);
+                break;
+            case By::ids:
+                item.label = like.end_to_end_id;
+                item.label2 = like.instruction_id;
+                return like.has_ids();
+            case By::reference:
+                item.label = like.reference;
+                break;
+            case By::end_to_end_id:
+                item.label = like.end_to_end_id;
+                break;
+            case By::money:
+                return true;
+        }
+        return !item.label.empty();
+    }
+
+    // Pairs rows and payments with the same label whose days lie within the window: in the order of their days, which pairs as many as
+    // can be paired.
+    void step(DuplicateKind repeat, const char* why, Window window, By by, const RowTest& row_fits, const PaidTest& paid_fits) {
+        if (!m_at_any_bank) return pair(repeat, why, window, by, row_fits, paid_fits);
+        constexpr const char* no_bank = "the same account numbers and amount, and only one of the two names the bank";
+        pair(repeat, no_bank, window, by, row_fits, [&](const EarlierPayment& paid) { return lacks_bank(paid.like) && paid_fits(paid); });
+        pair(
+            repeat, no_bank, window, by, [&](const Likeness& row) { return lacks_bank(row) && row_fits(row); }, paid_fits);
+    }
+
+    void pair(DuplicateKind repeat, const char* why, Window window, By by, const RowTest& row_fits, const PaidTest& paid_fits) {
+        if (m_left == 0 || !m_there[static_cast<std::size_t>(m_made)]) return;
+        if (m_made != Made::paid) repeat = m_made == Made::withdrawn ? DuplicateKind::suspected : DuplicateKind::tried_before;
+        std::vector<Item> rows, paid;
+        for (std::size_t i = 0; i < m_paid.size(); ++i) {
+            Item item{{}, {}, {}, {}, {}, m_paid[i].like.date.value_or(m_paid[i].paid), i};
+            if (!m_taken[i] && made(m_paid[i]) == m_made && paid_fits(m_paid[i]) && fill(item, m_paid[i].like, by, true))
+                paid.push_back(item);
+        }
+        if (paid.empty()) return;
+        for (const std::size_t i : m_likely) {
+            Item item{{}, {}, {}, {}, {}, m_rows[i].date.value_or(m_today), i};
+            if (m_verdicts[i].repeat == DuplicateKind::none && row_fits(m_rows[i]) && fill(item, m_rows[i], by, false))
+                rows.push_back(item);
+        }
+        const auto in_order = [](const Item& a, const Item& b) {
+            return std::tuple_cat(a.who(), std::tie(a.day, a.index)) < std::tuple_cat(b.who(), std::tie(b.day, b.index));
+        };
+        std::sort(rows.begin(), rows.end(), in_order);
+        std::sort(paid.begin(), paid.end(), in_order);
+        auto next = paid.begin();
+        for (const Item& row : rows) {
+            while (next != paid.end() && (next->who() < row.who() || (next->who() == row.who() && next->day - row.day < window.from)))
+                ++next;
+            if (next == paid.end()) return;
+            if (next->who() != row.who() || next->day - row.day > window.to) continue;
+            m_verdicts[row.index] = {repeat, next->index, why};
+            m_taken[next->index] = true;
+            m_matched.push_back(next->index);
+            --m_left;
+            ++next;
+        }
+    }
+
+    const std::span<const Likeness> m_rows;
+    const std::span<const EarlierPayment> m_paid;
+    const Day m_today;
+    std::vector<Verdict> m_verdicts;
+    std::vector<bool> m_taken;
+    std::vector<std::size_t> m_likely;  // rows whose accounts and amount are those of a payment
+    std::size_t m_left = 0;             // of these, the ones that repeat none yet
+    std::array<bool, 3> m_there{};      // which kinds of payments there are
+    Made m_made = Made::paid;
+    std::vector<std::size_t> m_matched;  // payments, in the order in which they were paired
+    bool m_at_any_bank = false;          // from here on banks are not compared
+    std::unordered_set<std::string_view> m_several_payers, m_several_payees;
+    std::unordered_multimap<std::string_view, std::string_view> m_references;  // of payments without ids, by the row that the key names
+};
+
+}  // namespace
+
+std::vector<Verdict> find_duplicates(std::span<const Likeness> rows, std::span<const EarlierPayment> paid, Day today,
+                                     RepeatedFiles& repeated) {
+    return Pairing(rows, paid, today).run(repeated);
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/payments/scheduled_lookalikes.h"
+
+#include <unordered_set>
+
+namespace indoubt::operators {
+
+std::vector<events::EarlierPayment> ScheduledLookalikes::like(const Hub& hub, std::span<const events::Likeness> rows) {
+    std::lock_guard lock(m_mutex);
+    const view::View now =
+        hub.with_view([this](const view::View& view) { return view.scheduled_version() == m_version ? view::View() : view; });
+    if (now.scheduled_version() != 0) {
+        m_version = now.scheduled_version();
+        m_by_money.clear();
+        for (const view::ScheduledRow& row : now.scheduled()) {
+            const auto due = events::day_of(row.due());
+            if (row.end() == events::ParkedEnd::started || !due) continue;  // found as any payment
+            events::EarlierPayment waits;
+            waits.like = events::likeness_of(*row.payment());
+            waits.file = row.payment()->refs.file;
+            waits.paid = *due;
+            waits.scheduled = !row.over;
+            waits.over = row.over;
+            m_by_money[waits.like.money].push_back(std::move(waits));
+        }
+    }
+    std::vector<events::EarlierPayment> found;
+    std::unordered_set<std::string_view> asked;
+    for (const events::Likeness& row : rows)
+        if (const auto same = m_by_money.find(row.money); same != m_by_money.end() && asked.insert(row.money).second)
+            found.insert(found.end(), same->second.begin(), same->second.end());
+    return found;
+}
+
+}  // namespace indoubt::operators

@@ -1,0 +1,418 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/payments/type_registry.h"
+
+#include <algorithm>
+#include <atomic>
+#include <cstdlib>
+#include <filesystem>
+
+#include "base/account_number.h"
+#include "base/nearest.h"
+#include "events/likeness.h"
+#include "events/references.h"
+#include "net/security/files.h"
+#include "payments/types/bank_books.h"
+#include "payments/types/request_limits.h"
+#include "service/accounts/client_legs.h"
+#include "service/accounts/own_accounts.h"
+#include "service/host/act_parts.h"
+#include "service/host/operator_notes.h"
+#include "storage/disk/directory_files.h"
+#include "view/fold/account_choice.h"
+
+namespace indoubt::operators {
+
+namespace {
+
+constexpr auto taken_most = std::chrono::seconds(5);
+
+void turn_away(const ProgressCallback& progress, const base::Error& error) {
+    Progress failed;
+    failed.stage = Progress::Stage::failed;
+    failed.code = error.code;
+    failed.text = error.message;
+    progress(failed);
+}
+
+void refuse(const ProgressCallback& progress, events::Refusal refusal, std::string why) {
+    Progress refused;
+    refused.stage = Progress::Stage::applied;
+    refused.outcome = events::Outcome::abort;
+    refused.refusal = refusal;
+    refused.text = std::move(why);
+    progress(refused);
+}
+
+Result<types::Account> account_at(const view::View& view, base::NodeId node, const events::Party& party, const char* field) {
+    const auto [number, in_name] = base::parts_of(base::account_number(party.account));
+    const std::string bank = in_name.empty() ? base::bank_code(party.bic) : in_name;
+    const auto rows = view::accounts_of(view, node, number);
+    auto chosen = view::choose_account(rows, bank);
+    if (!chosen.row && in_name.empty()) chosen = view::choose_account(rows, "");
+    if (!chosen.unclear.empty()) return base::invalid_argument(std::string(field) + ": " + chosen.unclear);
+    if (!chosen.row) return base::not_found("no participant has the account " + party.account);
+    const auto name = base::parts_of(chosen.row->account);
+    const view::NodeRow* keeper = view.node(chosen.row->node);
+    events::Party whole{party.name.empty() ? chosen.row->holder : party.name, name.number, party.bic};
+    if (whole.bic.empty()) whole.bic = !name.bank.empty() || !keeper ? name.bank : keeper->bic;
+    return types::Account{chosen.row->node, std::move(whole), name.bank};
+}
+
+// Whoever took part in a payment has its account where that had it.
+Result<types::Account> account_of(const view::View& view, const events::Payment& payment, const events::Party& party) {
+    if (auto known = types::account_in(payment, party)) return std::move(*known);
+    return account_at(view, {}, party, "follows");
+}
+
+// Asked for again, under the key that it has: its legs stay as they were then. Where a type adds a fee on top and that fee has
+// changed since, the amount that was asked for is not recognised.
+bool is_repeated(const types::Type& type, const events::Payment& asked, const view::Transaction& made,
+                 const std::optional<types::Remainder>& then) {
+    const events::Payment& known = *made.payment;
+    const auto day = events::day_of(asked.execution_date);  // one that a person makes on its very day keeps none
+    const bool same_day =
+        asked.execution_date == known.execution_date || (known.execution_date.empty() && day && *day <= events::day_of_ns(made.begun_hlc));
+    const bool same_references = std::all_of(events::reference_kinds.begin(), events::reference_kinds.end(), [&](const auto& kind) {
+        return !kind.identifies || (asked.refs.*kind.text).empty() || asked.refs.*kind.text == known.refs.*kind.text;
+    });
+    return asked.type == known.type && asked.follows == known.follows && same_day && asked.reason_code == known.reason_code &&
+           same_references && types::was_asked_with(type, asked.amount, known, then);
+}
+
+// By whatever name it is called.
+bool is_party_of(const view::View& view, const events::Party& asked, const events::Payment& known, const events::Party& party) {
+    const auto account = account_at(view, {}, asked, "");
+    if (!account) return asked.account == party.account;  // its bank is away
+    const auto then = types::account_in(known, party);
+    return account->party.account == party.account && (!then || (then->node == account->node && then->bank == account->bank));
+}
+
+// A retry that gives its expiry as a duration arrives with a later time than the first call did.
+bool has_same_expiry(const events::Payment& asked, const view::Transaction& made, std::int64_t now_ns) {
+    constexpr std::int64_t tolerance_ns = 30'000'000'000;
+    const std::int64_t known = made.payment->expires_at_ns;
+    if (asked.expires_at_ns == 0 || known == 0 || asked.expires_at_ns == known) return asked.expires_at_ns == known;
+    return std::abs((asked.expires_at_ns - now_ns) - (known - made.begun_hlc)) <= tolerance_ns;
+}
+
+// What was left before that follow-up began.
+types::Remainder left_before(const view::TransactionPtr& continued, std::vector<view::TransactionPtr> follow_ups,
+                             const view::Transaction& follow_up) {
+    std::erase_if(follow_ups, [&](const auto& one) { return one->begun_hlc >= follow_up.begun_hlc; });
+    return with_rest(continued, follow_ups).left;
+}
+
+base::Error key_was_used(const std::string& key, const Xid& other) {
+    return base::invalid_argument("idempotency_key: \"" + key + "\" was used for another payment, " + other.short_text() +
+                                  "; nothing was paid now. Look at that one before you pay again under a new key");
+}
+
+// The type that releases authorisations of the given type, or null.
+const types::Type* release_type(const types::Book& book, std::string_view authorisation) {
+    const auto found = std::find_if(book.types.begin(), book.types.end(), [&](const types::Type& type) {
+        return type.releases() && std::find(type.after.begin(), type.after.end(), authorisation) != type.after.end();
+    });
+    return found == book.types.end() ? nullptr : &*found;
+}
+
+// Rejects fields of the request that the type would otherwise ignore.
+Result<> uses_all_fields(const types::Book& book, const types::Type& type, const events::Payment& payment) {
+    if (type.begins() && !type.asks_payer() && !payment.debtor.account.empty())
+        return base::invalid_argument("payment.debtor.account: the type " + type.name + " has no payer; leave it out");
+    if (type.begins() && !type.asks_payee() && !payment.creditor.account.empty())
+        return base::invalid_argument("payment.creditor.account: the type " + type.name + " has no payee; leave it out");
+    if (payment.expires_at_ns == 0) return base::Ok{};
+    if (!type.begins() || !type.reserves() || !release_type(book, type.name))
+        return base::invalid_argument("payment.expires_at_ns: only an authorisation that can be released may have an expiry");
+    if (!payment.execution_date.empty())
+        return base::invalid_argument("payment.expires_at_ns: an authorisation cannot have both an execution date and an expiry");
+    return base::Ok{};
+}
+
+// Why the type is not allowed on these accounts; empty: it is.
+std::string wants_a_wallet(const view::View& view, const types::Type& type, const types::Asked& asked) {
+    const auto is_none = [&](const std::optional<types::Account>& account) {
+        const auto row = account ? view.account(account->node, events::account_name(account->party.account, account->bank)) : std::nullopt;
+        return row && row->kind != events::AccountKind::wallet;
+    };
+    if (types::pays_a_wallet(type.name) && is_none(asked.payee))
+        return "a top-up goes to a wallet, and account " + asked.payee->party.account + " is none; make a transfer";
+    if (types::takes_from_a_wallet(type.name) && is_none(asked.payer))
+        return "a withdrawal comes from a wallet, and account " + asked.payer->party.account + " is none; make a transfer";
+    return {};
+}
+
+// The built-in types give the card scheme's fee to C. Where there is no such participant, the last one stands for the scheme.
+void name_the_scheme(types::Type& type, const events::ClusterShape& shape) {
+    for (types::LegRule& rule : type.legs) {
+        if (rule.place.of != types::Place::Of::named || shape.participates(rule.place.node)) continue;
+        for (const auto& member : shape.members)
+            if (shape.participates(member.node)) rule.place.node = member.node;
+    }
+}
+
+// A future that becomes ready at the first answer, and the callback that passes every answer on to `progress`.
+std::pair<std::future<void>, ProgressCallback> first_progress(ProgressCallback progress) {
+    auto answered = std::make_shared<std::promise<void>>();
+    auto future = answered->get_future();
+    auto first = std::make_shared<std::atomic<bool>>(true);
+    return {std::move(future), [answered, first, progress = std::move(progress)](const Progress& one) {
+                if (progress) progress(one);
+                if (first->exchange(false)) answered->set_value();
+            }};
+}
+
+constexpr auto by_type = AccountResolver::LegsBy::service;
+
+}  // namespace
+
+TypeRegistry::TypeRegistry(Host& host, AccountResolver& accounts)
+    : m_host(host),
+      m_accounts(accounts),
+      m_path(host.facts().data_directory.empty() ? std::string() : host.facts().data_directory + "/" + storage::types_file),
+      m_started_ns(host.now_ns()) {}
+
+void TypeRegistry::stop() {
+    m_expiry.stop();
+    m_worker.stop();
+    m_follow_ups.stop();
+}
+
+Result<types::Book> TypeRegistry::read() {
+    if (m_loaded) return *m_loaded;
+    std::error_code code;
+    if (m_path.empty() || !std::filesystem::exists(m_path, code)) return *(m_loaded = types::Book());
+    const auto text = security::read_private_file(m_path, types::file_bytes_max, security::Holds::settings);
+    auto loaded = text ? types::read_types(*text, types::built_in()) : Result<types::Book>(text.error());
+    if (!loaded)
+        return base::data_loss("the payment types in " + m_path + " cannot be read: " + loaded.error().message +
+                               "; `indoubtctl type load` with a right file mends it");
+    return *(m_loaded = std::move(loaded).value());
+}
+
+Result<types::Book> TypeRegistry::book() {
+    std::lock_guard lock(m_mutex);
+    const auto loaded = read();
+    if (!loaded) return loaded.error();
+    types::Book all = types::with_built_in(*loaded);
+    for (types::Type& type : all.types)
+        if (!loaded->find(type.name)) name_the_scheme(type, m_host.facts().shape);
+    return all;
+}
+
+bool TypeRegistry::is_loaded(std::string_view type) {
+    std::lock_guard lock(m_mutex);
+    return m_loaded && m_loaded->find(type);
+}
+
+Result<> TypeRegistry::load(const std::string& text, events::OperatorNote by) {
+    auto loaded = types::read_types(text, types::built_in());
+    if (!loaded) return loaded.error();
+    std::string names;
+    for (const types::Type& type : loaded->types) names += (names.empty() ? "" : ", ") + type.name;
+    by.action = "load types: " + std::string(base::beginning(names, base::limits::text_bytes_max));
+    if (const auto written = write_down(m_host, {}, nullptr, std::move(by)); !written) return written.error();
+    std::lock_guard lock(m_mutex);
+    if (!m_path.empty())
+        if (auto kept = security::write_private_file(m_path, text); !kept) return kept;
+    m_loaded = std::move(loaded).value();
+    return base::Ok{};
+}
+
+void TypeRegistry::submit(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+    const auto types = book();
+    if (!types) return turn_away(progress, types.error());
+    const types::Type* type = types->find(payment.type);
+    if (!type) {
+        std::vector<std::string> names;
+        for (const auto& one : types->types) names.push_back(one.name);
+        const std::string near = base::nearest(payment.type, names);
+        return turn_away(progress,
+                         base::invalid_argument("there is no payment type \"" + payment.type + "\"" +
+                                                (near.empty() ? "; `indoubtctl type list` has them" : "; did you mean " + near + "?")));
+    }
+    if (!types::is_reason_code(payment.reason_code))
+        return turn_away(progress, base::invalid_argument("reason_code: four letters or digits, such as AC04"));
+    payment.type = type->name;
+    if (type->begins() != payment.follows.empty())
+        return turn_away(progress, type->begins() ? base::invalid_argument(type->name + " continues no payment")
+                                                  : base::invalid_argument(type->name + " continues a payment: say which"));
+    if (const auto used = uses_all_fields(*types, *type, payment); !used) return turn_away(progress, used.error());
+    Worker& worker = type->begins() ? m_worker : m_follow_ups;
+    const bool begins = type->begins();
+    const bool queued = worker.run([this, begins, payment = std::move(payment), protocol = std::move(protocol), progress]() mutable {
+        const auto done =
+            begins ? begin(std::move(payment), std::move(protocol), progress) : go_on(std::move(payment), std::move(protocol), progress);
+        if (!done) turn_away(progress, done.error());
+    });
+    if (!queued) turn_away(progress, base::unavailable("the cluster is stopping"));
+}
+
+Result<> TypeRegistry::begin(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+    m_host.hub().catch_up();
+    const auto types = book();
+    if (!types) return types.error();
+    const types::Type* type = types->find(payment.type);
+    if (!type) return base::failed_precondition("the payment types have just changed; try again");
+    const auto known =
+        payment_with_key(m_host, payment.idempotency_key);  // where a log is away, the key itself keeps it from being paid twice
+    if (known && *known && (*known)->whole_payment && outcome_of(**known) != events::Outcome::abort) {
+        const events::Payment& made = *(*known)->payment;
+        const bool same_parties = m_host.hub().with_view([&](const view::View& view) {
+            return (!type->asks_payer() || is_party_of(view, payment.debtor, made, made.debtor)) &&
+                   (!type->asks_payee() || is_party_of(view, payment.creditor, made, made.creditor));
+        });
+        if (same_parties && is_repeated(*type, payment, **known, std::nullopt) && has_same_expiry(payment, **known, m_host.now_ns()))
+            return m_accounts.submit((*known)->payment, std::move(protocol), progress, by_type);
+        return key_was_used(payment.idempotency_key, (*known)->xid);
+    }
+    if (payment.expires_at_ns != 0 && payment.expires_at_ns <= m_host.now_ns())
+        return base::invalid_argument("payment.expires_at_ns: the expiry is in the past");
+    types::Asked asked;
+    const auto person = [&](bool wanted, const events::Party& party, const char* field, std::optional<types::Account>& into) -> Result<> {
+        if (!wanted) return base::Ok{};
+        if (party.account.empty()) return base::invalid_argument(std::string(field) + ": empty; " + type->name + " needs it");
+        auto account = m_host.hub().with_view([&](const view::View& view) { return account_at(view, {}, party, field); });
+        if (!account) return account.error();
+        const auto kind = &party == &payment.debtor ? events::LegKind::debit : events::LegKind::credit;
+        if (auto may = client_may_book(m_host, {account->node, kind, account->party.account, {}, account->bank}); !may) return may;
+        into = std::move(account).value();
+        return base::Ok{};
+    };
+    if (auto payer = person(type->asks_payer(), payment.debtor, "payment.debtor.account", asked.payer); !payer) return payer;
+    if (auto payee = person(type->asks_payee(), payment.creditor, "payment.creditor.account", asked.payee); !payee) return payee;
+    if (std::string why = m_host.hub().with_view([&](const view::View& view) { return wants_a_wallet(view, *type, asked); });
+        !why.empty()) {
+        refuse(progress, events::Refusal::type_not_allowed, std::move(why));
+        return base::Ok{};
+    }
+    asked.payment = std::move(payment);
+    const auto filled = types::fill(*type, asked);
+    if (!filled) return filled.error();
+    auto sent = pay(*filled, *type, std::move(asked), std::move(protocol), progress);
+    if (sent && filled->expires_at_ns != 0) m_expiry.add(*filled);
+    return sent;
+}
+
+void TypeRegistry::release_expired(const ChainLink& authorisation) {
+    const auto types = book();
+    const types::Type* type = types ? release_type(*types, authorisation.transaction->payment->type) : nullptr;
+    if (!type) return;
+    events::Payment release;
+    release.type = type->name;
+    release.follows = authorisation.transaction->payment->idempotency_key;
+    release.idempotency_key = authorisation.left.next_key();
+    release.remark = "the authorisation expired";
+    auto [answered, notify] = first_progress({});
+    submit(std::move(release), std::nullopt, notify);
+    answered.wait_for(taken_most);  // one at a time, so that operators' follow-ups do not queue behind many releases
+}
+
+Result<> TypeRegistry::start_follow_up(const std::string& follows, const ProgressCallback& progress,
+                                       const std::function<Result<>(const ProgressCallback&)>& start) {
+    auto [answered, notify] = first_progress(progress);
+    if (auto sent = start(notify); !sent) return sent;
+    if (answered.wait_for(taken_most) != std::future_status::ready) m_unaccepted[follows] = std::move(answered);
+    return base::Ok{};
+}
+
+Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+    // One that waits for its day has not begun, so nobody would count it, and the rest could be taken twice.
+    if (const auto day = events::day_of(payment.execution_date); day && *day > m_host.today())
+        return base::invalid_argument("execution_date: a payment that continues another one is made at once; leave out the date");
+    // What is left can be counted only from a view that shows every follow-up that was started.
+    std::erase_if(m_unaccepted, [](const auto& one) { return one.second.wait_for(std::chrono::seconds(0)) == std::future_status::ready; });
+    if (m_unaccepted.contains(payment.follows))
+        return base::unavailable("an earlier follow-up of this payment still waits for the coordinator; try again");
+    const auto number = types::follow_up_number(payment.idempotency_key, payment.follows);
+    if (!m_host.hub().catch_up() && !number) return base::unavailable("the service is behind with its events; try again");
+    const auto before = payment_with_key(m_host, payment.follows);
+    if (!before) return before.error();
+    if (!*before) return base::not_found("follows: no payment has the idempotency key \"" + payment.follows + "\"");
+    const auto follow_ups = follow_ups_of(m_host, payment.follows, m_started_ns);
+    if (!follow_ups) return follow_ups.error();
+    const auto types = book();
+    if (!types) return types.error();
+    const types::Type* type = types->find(payment.type);
+    if (!type) return base::failed_precondition("the payment types have just changed; try again");
+    const std::string follows = payment.follows;
+    for (const auto& one : *follow_ups) {
+        if (one->payment->idempotency_key != payment.idempotency_key || outcome_of(*one) == events::Outcome::abort) continue;
+        if (!is_repeated(*type, payment, *one, left_before(*before, *follow_ups, *one)))
+            return number ? base::failed_precondition(
+                                "somebody has continued this payment at the same moment; look at what is left of it, and try again")
+                          : key_was_used(payment.idempotency_key, one->xid);
+        const auto as_duplicate = [progress, xid = one->xid](Progress answer) {
+            answer.duplicate = answer.duplicate || answer.xid == xid;
+            progress(answer);
+        };
+        return start_follow_up(follows, as_duplicate, [&](const ProgressCallback& on_progress) {
+            return m_accounts.submit(one->payment, protocol, on_progress, by_type);
+        });
+    }
+    const ChainLink link = with_rest(*before, *follow_ups);
+    if (types::is_numbered_key(payment.idempotency_key) && (!number || *number > link.left.next))
+        return base::invalid_argument("payment.idempotency_key: the next payment that continues this one has the key \"" +
+                                      link.left.next_key() + "\"");
+    if (!number) {
+        const auto other = payment_with_key(m_host, payment.idempotency_key);
+        if (!other) return other.error();
+        if (*other && outcome_of(**other) != events::Outcome::abort) return key_was_used(payment.idempotency_key, (*other)->xid);
+    }
+    if (auto may = may_continue(*type, **before, m_host.now_ns()); !may) return may;
+    const events::Payment& continued = *(*before)->payment;
+    const bool back = type->goes_back();
+    for (const auto& [given, known] : {std::pair(&payment.debtor, back ? &continued.creditor : &continued.debtor),
+                                       std::pair(&payment.creditor, back ? &continued.debtor : &continued.creditor)})
+        if (!given->account.empty() && given->account != known->account)
+            return base::invalid_argument("payment.follows: a follow-up uses the accounts of the payment that it continues, not " +
+                                          given->account);
+    if (payment.amount.currency.empty()) payment.amount.currency = continued.amount.currency;
+    if (payment.refs.reference.empty()) payment.refs.reference = continued.refs.reference;
+    types::Asked asked;
+    for (const auto& [party, into] : {std::pair(&continued.debtor, &asked.payer), std::pair(&continued.creditor, &asked.payee)}) {
+        auto account = m_host.hub().with_view([&, whose = party](const view::View& view) { return account_of(view, continued, *whose); });
+        if (!account) return account.error();
+        *into = std::move(account).value();
+    }
+    asked.payment = std::move(payment);
+    asked.left = link.left;
+    const auto filled = types::fill(*type, asked);
+    if (!filled && filled.error().code == base::ErrorCode::failed_precondition) {
+        refuse(progress, events::Refusal::beyond_rest, filled.error().message);
+        return base::Ok{};
+    }
+    if (!filled) return filled.error();
+    return start_follow_up(follows, progress,
+                           [&](const ProgressCallback& on_progress) { return pay(*filled, *type, asked, protocol, on_progress); });
+}
+
+Result<> TypeRegistry::pay(const events::Payment& payment, types::Type type, types::Asked asked,
+                           std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+    using Of = types::Place::Of;
+    for (types::LegRule& rule : type.legs) {
+        types::Place& place = rule.place;
+        if (place.own.empty()) {  // the payment that is continued may name any account as its payer or payee
+            const types::Account& named = *(place.of == Of::payer ? asked.payer : asked.payee);
+            if (auto may = client_may_book(m_host, {named.node, rule.kind, named.party.account, {}, named.bank}); !may) return may;
+            continue;
+        }
+        const NodeId bank = place.of == Of::named ? place.node : (place.of == Of::payer_bank ? asked.payer : asked.payee)->node;
+        const std::string name = types::own_account(bank, place.own);
+        if (std::none_of(payment.legs.begin(), payment.legs.end(), [&](const events::Leg& leg) { return leg.account == name; })) continue;
+        const auto own = own_account(m_host, bank, place.own, payment.amount.currency);
+        if (!own) return own.error();
+        place.own = types::purpose_of(bank, *own);
+        // What lies there is other people's, but for what the continued payment has put in.
+        if (!events::takes(rule.kind) || !types::is_for_authorisations(place.own)) continue;
+        const auto reserves = [&](const events::Leg& leg) { return events::gives(leg.kind) && leg.node == bank && leg.account == *own; };
+        if (!asked.left || std::none_of(asked.left->payment->legs.begin(), asked.left->payment->legs.end(), reserves))
+            return base::failed_precondition(type.name + " takes from " + *own +
+                                             ", and continues no payment that has reserved money there");
+    }
+    auto filled = types::fill(type, std::move(asked));
+    if (!filled) return filled.error();
+    return m_accounts.submit(std::make_shared<const events::Payment>(std::move(filled).value()), std::move(protocol), progress, by_type);
+}
+
+}  // namespace indoubt::operators

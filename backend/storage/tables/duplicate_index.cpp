@@ -1,0 +1,280 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "storage/tables/duplicate_index.h"
+
+#include <sqlite3.h>
+
+#include <algorithm>
+#include <unordered_set>
+
+#include "events/compensation.h"
+#include "storage/tables/archive.h"
+#include "storage/tables/schema.h"
+#include "wire/codec.h"
+
+namespace indoubt::storage {
+
+// payments_by_likeness: a line for each way in which a payment is looked for; the record is its PREPARED. `day` is the execution date, or
+// else the day of the payment; among equal ids always the day of the payment.
+const char* const repeat_tables =
+    "CREATE TABLE payments_by_likeness(what BLOB NOT NULL, day INTEGER NOT NULL, lsn INTEGER NOT NULL, PRIMARY KEY(what, day, lsn)) "
+    "WITHOUT ROWID;"
+    "CREATE TABLE undecided(xid BLOB PRIMARY KEY, lsn INTEGER NOT NULL) WITHOUT ROWID;";
+
+namespace {
+
+using events::Day;
+using events::Likeness;
+using events::RecordKind;
+
+// Where whoever repeats is looked for beyond the 5 days, so many more than there are rows are enough: each answers for one.
+constexpr std::int64_t spare_candidates = 16;
+constexpr std::int64_t window_most = 100'000;  // between two accounts, of one amount, within eleven days
+
+enum class IndexKind : char { money = 'm', ids_with_date = 'd', ids_without_date = 'u', key = 'k' };
+
+// A name for a list, not a proof: what is found is compared with the payment itself.
+std::string name_of(IndexKind index_kind, std::string_view first, std::string_view second = {}, std::string_view third = {}) {
+    std::string text(1, static_cast<char>(index_kind));
+    for (const auto part : {first, second, third}) ((text += std::to_string(part.size())) += ':') += part;
+    const base::Digest128 digest = base::digest128(text);
+    std::string name;
+    for (const std::uint64_t half : {digest.high, digest.low})
+        for (int i = 0; i < 8; ++i) name += static_cast<char>(half >> (8 * i));
+    return name;
+}
+
+std::string name_of_ids(IndexKind index_kind, const Likeness& like) {
+    return name_of(index_kind, like.money, like.end_to_end_id, like.instruction_id);
+}
+
+std::string name_of_key(const Likeness& like) {
+    const std::string_view row = events::row_of(like.key);
+    return name_of(IndexKind::key, row.empty() ? std::string_view(like.key) : row);
+}
+
+bool debits(const events::Record& record) {
+    return record.payment && std::any_of(record.payment->legs.begin(), record.payment->legs.end(),
+                                         [](const auto& leg) { return leg.kind == events::LegKind::debit; });
+}
+
+// What was lost and written down again is as old as its proof says.
+Day day_paid(const events::Event& event) {
+    const events::Record& record = *event.record();
+    return events::day_of_ns(record.kind == RecordKind::decision && record.at_ns != 0 ? record.at_ns : event.hlc);
+}
+
+// The lists that hold what the rows could repeat.
+class Search {
+  public:
+    Search(std::span<const Likeness> rows, Day today) : m_rows(rows), m_today(today) {}
+
+    base::Result<std::vector<std::uint64_t>> run(Connection& connection) {
+        for (const auto& [statement, sql] :
+             {std::pair{&m_window, "SELECT lsn FROM payments_by_likeness WHERE what = ?1 AND day BETWEEN ?2 AND ?3 LIMIT ?4"},
+              std::pair{&m_newest, "SELECT lsn FROM payments_by_likeness WHERE what = ?1 ORDER BY day DESC, lsn DESC LIMIT ?2"}}) {
+            auto prepared = Statement::prepare(connection, sql);
+            if (!prepared.ok()) return prepared.error();
+            *statement = std::move(*prepared);
+        }
+        std::unordered_map<std::string, std::int64_t> newest;
+        for (const Likeness& row : m_rows) {
+            if (row.money.empty()) continue;
+            const Day day = row.date.value_or(m_today);
+            std::string name = name_of(IndexKind::money, row.money);
+            if (m_asked.insert(name + std::to_string(day)).second && !in_window(name, day)) return connection.error("cannot search");
+            ++newest[name_of_key(row)];
+            if (!row.has_ids()) continue;
+            ++newest[name_of_ids(IndexKind::ids_without_date, row)];
+            if (!row.date) ++newest[name_of_ids(IndexKind::ids_with_date, row)];
+        }
+        for (const auto& [name, rows] : newest)
+            if (!newest_of(name, rows + spare_candidates)) return connection.error("cannot search");
+        std::sort(m_found.begin(), m_found.end());
+        m_found.erase(std::unique(m_found.begin(), m_found.end()), m_found.end());
+        return std::move(m_found);
+    }
+
+  private:
+    bool in_window(const std::string& name, Day day) {
+        m_window.bind(1, name);
+        m_window.bind(2, std::int64_t{day} - events::repeat_days);
+        m_window.bind(3, std::int64_t{day} + events::repeat_days);
+        m_window.bind(4, window_most);
+        return take(m_window);
+    }
+    bool newest_of(const std::string& name, std::int64_t most) {
+        m_newest.bind(1, name);
+        m_newest.bind(2, most);
+        return take(m_newest);
+    }
+    bool take(Statement& select) {
+        auto step = select.step();
+        for (; step == Statement::Step::row; step = select.step()) m_found.push_back(static_cast<std::uint64_t>(select.number(0)));
+        select.reset();
+        return step == Statement::Step::done;
+    }
+
+    const std::span<const Likeness> m_rows;
+    const Day m_today;
+    Statement m_window, m_newest;
+    std::unordered_set<std::string> m_asked;
+    std::vector<std::uint64_t> m_found;
+};
+
+}  // namespace
+
+base::Result<RepeatIndex> RepeatIndex::prepare(Connection& connection) {
+    RepeatIndex index;
+    for (const auto& [statement, sql] :
+         {std::pair{&index.m_insert, "INSERT OR IGNORE INTO payments_by_likeness VALUES(?1, ?2, ?3)"},
+          std::pair{&index.m_remove, "DELETE FROM payments_by_likeness WHERE what = ?1 AND day = ?2 AND lsn = ?3"},
+          std::pair{&index.m_keep, "INSERT OR IGNORE INTO undecided VALUES(?1, ?2)"},
+          std::pair{&index.m_drop, "DELETE FROM undecided WHERE xid = ?1"},
+          std::pair{&index.m_places, "SELECT lsn FROM by_xid WHERE xid = ?1 ORDER BY lsn"}}) {
+        auto prepared = Statement::prepare(connection, sql);
+        if (!prepared.ok()) return prepared.error();
+        *statement = std::move(*prepared);
+    }
+    index.m_records = RecordReader(connection);
+    auto select = Statement::prepare(connection, "SELECT xid, lsn FROM undecided");
+    if (!select.ok()) return select.error();
+    auto step = select->step();
+    for (; step == Statement::Step::row; step = select->step())
+        index.m_undecided[xid_of(select->bytes(0))] = {static_cast<std::uint64_t>(select->number(1)), true, {}};
+    if (step == Statement::Step::error) return connection.error("cannot read");
+    return index;
+}
+
+std::vector<RepeatIndex::Entry> RepeatIndex::entries_of(const events::Event& event) {
+    const Likeness like = events::likeness_of(*event.record()->payment);
+    if (like.money.empty()) return {};
+    const Day paid = day_paid(event);
+    std::vector<Entry> entries{{name_of(IndexKind::money, like.money), like.date.value_or(paid)}};
+    if (like.has_ids()) entries.push_back({name_of_ids(like.date ? IndexKind::ids_with_date : IndexKind::ids_without_date, like), paid});
+    // By its ids and its date a row is found again; else by its key.
+    if (!like.has_ids() || events::made_before_dates(like.key)) entries.push_back({name_of_key(like), paid});
+    return entries;
+}
+
+bool RepeatIndex::read(Prepared& prepared) {
+    StoredRecord record;
+    const auto there = m_records.at(prepared.lsn, record);
+    if (!there.ok() || !*there) return false;
+    const auto event = wire::decode_event(record.event, wire::Origin::own);
+    if (event.ok() && event->record() && debits(*event->record())) prepared.entries = entries_of(*event);
+    return true;
+}
+
+// Of a payment that is decided here already: only what an operator forced is ever decided a second time.
+bool RepeatIndex::find(const base::Xid& xid, Prepared& prepared) {
+    const std::string key = xid_key(xid);
+    m_places.bind(1, key);
+    bool found = false;
+    while (!found && m_places.step() == Statement::Step::row) {
+        prepared.lsn = static_cast<std::uint64_t>(m_places.number(0));
+        StoredRecord record;
+        const auto there = m_records.at(prepared.lsn, record);
+        found = there.ok() && *there && record.kind == static_cast<std::int64_t>(RecordKind::prepared);
+    }
+    m_places.reset();
+    return found;
+}
+
+bool RepeatIndex::settle(const base::Xid& xid, bool paid, bool forced) {
+    Prepared prepared;
+    if (auto found = m_undecided.extract(xid))
+        prepared = std::move(found.mapped());
+    else if (!forced || !find(xid, prepared))
+        return true;  // no account here was debited
+    if (prepared.entries.empty() && (paid || forced) && !read(prepared)) return false;
+    for (const Entry& entry : prepared.entries) {
+        if (!paid && !forced) break;
+        Statement& statement = paid ? m_insert : m_remove;
+        statement.bind(1, entry.what);
+        statement.bind(2, std::int64_t{entry.day});
+        statement.bind(3, static_cast<std::int64_t>(prepared.lsn));
+        if (!statement.run()) return false;
+    }
+    if (!prepared.kept) return true;
+    const std::string key = xid_key(xid);
+    m_drop.bind(1, key);
+    return m_drop.run();
+}
+
+// A branch books late what was decided: because an operator had forced it otherwise, and then its PREPARED stands for it, or because its
+// records were lost, and then there is no other than this one.
+bool RepeatIndex::add_again(const events::Event& event) {
+    Prepared prepared;
+    if (m_undecided.contains(event.xid) || find(event.xid, prepared)) return settle(event.xid, true, true);
+    m_undecided[event.xid] = {event.lsn, false, entries_of(event)};
+    return settle(event.xid, true, false);
+}
+
+bool RepeatIndex::add(const events::Event& event) {
+    const events::Record& record = *event.record();
+    if (record.coordinator || event.xid.empty()) return true;
+    switch (record.kind) {
+        case RecordKind::prepared:
+            if (debits(record)) m_undecided[event.xid] = {event.lsn, false, entries_of(event)};
+            return true;
+        case RecordKind::decision:
+            if ((events::compensates(record) || events::books_again(record)) && record.outcome == events::Outcome::commit && debits(record))
+                return add_again(event);
+            return settle(event.xid, record.outcome == events::Outcome::commit, false);
+        // Forced to pay is paid, until the decision says otherwise; forced not to pay is no decision.
+        case RecordKind::heuristic:
+            if (debits(record)) m_undecided[event.xid] = {event.lsn, false, entries_of(event)};  // its PREPARED record is lost
+            return record.outcome != events::Outcome::commit || settle(event.xid, true, true);
+        case RecordKind::damage:
+            return settle(event.xid, record.outcome == events::Outcome::commit, true);
+        case RecordKind::forget:
+            return settle(event.xid, false, false);
+        default:
+            return true;
+    }
+}
+
+bool RepeatIndex::keep_undecided() {
+    for (auto& [xid, prepared] : m_undecided) {
+        if (prepared.kept) continue;
+        const std::string key = xid_key(xid);
+        m_keep.bind(1, key);
+        m_keep.bind(2, static_cast<std::int64_t>(prepared.lsn));
+        if (!m_keep.run()) return false;
+        prepared.kept = true;
+    }
+    return true;
+}
+
+base::Result<std::vector<events::EarlierPayment>> payments_like(Connection& connection, std::span<const Likeness> rows, Day today) {
+    auto found = Search(rows, today).run(connection);
+    if (!found.ok()) return found.error();
+    std::unordered_set<std::string_view> money;
+    for (const Likeness& row : rows) money.insert(row.money);
+    std::vector<events::EarlierPayment> payments;
+    RecordReader records(connection);
+    StoredRecord record;
+    const auto read = [&](std::uint64_t lsn, bool decided) -> base::Result<> {
+        const auto there = records.at(lsn, record);
+        if (!there.ok()) return there.error();
+        if (!*there) return base::data_loss("record " + std::to_string(lsn) + " of " + connection.path() + " cannot be read");
+        auto event = wire::decode_event(record.event, wire::Origin::own);
+        if (!event.ok() || record_checksum(lsn, record.event) != record.checksum || !event->record() || !event->record()->payment)
+            return base::data_loss("record " + std::to_string(lsn) + " of " + connection.path() + " is damaged");
+        const events::Payment& payment = *event->record()->payment;
+        Likeness like = events::likeness_of(payment);
+        if (money.contains(like.money)) payments.push_back({event->xid, std::move(like), payment.refs.file, day_paid(*event), decided});
+        return base::Ok{};
+    };
+    for (const std::uint64_t lsn : *found)
+        if (auto done = read(lsn, true); !done.ok()) return done.error();
+    auto open = Statement::prepare(connection, "SELECT lsn FROM undecided ORDER BY lsn");
+    if (!open.ok()) return open.error();
+    auto step = open->step();
+    for (; step == Statement::Step::row; step = open->step())
+        if (auto done = read(static_cast<std::uint64_t>(open->number(0)), false); !done.ok()) return done.error();
+    if (step == Statement::Step::error) return connection.error("cannot search");
+    return payments;
+}
+
+}  // namespace indoubt::storage

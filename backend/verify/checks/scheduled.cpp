@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// 20. A payment that waits for its day does not begin before it, is said to have been paid only if it was, and is not forgotten.
+// Lack of funds ends it only after its day; until then it may go on waiting.
+#include <algorithm>
+#include <map>
+
+#include "events/likeness.h"
+#include "verify/checks/checkers.h"
+#include "verify/checks/standing.h"
+
+namespace indoubt::checks {
+
+namespace {
+
+using events::Day;
+using events::ParkedEnd;
+
+// The driver tells its node which day it is, as long as something waits there.
+std::optional<Day> reported_day(const Event& event) {
+    if (event.kind != EventKind::note || !event.note() || event.note()->count == 0) return std::nullopt;
+    const Day day = static_cast<Day>(event.note()->count);
+    return event.note()->text == "it is " + events::date_text(day) ? std::optional(day) : std::nullopt;
+}
+
+struct Waiting {
+    Index scheduled = never, over = never;
+    Day due = 0;
+    NodeId node;
+    Xid begun = {};  // as which payment it began last
+};
+
+bool committed(const Trace& trace, const Xid& xid) {
+    const Story* story = trace.story(xid);
+    if (!story || !story->heuristics.empty())
+        return true;  // before what the trace tells; or forced, which counts as paid, and its damage is told
+    for (const Written& decision : story->decisions)
+        if (decision.record->outcome == Outcome::commit && in_force(decision) != never) return true;
+    // Where nobody had anything to write down, the decision itself tells.
+    return std::any_of(story->events.begin(), story->events.end(), [&](Index i) {
+        return trace[i].kind == EventKind::decide && trace[i].note() && trace[i].note()->outcome == Outcome::commit;
+    });
+}
+
+bool lacked_funds(const Trace& trace, const Story& attempt) {
+    return std::any_of(attempt.events.begin(), attempt.events.end(), [&](Index i) {
+        const events::Note* note = trace[i].kind == EventKind::answer ? trace[i].note() : nullptr;
+        return note && note->refusal == events::Refusal::insufficient_funds;
+    });
+}
+
+}  // namespace
+
+CheckResult check_scheduled(const Trace& trace, const CheckContext& context) {
+    Finding finding("Parked payments");
+    std::map<std::string, std::map<std::uint64_t, Waiting>> all;  // by key, then by the number of its waiting
+    std::map<NodeId, Day> today;
+    Day last_day = 0;
+    for (Index i = 0; i < trace.size(); ++i) {
+        const Event& event = trace[i];
+        if (event.kind == EventKind::restart) today.erase(event.node);  // each life names its day anew, if something waits in it
+        if (const auto day = reported_day(event)) last_day = today[event.node] = *day;
+        const events::Record* record = event.kind == EventKind::append ? event.record() : nullptr;
+        if (record && record->kind == RecordKind::scheduled && record->parking) {
+            Waiting& one = all[record->idempotency_key][record->low_water];
+            if (one.scheduled != never) continue;  // of several replicas each writes it down
+            one = {i, never, events::day_of(record->parking->due).value_or(0), event.node};
+        }
+        if (record && record->kind == RecordKind::scheduled_over && record->parking) {
+            Waiting& one = all[record->idempotency_key][record->low_water];
+            if (one.over == never) one.over = i;
+            if (record->refusal == events::Refusal::insufficient_funds && one.scheduled != never && last_day != 0) {
+                finding.exercised();
+                if (last_day <= one.due)
+                    finding.broken(trace, i, record->idempotency_key + " is refused for lack of funds before its day has ended");
+            }
+            if (record->parking->end != ParkedEnd::started) continue;
+            finding.exercised();
+            if (!committed(trace, record->parking->xid))
+                finding.broken(trace, i,
+                               record->idempotency_key + " waits no more, for it was paid as " + record->parking->xid.short_text() +
+                                   "; but that was never committed");
+        }
+        if (record && record->kind == RecordKind::lost && !record->spans.empty())  // whether its own were withdrawn, nobody knows any more
+            for (auto& [key, waitings] : all)
+                for (auto& [number, one] : waitings)
+                    if (one.node == event.node && one.over == never && trace[one.scheduled].record()->proof_lsn == 0) one.over = i;
+        if (event.kind != EventKind::submit || !event.note() || !event.note()->payment) continue;
+        const auto known = all.find(event.note()->payment->idempotency_key);
+        if (known == all.end()) continue;
+        Waiting& one = known->second.rbegin()->second;
+        one.begun = event.xid;
+        if (one.over != never || !trace.before(one.scheduled, i) || !today.contains(event.node)) continue;
+        finding.exercised();
+        if (today[event.node] < one.due)
+            finding.broken(
+                trace, i,
+                known->first + " begins on " + events::date_text(today[event.node]) + ", before its day, " + events::date_text(one.due));
+    }
+    if (!context.healed_hlc) return finding.take();
+    for (const auto& [key, waitings] : all)
+        for (const auto& [number, one] : waitings) {
+            if (one.over != never || one.scheduled == never || trace.durable_at(one.scheduled) == never || one.due > last_day) continue;
+            if (trace.gone().contains(one.scheduled)) continue;  // the disk had lied
+            const Story* begun = trace.story(one.begun);
+            if (begun && tied(trace, *begun)) continue;  // it began, and its protocol leaves it blocked
+            if (begun && one.due == last_day && lacked_funds(trace, *begun)) continue;
+            finding.exercised();
+            if (number == waitings.rbegin()->first)
+                finding.broken(trace, one.scheduled, key + " still waits at " + one.node.name() + ", though its day has come");
+        }
+    return finding.take();
+}
+
+}  // namespace indoubt::checks

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a customer was told of a payment last, for whoever takes it over or answers the next call (events/informed_note.h).
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "events/informed_note.h"
+#include "view/fold/given_order.h"
+
+namespace indoubt::advice {
+
+using events::forced_and_informed;
+using events::informed_in;
+using events::informed_note;
+
+struct CustomerInformed {
+    std::string by;
+    std::int64_t hlc = 0;
+    std::vector<std::string> sentences;
+};
+std::optional<CustomerInformed> last_informed(const std::vector<view::GivenOrder>& orders);  // of one payment, in any order
+
+}  // namespace indoubt::advice

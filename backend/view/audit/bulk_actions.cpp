@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/audit/bulk_actions.h"
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+#include <set>
+
+#include "base/wide_sum.h"
+#include "events/stake.h"
+#include "view/audit/order_result.h"
+#include "view/filter/order_filter.h"
+
+namespace indoubt::view {
+
+namespace {
+
+std::string counted(std::size_t count) { return base::decimal_text(static_cast<std::int64_t>(count), 0, true); }
+
+// Anybody may have typed such words as the reason of an order that was carried out.
+std::size_t refused_until(const GivenOrder& order) { return is_refused(order) ? number_in_press(order.reason) : 0; }
+
+void count_in(BulkAction& press, const std::vector<GivenOrder>& orders) {
+    std::set<base::Xid> payments;
+    events::Sums money;
+    std::map<std::string, std::size_t> results;
+    for (const std::uint32_t place : press.orders) {
+        const GivenOrder& order = orders[place];
+        press.all = std::max(press.all, refused_until(order));
+        if (!payments.insert(order.xid).second) continue;
+        if (!order.amount.currency.empty()) events::add(money, order.amount);
+        ++results[shown_result(order)];
+    }
+    press.payments = payments.size();
+    press.all = std::max(press.all, press.payments);
+    for (const auto& [currency, minor] : money) press.money.push_back({minor, currency});
+    press.results.assign(results.begin(), results.end());
+    std::stable_sort(press.results.begin(), press.results.end(), [](const auto& a, const auto& b) { return a.second > b.second; });
+}
+
+}  // namespace
+
+std::size_t number_in_press(std::string_view reason) {
+    constexpr std::string_view begin = "number ", end = " of one order for many payments, ";
+    std::size_t number = 0;
+    if (!reason.starts_with(begin)) return 0;
+    reason.remove_prefix(begin.size());
+    const auto read = std::from_chars(reason.data(), reason.data() + reason.size(), number);
+    reason.remove_prefix(static_cast<std::size_t>(read.ptr - reason.data()));
+    return reason.starts_with(end) ? number : 0;
+}
+
+std::vector<BulkAction> bulk_actions_in(const std::vector<GivenOrder>& orders) {
+    std::map<std::pair<std::string, std::string>, std::set<base::Xid>> payments;
+    std::set<std::pair<std::string, std::string>> counted;  // they were for many, of which perhaps one is listed
+    for (const GivenOrder& order : orders) {
+        if (order.press.empty()) continue;
+        payments[{order.press, order.action}].insert(order.xid);
+        if (refused_until(order) > 1) counted.insert({order.press, order.action});
+    }
+    std::vector<BulkAction> bulk_actions;
+    std::map<std::pair<std::string, std::string>, std::size_t> known;
+    for (std::size_t place = 0; place < orders.size(); ++place) {
+        const std::pair<std::string, std::string> key{orders[place].press, orders[place].action};
+        const bool many = !key.first.empty() && (payments[key].size() > 1 || counted.contains(key));
+        const auto [at, fresh] = many ? known.try_emplace(key, bulk_actions.size()) : std::pair(known.end(), true);
+        if (fresh) bulk_actions.emplace_back();
+        (fresh ? bulk_actions.back() : bulk_actions[at->second]).orders.push_back(static_cast<std::uint32_t>(place));
+    }
+    for (const auto& [key, place] : known) count_in(bulk_actions[place], orders);
+    return bulk_actions;
+}
+
+std::string subject_of(const BulkAction& press) {  // untranslated: the console has words of its own
+    const bool whole = press.all <= press.payments;
+    std::string text = counted(std::max(press.all, press.payments)) + " payments";
+    if (!whole) text += ", " + counted(press.payments) + " listed";
+    for (std::size_t i = 0; i < press.money.size(); ++i)
+        text += (i == 0 ? (whole ? ", " : ": ") : i + 1 == press.money.size() ? " and " : ", ") + base::total_text(press.money[i]);
+    return text;
+}
+
+std::string result_of(const BulkAction& press) {  // untranslated: the console has words of its own
+    if (press.results.size() == 1) return press.results.front().first;
+    std::string text;
+    for (const auto& [result, count] : press.results) text += (text.empty() ? "" : ", ") + counted(count) + " " + result;
+    return text;
+}
+
+}  // namespace indoubt::view

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/filter/scheduled_filter.h"
+
+#include <algorithm>
+
+namespace indoubt::view {
+
+base::Result<ScheduledFilter> ScheduledFilter::parse(std::string text) {
+    ScheduledFilter filter;
+    constexpr std::string_view field = "state:";
+    for (std::size_t at = text.find(field); at != text.npos; at = text.find(field, at)) {
+        const std::size_t end = std::min(text.find_first_of(" )", at), text.size());
+        std::vector<events::ParkedEnd> named;
+        for (std::size_t from = at + field.size(); from < end;) {
+            const std::size_t to = std::min(text.find(',', from), end);
+            for (int i = 0; i <= events::scheduled_ends; ++i)
+                if (events::word(static_cast<events::ParkedEnd>(i)) == text.substr(from, to - from))
+                    named.push_back(static_cast<events::ParkedEnd>(i));
+            from = to + 1;
+        }
+        const bool alone = at == 0 || text[at - 1] == ' ';
+        if (named.empty() || !alone)
+            return base::invalid_argument("filter: the state of a parked payment is waiting, started, refused, withdrawn or expired");
+        filter.m_states = std::move(named);
+        text.erase(at, end - at);
+    }
+    auto rest = Filter::parse(text);
+    if (!rest) return rest.error();
+    filter.m_rest = std::move(*rest);
+    return filter;
+}
+
+bool ScheduledFilter::matches(const ScheduledRow& row, const FilterContext& context) const {
+    if (!m_states.empty() && std::find(m_states.begin(), m_states.end(), row.end()) == m_states.end()) return false;
+    if (m_rest.empty()) return true;
+    Transaction payment;  // as what it will be
+    payment.xid = row.xid();
+    payment.payment = row.payment();
+    payment.whole_payment = true;
+    payment.begun_hlc = payment.last_hlc = row.scheduled_hlc;
+    payment.reason = row.reason();
+    return m_rest.matches(payment, context);
+}
+
+}  // namespace indoubt::view

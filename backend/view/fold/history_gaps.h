@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Nobody wrote down how a node stood: whether it was up, and which faults there were. Such a time begins with an event that says so, and
+// ends with the node's next start that was told. Only a past that was read from disks has such events.
+#pragma once
+#include "events/event.h"
+
+namespace indoubt::view {
+
+bool begins_gap(const events::Event& event);
+events::Event gap_from(base::NodeId node, std::int64_t hlc);
+
+}  // namespace indoubt::view

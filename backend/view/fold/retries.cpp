@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/fold/retries.h"
+
+#include <algorithm>
+#include <limits>
+#include <map>
+#include <string>
+#include <tuple>
+
+#include "base/hash.h"
+
+namespace indoubt::view {
+
+namespace {
+
+using base::NodeId;
+using events::Event;
+using events::EventKind;
+using events::EventRef;
+using events::RecordKind;
+
+constexpr std::string_view trying_again = "of trying again: ";
+constexpr std::size_t alone = std::numeric_limits<std::size_t>::max();
+
+// What becomes of a message, and that a record is on disk: it stays or goes with what it follows.
+bool follows(EventKind kind) {
+    return kind == EventKind::receive || kind == EventKind::drop || kind == EventKind::hold || kind == EventKind::release ||
+           kind == EventKind::durable;
+}
+
+// What each new attempt of an election, a termination or a takeover writes down: the last ones count.
+bool of_an_attempt(const events::Record& record) {
+    return record.kind == RecordKind::promised || record.kind == RecordKind::accepted || record.kind == RecordKind::elected ||
+           record.kind == RecordKind::pre_committed || record.kind == RecordKind::pre_aborted;
+}
+
+using Key = std::tuple<EventKind, NodeId, NodeId, std::uint64_t, EventKind>;
+
+// Equal for two events that are the same try; the last part is what became of it. 0 as the fourth: it is no try.
+Key key_of(const Event& event, EventKind fate) {
+    std::uint64_t what = 0;
+    if (const events::Message* message = event.message()) {
+        what = static_cast<std::uint64_t>(message->kind);
+    } else if (const events::Record* record = event.record()) {
+        if (event.kind == EventKind::append && of_an_attempt(*record)) {
+            base::Hasher hasher;
+            hasher.add(static_cast<std::uint64_t>(record->kind)).add(record->coordinator ? 1u : 0u);
+            if (record->agreement)
+                for (const auto& vote : record->agreement->votes) hasher.add(vote.node.packed());
+            what = hasher.value() | 1;
+        }
+    } else if (event.kind == EventKind::ask || event.kind == EventKind::timer) {
+        base::Hasher hasher;
+        if (event.kind == EventKind::timer && event.note()) hasher.add(event.note()->text);
+        what = hasher.value() | 1;
+    }
+    return {event.kind, event.node, event.peer, what, fate};
+}
+
+// What a gap says of it; empty: it needs none.
+std::string tried(const Event& event) {
+    if (event.kind == EventKind::send) return std::string(events::word(event.message()->kind));
+    if (event.kind == EventKind::ask) return std::string(events::word(event.kind));
+    if (event.kind == EventKind::append) return std::string(events::word(event.record()->kind));
+    return {};
+}
+
+void count(Event& gap, std::uint64_t more, std::int64_t until_hlc) {
+    auto note = std::make_shared<events::Note>(*gap.note());
+    note->count += more;
+    note->duration_ns = std::max(note->duration_ns, until_hlc - gap.hlc);
+    gap.payload = std::shared_ptr<const events::Note>(std::move(note));
+}
+
+Event gap_at(const Event& first, const std::string& text) {
+    auto note = std::make_shared<events::Note>();
+    note->text = std::string(trying_again) + text;
+    Event gap;
+    gap.node = first.node;
+    gap.incarnation = first.incarnation;
+    gap.seq = first.seq;
+    gap.hlc = first.hlc;
+    gap.at_ns = first.at_ns;
+    gap.xid = first.xid;
+    gap.peer = first.peer;
+    gap.kind = EventKind::gap;
+    gap.payload = std::shared_ptr<const events::Note>(std::move(note));
+    return gap;
+}
+
+}  // namespace
+
+std::string_view tried_again(const Event& event) {
+    if (event.kind != EventKind::gap || event.xid.empty() || !event.note() || !event.note()->text.starts_with(trying_again)) return {};
+    return std::string_view(event.note()->text).substr(trying_again.size());
+}
+
+std::optional<events::MessageKind> message_tried_again(const Event& event) {
+    const std::string_view what = event.peer.empty() ? std::string_view() : tried_again(event);
+    if (what.empty()) return std::nullopt;
+    for (int i = 1; i <= events::message_kinds; ++i)
+        if (const auto kind = static_cast<events::MessageKind>(i); events::word(kind) == what) return kind;
+    return std::nullopt;
+}
+
+std::string gap_label(const Event& gap) {
+    const events::Note* note = gap.note();
+    if (!note) return "events missing";
+    const std::string_view what = tried_again(gap);
+    if (what.empty()) return note->count == 1 ? "1 event missing" : std::to_string(note->count) + " events missing";
+    return (note->count == 1 ? "once more: " : std::to_string(note->count) + " times more: ") + std::string(what) +
+           (gap.peer.empty() ? "" : " to " + gap.peer.name());
+}
+
+void leave_out_tries(std::vector<Event>& events) {
+    std::map<EventRef, std::size_t> leads;
+    std::vector<std::size_t> leader(events.size(), alone);
+    std::vector<EventKind> fate(events.size(), EventKind::note);
+    for (std::size_t i = 0; i < events.size(); ++i) {
+        const Event& event = events[i];
+        if (event.kind == EventKind::send || event.kind == EventKind::append) leads[event.ref()] = i;
+        if (!follows(event.kind) || event.causes.empty()) continue;
+        const auto lead = leads.find(event.causes.front());
+        if (lead == leads.end()) continue;
+        leader[i] = lead->second;
+        if (event.kind != EventKind::durable) fate[lead->second] = event.kind;
+    }
+
+    std::map<Key, std::vector<std::size_t>> tries;
+    for (std::size_t i = 0; i < events.size(); ++i) {
+        if (leader[i] != alone || events[i].kind == EventKind::gap) continue;
+        const Key key = key_of(events[i], fate[i]);
+        if (std::get<3>(key) != 0) tries[key].push_back(i);
+    }
+    std::vector<bool> goes(events.size());
+    for (const auto& [key, places] : tries)
+        for (std::size_t n = first_tries; n + last_tries < places.size(); ++n) goes[places[n]] = true;
+
+    std::map<std::tuple<NodeId, NodeId, std::string>, std::size_t> gaps;  // their places in `kept`
+    std::vector<Event> kept;
+    for (std::size_t i = 0; i < events.size(); ++i) {
+        Event& event = events[i];
+        const bool out = leader[i] != alone ? goes[leader[i]] : goes[i];
+        if (!out) {
+            if (const auto what = tried_again(event); !what.empty()) gaps[{event.node, event.peer, std::string(what)}] = kept.size();
+            kept.push_back(std::move(event));
+            continue;
+        }
+        if (leader[i] != alone) continue;
+        const std::string text = tried(event);
+        if (text.empty()) continue;
+        const auto [gap, is_new] = gaps.try_emplace({event.node, event.peer, text}, kept.size());
+        if (is_new) kept.push_back(gap_at(event, text));
+        count(kept[gap->second], 1, event.hlc);
+    }
+    events = std::move(kept);
+}
+
+}  // namespace indoubt::view

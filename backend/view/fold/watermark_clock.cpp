@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/fold/watermark_clock.h"
+
+#include <algorithm>
+
+namespace indoubt::view {
+
+void WatermarkClock::reach(std::int64_t hlc, std::int64_t at) {
+    if (hlc < m_watermark) return;
+    m_watermark = hlc;
+    m_watermark_at = at;
+}
+
+// Whoever has the newest event has all that was told by then. Else more is on its way, and time stands: it never goes back.
+void WatermarkClock::compare(std::int64_t at) {
+    const bool waits = m_heard < m_clock.newest_hlc;
+    if (waits && !m_waits && m_watermark != 0) reach(hlc(at), at);
+    if (!waits) reach(m_clock.told_hlc, at);
+    m_waits = waits;
+}
+
+void WatermarkClock::heard(std::int64_t newest_hlc, std::int64_t at) {
+    if (newest_hlc <= m_heard) return;
+    m_heard = newest_hlc;
+    reach(newest_hlc, at);
+    if (m_waits) compare(at);
+}
+
+// The clock was read between question and answer. What is known of it better than that stays.
+void WatermarkClock::answered(const Clock& clock, std::int64_t asked_at, std::int64_t came_at) {
+    const std::int64_t least = clock.now_hlc - came_at, most = clock.now_hlc - asked_at;
+    m_ahead = m_answered ? std::clamp(m_ahead, least, std::max(least, most)) : least;
+    m_answered = true;
+    m_clock = clock;
+    compare(came_at);
+}
+
+std::int64_t WatermarkClock::now(std::int64_t at) const { return std::max(at + m_ahead, m_watermark); }
+
+std::int64_t WatermarkClock::hlc(std::int64_t at) const {
+    if (m_watermark == 0) return now(at);  // nothing is shown that could be judged
+    if (m_waits) return m_watermark;
+    return std::min(m_watermark + std::clamp<std::int64_t>(at - m_watermark_at, 0, runs_on_ns), now(at));
+}
+
+}  // namespace indoubt::view

@@ -1,0 +1,317 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Each way against an end of its own: a server on loopback, a script that is called sendmail, a message bus that the test starts. Nothing
+// else is ever asked.
+#include <arpa/inet.h>
+#include <httplib.h>
+#include <sys/socket.h>
+#include <systemd/sd-bus.h>
+#include <unistd.h>
+
+#include <QFile>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QProcess>
+#include <QTemporaryDir>
+#include <atomic>
+#include <thread>
+
+#include "alerts/channels/metrics_server.h"
+#include "alerts/channels/notifier.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+namespace {
+
+channels::Message alert(const std::string& rule = "many refusals") {
+    return {{rule, 1'700'000'000'000'000'000, true, "25 % of 40 payments were refused within 5 min", "party:\"<b> & Söhne\""},
+            "Local sandbox",
+            false};
+}
+
+// Answers every POST with the next status, and keeps what came.
+class Hook {
+  public:
+    explicit Hook(std::vector<int> statuses) : m_statuses(std::move(statuses)) {
+        m_server.Post("/hook", [this](const httplib::Request& request, httplib::Response& response) {
+            std::lock_guard lock(m_mutex);
+            response.status = m_statuses[std::min(m_bodies.size(), m_statuses.size() - 1)];
+            m_bodies.push_back(request.body);
+        });
+        m_port = m_server.bind_to_any_port("127.0.0.1");
+        m_thread = std::thread([this] { m_server.listen_after_bind(); });
+    }
+    ~Hook() {
+        m_server.stop();
+        m_thread.join();
+    }
+    std::string address() const { return "http://127.0.0.1:" + std::to_string(m_port) + "/hook"; }
+    std::vector<std::string> bodies() {
+        std::lock_guard lock(m_mutex);
+        return m_bodies;
+    }
+
+  private:
+    httplib::Server m_server;
+    int m_port = 0;
+    std::mutex m_mutex;
+    const std::vector<int> m_statuses;
+    std::vector<std::string> m_bodies;
+    std::thread m_thread;
+};
+
+// A bus of the test's own, on which somebody shows notifications.
+class Desktop {
+  public:
+    explicit Desktop(const QString& directory) {
+        m_daemon.start("dbus-daemon",
+                       {"--session", "--nofork", "--nopidfile", "--address=unix:path=" + directory + "/bus", "--print-address"});
+        m_up = m_daemon.waitForStarted() && m_daemon.waitForReadyRead(10'000);
+        if (!m_up) return;
+        qputenv("DBUS_SESSION_BUS_ADDRESS", m_daemon.readLine().trimmed());
+        m_thread = std::thread([this] { serve(); });
+        while (!m_serves) std::this_thread::yield();
+    }
+    ~Desktop() {
+        m_stops = true;
+        if (m_thread.joinable()) m_thread.join();
+        m_daemon.kill();
+        m_daemon.waitForFinished();
+    }
+    bool up() const { return m_up; }
+    std::string title, body;
+
+  private:
+    static int notify(sd_bus_message* call, void* self, sd_bus_error*) {
+        const char *program = nullptr, *icon = nullptr, *title = nullptr, *body = nullptr;
+        std::uint32_t replaces = 0;
+        if (sd_bus_message_read(call, "susss", &program, &replaces, &icon, &title, &body) < 0) return -EINVAL;
+        static_cast<Desktop*>(self)->title = title;
+        static_cast<Desktop*>(self)->body = body;
+        return sd_bus_reply_method_return(call, "u", 1U);
+    }
+    void serve() {
+        static const sd_bus_vtable methods[] = {SD_BUS_VTABLE_START(0),
+                                                SD_BUS_METHOD("Notify", "susssasa{sv}i", "u", &Desktop::notify, SD_BUS_VTABLE_UNPRIVILEGED),
+                                                SD_BUS_VTABLE_END};
+        sd_bus* bus = nullptr;
+        sd_bus_open_user(&bus);
+        sd_bus_add_object_vtable(bus, nullptr, "/org/freedesktop/Notifications", "org.freedesktop.Notifications", methods, this);
+        sd_bus_request_name(bus, "org.freedesktop.Notifications", 0);
+        m_serves = true;
+        while (!m_stops)
+            if (sd_bus_process(bus, nullptr) == 0) sd_bus_wait(bus, 20'000);
+        sd_bus_close_unref(bus);
+    }
+    QProcess m_daemon;
+    bool m_up = false;
+    std::atomic<bool> m_serves{false}, m_stops{false};
+    std::thread m_thread;
+};
+
+}  // namespace
+
+class ChannelsTest : public QObject {
+    Q_OBJECT
+    const std::atomic<bool> m_go_on{false};
+    QTemporaryDir m_directory;
+    const QByteArray m_path = qgetenv("PATH");
+
+    // The first of its kind in PATH; it keeps what it was told, and with which words.
+    void make_sendmail(const char* script) {
+        QFile file(m_directory.filePath("sendmail"));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(script);
+        file.close();
+        QVERIFY(file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
+        qputenv("PATH", m_directory.path().toUtf8() + ":" + m_path);
+        qputenv("MAIL_FILE", m_directory.filePath("mail").toUtf8());
+    }
+    QByteArray mail() const {
+        QFile file(m_directory.filePath("mail"));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+
+  private slots:
+    void cleanup() { qputenv("PATH", m_path); }
+
+    void a_webhook_gets_the_alert_as_json() {
+        Hook hook({204});
+        const auto sent = channels::post(hook.address(), alert(), m_go_on);
+        QVERIFY2(sent.ok(), sent.ok() ? "" : sent.error().message.c_str());
+        const auto json = QJsonDocument::fromJson(QByteArray::fromStdString(hook.bodies().at(0))).object();
+        QCOMPARE(json.value("kind").toString(), QString("alert"));
+        QCOMPARE(json.value("rule").toString(), QString("many refusals"));
+        QCOMPARE(json.value("since").toString(), QString("2023-11-14T22:13:20Z"));
+        QCOMPARE(json.value("filter").toString(), QString("party:\"<b> & Söhne\""));
+        QVERIFY(json.value("rings").toBool() && !json.value("test").toBool(true));
+    }
+
+    // The network may be what is wrong, and for longer than a few tries take.
+    void a_webhook_that_fails_is_tried_until_the_alert_arrives() {
+        Hook hook({500, 503, 500, 500, 500, 200});
+        std::atomic<int> arrived{0};
+        channels::Notifier notifier(std::chrono::milliseconds(1), [&](const events::Alert&, rules::ChannelKind) { ++arrived; });
+        notifier.use({hook.address(), {}});
+        notifier.dispatch(alert(), {rules::ChannelKind::webhook});
+        QTRY_COMPARE_WITH_TIMEOUT(arrived.load(), 1, 30'000);
+        QCOMPARE(hook.bodies().size(), std::size_t{6});
+        QTRY_COMPARE(notifier.trouble(), std::string());
+    }
+
+    void an_address_that_is_repaired_gets_what_waits() {
+        Hook bad({500}), good({200});
+        channels::Notifier notifier(std::chrono::hours(1));
+        notifier.use({bad.address(), {}});
+        notifier.dispatch(alert("another"), {rules::ChannelKind::webhook});
+        QTRY_VERIFY(
+            QString::fromStdString(notifier.trouble()).contains("\"another\" did not reach anybody. webhook: the server answered 500"));
+        notifier.use({good.address(), {}});
+        QTRY_COMPARE(good.bodies().size(), std::size_t{1});
+        QCOMPARE(bad.bodies().size(), std::size_t{1});
+    }
+
+    void of_a_rule_only_the_newest_word_waits() {
+        Hook bad({500}), good({200});
+        channels::Notifier notifier(std::chrono::hours(1));
+        notifier.use({bad.address(), {}});
+        notifier.dispatch(alert("gone"), {rules::ChannelKind::webhook});
+        notifier.dispatch(alert("over"), {rules::ChannelKind::webhook});
+        QTRY_COMPARE(bad.bodies().size(), std::size_t{2});
+        channels::Message over = alert("over");
+        over.alert.firing = false;
+        notifier.dispatch(alert("gone"), {});
+        notifier.dispatch(over, {rules::ChannelKind::webhook});
+        QTRY_COMPARE(bad.bodies().size(), std::size_t{3});
+        notifier.use({good.address(), {}});
+        QTRY_COMPARE(good.bodies().size(), std::size_t{1});
+        QVERIFY(good.bodies().at(0).find("\"rule\":\"over\",\"rings\":false") != std::string::npos);
+    }
+
+    // Nobody needs to hear for ever that something is over.
+    void that_it_is_over_is_given_up_some_day() {
+        Hook bad({500});
+        channels::Notifier notifier(std::chrono::milliseconds(0));
+        notifier.use({bad.address(), {}});
+        channels::Message over = alert("over");
+        over.alert.firing = false;
+        notifier.dispatch(over, {rules::ChannelKind::webhook});
+        QTRY_COMPARE_WITH_TIMEOUT(bad.bodies().size(), std::size_t{channels::Notifier::tries_when_over}, 30'000);
+        notifier.dispatch(alert(), {rules::ChannelKind::webhook});
+        QTRY_VERIFY(bad.bodies().back().find("many refusals") != std::string::npos);
+        const auto bodies = bad.bodies();
+        QCOMPARE(std::count_if(bodies.begin(), bodies.end(), [](const auto& body) { return body.find("\"over\"") != std::string::npos; }),
+                 std::ptrdiff_t{channels::Notifier::tries_when_over});
+    }
+
+    // What one way says does not hide what another has failed to.
+    void the_trouble_of_each_channel_is_kept_apart() {
+        Hook bad({500}), good({200});
+        channels::Notifier notifier(std::chrono::hours(1));
+        notifier.use({good.address(), {}});
+        notifier.dispatch(alert("first"), {rules::ChannelKind::mail});
+        QTRY_VERIFY(notifier.trouble().find("mail: no address is set") != std::string::npos);
+        notifier.dispatch(alert("second"), {rules::ChannelKind::webhook});
+        QTRY_COMPARE(good.bodies().size(), std::size_t{1});
+        notifier.use({bad.address(), {}});
+        notifier.dispatch(alert("third"), {rules::ChannelKind::webhook});
+        QTRY_VERIFY(notifier.trouble().find("the server answered 500") != std::string::npos);
+        QVERIFY(notifier.trouble().find("mail: no address is set") != std::string::npos);
+    }
+
+    void a_webhook_that_hangs_holds_up_no_mail() {
+        make_sendmail("#!/bin/sh\ncat > \"$MAIL_FILE\"\n");
+        QFile::remove(m_directory.filePath("mail"));
+        const int silent = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);  // takes the call, and never answers
+        sockaddr_in place{};
+        place.sin_family = AF_INET;
+        place.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+        socklen_t size = sizeof place;
+        QVERIFY(::bind(silent, reinterpret_cast<sockaddr*>(&place), size) == 0 && ::listen(silent, 8) == 0);
+        QVERIFY(::getsockname(silent, reinterpret_cast<sockaddr*>(&place), &size) == 0);
+        {
+            channels::Notifier notifier;
+            notifier.use({"http://127.0.0.1:" + std::to_string(ntohs(place.sin_port)) + "/hook", {"ops@example.org"}});
+            notifier.notify_via(alert(), {rules::ChannelKind::webhook, rules::ChannelKind::mail});
+            QTRY_VERIFY(mail().contains("ops@example.org"));
+        }
+        ::close(silent);
+    }
+
+    void a_channel_without_an_address_says_how_to_set_one() {
+        channels::Notifier notifier;
+        for (const auto channel : {rules::ChannelKind::webhook, rules::ChannelKind::mail}) {
+            const auto notified = notifier.test(channel, alert());
+            QVERIFY(!notified.ok() && notified.error().message.find("`indoubtctl channel set --") != std::string::npos);
+        }
+    }
+
+    void a_mail_is_whole_and_nothing_typed_becomes_a_header() {
+        make_sendmail("#!/bin/sh\n{ echo \"$@\"; cat; } > \"$MAIL_FILE\"\n");
+        auto message = alert("Zoë\r\nBcc: all@example.org " + std::string(100, 'x'));
+        message.alert.text = "line\n.\nBcc: x";
+        const auto sent = channels::mail({"ops@example.org", "night@example.org"}, message, m_go_on);
+        QVERIFY2(sent.ok(), sent.ok() ? "" : sent.error().message.c_str());
+        const QByteArray all = mail().replace("\r\n", "\n");
+        QVERIFY2(all.startsWith("-t -i\nTo: ops@example.org,\n night@example.org\nSubject: =?UTF-8?B?"), all);
+        const QByteArray head = all.left(all.indexOf("\n\n")), body = QByteArray::fromBase64(all.mid(head.size()).replace("\n", ""));
+        QVERIFY2(!head.contains("Bcc") && head.contains("charset=utf-8"), head);
+        QVERIFY2(body.startsWith("line\n.\nBcc: x\nSince: 2023-11-14T22:13:20Z\n") && body.contains("Payments: party:\"<b> & Söhne\""),
+                 body);
+        QByteArray subject;
+        for (const auto& word : head.mid(head.indexOf("=?")).split('\n'))
+            if (word.trimmed().startsWith("=?UTF-8?B?")) {
+                QVERIFY(word.trimmed().size() <= 75);
+                subject += QByteArray::fromBase64(word.trimmed().mid(10).chopped(2));
+            }
+        QCOMPARE(subject, QByteArray::fromStdString(channels::title(message)));
+    }
+
+    void a_mail_program_that_refuses_is_named() {
+        make_sendmail("#!/bin/sh\ncat > /dev/null\nexit 75\n");
+        const auto sent = channels::mail({"ops@example.org"}, alert(), m_go_on);
+        QVERIFY(!sent.ok());
+        QVERIFY2(sent.error().message.ends_with("refused it with exit code 75"), sent.error().message.c_str());
+        make_sendmail("#!/bin/sh\nexec sleep 60\n");  // whoever stops does not wait for it
+        const std::atomic<bool> stops{true};
+        const auto stopped = channels::mail({"ops@example.org"}, alert(), stops);
+        QVERIFY(!stopped.ok());
+        QCOMPARE(stopped.error().message, std::string("mail: the cluster is stopping"));
+    }
+
+    void a_desktop_shows_words_and_no_markup() {
+        const Desktop desktop(m_directory.path());
+        if (!desktop.up()) QSKIP("there is no dbus-daemon here");
+        const auto sent = channels::notify_desktop(alert());
+        QVERIFY2(sent.ok(), sent.ok() ? "" : sent.error().message.c_str());
+        QCOMPARE(desktop.title, std::string("Indoubt: many refusals"));
+        QVERIFY2(desktop.body.find("party:\"&lt;b&gt; &amp; Söhne\"") != std::string::npos, desktop.body.c_str());
+    }
+
+    void without_a_session_it_says_who_could_see_it() {
+        qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=" + m_directory.path().toUtf8() + "/nothing");
+        const auto sent = channels::notify_desktop(alert());
+        QVERIFY(!sent.ok());
+        QVERIFY2(sent.error().message.find("there is no session bus") != std::string::npos, sent.error().message.c_str());
+    }
+
+    void metrics_need_the_token_and_stay_on_this_machine() {
+        for (const char* listen : {"0.0.0.0:0", "example.org:80", "127.0.0.1", "127.0.0.1:x", "127.0.0.1:70000", ":0"})
+            QVERIFY2(!channels::MetricsServer::start(listen, "secret", [] { return std::string(); }).ok(), listen);
+        const auto server = channels::MetricsServer::start("127.0.0.1:0", "secret", [] { return std::string("up 1\n"); });
+        QVERIFY2(server.ok(), server.ok() ? "" : server.error().message.c_str());
+        QVERIFY(!channels::MetricsServer::start((*server)->address(), "secret", [] { return std::string(); }).ok());  // the port is taken
+        httplib::Client client("http://" + (*server)->address());
+        for (const char* header : {"", "Bearer", "Bearer ", "Bearer secre", "Bearer secrets", "Basic secret"}) {
+            const auto refused = client.Get("/metrics", httplib::Headers{{"Authorization", header}});
+            QVERIFY2(refused && refused->status == 401 && refused->body.find("up 1") == std::string::npos, header);
+        }
+        const auto notified = client.Get("/metrics", httplib::Headers{{"Authorization", "Bearer secret"}});
+        QVERIFY(notified && notified->status == 200);
+        QCOMPARE(notified->body, std::string("up 1\n"));
+        QCOMPARE(notified->get_header_value("Connection"), std::string("close"));  // whoever stops does not wait for the next question
+    }
+};
+
+INDOUBT_TEST(ChannelsTest);
+#include "channels_test.moc"

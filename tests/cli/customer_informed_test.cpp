@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a customer was told goes into the log, and from there into the report of the payment.
+#include "cli/process.h"
+#include "support/test_main.h"
+
+using namespace indoubt::tests;
+
+class CustomerInformedTest : public QObject {
+    Q_OBJECT
+
+    // A sentence each, and nothing that was told is left out.
+    static QString informed(const Answer& report, const QString& name) {
+        QStringList sentences;
+        bool on = false;
+        for (const auto& one : report.json().value("facts").toArray()) {
+            const auto fact = one.toObject();
+            if (const QString of = fact.value("name").toString(); !of.isEmpty()) on = of == name;
+            if (on) sentences << fact.value("text").toString();
+        }
+        return sentences.join(' ');
+    }
+
+  private slots:
+    void the_report_says_what_the_customer_was_told_last_by_whom_and_when() {
+        const Daemon daemon;
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        QCOMPARE(daemon.ctl({"fault", "add", "crash before force COMMIT at T"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--first", "--reference", "INV-7"}).code, 1);
+        QCOMPARE(informed(daemon.json({"report", "payment", "INV-7"}), "the customer was told"), QString());
+
+        const QString advised = daemon.json({"tx", "advise", "INV-7"}).json().value("tell_customer").toString();
+        QVERIFY2(advised.contains("Please do not pay again"), qPrintable(advised));
+        QVERIFY(daemon.ctl({"tx", "advise", "INV-7"}).out.contains("Tell the customer: " + advised));
+        const Answer noted = daemon.ctl({"tx", "note", "INV-7", "--told", "--as", "ben"});
+        QVERIFY2(noted.code == 0, noted.text());
+        const Answer report = daemon.json({"report", "payment", "INV-7"});
+        QVERIFY2(informed(report, "the customer was told") == advised, report.text());
+        QVERIFY2(informed(report, "told by").contains(QRegularExpression("^ben, .*\\d\\d:\\d\\d:\\d\\d")), report.text());
+
+        QCOMPARE(daemon.ctl({"tx", "note", "INV-7", "We call back at noon.", "--told", "--as", "ana"}).code, 0);
+        QCOMPARE(daemon.ctl({"tx", "note", "INV-7", "told the customer: nothing", "--as", "eve"}).code, 0);  // a remark like any other
+        const Answer later = daemon.json({"report", "payment", "INV-7"});
+        QVERIFY2(informed(later, "the customer was told") == "We call back at noon." && informed(later, "told by").startsWith("ana, "),
+                 later.text());
+    }
+};
+
+INDOUBT_TEST(CustomerInformedTest);
+#include "customer_informed_test.moc"

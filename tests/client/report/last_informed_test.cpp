@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a customer was told last, and when: of one payment's orders.
+#include "events/approval.h"
+#include "support/test_main.h"
+#include "view/advice/customer_informed.h"
+
+using namespace indoubt;
+using events::OrderKind;
+
+namespace {
+
+view::GivenOrder given(std::int64_t hlc, std::string action, const char* actor, std::string reason) {
+    view::GivenOrder order;
+    order.hlc = hlc;
+    order.action = std::move(action);
+    order.actor = actor;
+    order.reason = std::move(reason);
+    return order;
+}
+
+}  // namespace
+
+class LastInformedTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void what_was_told_before_an_approval_has_the_time_of_who_wrote_it() {
+        const std::string reason = events::forced_and_informed("the customer waits", "we call back");
+        const std::string forced(events::word(OrderKind::force_rollback));
+        std::vector<view::GivenOrder> orders{
+            given(100, events::text(events::Asked{OrderKind::force_rollback, base::NodeId::of("A")}), "ben", reason),
+            given(200, std::string(events::word(OrderKind::approve_request)), "ana", ""),
+            given(201, forced, "ben", events::text(events::Approved{"ana", reason}))};
+        auto informed = advice::last_informed({orders.front()});  // nobody has answered it
+        QVERIFY(informed);
+        QCOMPARE(informed->sentences, std::vector<std::string>{"we call back"});
+        informed = advice::last_informed(orders);
+        QVERIFY(informed);
+        QCOMPARE(informed->hlc, std::int64_t{100});
+        QCOMPARE(informed->by, std::string("ben"));
+        QCOMPARE(informed->sentences, std::vector<std::string>{"we call back"});
+
+        // What somebody told them while the request was open came later.
+        orders.push_back(given(150, std::string(events::word(OrderKind::note)), "cem", events::informed_note({"It takes until noon."})));
+        informed = advice::last_informed(orders);
+        QCOMPARE(informed->by, std::string("cem"));
+        QCOMPARE(informed->hlc, std::int64_t{150});
+    }
+};
+
+INDOUBT_TEST(LastInformedTest);
+#include "last_informed_test.moc"

@@ -1,0 +1,429 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=120
+// Two people at the Desk: one asks to force an outcome, the other finds it in a queue of its own, and approves it.
+#include <QAbstractButton>
+#include <QLabel>
+#include <QLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSettings>
+#include <QSignalSpy>
+#include <algorithm>
+
+#include "net/security/token.h"
+#include "places/desk/desk_place.h"
+#include "places/desk/force_dialog.h"
+#include "places/desk/request_box.h"
+#include "shell/startup/parts.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/segmented_control.h"
+
+using namespace indoubt;
+using base::NodeId;
+
+namespace {
+
+struct Seat {
+    explicit Seat(tests::LiveCluster& cluster)
+        : Seat(std::shared_ptr<client::OperatorClient>(std::shared_ptr<void>(), &cluster.client())) {}
+    explicit Seat(std::shared_ptr<client::OperatorClient> with) : client(std::move(with)) {
+        parts.executor.setClient(client);
+        parts.feed.attach(client);
+        desk.resize(1376, 800);
+        desk.show();
+    }
+    ~Seat() { parts.feed.detach(); }
+    bool ready() {
+        const auto people = client->people();
+        parts.people.read();  // as the window does when it has connected
+        return people.ok() &&
+               QTest::qWaitFor(
+                   [&] { return parts.session.people() == *people && parts.feed.newest().account_count() >= 5 && !parts.feed.reading(); },
+                   15'000);
+    }
+    bool sees(const base::Xid& xid, const std::function<bool(const view::Transaction&)>& wanted) {
+        return QTest::qWaitFor(
+            [&] {
+                const auto payment = parts.feed.newest().find(xid);
+                desk.activate();
+                return payment && wanted(*payment);
+            },
+            15'000);
+    }
+    template <class Widget>
+    Widget* find(const char* name) {
+        return desk.findChild<Widget*>(QLatin1String(name));
+    }
+
+    std::shared_ptr<client::OperatorClient> client;
+    console::shell::Parts parts;
+    console::desk::DeskPlace desk{parts.context};
+};
+
+// A payment of 120.00 EUR whose branches are all in doubt, where above 100.00 EUR it takes two people. Empty: it did not come to that.
+base::Xid in_doubt_above_the_amount(tests::LiveCluster& cluster, const std::string& reference) {
+    if (!cluster.start().ok()) return {};
+    auto& client = cluster.client();
+    const view::UserChange second{view::UserChange::Change::second, {}, {10000, base::Currency::of("EUR")}, "Ana Ruiz", "", "once"};
+    if (!client.change_users(second).ok() || !client.add_fault("crash before force COMMIT at T", "Ana Ruiz").ok()) return {};
+    (void)client.submit(tests::story_payment(reference), std::nullopt, client::Wait::decided);
+    const auto found = client.resolve_reference(reference);
+    const auto all_in_doubt = [](const view::Transaction& t) {
+        return std::all_of(t.branches.begin(), t.branches.end(), [](const auto& branch) { return branch.in_doubt(); });
+    };
+    return found.ok() && cluster.until(*found, all_in_doubt) ? *found : base::Xid();
+}
+
+// A client with a token of their own; null: it did not come to that.
+std::shared_ptr<client::OperatorClient> add_person(tests::LiveCluster& cluster, const view::Person& person) {
+    const std::string file = cluster.path() + "-" + person.name.substr(0, 3) + ".token";
+    const auto token = cluster.client().change_users({view::UserChange::Change::add, person, {}, "Mara", "", person.name});
+    if (!token || !security::write_token_file(file, *token).ok()) return nullptr;
+    auto made = client::connect({{cluster.cluster().address(), file}});
+    return made ? std::shared_ptr<client::OperatorClient>(std::move(*made)) : nullptr;
+}
+
+bool set_limit(tests::LiveCluster& cluster, std::int64_t minor) {  // below 0: none
+    return cluster.client()
+        .change_users({view::UserChange::Change::second, {}, {minor, base::Currency::of("EUR")}, "Mara", "", console::feed::newKey()})
+        .ok();
+}
+
+// Filled in, and open for as long as it is looked at.
+struct OpenForce {
+    OpenForce(Seat& seat, const base::Xid& xid) : dialog(seat.parts.context, xid, {NodeId::of("A"), events::Outcome::abort}, nullptr) {
+        dialog.setAttribute(Qt::WA_DeleteOnClose, false);
+        dialog.show();
+        dialog.findChild<QLineEdit*>(QStringLiteral("forceReason"))->setText(QStringLiteral("the customer waits"));
+        dialog.findChild<QLineEdit*>(QStringLiteral("forceAmount"))->setText(QStringLiteral("120.00"));
+    }
+    QString words() const {
+        QString all;
+        for (const auto* label : dialog.findChildren<QLabel*>())
+            if (label->isVisible()) all += label->text() + u'\n';
+        return all;
+    }
+    console::desk::ForceDialog dialog;
+};
+
+}  // namespace
+
+class DeskApprovalTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void init() { QSettings().clear(); }
+
+    void what_one_person_asks_for_another_approves() {
+        tests::LiveCluster cluster;
+        const base::Xid xid = in_doubt_above_the_amount(cluster, "TWO");
+        QVERIFY(!xid.empty());
+        auto& client = cluster.client();
+
+        Seat seat(cluster);
+        QVERIFY(seat.ready());
+        auto* queue = seat.find<QAbstractButton>("queue.6");
+        QVERIFY(queue && queue->isHidden());
+        seat.parts.selection.selectPayment(xid);
+
+        client::OrderRequest force;
+        force.xid = xid;
+        force.action = client::Action::force_rollback;
+        force.branch = NodeId::of("A");
+        seat.parts.session.sign(force, "the customer waits", "CASE-77");
+        QCOMPARE(force.actor, std::string("Ana Ruiz"));
+        QVERIFY(!client.order(force).ok());
+        QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return t.to_approve(); }));
+        auto* approve = seat.find<QPushButton>("approve");
+        QTRY_VERIFY(seat.find<QWidget>("requestBox")->isVisible());
+        QVERIFY(queue->isHidden());      // what she asks for herself is nothing that she could approve
+        QVERIFY(!approve->isVisible());  // she asked for it herself
+        const QString note = seat.find<QLabel>("requestNote")->text();
+        QVERIFY2(note.startsWith(QStringLiteral("You asked for this, so someone else must approve")), qPrintable(note));
+
+        seat.parts.session.setPerson(QStringLiteral("Ben Roth"), console::feed::Role::Operator);
+        seat.desk.activate();
+        QTRY_VERIFY(approve->isVisible() && approve->isEnabled());
+        QTRY_VERIFY(!queue->isHidden());
+        const auto* box = seat.find<console::desk::RequestBox>("requestBox");
+        QCOMPARE(box->nextStep(), approve);  // whoever opened the request came for it, and no key is to start T
+        QVERIFY(box->hasSaferStep());        // T can be started here, and that forces nothing: it is the main button
+        auto& session = seat.parts.session;
+        session.setCluster(session.environment(), session.cluster(), false);
+        seat.desk.activate();
+        QTRY_VERIFY(!box->hasSaferStep());  // to read a log, or to be told, settles nothing
+        QCOMPARE(box->nextStep(), approve);
+        session.setCluster(session.environment(), session.cluster(), true);
+        const QString words = seat.find<QLabel>("requestWords")->text();
+        QVERIFY2(words.contains(QStringLiteral("Above 100.00 EUR it takes two people.")), qPrintable(words));
+        QVERIFY2(words.contains(QStringLiteral("the customer waits")) && words.contains(QStringLiteral("Ticket: CASE-77")) &&
+                     words.contains(QStringLiteral("A prepared")) && words.contains(QStringLiteral("T down")),
+                 qPrintable(words));
+        approve->click();
+        auto* dialog = seat.desk.findChild<console::desk::AnswerDialog*>();
+        QVERIFY(dialog);
+        const auto payment = seat.parts.feed.newest().find(xid);
+        QString asked;
+        for (const auto* label : dialog->findChildren<QLabel*>()) asked += label->text() + u'\n';
+        for (const QString& known : {QStringLiteral("120.00 EUR"), QString::fromStdString(payment->payment->debtor.name),
+                                     QString::fromStdString(payment->payment->creditor.name), QStringLiteral("CASE-77")})
+            QVERIFY2(!known.isEmpty() && asked.contains(known), qPrintable(known + u'\n' + asked));
+        dialog->findChild<QLineEdit*>(QStringLiteral("answerReason"))->setText(QStringLiteral("I have called her"));
+        auto* confirm = dialog->findChild<QPushButton*>(QStringLiteral("answerConfirm"));
+        QVERIFY(confirm->isEnabled());
+        QTest::mouseClick(confirm, Qt::LeftButton);
+        QVERIFY(
+            seat.sees(xid, [](const view::Transaction& t) { return t.branch(NodeId::of("A"))->heuristic == events::Heuristic::rollback; }));
+        const auto forced = seat.parts.feed.newest().find(xid);
+        QCOMPARE(forced->order->actor, std::string("Ana Ruiz"));
+        QCOMPARE(forced->request->ended_by, std::string("Ben Roth"));
+        QTRY_VERIFY(queue->isHidden());
+    }
+    // Ben has read "ROLLBACK at A": he never forces what Ana asks for since.
+    void an_approval_is_of_the_request_that_was_read_and_of_no_later_one() {
+        tests::LiveCluster cluster;
+        const base::Xid xid = in_doubt_above_the_amount(cluster, "OTHER");
+        QVERIFY(!xid.empty());
+        const auto ana = [&](client::Action action) {
+            client::OrderRequest order;
+            order.xid = xid;
+            order.action = action;
+            if (action != events::OrderKind::decline_request) order.branch = NodeId::of("A");
+            order.actor = "Ana Ruiz";
+            order.reason = "the customer waits";
+            order.idempotency_key = console::feed::newKey();
+            return cluster.client().order(order);
+        };
+        QVERIFY(!ana(client::Action::force_rollback).ok());
+        Seat seat(cluster);
+        QVERIFY(seat.ready());
+        seat.parts.session.setPerson(QStringLiteral("Ben Roth"), console::feed::Role::Operator);
+        seat.parts.selection.selectPayment(xid);
+        QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return t.to_approve(); }));
+        auto* approve = seat.find<QPushButton>("approve");
+        QTRY_VERIFY(approve->isVisible() && approve->isEnabled());
+        approve->click();
+        auto* dialog = seat.desk.findChild<console::desk::AnswerDialog*>();
+        QVERIFY(dialog);
+        auto* confirm = dialog->findChild<QPushButton*>(QStringLiteral("answerConfirm"));
+        QVERIFY(confirm->isEnabled());
+
+        QVERIFY(ana(events::OrderKind::decline_request).ok());
+        QVERIFY(!ana(client::Action::force_commit).ok());
+        QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return t.to_approve() && t.request->commit; }));
+        QTRY_VERIFY(!confirm->isEnabled());
+        QStringList words;
+        for (const auto* label : dialog->findChildren<QLabel*>())
+            if (label->isVisible()) words << label->text();
+        QVERIFY2(words.join(u'\n').contains(QStringLiteral("another request")), qPrintable(words.join(u'\n')));
+        QVERIFY(cluster.show(xid)->branch(NodeId::of("A"))->in_doubt());
+
+        // She takes it back herself: nobody has declined anything.
+        QVERIFY(ana(events::OrderKind::decline_request).ok());
+        const auto* title = seat.find<QLabel>("requestTitle");
+        QTRY_COMPARE(title->text(), QStringLiteral("Ana Ruiz has withdrawn the request to force COMMIT at Hafenbank."));
+    }
+    // She withdrew one request and made another: once that is approved, "withdrawn" no longer stands beside what was forced.
+    void what_was_said_of_one_request_goes_with_the_next() {
+        tests::LiveCluster cluster;
+        const base::Xid xid = in_doubt_above_the_amount(cluster, "AGAIN");
+        QVERIFY(!xid.empty());
+        const auto order = [&](client::Action action, const char* actor) {
+            client::OrderRequest request;
+            request.xid = xid;
+            request.action = action;
+            if (action == client::Action::force_rollback) request.branch = NodeId::of("A");
+            request.actor = actor;
+            request.reason = "the customer waits";
+            request.idempotency_key = console::feed::newKey();
+            return cluster.client().order(request).ok();
+        };
+        QVERIFY(!order(client::Action::force_rollback, "Ana Ruiz"));
+        Seat seat(cluster);
+        QVERIFY(seat.ready());
+        seat.parts.selection.selectPayment(xid);
+        QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return t.to_approve(); }));
+        auto* withdraw = seat.find<QPushButton>("decline");
+        QTRY_VERIFY(withdraw->isVisible() && withdraw->isEnabled());
+        withdraw->click();
+        auto* dialog = seat.desk.findChild<console::desk::AnswerDialog*>();
+        QVERIFY(dialog);
+        QTest::mouseClick(dialog->findChild<QPushButton*>(QStringLiteral("answerConfirm")), Qt::LeftButton);
+        const auto* result = seat.find<QLabel>("adviceResult");
+        QTRY_VERIFY(result->isVisible() && result->text().contains(QStringLiteral("withdrawn")));
+        QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return t.request->end == view::ForceRequest::End::declined; }));
+        QVERIFY(result->isVisible());
+
+        QVERIFY(!order(client::Action::force_rollback, "Ana Ruiz"));
+        QVERIFY(order(events::OrderKind::approve_request, "Ben Roth"));
+        QVERIFY(
+            seat.sees(xid, [](const view::Transaction& t) { return t.branch(NodeId::of("A"))->heuristic == events::Heuristic::rollback; }));
+        QVERIFY2(!result->isVisible(), qPrintable(result->text()));
+    }
+    // Whoever presses the button knows that it only asks, and whom; what came of it is said once, and has room.
+    void who_forces_above_the_set_amount_is_told_beforehand_that_it_is_asked_for() {
+        tests::LiveCluster cluster;
+        QVERIFY(cluster.start().ok());
+        auto& client = cluster.client();
+        QVERIFY(
+            client.change_users({view::UserChange::Change::second, {}, {10000, base::Currency::of("EUR")}, "Ana Ruiz", "", "once"}).ok());
+        QVERIFY(client.add_fault("crash before force COMMIT at T", "Ana Ruiz").ok());
+        (void)client.submit(tests::story_payment("ASK"), std::nullopt, client::Wait::decided);
+        const auto xid = client.resolve_reference("ASK");
+        QVERIFY(xid.ok());
+        Seat seat(cluster);
+        QVERIFY(seat.ready());
+        QVERIFY(seat.sees(*xid, [](const view::Transaction& t) {
+            return std::all_of(t.branches.begin(), t.branches.end(),
+                               [](const auto& branch) { return branch.phase == view::BranchPhase::prepared; });
+        }));
+
+        QSignalSpy notices(&seat.parts.navigator, &console::feed::Navigator::noticeRequested);
+        console::desk::ForceDialog dialog(seat.parts.context, *xid, {NodeId::of("A"), events::Outcome::abort}, nullptr);
+        dialog.setAttribute(Qt::WA_DeleteOnClose, false);
+        dialog.show();
+        const auto words = [&] {
+            QString all;
+            for (const auto* label : dialog.findChildren<QLabel*>())
+                if (label->isVisible()) all += label->text() + u'\n';
+            return all;
+        };
+        QVERIFY2(words().contains(QStringLiteral("a second person has to approve this: you, as somebody else")), qPrintable(words()));
+        QCOMPARE(dialog.actButton()->text(), QStringLiteral("Ask for ROLLBACK"));
+        dialog.findChild<QLineEdit*>(QStringLiteral("forceReason"))->setText(QStringLiteral("the customer waits"));
+        dialog.findChild<QLineEdit*>(QStringLiteral("forceAmount"))->setText(QStringLiteral("120.00"));
+        QTRY_VERIFY(dialog.actButton()->isEnabled());
+        QTest::mouseClick(dialog.actButton(), Qt::LeftButton);
+        QVERIFY2(words().contains(QStringLiteral("Asking for a second person's approval")), qPrintable(words()));  // nothing is carried out
+        // The usual way, and no failure: the window goes, and it is said who answers, and how long the request holds.
+        QTRY_VERIFY(!dialog.isVisible());
+        QCOMPARE(notices.size(), 1);
+        const QString notice = notices[0][0].toString();
+        QVERIFY2(notice.startsWith(QStringLiteral("The request for ASK is made")) &&
+                     notice.contains(QStringLiteral("you, as somebody else")) && notice.contains(QStringLiteral("A prepared")) &&
+                     notice.contains(QStringLiteral("T down")),
+                 qPrintable(notice));
+        QVERIFY(!notices[0][1].toBool());
+        seat.parts.selection.selectPayment(*xid);
+        QVERIFY(seat.sees(*xid, [](const view::Transaction& t) { return t.to_approve(); }));
+        QTRY_VERIFY(seat.find<QLabel>("requestTitle")->text().contains(QStringLiteral("The request is made")));
+        QVERIFY(seat.find<QLabel>("requestWords")->text().contains(QStringLiteral("It holds until one of these facts changes")));
+    }
+    // The console has read people and limits when it connected; what counts is how they are when somebody forces an outcome.
+    void a_limit_that_is_gone_or_new_is_known_before_an_outcome_is_forced() {
+        tests::LiveCluster cluster;
+        const base::Xid xid = in_doubt_above_the_amount(cluster, "LIMIT");
+        QVERIFY(!xid.empty());
+        Seat seat(cluster);
+        QVERIFY(seat.ready());
+        QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return t.branch(NodeId::of("A"))->in_doubt(); }));
+        QVERIFY(set_limit(cluster, -1));
+        OpenForce open(seat, xid);
+        QTRY_VERIFY(open.dialog.actButton()->isEnabled());
+        QCOMPARE(open.dialog.actButton()->text(), QStringLiteral("Force ROLLBACK"));
+        QVERIFY2(!open.words().contains(QStringLiteral("second person")), qPrintable(open.words()));
+
+        // While the reason was written it has changed again: that is said, and nothing is ordered yet.
+        QVERIFY(set_limit(cluster, 10000));
+        QTest::mouseClick(open.dialog.actButton(), Qt::LeftButton);
+        QTRY_COMPARE(open.dialog.actButton()->text(), QStringLiteral("Ask for ROLLBACK"));
+        QVERIFY2(open.words().contains(QStringLiteral("a second person has to approve this")), qPrintable(open.words()));
+        QVERIFY(set_limit(cluster, -1));
+        QTRY_VERIFY(open.dialog.actButton()->isEnabled());
+        QTest::mouseClick(open.dialog.actButton(), Qt::LeftButton);
+        QTRY_COMPARE(open.dialog.actButton()->text(), QStringLiteral("Force ROLLBACK"));
+        QVERIFY2(open.words().contains(QStringLiteral("forces it at once")), qPrintable(open.words()));
+        const auto payment = cluster.show(xid);
+        QVERIFY(payment->branch(NodeId::of("A"))->in_doubt() && !payment->request);
+        QTRY_VERIFY(open.dialog.actButton()->isEnabled());
+        QTest::mouseClick(open.dialog.actButton(), Qt::LeftButton);
+        QVERIFY(cluster.until(xid, [](const view::Transaction& t) { return !t.branch(NodeId::of("A"))->in_doubt(); }));
+    }
+    void who_is_given_the_right_to_approve_may_do_so_without_a_new_start() {
+        tests::LiveCluster cluster;
+        const base::Xid xid = in_doubt_above_the_amount(cluster, "RIGHT");
+        QVERIFY(!xid.empty());
+        Seat seat(add_person(cluster, {"Ben Roth", true, false, false}));
+        QVERIFY(seat.client && seat.ready());
+        client::OrderRequest force;
+        force.xid = xid;
+        force.action = client::Action::force_rollback;
+        force.branch = NodeId::of("A");
+        force.actor = "Ana Ruiz";
+        force.reason = "the customer waits";
+        QVERIFY(!cluster.client().order(force).ok());
+        seat.parts.selection.selectPayment(xid);
+        QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return t.to_approve(); }));
+        auto* approve = seat.find<QPushButton>("approve");
+        QTRY_VERIFY(approve->isVisible() && !approve->isEnabled());
+        QVERIFY(
+            cluster.client().change_users({view::UserChange::Change::set, {"Ben Roth", true, true, false}, {}, "Mara", "", "right"}).ok());
+        QTRY_VERIFY_WITH_TIMEOUT(approve->isEnabled(), 30'000);
+    }
+    // Who approves has last looked at what is theirs, and nobody claims what waits for a second person.
+    void who_approves_sees_the_order_that_is_asked_for_one_amount_and_why_it_lapsed() {
+        tests::LiveCluster cluster;
+        const base::Xid xid = in_doubt_above_the_amount(cluster, "SHOP");
+        QVERIFY(!xid.empty());
+        auto& client = cluster.client();
+        client::OrderRequest force;
+        force.xid = xid;
+        force.action = client::Action::force_commit;
+        force.branch = NodeId::of("B");
+        force.actor = "Ana Ruiz";
+        force.reason = "the shop waits";
+        force.idempotency_key = "shop";
+        QVERIFY(!client.order(force).ok());
+
+        QSettings().setValue(QStringLiteral("desk/whose"), 1);
+        Seat seat(cluster);
+        QVERIFY(seat.ready());
+        seat.parts.session.setPerson(QStringLiteral("Ben Roth"), console::feed::Role::Operator);
+        QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return t.to_approve(); }));
+        auto* queue = seat.find<QAbstractButton>("queue.6");
+        QTRY_VERIFY(queue->isVisible());
+        QTest::mouseClick(queue, Qt::LeftButton);
+        QCOMPARE(seat.find<console::widgets::DataTable>("queueTable")->model()->rowCount(), 1);
+        QCOMPARE(seat.parts.selection.xid(), xid);
+
+        const auto* choice = seat.find<console::widgets::SegmentedControl>("whatIfChoice");
+        QVERIFY(choice);
+        QVERIFY2(choice->label(choice->currentIndex()).startsWith(QStringLiteral("COMMIT at B")),
+                 qPrintable(choice->label(choice->currentIndex())));
+        const QString wrong = seat.find<console::widgets::DataTable>("whatIfTable")->model()->index(3, 3).data().toString();
+        QCOMPARE(wrong, QStringLiteral("119.40 EUR too much"));
+        const QString words = seat.find<QLabel>("requestWords")->text();
+        QVERIFY2(words.contains(QStringLiteral("If T decided ROLLBACK: ") + wrong), qPrintable(words));
+
+        QVERIFY(client.node(NodeId::of("T"), client::NodeAction::restart, "Ana Ruiz").ok());
+        QVERIFY(seat.sees(xid, [](const view::Transaction& t) { return !t.open(); }));
+        auto* title = seat.find<QLabel>("requestTitle");
+        QTRY_VERIFY(title->isVisible() && title->text().contains(QStringLiteral("has lapsed")));
+        const auto* history = seat.find<console::widgets::DataTable>("historyTable")->model();
+        QStringList orders;
+        for (int row = 0; row < history->rowCount(); ++row) orders << history->index(row, 3).data().toString();
+        QVERIFY2(orders.contains(QStringLiteral("the request has lapsed")), qPrintable(orders.join(u'\n')));
+    }
+    void whoever_may_only_look_finds_the_buttons_off_and_why() {
+        tests::LiveCluster cluster;
+        QVERIFY(cluster.start().ok());
+        const auto paid = cluster.client().submit(tests::story_payment("LOOK"), std::nullopt, client::Wait::applied);
+        QVERIFY(paid.ok());
+        QVERIFY(add_person(cluster, {"Ben Roth", true, false, false}));
+        Seat seat(add_person(cluster, {"Chen Li"}));
+        QVERIFY(seat.client && seat.ready());
+        QVERIFY(seat.sees(paid->xid, [](const view::Transaction& t) { return !t.open(); }));
+        seat.parts.selection.selectPayment(paid->xid);
+        QCOMPARE(seat.parts.session.actor(), std::string("Chen Li"));
+        QVERIFY(!seat.parts.session.personCanBeChosen());
+        auto* note = seat.find<QPushButton>("note");
+        QTRY_VERIFY(!note->toolTip().isEmpty());
+        QVERIFY(!note->isEnabled());
+        QVERIFY2(note->toolTip().contains(QStringLiteral("right to act")) && note->toolTip().contains(QStringLiteral("Ben Roth")),
+                 qPrintable(note->toolTip()));
+    }
+};
+
+INDOUBT_TEST(DeskApprovalTest);
+#include "desk_approval_test.moc"

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The Desk says what the customer was told, once somebody has written it down there.
+#include <QLabel>
+#include <QPushButton>
+
+#include "console/feed/feed_support.h"
+#include "console/support/pictures.h"
+#include "places/desk/advice_pane.h"
+#include "support/test_main.h"
+#include "ui/theme/theme.h"
+#include "view/advice/customer.h"
+#include "view/advice/customer_informed.h"
+
+using namespace indoubt;
+using namespace indoubt::console;
+
+class DeskInformedTest : public QObject {
+    Q_OBJECT
+
+  private slots:
+    void initTestCase() {
+        theme::Theme::install(*qApp, theme::ThemeChoice::Light);
+        QVERIFY(m_fed.start());
+    }
+
+    void one_click_writes_down_what_the_customer_was_told() {
+        QVERIFY(m_fed.cluster().client().add_fault("drop COMMIT from T to B always", "Ana").ok());
+        const auto paid = m_fed.cluster().client().submit(tests::story_payment("INV-7", 100, 10), std::nullopt, client::Wait::decided);
+        QVERIFY(paid.ok());
+        QTRY_VERIFY_WITH_TIMEOUT(m_fed.feed().view().find(paid->xid), 10'000);
+        m_fed.selection().selectPayment(paid->xid);
+        desk::AdvicePane pane(m_fed.context(), nullptr);
+        pane.resize(360, 900);
+        pane.show();
+        connect(&m_fed.feed(), &feed::Feed::advanced, &pane, &desk::AdvicePane::refresh);
+        pane.refresh();
+        auto* button = pane.findChild<QPushButton*>(QStringLiteral("toldCustomer"));
+        auto* informed = pane.findChild<QLabel*>(QStringLiteral("customerTold"));
+        QTRY_VERIFY_WITH_TIMEOUT(button->isEnabled(), 10'000);
+        QVERIFY(!informed->isVisible());
+        const auto words = advice::customer_words(m_fed.feed().view(), *m_fed.feed().view().find(paid->xid));
+        QTest::mouseClick(button, Qt::LeftButton);
+        const QString me = QString::fromStdString(m_fed.session().actor());
+        QTRY_VERIFY_WITH_TIMEOUT(informed->isVisible() && informed->text().contains(me + QStringLiteral(" told them")), 10'000);
+        QTRY_COMPARE(tests::cutTexts(pane), QStringList());  // the column scrolls to its new length a moment later
+        tests::keepPicture(pane.grab().toImage(), QStringLiteral("told"));
+        const auto shown = m_fed.cluster().client().show(paid->xid);
+        QVERIFY(shown.ok() && (*shown)->order);
+        QCOMPARE(advice::informed_in((*shown)->order->reason), words);
+    }
+
+  private:
+    tests::FedCluster m_fed;
+};
+
+INDOUBT_TEST(DeskInformedTest);
+#include "desk_informed_test.moc"

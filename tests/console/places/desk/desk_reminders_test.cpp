@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=120
+// A payment that is mine stays mine after its end, until its customer knows: the Desk's switch "Mine".
+#include <QAbstractButton>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSettings>
+
+#include "console/feed/feed_support.h"
+#include "events/informed_note.h"
+#include "events/order.h"
+#include "places/desk/desk_place.h"
+#include "places/desk/queue_model.h"
+#include "support/test_main.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/cells_model.h"
+#include "ui/widgets/data_table.h"
+#include "ui/widgets/segmented_control.h"
+
+using namespace indoubt;
+using namespace indoubt::console;
+
+class DeskRemindersTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void initTestCase() {
+        theme::Theme::install(*qApp, theme::ThemeChoice::Light);
+        QSettings().clear();
+    }
+    void cleanupTestCase() { QSettings().clear(); }
+
+    void what_is_mine_stays_after_its_end_until_somebody_has_told_the_customer() {
+        tests::FedCluster fed;
+        QVERIFY(fed.start());
+        auto& client = fed.cluster().client();
+        QVERIFY(client.add_fault("drop COMMIT from T to B always", "Ana").ok());
+        const auto paid = client.submit(tests::story_payment("CALL-1"), std::nullopt, client::Wait::decided);
+        QVERIFY(paid.ok());
+        client::OrderRequest claim;
+        claim.xid = paid->xid;
+        claim.action = client::Action::claim;
+        claim.actor = fed.session().actor();
+        claim.idempotency_key = "claim";
+        QVERIFY(client.order(claim).ok());
+
+        desk::DeskPlace place(fed.context());
+        place.resize(1224, 640);
+        place.show();
+        place.activate();
+        auto* whose = place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"));
+        auto* ended = place.findChild<QWidget*>(QStringLiteral("toTellPane"));
+        auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("toTellTable"));
+        QVERIFY(whose && ended && table);
+        QTRY_COMPARE_WITH_TIMEOUT(whose->label(1), QStringLiteral("Mine 1"), 15'000);
+        QVERIFY(!ended->isVisible());
+        QVERIFY(client.clear_faults(std::nullopt, "Ana").ok());
+        QTRY_VERIFY_WITH_TIMEOUT(!fed.feed().newest().find(paid->xid)->open(), 15'000);
+        place.activate();
+        QTRY_COMPARE(whose->label(1), QStringLiteral("Mine 1"));  // also while all are listed
+        whose->setCurrentIndex(2);
+        QTRY_VERIFY(!ended->isVisible());
+        whose->setCurrentIndex(1);
+        QTRY_VERIFY(ended->isVisible());
+        QCOMPARE(table->model()->rowCount(), 1);
+        QCOMPARE(table->model()->index(0, 1).data().toString(), QStringLiteral("CALL-1"));
+
+        fed.selection().clear();
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(0, 1)).center());
+        QCOMPARE(fed.selection().xid(), paid->xid);
+        auto* informed = place.findChild<QPushButton*>(QStringLiteral("toldCustomer"));
+        QTRY_VERIFY(informed->isVisible() && informed->isEnabled());
+        QTest::mouseClick(informed, Qt::LeftButton);
+        QTRY_VERIFY_WITH_TIMEOUT(!ended->isVisible(), 10'000);
+        QCOMPARE(whose->label(1), QStringLiteral("Mine"));
+    }
+
+    // Ben had gone home, and his customer stood in no list and in no number of anybody else.
+    void all_has_what_a_colleague_has_yet_to_tell() {
+        QSettings().clear();
+        tests::FedCluster fed;
+        QVERIFY(fed.start());
+        auto& client = fed.cluster().client();
+        const auto paid = client.submit(tests::story_payment("CALL-7"), std::nullopt, client::Wait::applied);
+        QVERIFY(paid.ok());
+        client::OrderRequest claim;
+        claim.xid = paid->xid;
+        claim.action = client::Action::claim;
+        claim.actor = "Ben";
+        claim.idempotency_key = "claim";
+        QVERIFY(client.order(claim).ok());
+        QTRY_COMPARE(fed.feed().view().to_tell().size(), std::size_t{1});
+        desk::DeskPlace place(fed.context());
+        place.resize(1224, 828);
+        place.show();
+        place.activate();
+        auto* whose = place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"));
+        const auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("toTellTable"));
+        QTRY_COMPARE(whose->label(0), QStringLiteral("All 1"));
+        QCOMPARE(whose->label(1), QStringLiteral("Mine"));
+        QCOMPARE(whose->label(2), QStringLiteral("Unclaimed"));
+        QTRY_VERIFY(table->isVisible());
+        QCOMPARE(qobject_cast<widgets::CellsModel*>(table->model())->row(0).cells.at(1).tail, QStringLiteral("Ben"));
+        whose->setCurrentIndex(2);
+        QTRY_VERIFY(!table->isVisible());
+    }
+
+    // Ana told them to wait for word, and had not claimed the payment: everybody's Desk has it, until somebody has called.
+    void a_customer_who_waits_for_word_is_on_everybodys_desk() {
+        QSettings().clear();
+        tests::FedCluster fed;
+        QVERIFY(fed.start());
+        auto& client = fed.cluster().client();
+        QVERIFY(client.add_fault("drop COMMIT from T to B always", "Ana").ok());
+        const auto paid = client.submit(tests::story_payment("CALL-6"), std::nullopt, client::Wait::decided);
+        QVERIFY(paid.ok());
+        client::OrderRequest note;
+        note.xid = paid->xid;
+        note.action = client::Action::note;
+        note.actor = "Ana";
+        note.reason = events::informed_note({"Please do not pay again until we confirm."});
+        note.idempotency_key = "told";
+        QVERIFY(client.order(note).ok());
+        QVERIFY(client.clear_faults(std::nullopt, "Ana").ok());
+        QTRY_VERIFY_WITH_TIMEOUT(fed.feed().newest().find(paid->xid) && !fed.feed().newest().find(paid->xid)->open(), 15'000);
+
+        desk::DeskPlace place(fed.context());
+        place.resize(1224, 828);
+        place.show();
+        place.activate();
+        const auto* whose = place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"));
+        const auto* ended = place.findChild<QWidget*>(QStringLiteral("toTellPane"));
+        auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("toTellTable"));
+        QTRY_VERIFY(ended->isVisible());
+        QCOMPARE(whose->label(0), QStringLiteral("All 1"));
+        QCOMPARE(whose->label(1), QStringLiteral("Mine"));
+        QCOMPARE(whose->label(2), QStringLiteral("Unclaimed 1"));
+        QCOMPARE(table->model()->index(0, 1).data().toString(), QStringLiteral("CALL-6"));
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(0, 1)).center());
+        auto* informed = place.findChild<QPushButton*>(QStringLiteral("toldCustomer"));
+        QTRY_VERIFY(informed->isVisible() && informed->isEnabled());
+        QTest::mouseClick(informed, Qt::LeftButton);
+        QTRY_VERIFY_WITH_TIMEOUT(!ended->isVisible(), 10'000);
+    }
+
+    // Ana's shift has ended, and the payments after it.
+    void what_was_handed_over_and_has_ended_waits_on_the_colleagues_desk() {
+        QSettings().clear();
+        tests::FedCluster fed;
+        QVERIFY(fed.start());
+        auto& client = fed.cluster().client();
+        QVERIFY(client.add_fault("drop COMMIT from T to B always", "Mia").ok());
+        std::vector<base::Xid> payments;
+        for (const char* reference : {"CALL-4", "CALL-5"}) {
+            const auto paid = client.submit(tests::story_payment(reference, 1000, 10), std::nullopt, client::Wait::decided);
+            QVERIFY(paid.ok());
+            client::OrderRequest order;
+            order.xid = paid->xid;
+            order.actor = "Mia";
+            for (const auto action : {client::Action::claim, events::OrderKind::release_claim}) {
+                order.action = action;
+                order.reason = action == client::Action::claim ? "" : "she waits for a call";
+                order.idempotency_key = reference + std::to_string(int(action));
+                QVERIFY(client.order(order).ok());
+            }
+            payments.push_back(paid->xid);
+        }
+        QVERIFY(client.clear_faults(std::nullopt, "Mia").ok());
+        desk::DeskPlace place(fed.context());
+        place.resize(1224, 828);
+        place.show();
+        place.activate();
+        auto* queue = place.findChild<QAbstractButton*>(QStringLiteral("queue.%1").arg(int(desk::Queue::Reminders)));
+        QTRY_VERIFY_WITH_TIMEOUT((place.activate(), queue->isVisible() && queue->accessibleName().endsWith(QStringLiteral(": 2"))), 15'000);
+        QTest::mouseClick(queue, Qt::LeftButton);
+        const auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("queueTable"));
+        QTRY_COMPARE(table->model()->rowCount(), 2);
+        QTRY_VERIFY(
+            place.findChild<QLabel*>(QStringLiteral("caseRemark"))->accessibleName().contains(QStringLiteral("she waits for a call")));
+
+        // One of them after the other, or both together.
+        QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("deskAll")), Qt::LeftButton);
+        const auto* words = place.findChild<QLabel*>(QStringLiteral("manyAdvice"));
+        QTRY_VERIFY2(words->text().contains(QStringLiteral("look at them again")), qPrintable(words->text()));
+        auto* claim = place.findChild<QPushButton*>(QStringLiteral("manyClaim"));
+        QTRY_VERIFY(claim->isVisible() && claim->isEnabled());
+        QTest::mouseClick(claim, Qt::LeftButton);
+        for (const auto& xid : payments)
+            QTRY_COMPARE_WITH_TIMEOUT(fed.feed().newest().find(xid)->claimed_by, fed.session().actor(), 10'000);
+        auto* release = place.findChild<QPushButton*>(QStringLiteral("manyRelease"));
+        QTRY_VERIFY_WITH_TIMEOUT(release->isVisible() && release->isEnabled(), 10'000);
+        QTest::mouseClick(release, Qt::LeftButton);
+        QPushButton* confirm = nullptr;
+        QTRY_VERIFY((confirm = place.findChild<QPushButton*>(QStringLiteral("manyConfirm"))) && confirm->isEnabled());
+        QTest::mouseClick(confirm, Qt::LeftButton);
+        const auto* left = qobject_cast<desk::QueueModel*>(table->model());
+        QTRY_VERIFY_WITH_TIMEOUT((place.activate(), left->belonging() == 0), 10'000);
+    }
+
+    // Done with, or for a colleague who calls them tomorrow.
+    void what_has_ended_is_released_together_data() {
+        QTest::addColumn<QString>("again");
+        QTest::newRow("done") << QString();
+        QTest::newRow("handed over") << QStringLiteral("tomorrow 9:00");
+    }
+    void what_has_ended_is_released_together() {
+        QFETCH(QString, again);
+        QSettings().clear();
+        tests::FedCluster fed;
+        QVERIFY(fed.start());
+        auto& client = fed.cluster().client();
+        QVERIFY(client.add_fault("drop COMMIT from T to B always", "Ana").ok());
+        std::vector<base::Xid> payments;
+        for (const char* reference : {"CALL-2", "CALL-3"}) {
+            const auto paid = client.submit(tests::story_payment(reference, 1000, 10), std::nullopt, client::Wait::decided);
+            QVERIFY(paid.ok());
+            client::OrderRequest claim;
+            claim.xid = paid->xid;
+            claim.action = client::Action::claim;
+            claim.actor = fed.session().actor();
+            claim.idempotency_key = reference;
+            QVERIFY(client.order(claim).ok());
+            payments.push_back(paid->xid);
+        }
+        QVERIFY(client.clear_faults(std::nullopt, "Ana").ok());
+        desk::DeskPlace place(fed.context());
+        place.resize(1224, 640);
+        place.show();
+        place.activate();
+        place.findChild<widgets::SegmentedControl*>(QStringLiteral("deskWhose"))->setCurrentIndex(1);
+        auto* table = place.findChild<widgets::DataTable*>(QStringLiteral("toTellTable"));
+        QTRY_VERIFY_WITH_TIMEOUT((place.activate(), table->isVisible() && table->model()->rowCount() == 2), 15'000);
+        QTest::mouseClick(place.findChild<QPushButton*>(QStringLiteral("toTellAll")), Qt::LeftButton);
+        auto* release = place.findChild<QPushButton*>(QStringLiteral("manyRelease"));
+        QTRY_VERIFY(release->isVisible() && release->isEnabled());
+        QTest::mouseClick(release, Qt::LeftButton);
+        QPushButton* confirm = nullptr;
+        QTRY_VERIFY((confirm = place.findChild<QPushButton*>(QStringLiteral("manyConfirm"))) && confirm->isEnabled());
+        auto* time = place.findChild<QLineEdit*>(QStringLiteral("lookAgain"));
+        QVERIFY(time);
+        time->setText(again);
+        QTest::mouseClick(confirm, Qt::LeftButton);
+        for (const auto& xid : payments) QTRY_VERIFY_WITH_TIMEOUT(fed.feed().newest().find(xid)->claimed_by.empty(), 10'000);
+        QTRY_VERIFY_WITH_TIMEOUT((place.activate(), !table->isVisible()), 10'000);
+        QCOMPARE(fed.feed().newest().reminder_due().size(), again.isEmpty() ? std::size_t{0} : payments.size());
+    }
+};
+
+INDOUBT_TEST(DeskRemindersTest);
+#include "desk_reminders_test.moc"

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=120
+// Who may only look finds everything off that gives an order, in whatever place, and reads why. Whoever may act has it on.
+#include <QAbstractButton>
+#include <QSettings>
+
+#include "console/support/story_support.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+class ShellPermissionsTest : public QObject {
+    Q_OBJECT
+
+    struct Control {
+        const char* place;
+        const char* name;
+    };
+    static constexpr Control controls[] = {
+        {"watch", "step.node.restart.T"},
+        {"watch", "watch.pay"},
+        {"desk", "deskStep.node.restart.T"},
+        {"desk", "note"},
+        {"money", "alone"},
+        {"lab", "lab.restart"},
+        {"lab", "recipe.2"},
+        {"lab", "addFault"},
+        {"lab", "healAll"},
+        {"lab", "lab.traffic"},
+        {"lab", "lab.pay"},
+        {"lab", "link.A to T"},
+    };
+
+    // Those that are not as they should be.
+    static QStringList wrong(tests::ConsoleUnderTest& console, bool may) {
+        QStringList all;
+        for (const auto& [place, name] : controls) {
+            console.context().navigator->open(QLatin1String(place));
+            QAbstractButton* button = nullptr;
+            const auto asWanted = [&] {
+                button = console.find<QAbstractButton>(QLatin1String(name));
+                if (!button || button->isEnabled() != may) return false;
+                QString why;
+                for (const QWidget* at = button; at && why.isEmpty(); at = at->parentWidget()) why = at->toolTip();  // as Qt looks for it
+                return may || why.contains(QStringLiteral("right to act"));
+            };
+            if (!QTest::qWaitFor(asWanted, 4000))
+                all << QStringLiteral("%1 in %2: %3")
+                           .arg(QLatin1String(name), QLatin1String(place),
+                                !button               ? QStringLiteral("not there")
+                                : button->isEnabled() ? QStringLiteral("on")
+                                                      : QStringLiteral("off, '%1'").arg(button->toolTip()));
+        }
+        return all;
+    }
+
+  private slots:
+    void init() { QSettings().clear(); }
+
+    void whoever_may_only_look_finds_every_order_off_and_why() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        QVERIFY(console.client().add_fault("crash before force COMMIT at T", "Ana Ruiz").ok());
+        (void)console.client().submit(tests::story_payment("INV-2042"), std::nullopt, client::Wait::none);
+        QTRY_VERIFY_WITH_TIMEOUT(console.feed().newest().counters(console.feed().liveHlc()).stuck > 0, 10'000);
+        const auto accounts = console.feed().newest().accounts(1);
+        QVERIFY(!accounts.empty());
+        console.context().selection->selectAccount(accounts.front().node, QString::fromStdString(accounts.front().account));
+        QCOMPARE(wrong(console, true).join(u'\n'), QString());
+
+        auto& session = *console.context().session;
+        const view::Users owner = session.people();
+        const view::Users looker{{{"Ben Roth", true, false, false}, {"Chen Li"}}, {}, {"Chen Li"}, false, false};
+        QCOMPARE(session.roleWord(), QStringLiteral("owner"));
+        session.setUsers(looker);
+        QCOMPARE(session.roleWord(), QStringLiteral("may look"));
+        // The window reads again and again who may do what, and learns each time that the owner sits here.
+        const auto stays =
+            connect(&session, &console::feed::Session::personChanged, this, [&session, looker] { session.setUsers(looker); });
+        QCOMPARE(wrong(console, false).join(u'\n'), QString());
+        QStringList open;
+        for (const auto& command : console.context().commands->list()) {
+            static constexpr const char* orders[] = {"node.",         "cause.",          "fault.",        "payment.new",
+                                                     "payment.retry", "payment.abort",   "payment.claim", "payment.file",
+                                                     "traffic.start", "traffic.morning", "drill.",        "rule.new"};
+            if (command.id == QLatin1String("payment.file.show")) continue;
+            for (const char* order : orders)
+                if (command.id.startsWith(QLatin1String(order)) &&
+                    (!command.whyNot ||
+                     !command.whyNot().contains(QStringLiteral("you do not have the right to act"), Qt::CaseInsensitive)))
+                    open << command.id + QStringLiteral(": ") + (command.whyNot ? command.whyNot() : QString());
+        }
+        QCOMPARE(open.join(u'\n'), QString());
+
+        disconnect(stays);
+        session.setUsers(owner);
+        QCOMPARE(wrong(console, true).join(u'\n'), QString());
+    }
+};
+
+INDOUBT_TEST(ShellPermissionsTest);
+#include "shell_permissions_test.moc"

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// ctest: timeout=120
+// Above which amount a forced outcome takes two people: found by plain words, read by everybody, set by who may administer.
+#include <QLabel>
+#include <QLineEdit>
+#include <QListView>
+#include <QPushButton>
+#include <QSettings>
+
+#include "console/support/pictures.h"
+#include "console/support/story_support.h"
+#include "support/live_cluster.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+
+class ShellUsersTest : public QObject {
+    Q_OBJECT
+
+    // Ctrl+K, the words, Enter.
+    static bool opened(tests::ConsoleUnderTest& console, const QString& words) {
+        console.keys(Qt::Key_K, Qt::ControlModifier);
+        auto* query = qobject_cast<QLineEdit*>(QApplication::focusWidget());
+        if (!query || query->objectName() != QStringLiteral("palette.query")) return false;
+        query->setText(words);  // no key types Chinese
+        QTest::keyClick(query, query->parentWidget()->findChild<QListView*>()->currentIndex().isValid() ? Qt::Key_Return : Qt::Key_Escape);
+        return QTest::qWaitFor([&] { return console.find<QWidget>(QStringLiteral("peopleDialog")) != nullptr; }, 3000);
+    }
+    static std::vector<events::Amount> limits(tests::ConsoleUnderTest& console) {
+        const auto people = console.client().people();
+        return people.ok() ? people->second_above : std::vector<events::Amount>();
+    }
+
+  private slots:
+    void init() { QSettings().clear(); }
+
+    void plain_words_lead_there_and_the_owner_sets_it() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        for (const char* words : {"second person", "two people", "four eyes", "approval limit", "rights", "双人"}) {
+            QVERIFY2(opened(console, QString::fromUtf8(words)), words);
+            QTest::keyClick(console.find<QWidget>(QStringLiteral("peopleDialog")), Qt::Key_Escape);
+            QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("peopleDialog")));
+        }
+        QVERIFY(opened(console, QStringLiteral("second person")));
+        const auto now = [&] { return console.find<QLabel>(QStringLiteral("peopleLimits"))->text(); };
+        auto* set = console.find<QPushButton>(QStringLiteral("secondSet"));
+        QVERIFY(now().startsWith(QStringLiteral("No forced outcome needs a second person")) && !set->isEnabled());
+        QVERIFY(console.type(QStringLiteral("secondAbove"), QStringLiteral("ten")) && !set->isEnabled());
+        QVERIFY(console.type(QStringLiteral("secondAbove"), QStringLiteral("1,000.00")));
+        QVERIFY(console.press(QStringLiteral("secondSet")));
+        const std::vector<events::Amount> above{{100'000, base::Currency::of("EUR")}};
+        QTRY_VERIFY(limits(console) == above);
+        QTRY_VERIFY(!console.find<QWidget>(QStringLiteral("peopleDialog")));
+
+        QVERIFY(opened(console, QStringLiteral("second person")));
+        QVERIFY2(now().contains(QStringLiteral("1,000.00 EUR")), qPrintable(now()));
+        QVERIFY2(tests::cutTexts(*console.find<QWidget>(QStringLiteral("peopleDialog"))).isEmpty(), "cut");
+        QVERIFY(console.type(QStringLiteral("secondAbove"), {}));
+        QVERIFY(console.press(QStringLiteral("secondSet")));
+        QTRY_VERIFY(limits(console).empty());
+        const auto orders = console.client().orders({});
+        QVERIFY(orders.ok() && !orders->orders.empty());
+        QCOMPARE(orders->orders.front().action, std::string("no second person for EUR"));
+    }
+
+    void who_may_not_administer_reads_it_and_why_it_is_off() {
+        tests::ConsoleUnderTest console(false);
+        QVERIFY(console.untilLive());
+        auto& session = *console.context().session;
+        const view::Users actor{{{"Ben Roth", true, true, true}, {"Chen Li", true, false, false}},
+                                {{50'000, base::Currency::of("CHF")}},
+                                {"Chen Li", true, false, false},
+                                false,
+                                false};
+        session.setUsers(actor);
+        const auto stays = connect(&session, &console::feed::Session::personChanged, this, [&session, actor] { session.setUsers(actor); });
+        QVERIFY(opened(console, QStringLiteral("second person")));
+        QVERIFY(!console.find<QPushButton>(QStringLiteral("secondSet"))->isEnabled());
+        auto* amount = console.find<QLineEdit>(QStringLiteral("secondAbove"));
+        QVERIFY(!amount->isEnabled());
+        QCOMPARE(amount->toolTip(), QStringLiteral("You do not have the right to administer; Ben Roth and the owner of the cluster do"));
+        QVERIFY(console.find<QLabel>(QStringLiteral("peopleLimits"))->text().contains(QStringLiteral("500.00 CHF")));
+        const auto* people = console.find<QAbstractItemView>(QStringLiteral("peopleTable"))->model();
+        QCOMPARE(people->rowCount(), 3);
+        QCOMPARE(people->index(1, 1).data().toString(), QStringLiteral("act, approve, administer"));
+        disconnect(stays);
+    }
+};
+
+INDOUBT_TEST(ShellUsersTest);
+#include "shell_users_test.moc"

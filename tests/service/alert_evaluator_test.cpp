@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Alerts have to reach people while the cluster is in trouble: that is what they are for.
+#include "service/alerts/alert_evaluator.h"
+
+#include <arpa/inet.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <future>
+
+#include "service/alert_host.h"
+#include "support/test_main.h"
+#include "view/fold/rejections.h"
+
+using namespace indoubt;
+using operators::AlertEvaluator;
+using tests::AlertHost;
+using tests::Mailbox;
+
+namespace {
+
+const events::OperatorNote by_mara{"Mara", "it is a test", "", "", "", 0};
+constexpr int patience = 30'000;
+
+base::Result<rules::Rule> count_more_than(AlertEvaluator& evaluator, const std::string& name, int count) {
+    return evaluator.set({name, "", "count>" + std::to_string(count), 300, {rules::ChannelKind::mail}}, by_mara);
+}
+
+bool mails_go(AlertEvaluator& evaluator) {
+    return evaluator.set(rules::ChannelsChange{{}, std::vector<std::string>{"ops@example.org"}}, by_mara).ok();
+}
+
+// Takes the call, and never answers.
+class SilentServer {
+  public:
+    SilentServer() {
+        sockaddr_in place{};
+        place.sin_family = AF_INET;
+        place.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+        socklen_t size = sizeof place;
+        if (::bind(m_socket, reinterpret_cast<sockaddr*>(&place), size) == 0 && ::listen(m_socket, 8) == 0 &&
+            ::getsockname(m_socket, reinterpret_cast<sockaddr*>(&place), &size) == 0)
+            m_port = ntohs(place.sin_port);
+    }
+    ~SilentServer() { ::close(m_socket); }
+    std::string address() const { return "http://127.0.0.1:" + std::to_string(m_port) + "/hook"; }
+    int take() const { return ::accept(m_socket, nullptr, nullptr); }
+
+  private:
+    const int m_socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    int m_port = 0;
+};
+
+}  // namespace
+
+class AlertEvaluatorTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void while_no_node_is_up_every_alert_reaches_people() {
+        const QTemporaryDir directory;
+        const Mailbox mailbox;
+        AlertHost host(directory.path());
+        AlertEvaluator evaluator(host);
+        QVERIFY(mails_go(evaluator) && count_more_than(evaluator, "one", 0).ok() && count_more_than(evaluator, "two", 1).ok());
+        const auto orders = host.written().size();
+        host.set_all_down(true);
+        host.pay(1);
+        QTRY_COMPARE_WITH_TIMEOUT(mailbox.subjects(), QStringList{"Indoubt: one"}, patience);
+        host.pay(2);
+        QTRY_COMPARE_WITH_TIMEOUT(mailbox.subjects(), (QStringList{"Indoubt: one", "Indoubt: two"}), patience);
+        QCOMPARE(host.written().size(), orders);
+        host.set_all_down(false);
+        QTRY_COMPARE_WITH_TIMEOUT(host.written().mid(orders), (QStringList{"T alert: rule one", "T alert: rule two"}), patience);
+        QCOMPARE(mailbox.subjects().size(), 2);
+    }
+
+    void payments_that_nobody_took_fire_as_refused_also_for_a_rule_that_comes_later() {
+        const QTemporaryDir directory;
+        AlertHost host(directory.path());
+        AlertEvaluator evaluator(host);
+        const auto refusals = [&](const char* name) { return evaluator.set({name, "", "refused>20%", 300, {}}, by_mara).ok(); };
+        QVERIFY(refusals("first"));
+        host.feed({view::rejected_at(base::NodeId::of("T"), 30, "T was down", 0)});
+        host.pass(3'000'000'000);
+        QTRY_VERIFY_WITH_TIMEOUT(host.written().contains("T alert: rule first"), patience);
+        QCOMPARE(evaluator.totals().refused, std::uint64_t{30});
+        QCOMPARE(evaluator.totals().turned_away, std::uint64_t{30});
+        QVERIFY(refusals("later"));
+        host.pass(3'000'000'000);
+        QTRY_VERIFY_WITH_TIMEOUT(host.written().contains("T alert: rule later"), patience);
+    }
+
+    void a_rule_for_some_payments_asks_who_was_turned_away() {
+        const QTemporaryDir directory;
+        AlertHost host(directory.path());
+        AlertEvaluator evaluator(host);
+        const auto refusals = [&](const char* name, const char* filter) {
+            return evaluator.set({name, filter, "refused>20%", 300, {}}, by_mara).ok();
+        };
+        QVERIFY(refusals("first", "party:mara") && refusals("others", "party:yusuf"));
+        for (int i = 0; i < 30; ++i) {
+            auto payment = std::make_shared<events::Payment>();
+            payment->debtor.name = "Mara Lindholm";
+            host.hub().turn_away(view::rejected_payment(std::move(payment), {}, base::NodeId::of("T"), "T was down", host.now_ns()));
+        }
+        host.pass(3'000'000'000);
+        QTRY_VERIFY_WITH_TIMEOUT(host.written().contains("T alert: rule first"), patience);
+        QVERIFY(refusals("later", "party:mara"));
+        host.pass(3'000'000'000);
+        QTRY_VERIFY_WITH_TIMEOUT(host.written().contains("T alert: rule later"), patience);
+        QVERIFY(!host.written().contains("T alert: rule others"));
+    }
+
+    void what_had_not_left_before_a_restart_leaves_after_it_and_only_once() {
+        const QTemporaryDir directory;
+        Mailbox mailbox;
+        AlertHost host(directory.path());
+        mailbox.close();
+        {
+            AlertEvaluator evaluator(host);
+            QVERIFY(mails_go(evaluator) && count_more_than(evaluator, "one", 0).ok());
+            host.pay(1);
+            QTRY_VERIFY_WITH_TIMEOUT(host.written().contains("T alert: rule one"), patience);
+            QTRY_VERIFY_WITH_TIMEOUT(!evaluator.list()->trouble.empty(), patience);
+        }
+        QVERIFY(mailbox.subjects().isEmpty());
+        mailbox.open();
+        {
+            AlertEvaluator evaluator(host);
+            QTRY_COMPARE_WITH_TIMEOUT(mailbox.subjects(), QStringList{"Indoubt: one"}, patience);
+            QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(directory.filePath("alerts.json")), patience);
+        }
+        AlertEvaluator evaluator(host);
+        QTRY_VERIFY_WITH_TIMEOUT(evaluator.list()->rules.at(0).since_ns != 0, patience);
+        QVERIFY(count_more_than(evaluator, "two", 0).ok());
+        host.pay(2);
+        QTRY_COMPARE_WITH_TIMEOUT(mailbox.subjects(), (QStringList{"Indoubt: one", "Indoubt: two"}), patience);
+    }
+
+    void an_alert_goes_to_the_next_node_when_a_disk_stands_still_and_an_order_does_not() {
+        const QTemporaryDir directory;
+        AlertHost host(directory.path());
+        AlertEvaluator evaluator(host);
+        host.hang("T");
+        QVERIFY(count_more_than(evaluator, "one", 0).ok());
+        QCOMPARE(host.written().size(), 1);
+        QVERIFY(host.written().at(0).startsWith("T set rule"));
+        host.pay(1);
+        QTRY_COMPARE_WITH_TIMEOUT(host.written().mid(1), (QStringList{"T alert: rule one", "A alert: rule one"}), patience);
+    }
+
+    void a_repaired_file_is_read_although_nobody_asks() {
+        const QTemporaryDir directory;
+        const Mailbox mailbox;
+        AlertHost host(directory.path());
+        {
+            AlertEvaluator evaluator(host);
+            QVERIFY(mails_go(evaluator) && count_more_than(evaluator, "one", 0).ok());
+        }
+        const QString path = directory.filePath("rules.json"), whole = directory.filePath("whole");
+        QVERIFY(QFile::rename(path, whole));
+        QFile broken(path);
+        QVERIFY(broken.open(QIODevice::WriteOnly) && broken.write("{") == 1);
+        broken.close();
+        QVERIFY(broken.setPermissions(QFile::ReadOwner | QFile::WriteOwner));
+        AlertEvaluator evaluator(host);
+        QVERIFY(!evaluator.unreadable().empty());
+        QVERIFY(QFile::remove(path) && QFile::rename(whole, path));
+        QTRY_VERIFY_WITH_TIMEOUT(evaluator.unreadable().empty(), patience);
+        host.pay(1);
+        QTRY_COMPARE_WITH_TIMEOUT(mailbox.subjects(), QStringList{"Indoubt: one"}, patience);
+    }
+
+    void whoever_stops_does_not_wait_for_a_webhook() {
+        const QTemporaryDir directory;
+        const SilentServer server;
+        AlertHost host(directory.path());
+        AlertEvaluator evaluator(host);
+        QVERIFY(evaluator.set(rules::ChannelsChange{server.address()}, by_mara).ok());
+        auto notified = std::async(std::launch::async, [&] { return evaluator.test(rules::ChannelKind::webhook, "Mara"); });
+        const int call = server.take();
+        evaluator.stop();
+        const auto answer = notified.get();
+        ::close(call);
+        QVERIFY(!answer.ok());
+        QCOMPARE(answer.error().message, std::string("webhook: the cluster is stopping"));
+    }
+
+    void a_copy_notifies_nobody_until_its_channels_are_enabled() {
+        const QTemporaryDir directory;
+        const Mailbox mailbox;
+        AlertHost host(directory.path());
+        AlertEvaluator evaluator(host);
+        QVERIFY(mails_go(evaluator) && count_more_than(evaluator, "one", 0).ok());
+        QVERIFY(evaluator.set(rules::ChannelsChange{{}, {}, true}, by_mara).ok());
+        host.pay(1);
+        QTRY_VERIFY_WITH_TIMEOUT(host.written().contains("T alert: rule one"), patience);
+        const auto test = evaluator.test(rules::ChannelKind::mail, "Mara");
+        QVERIFY(!test.ok() && test.error().message.find("restored copy") != std::string::npos);
+        QVERIFY(evaluator.list()->channels.off && mailbox.subjects().isEmpty());
+        QVERIFY(evaluator.set(rules::ChannelsChange{{}, {}, false}, by_mara).ok());
+        QTRY_COMPARE_WITH_TIMEOUT(mailbox.subjects(), QStringList{"Indoubt: one"}, patience);
+    }
+
+    void who_changes_one_address_leaves_the_other_alone() {
+        const QTemporaryDir directory;
+        AlertHost host(directory.path());
+        AlertEvaluator evaluator(host);
+        QVERIFY(mails_go(evaluator));
+        const auto kept = evaluator.set(rules::ChannelsChange{"https://mara:word@hooks.example.org/T1/secret"}, by_mara);
+        QVERIFY(kept.ok());
+        QCOMPARE(kept->mail, std::vector<std::string>{"ops@example.org"});
+        QCOMPARE(host.written(), (QStringList{"T set where alerts go: mail = ops@example.org: Mara",
+                                              "T set where alerts go: webhook = https://hooks.example.org/...: Mara"}));
+    }
+
+    void the_audit_says_all_of_a_rule_and_nothing_that_was_refused() {
+        const QTemporaryDir directory;
+        AlertHost host(directory.path());
+        AlertEvaluator evaluator(host);
+        QVERIFY(evaluator.set({"many refusals", "party:mara", "refused>20%", 600, {rules::ChannelKind::mail}}, by_mara).ok());
+        QCOMPARE(host.written(), QStringList{"T set rule \"many refusals\": refused>20% within 600 s, payments: party:mara, ways: window, "
+                                             "mail: Mara"});
+        for (std::size_t i = 1; i < rules::rules_max; ++i) QVERIFY(count_more_than(evaluator, "rule " + std::to_string(i), 1000).ok());
+        const auto written = host.written().size();
+        QVERIFY(!count_more_than(evaluator, "one too many", 1000).ok());
+        QCOMPARE(host.written().size(), written);
+    }
+};
+
+INDOUBT_TEST(AlertEvaluatorTest);
+#include "alert_evaluator_test.moc"

@@ -1,0 +1,423 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Imports that run at once, older clients, and logs that cannot tell: what becomes of each row. The host only pretends to pay.
+#include "service/payments/duplicate_detector.h"
+
+#include <future>
+
+#include "service/fake_host.h"
+#include "support/test_main.h"
+
+using namespace indoubt;
+using namespace indoubt::operators;
+using events::Outcome;
+
+namespace {
+
+// Its payments are decided when the test says so.
+class Bank : public tests::FakeHost {
+  public:
+    Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice>, ProgressCallback progress) override {
+        std::lock_guard lock(m_mutex);
+        Progress accepted;
+        accepted.xid = {NodeId::of("T"), 1, ++m_count};
+        progress(accepted);
+        m_open.push_back({accepted.xid, std::move(payment), std::move(progress)});
+        return base::Ok{};
+    }
+    Result<std::vector<events::EarlierPayment>> paid_like(NodeId payer, std::span<const events::Likeness>) override {
+        std::lock_guard lock(m_mutex);
+        if (payer == down) return base::unavailable("node B is down");
+        return in_the_log;
+    }
+    // In the order in which they came. The log tells of them once the branch has written it down, which may be later.
+    void decide(Outcome outcome) {
+        std::vector<Open> open;
+        {
+            std::lock_guard lock(m_mutex);
+            open.swap(m_open);
+        }
+        for (auto& one : open) {
+            Progress decided;
+            decided.stage = Progress::Stage::decided;
+            decided.xid = one.xid;
+            decided.outcome = outcome;
+            one.progress(decided);
+        }
+    }
+    QString open() {
+        std::lock_guard lock(m_mutex);
+        QStringList ids;
+        for (const auto& one : m_open) ids << QString::fromStdString(one.payment->refs.end_to_end_id);
+        return ids.join(' ');
+    }
+    std::vector<events::EarlierPayment> in_the_log;
+    NodeId down;
+
+  private:
+    struct Open {
+        base::Xid xid;
+        events::PaymentPtr payment;
+        ProgressCallback progress;
+    };
+    std::mutex m_mutex;
+    std::uint64_t m_count = 0;
+    std::vector<Open> m_open;
+};
+
+events::PaymentPtr invoice(const std::string& id, const std::string& file = "first.csv", const char* payer = "A") {
+    const base::Currency euro = base::Currency::of("EUR");
+    auto payment = std::make_shared<events::Payment>();
+    payment->refs.end_to_end_id = id;
+    payment->refs.reference = "Invoice 17";
+    payment->refs.file = payment->refs.message_id = file;
+    payment->idempotency_key = file + id;
+    payment->execution_date = "2023-11-14";  // today, as the host has it
+    payment->debtor.account = "DE24900000010000990001";
+    payment->creditor.account = "LU479990000000990002";
+    payment->amount = {10000, euro};
+    payment->legs = {{base::NodeId::of(payer), events::LegKind::debit, payment->debtor.account, payment->amount},
+                     {base::NodeId::of("C"), events::LegKind::credit, payment->creditor.account, payment->amount}};
+    return payment;
+}
+
+events::EarlierPayment earlier(const events::PaymentPtr& payment, const Bank& bank, std::uint64_t counter, bool decided = true) {
+    return {
+        {base::NodeId::of("T"), 1, counter}, events::likeness_of(*payment), payment->refs.file, events::day_of_ns(bank.now_ns()), decided};
+}
+
+// As whoever keeps it writes down that it waits, and that it does no more.
+events::Event scheduled(const events::PaymentPtr& payment, events::ParkedEnd end = events::ParkedEnd::none) {
+    auto record = std::make_shared<events::Record>();
+    record->kind = end == events::ParkedEnd::none ? events::RecordKind::scheduled : events::RecordKind::scheduled_over;
+    record->idempotency_key = payment->idempotency_key;
+    if (end == events::ParkedEnd::none) record->payment = payment;
+    record->low_water = 7;
+    record->parking = std::make_shared<const events::Parking>(events::Parking{"dated", payment->execution_date, end, {}});
+    if (end == events::ParkedEnd::withdrawn) {
+        record->order = std::make_shared<const events::OperatorNote>(events::OperatorNote{"ana", "paid in cash", "", "", "", 0});
+        record->text = record->order->reason;
+        record->at_ns = std::int64_t{1'699'963'200} * 1'000'000'000;  // 2023-11-14, at noon
+    }
+    events::Event event;
+    event.node = base::NodeId::of("T");
+    event.lsn = end == events::ParkedEnd::none ? 7 : 8;
+    event.kind = events::EventKind::append;
+    event.payload = events::RecordPtr(std::move(record));
+    return event;
+}
+
+// As the payer's bank and the coordinator write down that it was paid.
+std::vector<events::Event> committed(const events::PaymentPtr& payment) {
+    std::vector<events::Event> written;
+    for (const bool coordinator : {false, true}) {
+        auto record = std::make_shared<events::Record>();
+        record->kind = coordinator ? events::RecordKind::decision : events::RecordKind::prepared;
+        record->coordinator = coordinator;
+        record->xid = {base::NodeId::of("T"), 1, 700};
+        if (coordinator) record->outcome = Outcome::commit;
+        if (!coordinator) record->payment = payment;
+        events::Event event;
+        event.node = base::NodeId::of(coordinator ? "T" : "A");
+        event.xid = record->xid;
+        event.lsn = 20;
+        event.kind = events::EventKind::append;
+        event.payload = events::RecordPtr(std::move(record));
+        written.push_back(std::move(event));
+    }
+    return written;
+}
+
+// What each row was told, in order, a word each.
+class ProgressLog {
+  public:
+    FileRow row(events::PaymentPtr payment, bool allow = false) {
+        const qsizetype place = m_words.size();
+        m_words.push_back("-");
+        return file_row(std::move(payment), {}, allow, [this, place](const Progress& progress) {
+            std::lock_guard lock(m_mutex);
+            if (progress.stage == Progress::Stage::accepted) return;
+            m_text = QString::fromStdString(progress.text);
+            m_words[place] = progress.stage == Progress::Stage::failed                  ? "failed"
+                             : progress.duplicate                                       ? "before"
+                             : progress.refusal == events::Refusal::suspected_duplicate ? "suspected"
+                             : progress.outcome == Outcome::commit                      ? "paid"
+                             : progress.outcome == Outcome::abort                       ? "aborted"
+                                                                                        : "new";
+        });
+    }
+    QString words() {
+        std::lock_guard lock(m_mutex);
+        return m_words.join(' ');
+    }
+    QString text() {  // of the newest answer
+        std::lock_guard lock(m_mutex);
+        return m_text;
+    }
+
+  private:
+    std::mutex m_mutex;
+    QStringList m_words;
+    QString m_text;
+};
+
+using Rows = std::vector<FileRow>;  // in braces, for arguments are evaluated in any order
+
+}  // namespace
+
+class DuplicateDetectorTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void a_whole_file_is_judged_before_any_of_it_is_paid() {
+        Bank bank;
+        AccountResolver accounts(bank);
+        DuplicateDetector duplicate_detector(bank, accounts);
+        bank.in_the_log = {earlier(invoice("E-2"), bank, 900)};
+        const auto import = duplicate_detector.begin();
+        ProgressLog compared, paid;
+        duplicate_detector.compare(import, Rows{compared.row(invoice("E-1", "second.csv")), compared.row(invoice("E-2", "second.csv"))});
+        QTRY_COMPARE(compared.words(), QString("new before"));
+        QCOMPARE(bank.open(), QString());
+        duplicate_detector.pay(import, Rows{paid.row(invoice("E-1", "second.csv")), paid.row(invoice("E-2", "second.csv"))});
+        QTRY_COMPARE(bank.open(), QString("E-1"));  // although the other was submitted too
+        bank.decide(Outcome::commit);
+        QTRY_COMPARE(paid.words(), QString("paid before"));
+        duplicate_detector.stop();
+    }
+
+    void what_waits_for_its_day_is_not_taken_a_second_time() {
+        Bank bank;
+        AccountResolver accounts(bank);
+        DuplicateDetector duplicate_detector(bank, accounts);
+        const auto due_soon = [](const std::string& id, const std::string& file) {
+            auto payment = std::make_shared<events::Payment>(*invoice(id, file));
+            payment->execution_date = "2023-11-17";
+            return events::PaymentPtr(std::move(payment));
+        };
+        bank.feed({scheduled(due_soon("E-1", "first.csv")), scheduled(due_soon("E-2", "first.csv"))});
+        ProgressLog delivered;
+        duplicate_detector.compare(duplicate_detector.begin(),
+                                   Rows{delivered.row(due_soon("E-1", "corrected.csv")), delivered.row(due_soon("E-9", "corrected.csv"))});
+        QTRY_COMPARE(delivered.words(), QString("before suspected"));
+        QCOMPARE(bank.open(), QString());
+        duplicate_detector.stop();
+    }
+
+    void what_was_withdrawn_is_taken_again_only_where_it_is_allowed() {
+        Bank bank;
+        AccountResolver accounts(bank);
+        DuplicateDetector duplicate_detector(bank, accounts);
+        const auto rent = [](const std::string& file) {
+            auto payment = std::make_shared<events::Payment>(*invoice("E-1", file));
+            payment->execution_date = "2023-11-17";
+            return events::PaymentPtr(std::move(payment));
+        };
+        bank.feed({scheduled(rent("first.csv")), scheduled(rent("first.csv"), events::ParkedEnd::withdrawn)});
+        for (const char* file : {"first.csv", "corrected.csv"}) {
+            ProgressLog compared, paid;
+            const auto import = duplicate_detector.begin();
+            duplicate_detector.compare(import, Rows{compared.row(rent(file))});
+            QTRY_COMPARE(compared.words(), QString("suspected"));
+            QVERIFY2(compared.text().contains("withdrawn by ana on 2023-11-14: paid in cash"), qPrintable(compared.text()));
+            duplicate_detector.pay(import, Rows{paid.row(rent(file))});
+            QTRY_COMPARE(paid.words(), QString("suspected"));
+            ProgressLog older;  // a client that sends no file to compare
+            duplicate_detector.pay(duplicate_detector.begin(), Rows{older.row(rent(file))});
+            QTRY_COMPARE(older.words(), QString("suspected"));
+            QCOMPARE(bank.open(), QString());
+        }
+        ProgressLog delivered;  // today, three days before the day of the withdrawn one
+        duplicate_detector.pay(duplicate_detector.begin(), Rows{delivered.row(invoice("E-1"))});
+        QTRY_COMPARE(delivered.words(), QString("suspected"));
+        duplicate_detector.pay(duplicate_detector.begin(), Rows{delivered.row(invoice("E-1"), true)});
+        QTRY_COMPARE(bank.open(), QString("E-1"));
+        bank.decide(Outcome::commit);
+        QTRY_COMPARE(delivered.words(), QString("suspected paid"));
+        duplicate_detector.stop();
+    }
+
+    // A list is corrected, and imported again: the row is paid now, and what it corrects was paid too.
+    void whoever_corrects_an_amount_hears_of_the_payment_that_stands() {
+        Bank bank;
+        AccountResolver accounts(bank);
+        DuplicateDetector duplicate_detector(bank, accounts);
+        const auto of = [](const char* reference, std::int64_t minor, const char* day, const char* file) {
+            auto payment = std::make_shared<events::Payment>(*invoice(std::string(reference) + std::to_string(minor), file));
+            payment->refs.reference = reference;
+            payment->amount.minor = payment->legs[0].amount.minor = payment->legs[1].amount.minor = minor;
+            payment->execution_date = day;
+            return events::PaymentPtr(std::move(payment));
+        };
+        const auto invoice_then = of("Invoice 17", 7500, "2023-11-14", "first.csv"),
+                   rent_then = of("Rent", 20000, "2023-11-28", "first.csv");
+        bank.feed(committed(invoice_then));
+        bank.feed({scheduled(rent_then)});
+        bank.in_the_log = {earlier(invoice_then, bank, 700)};
+        const auto delivered = [&](std::vector<events::PaymentPtr> file) {
+            ProgressLog answers;
+            Rows rows;
+            for (auto& payment : file) rows.push_back(answers.row(std::move(payment)));
+            duplicate_detector.compare(duplicate_detector.begin(), std::move(rows));
+            while (answers.words().contains('-')) QTest::qWait(1);
+            return answers.words() + ": " + answers.text();
+        };
+        QCOMPARE(delivered({of("Invoice 17", 5700, "2023-11-14", "corrected.csv")}),
+                 QString("new: in addition to 75.00 EUR for the same account and reference, paid on 2023-11-14"));
+        QCOMPARE(
+            delivered({of("Rent", 21000, "2023-11-28", "corrected.csv")}),
+            QString("new: in addition to 200.00 EUR for the same account and reference, which waits until 2023-11-28. Withdraw that one "
+                    "if this replaces it"));
+        QCOMPARE(delivered({of("Invoice 18", 5700, "2023-11-14", "corrected.csv")}), QString("new: "));
+        // The earlier payment is that of another row, and not replaced.
+        QCOMPARE(delivered({of("Invoice 17", 7500, "2023-11-14", "longer.csv"), of("Invoice 17", 5700, "2023-11-14", "longer.csv")}),
+                 QString("before new: "));
+        duplicate_detector.stop();
+    }
+
+    void a_payment_by_hand_is_not_taken_again_under_the_key_of_a_withdrawn_one() {
+        Bank bank;
+        AccountResolver accounts(bank);
+        DuplicateDetector duplicate_detector(bank, accounts);
+        auto payment = std::make_shared<events::Payment>(*invoice("RENT", ""));
+        payment->execution_date = "2023-11-17";
+        bank.feed({scheduled(payment)});
+        QVERIFY(!duplicate_detector.withdrawn_before(*payment));
+        bank.feed({scheduled(payment, events::ParkedEnd::withdrawn)});
+        const auto answer = duplicate_detector.withdrawn_before(*payment);
+        QVERIFY(answer && answer->outcome == Outcome::abort && answer->text.find("withdrawn by ana on 2023-11-14") != std::string::npos);
+        payment->idempotency_key = "another";
+        QVERIFY(!duplicate_detector.withdrawn_before(*payment));
+        duplicate_detector.stop();
+    }
+
+    void rows_of_an_older_client_are_judged_as_they_come() {
+        Bank bank;
+        AccountResolver accounts(bank);
+        DuplicateDetector duplicate_detector(bank, accounts);
+        bank.in_the_log = {earlier(invoice("E-1"), bank, 900)};
+        const auto import = duplicate_detector.begin();
+        ProgressLog delivered;
+        duplicate_detector.pay(import, Rows{delivered.row(invoice("E-1", "second.csv"))});
+        QTRY_COMPARE(delivered.words(), QString("before"));
+        duplicate_detector.pay(import, Rows{delivered.row(invoice("E-2", "second.csv"))});  // that payment has answered
+        QTRY_COMPARE(bank.open(), QString("E-2"));
+        duplicate_detector.pay(import, Rows{delivered.row(invoice("E-3", "second.csv"))});  // nor is the import's own held against it
+        QTRY_COMPARE(bank.open(), QString("E-2 E-3"));
+        bank.decide(Outcome::commit);
+        QTRY_COMPARE(delivered.words(), QString("before paid paid"));
+        duplicate_detector.stop();
+    }
+
+    void a_suspected_duplicate_is_paid_only_where_it_is_allowed() {
+        Bank bank;
+        AccountResolver accounts(bank);
+        DuplicateDetector duplicate_detector(bank, accounts);
+        bank.in_the_log = {earlier(invoice("E-1"), bank, 900)};
+        ProgressLog delivered;
+        duplicate_detector.pay(duplicate_detector.begin(), Rows{delivered.row(invoice("E-9", "second.csv"))});
+        QTRY_COMPARE(delivered.words(), QString("suspected"));
+        duplicate_detector.pay(duplicate_detector.begin(), Rows{delivered.row(invoice("E-9", "second.csv"), true)});
+        QTRY_COMPARE(bank.open(), QString("E-9"));
+        duplicate_detector.pay(
+            duplicate_detector.begin(),
+            Rows{delivered.row(invoice("E-1", "third.csv"), true)});  // it waits for the one under way, and is then no suspicion
+        bank.decide(Outcome::commit);
+        QTRY_COMPARE(delivered.words(), QString("suspected paid before"));
+        duplicate_detector.stop();
+    }
+
+    // Both were judged before either has paid anything.
+    void of_two_imports_of_the_same_at_once_one_pays_data() {
+        QTest::addColumn<bool>("commits");
+        QTest::addColumn<QString>("second");
+        QTest::newRow("the first is paid") << true << "before";
+        QTest::newRow("the first is refused") << false << "paid";
+    }
+    void of_two_imports_of_the_same_at_once_one_pays() {
+        QFETCH(bool, commits);
+        QFETCH(QString, second);
+        Bank bank;
+        AccountResolver accounts(bank);
+        DuplicateDetector duplicate_detector(bank, accounts);
+        const auto one = duplicate_detector.begin(), other = duplicate_detector.begin();
+        ProgressLog compared, first, then;
+        duplicate_detector.compare(one, Rows{compared.row(invoice("E-1"))});
+        duplicate_detector.compare(other, Rows{compared.row(invoice("E-1", "corrected.csv"))});
+        QTRY_COMPARE(compared.words(), QString("new new"));
+        duplicate_detector.pay(one, Rows{first.row(invoice("E-1"))});
+        QTRY_COMPARE(bank.open(), QString("E-1"));
+        duplicate_detector.pay(other, Rows{then.row(invoice("E-1", "corrected.csv"))});
+        QTest::qWait(50);
+        QCOMPARE(bank.open(), QString("E-1"));
+        bank.decide(commits ? Outcome::commit : Outcome::abort);
+        if (!commits) QTRY_COMPARE(bank.open(), QString("E-1"));
+        bank.decide(Outcome::commit);
+        QTRY_COMPARE(first.words() + ' ' + then.words(), QString(commits ? "paid " : "aborted ") + second);
+        duplicate_detector.stop();
+    }
+
+    void two_imports_with_equal_rows_pay_each_its_own() {
+        Bank bank;
+        AccountResolver accounts(bank);
+        DuplicateDetector duplicate_detector(bank, accounts);
+        const auto one = duplicate_detector.begin(), other = duplicate_detector.begin();
+        ProgressLog first, then;
+        std::vector<FileRow> rows;
+        for (int i = 0; i < 100; ++i) rows.push_back(first.row(invoice("E-" + std::to_string(i))));
+        duplicate_detector.pay(one, std::exchange(rows, {}));
+        for (int i = 0; i < 100; ++i) rows.push_back(then.row(invoice("E-" + std::to_string(i + 50), "corrected.csv")));
+        QTRY_COMPARE(bank.open().split(' ').size(), 100);
+        duplicate_detector.pay(other, std::move(rows));
+        bank.decide(Outcome::commit);
+        // Half of them are the first's; the others have its reference, within a file that repeats it.
+        QTRY_COMPARE(then.words().count("before") + then.words().count("suspected"), 100);
+        QCOMPARE(then.words().count("before"), 50);
+        duplicate_detector.stop();
+    }
+
+    void nothing_is_paid_from_accounts_whose_log_cannot_tell() {
+        Bank bank;
+        AccountResolver accounts(bank);
+        DuplicateDetector duplicate_detector(bank, accounts);
+        bank.down = base::NodeId::of("B");
+        const auto import = duplicate_detector.begin();
+        ProgressLog compared, paid;
+        duplicate_detector.compare(import, Rows{compared.row(invoice("E-1")), compared.row(invoice("E-2", "first.csv", "B"))});
+        QTRY_COMPARE(compared.words(), QString("new failed"));
+        duplicate_detector.pay(import, Rows{paid.row(invoice("E-1")), paid.row(invoice("E-2", "first.csv", "B"))});
+        QTRY_COMPARE(paid.words(), QString("- failed"));
+        QCOMPARE(bank.open(), QString("E-1"));
+        duplicate_detector.stop();
+    }
+
+    void what_may_still_be_paid_is_neither_paid_again_nor_called_paid() {
+        Bank bank;
+        AccountResolver accounts(bank);
+        DuplicateDetector duplicate_detector(bank, accounts);
+        bank.in_the_log = {earlier(invoice("E-1"), bank, 900, false)};
+        ProgressLog delivered;
+        duplicate_detector.pay(duplicate_detector.begin(), Rows{delivered.row(invoice("E-1", "second.csv"), true)});
+        QTRY_COMPARE_WITH_TIMEOUT(delivered.words(), QString("failed"), 10'000);
+        QCOMPARE(bank.open(), QString());
+        duplicate_detector.stop();
+    }
+
+    void who_has_left_pays_nothing_more() {
+        Bank bank;
+        AccountResolver accounts(bank);
+        DuplicateDetector duplicate_detector(bank, accounts);
+        const auto one = duplicate_detector.begin(), other = duplicate_detector.begin();
+        ProgressLog first, then;
+        duplicate_detector.pay(one, Rows{first.row(invoice("E-1"))});
+        QTRY_COMPARE(bank.open(), QString("E-1"));
+        duplicate_detector.pay(other, Rows{then.row(invoice("E-2", "second.csv"), true)});  // it waits for its turn
+        QTest::qWait(50);
+        duplicate_detector.leave(other);
+        bank.decide(Outcome::abort);
+        QTest::qWait(50);
+        QCOMPARE(bank.open(), QString());
+        duplicate_detector.stop();
+    }
+};
+
+INDOUBT_TEST(DuplicateDetectorTest);
+#include "duplicate_detector_test.moc"

@@ -1,0 +1,471 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The cluster at any past time: the state that is told with a stretch of events, and those events, are the fold of all that came before. In
+// random random_lives with crashes, faults and operators, with and without keyframes, and however their file was lost.
+#include "service/history/point_in_time.h"
+
+#include <QFile>
+#include <QScopeGuard>
+#include <QTemporaryDir>
+#include <limits>
+#include <map>
+#include <random>
+
+#include "service/log_host.h"
+#include "support/test_main.h"
+#include "verify/simulation/seed.h"
+
+using namespace indoubt;
+using base::NodeId;
+using events::Event;
+using operators::Keyframes;
+using tests::LogHost;
+
+namespace {
+
+constexpr std::uint64_t random_lives = 12;
+constexpr int moments_each = 12;  // of each life
+
+std::vector<Event> random_life(std::uint64_t seed, const std::string& protocol = "2pc-pa") {
+    simulation::SeedOptions options;
+    options.keep_trace = true;
+    options.protocol = protocol;
+    return simulation::run_seed(seed, options).trace;
+}
+
+// Payments of 1.00 EUR from A to B, one after the other: more than a fold remembers once they are over.
+std::vector<Event> quiet_life(std::uint64_t many) {
+    std::vector<Event> trace;
+    std::map<NodeId, std::uint64_t> written;
+    const auto write = [&](Event event) {
+        event.kind = events::EventKind::append;
+        event.incarnation = 1;
+        event.seq = event.lsn = ++written[event.node];
+        event.hlc = event.at_ns = 1'700'000'000'000'000'000 + std::ssize(trace) * 1'000'000;
+        trace.push_back(std::move(event));
+    };
+    write(tests::opened("A", "A-1"));
+    write(tests::opened("B", "B-1"));
+    for (std::uint64_t number = 1; number <= many; ++number)
+        for (Event& event : tests::committed(number, "INV-" + std::to_string(number))) write(std::move(event));
+    return trace;
+}
+
+// So many records make a keyframe that a life of seconds has several; and nobody waits for a disk.
+operators::KeyframeSettings dense() { return {40, 80, 1'000'000, 0}; }
+
+void fold_one(view::View& view, const Event& event) {
+    Event on_disk = event;
+    on_disk.durable = false;
+    view.fold(on_disk);
+    if (event.kind != events::EventKind::append) return;
+    Event sync;
+    sync.node = event.node;
+    sync.incarnation = event.incarnation;
+    sync.hlc = event.hlc;
+    sync.lsn = event.lsn;
+    sync.kind = events::EventKind::sync;
+    view.fold(sync);
+}
+
+// All that is known then, a line each: nodes, accounts, payments that are not over, what waits for its day, and what was paid when.
+std::vector<std::string> lines_of(const view::View& view) {
+    std::vector<std::string> lines;
+    const auto number = [](auto value) { return " " + std::to_string(value); };
+    for (const auto& node : view.nodes())
+        lines.push_back("node " + node.node.name() + " " + std::string(view::word(node.state)) + number(node.incarnation) +
+                        number(node.leads_term) + " " + node.title);
+    for (const auto& row : view.accounts())
+        lines.push_back("account " + row.node.name() + " " + row.account + " " + row.holder + number(row.posted_minor) +
+                        number(row.held_minor) + number(row.limit_minor) + " " + row.bank + number(row.alone) + number(row.unopened));
+    for (const auto& xid : view.open_transactions()) {
+        const auto payment = view.find(xid);
+        const bool in_doubt =
+            std::any_of(payment->branches.begin(), payment->branches.end(), [](const auto& branch) { return branch.in_doubt(); });
+        if (!payment->whole_payment && !in_doubt) continue;  // the last words of one that is over
+        std::string line = "payment " + xid.text() + number(static_cast<int>(payment->state)) +
+                           number(static_cast<int>(payment->decision)) + number(payment->held_minor());
+        for (const auto& branch : payment->branches)  // its BEGIN is lost: who had refused it is folded away with what is over
+            if (payment->whole_payment || branch.in_doubt()) line += " " + branch.node.name() + " " + std::string(branch.state());
+        lines.push_back(line);
+    }
+    for (const auto& row : view.scheduled()) lines.push_back("parked " + row.key() + " " + row.due() + number(static_cast<int>(row.end())));
+    for (const auto& fault : view.faults())
+        if (fault.active) lines.push_back("fault " + fault.rule);
+    lines.push_back("begun" + number(view.begun()));
+    for (const auto& bucket : view.flow())  // an abort counts once more when a vote comes after it
+        if (bucket.committed > 0) lines.push_back("second" + number(bucket.second) + number(bucket.committed));
+    std::sort(lines.begin(), lines.end());
+    return lines;
+}
+
+// Everything up to that place in the one order.
+std::vector<std::string> fold_of_all(const LogHost& host, const events::Position& until, bool with_it) {
+    view::View view;
+    const auto take = [&](const Event& event) {
+        const auto place = events::position(event);
+        if (place < until || (with_it && place == until)) fold_one(view, event);
+    };
+    auto mark = host.node_events.begin();
+    for (const auto& record : host.records_of_all) {
+        for (; mark != host.node_events.end() && operators::sooner(*mark, record); ++mark) take(*mark);
+        take(record);
+    }
+    for (; mark != host.node_events.end(); ++mark) take(*mark);
+    return lines_of(view);
+}
+
+QString difference(const std::vector<std::string>& a, const std::vector<std::string>& b) {
+    std::vector<std::string> lines;
+    std::set_symmetric_difference(a.begin(), a.end(), b.begin(), b.end(), std::back_inserter(lines));
+    QString text;
+    for (const auto& line : lines)
+        text += QString::fromStdString("\n" + std::string(std::binary_search(a.begin(), a.end(), line) ? "told:  " : "whole: ") + line);
+    return text;
+}
+
+// Empty: at random moments the fold of what is told is that of everything.
+QString wrong_somewhere(LogHost& host, const Keyframes& keyframes, std::uint64_t seed) {
+    std::mt19937_64 random(seed);
+    const auto& all = host.records_of_all;
+    std::vector<std::size_t> places;
+    places.reserve(moments_each);
+    for (int i = 0; i < moments_each; ++i) places.push_back(random() % all.size());
+    std::sort(places.begin(), places.begin() + 2 * moments_each / 3);  // a report asks for them in their order
+    operators::LastFold last;
+    for (int i = 0; i < moments_each; ++i) {
+        const std::int64_t at = all[places[static_cast<std::size_t>(i)]].hlc + static_cast<std::int64_t>(random() % 3) - 1;
+        const std::size_t most = 2 + random() % 60;
+        const auto moment = operators::moment_at(host, keyframes, at, most, std::atomic<bool>(false), &last);
+        if (!moment) return QString::fromStdString(moment.error().message);
+        const QString where = QString("seed %1, moment %2 of %3 events: ").arg(seed).arg(i).arg(most);
+        if (!moment->missing.empty()) return where + QString::fromStdString(moment->missing);
+        view::View view;
+        for (const auto& event : moment->state) view.fold(event);
+        // At its begin, in its middle and at its end.
+        const auto& delivered = moment->events;
+        if (delivered.empty()) return where + "no events";
+        if (const auto lines = difference(lines_of(view), fold_of_all(host, events::position(delivered.front()), false)); !lines.isEmpty())
+            return where + "at its begin" + lines;
+        for (std::size_t k = 0; k < delivered.size(); ++k) {
+            fold_one(view, delivered[k]);
+            if (k != delivered.size() / 2 && k + 1 != delivered.size()) continue;
+            const auto lines = difference(lines_of(view), fold_of_all(host, events::position(delivered[k]), true));
+            if (!lines.isEmpty()) return where + QString("after %1").arg(k + 1) + lines;
+        }
+        const auto records =
+            std::count_if(delivered.begin(), delivered.end(), [](const auto& event) { return event.kind == events::EventKind::append; });
+        const auto before = std::count_if(delivered.begin(), delivered.end(),
+                                          [at](const auto& event) { return event.kind == events::EventKind::append && event.hlc <= at; });
+        if (!moment->first && !moment->last && std::abs(2 * before - records) > 1)
+            return where + QString("%1 records before it").arg(before);
+    }
+    return {};
+}
+
+}  // namespace
+
+class PointInTimeTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void any_moment_is_the_fold_of_all_that_came_before() {
+        std::size_t keyframes_made = 0;
+        for (std::uint64_t seed = 1; seed <= random_lives; ++seed) {
+            QTemporaryDir directory;
+            const std::string path = directory.filePath("history").toStdString();
+            LogHost host(random_life(seed));
+            host.tell(host.node_events);
+            Keyframes keyframes(host, path, dense());
+            QVERIFY(keyframes.catch_up(20'000));
+            const QString wrong = wrong_somewhere(host, keyframes, seed);
+            QVERIFY2(wrong.isEmpty(), qPrintable(wrong));
+            keyframes.stop();
+            keyframes_made += storage::HistoryFile::open(path, 0).value()->keyframes();
+        }
+        QVERIFY(keyframes_made > 2 * random_lives);
+    }
+
+    // A report asks for a dozen moments of the same minutes.
+    void moments_one_after_another_read_each_record_once() {
+        constexpr int looks = 12;
+        LogHost host(quiet_life(1500));
+        operators::KeyframeSettings none = dense();
+        none.every_records = none.records_max = host.records_of_all.size() + 1;
+        Keyframes keyframes(host, {}, none);
+        QVERIFY(keyframes.catch_up(20'000));
+        keyframes.stop();
+        host.reads = 0;
+        operators::LastFold last;
+        const std::size_t all = host.records_of_all.size();
+        for (std::size_t i = 1; i <= looks; ++i)
+            QVERIFY(
+                operators::moment_at(host, keyframes, host.records_of_all[i * (all - 1) / looks].hlc, 2, std::atomic<bool>(false), &last)
+                    .ok());
+        QVERIFY2(host.reads < 3 * all, qPrintable(QString("%1 reads of %2 records").arg(host.reads).arg(all)));
+    }
+
+    void other_protocols_are_folded_the_same_way() {
+        for (const char* protocol : {"2pc", "2pc-pc", "paxos-commit", "raft-2pc", "3pc-e3pc"}) {
+            LogHost host(random_life(7, protocol));
+            host.tell(host.node_events);
+            Keyframes keyframes(host, {}, dense());
+            QVERIFY(keyframes.catch_up(20'000));
+            const QString wrong = wrong_somewhere(host, keyframes, 7);
+            QVERIFY2(wrong.isEmpty(), qPrintable(protocol + (": " + wrong)));
+        }
+    }
+
+    // The simulator heals everything at the end of a life: money is nowhere on hold.
+    void nothing_is_open_when_all_is_over() {
+        for (std::uint64_t seed = 1; seed <= random_lives; ++seed) {
+            LogHost host(random_life(seed));
+            host.tell(host.node_events);
+            Keyframes keyframes(host, {}, dense());
+            const auto moment = operators::moment_at(host, keyframes, host.now, 2, std::atomic<bool>(false));
+            QVERIFY(moment.ok() && moment->last);
+            view::View view;
+            for (const auto& event : moment->state) view.fold(event);
+            for (const auto& event : moment->events) fold_one(view, event);
+            for (const auto& row : view.accounts()) QCOMPARE(row.held_minor, std::int64_t{0});
+            for (const auto& xid : view.open_transactions())
+                for (const auto& branch : view.find(xid)->branches)
+                    QVERIFY2(!branch.in_doubt(), (std::to_string(seed) + ": " + xid.text()).c_str());
+        }
+    }
+
+    void a_file_that_is_gone_cut_off_or_damaged_is_made_anew() {
+        QTemporaryDir directory;
+        const QString path = directory.filePath("history");
+        LogHost host(random_life(3));
+        host.tell(host.node_events);
+        const auto follow = [&] {
+            Keyframes keyframes(host, path.toStdString(), dense());
+            if (!keyframes.catch_up(20'000)) return QString("it does not catch up");
+            return wrong_somewhere(host, keyframes, 3);
+        };
+        QCOMPARE(follow(), QString());
+        const std::uint64_t all = host.reads.exchange(0);
+        QCOMPARE(follow(), QString());
+        QVERIFY(host.reads > 0 && all > 0);
+        const std::size_t made = storage::HistoryFile::open(path.toStdString(), 0).value()->keyframes();
+        QVERIFY(made > 2);
+        QFile file(path);
+        QVERIFY(file.resize(file.size() / 2));  // node events are gone with it: they come again
+        host.tell(host.node_events);
+        QCOMPARE(follow(), QString());
+        QVERIFY(file.open(QFile::ReadWrite) && file.seek(file.size() / 3) && file.write(QByteArray(5000, 'x')) == 5000);
+        file.close();
+        host.tell(host.node_events);
+        QCOMPARE(follow(), QString());
+        QVERIFY(file.remove());
+        host.tell(host.node_events);
+        QCOMPARE(follow(), QString());
+        QCOMPARE(storage::HistoryFile::open(path.toStdString(), 0).value()->keyframes(), made);
+        QCOMPARE(storage::HistoryFile::open(path.toStdString(), 42).value()->keyframes(), std::size_t{0});  // another cluster's
+    }
+
+    void a_file_of_version_1_keeps_only_what_no_log_tells() {
+        QTemporaryDir directory;
+        const std::string path = directory.filePath("history").toStdString();
+        LogHost host(random_life(3));
+        host.tell(host.node_events);
+        std::size_t made = 0, marks = 0;
+        for (const bool again : {false, true}) {
+            Keyframes keyframes(host, path, dense());
+            QVERIFY(keyframes.catch_up(20'000));
+            QCOMPARE(wrong_somewhere(host, keyframes, 3), QString());
+            keyframes.stop();
+            constexpr std::int64_t end = std::numeric_limits<std::int64_t>::max();
+            const auto file = storage::HistoryFile::open(path, 0).value();
+            if (again) {
+                QCOMPARE(file->keyframes(), made);
+                QCOMPARE(file->marks(0, end).size(), marks);
+                break;
+            }
+            made = file->keyframes();
+            marks = file->marks(0, end).size();
+            QVERIFY(made > 2 && marks > 2);
+            QVERIFY(storage::Connection::open(path, storage::Connection::Mode::create, nullptr)->execute("PRAGMA user_version=1").ok());
+            QCOMPARE(storage::HistoryFile::open(path, 0).value()->keyframes(), std::size_t{0});
+        }
+    }
+
+    void a_node_that_was_down_is_missing_and_then_read() {
+        QTemporaryDir directory;
+        LogHost host(random_life(5));
+        host.tell(host.node_events);
+        const auto away = host.node_facts.back().node;
+        host.set_down({away});
+        Keyframes keyframes(host, directory.filePath("history").toStdString(), dense());
+        QVERIFY(keyframes.catch_up(20'000));
+        const std::int64_t middle = host.records_of_all[host.records_of_all.size() / 2].hlc;
+        const auto without = operators::moment_at(host, keyframes, middle, 20, std::atomic<bool>(false));
+        QVERIFY(without.ok() && without->missing.find(away.name()) != std::string::npos);
+        host.set_down({});
+        QTRY_COMPARE_WITH_TIMEOUT(wrong_somewhere(host, keyframes, 5), QString(), 20'000);
+        const auto counted = [&] {
+            std::uint64_t records = 0;
+            for (const auto& [minute, count] : keyframes.known().minutes) records += count;
+            return records;
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(counted(), host.records_of_all.size(), 20'000);
+    }
+
+    void a_damaged_record_is_named_and_all_others_are_told() {
+        const auto life = random_life(5);
+        for (const std::size_t together : {1, 7}) {
+            LogHost host(life);
+            host.tell(host.node_events);
+            const std::size_t all = host.records_of_all.size();
+            const Event& middle = host.records_of_all[all / 2];
+            for (std::uint64_t lsn = middle.lsn; lsn < middle.lsn + together; ++lsn) host.damage(middle.node, lsn);
+            Keyframes keyframes(host, {}, dense());
+            QVERIFY(keyframes.catch_up(20'000));
+            // It lies before what is asked for, behind it, and is that itself.
+            for (const std::int64_t at : {host.now.load(), std::int64_t{0}, middle.hlc}) {
+                const auto moment = operators::moment_at(host, keyframes, at, 2 * all, std::atomic<bool>(false));
+                QVERIFY2(moment.ok(), moment.ok() ? "" : moment.error().message.c_str());
+                const auto delivered = std::count_if(moment->events.begin(), moment->events.end(),
+                                                     [](const auto& event) { return event.kind == events::EventKind::append; });
+                QCOMPARE(static_cast<std::size_t>(delivered), all - together);
+                QVERIFY(moment->first && moment->last);
+                const std::string first = std::to_string(middle.lsn), last = std::to_string(middle.lsn + together - 1);
+                const std::string one = "record " + first + " of node " + middle.node.name() + " is damaged and is missing here",
+                                  several = "records " + first + " to " + last + " of node " + middle.node.name() +
+                                            " are damaged and are missing here";
+                QCOMPARE(moment->missing, together == 1 ? one : several);
+            }
+        }
+    }
+
+    // Else it would read the other logs anew with each look.
+    void whoever_follows_the_logs_waits_for_a_damaged_record_to_be_made_good() {
+        LogHost host(random_life(5));
+        const std::size_t all = host.records_of_all.size();
+        const Event& middle = host.records_of_all[all / 2];
+        host.damage(middle.node, middle.lsn);
+        operators::LogCursor cursor(host);
+        std::size_t delivered = 0;
+        while (cursor.next()) ++delivered;
+        QCOMPARE(delivered, all - 1);
+        QVERIFY(cursor.look_again());
+        host.make_good();
+        QVERIFY(!cursor.look_again());
+    }
+
+    // Whether a keyframe holds them or they are folded now, all other records count.
+    void behind_a_damaged_record_a_keyframe_tells_what_the_logs_tell_data() {
+        QTest::addColumn<int>("seed");
+        for (const int seed : {1, 2, 3}) QTest::addRow("life %d", seed) << seed;
+        QTest::newRow("many payments") << 0;
+    }
+    void behind_a_damaged_record_a_keyframe_tells_what_the_logs_tell() {
+        constexpr std::uint64_t many = 600;
+        QFETCH(int, seed);
+        LogHost host(seed == 0 ? quiet_life(many) : random_life(static_cast<std::uint64_t>(seed)));
+        const auto& all = host.records_of_all;
+        const auto damaged =
+            std::find_if(all.begin() + std::ssize(all) / 4, all.end(), [](const Event& one) { return one.node == NodeId::of("A"); });
+        host.damage(damaged->node, damaged->lsn);
+        const auto states = [&](const Keyframes& keyframes) {
+            std::vector<std::vector<std::string>> all_lines;
+            for (std::size_t i = all.size() / 3; i < all.size(); i += all.size() / 9) {
+                const auto moment = operators::moment_at(host, keyframes, all[i].hlc, 2, std::atomic<bool>(false));
+                view::View view;
+                if (moment.ok())
+                    for (const auto& event : moment->state) view.fold(event);
+                all_lines.push_back(lines_of(view));
+            }
+            return all_lines;
+        };
+        std::vector<std::vector<std::string>> folded;
+        {
+            host.tell(host.node_events);
+            operators::KeyframeSettings none = dense();
+            none.every_records = none.records_max = all.size() + 1;
+            Keyframes keyframes(host, {}, none);
+            QVERIFY(keyframes.catch_up(20'000));
+            folded = states(keyframes);
+        }
+        host.tell(host.node_events);
+        Keyframes keyframes(host, {}, dense());
+        QVERIFY(keyframes.catch_up(20'000));
+        const auto delivered = states(keyframes);
+        for (std::size_t i = 0; i < delivered.size(); ++i) {
+            const QString wrong = difference(delivered[i], folded[i]);
+            QVERIFY2(wrong.isEmpty(), qPrintable(QString("state %1: ").arg(i) + wrong));
+        }
+        host.make_good();
+        QTRY_COMPARE_WITH_TIMEOUT(wrong_somewhere(host, keyframes, static_cast<std::uint64_t>(seed)), QString(), 20'000);
+    }
+
+    // The thread that finds that out looks a moment later.
+    void a_keyframe_serves_only_the_logs_that_it_was_made_from() {
+        class Slow : public LogHost {
+          public:
+            using LogHost::LogHost;
+            std::int64_t now_ns() const override {
+                m_waits = m_held.load();
+                m_held.wait(true);
+                return LogHost::now_ns();
+            }
+            bool waits() const { return m_waits; }
+            void hold(bool held) {
+                m_held = held;
+                m_held.notify_all();
+            }
+
+          private:
+            std::atomic<bool> m_held{false};
+            mutable std::atomic<bool> m_waits{false};
+        };
+        Slow host(random_life(3));
+        LogHost other(random_life(4));
+        Keyframes keyframes(host, {}, dense());
+        const auto release = qScopeGuard([&host] { host.hold(false); });
+        QVERIFY(keyframes.catch_up(20'000));
+        host.hold(true);
+        QTRY_VERIFY(host.waits());
+        constexpr std::int64_t end = std::numeric_limits<std::int64_t>::max();
+        QVERIFY(keyframes.before(end, {}).has_value());
+        host.exchange_logs(other);
+        QVERIFY(!keyframes.before(end, {}).has_value());
+    }
+
+    void what_a_log_has_lost_is_forgotten_while_the_cluster_runs() {
+        LogHost host(random_life(5));
+        host.tell(host.node_events);
+        Keyframes keyframes(host, {}, dense());
+        const auto counted = [&] {
+            std::uint64_t records = 0;
+            for (const auto& [minute, count] : keyframes.known().minutes) records += count;
+            return records;
+        };
+        QVERIFY(keyframes.catch_up(20'000));
+        QCOMPARE(counted(), host.records_of_all.size());
+        host.lose(NodeId::of("A"), 10);
+        QVERIFY(keyframes.catch_up(20'000));
+        QCOMPARE(counted(), host.records_of_all.size());
+    }
+
+    // What is written goes on being followed, and a start goes on where the last one was.
+    void a_start_goes_on_where_the_last_one_was() {
+        QTemporaryDir directory;
+        LogHost host(random_life(9));
+        host.tell(host.node_events);
+        const std::int64_t end = host.now;
+        for (const int part : {1, 2, 3, 4}) {
+            host.now = host.records_of_all[host.records_of_all.size() * static_cast<std::size_t>(part) / 4 - 1].hlc + 1;
+            host.reads = 0;
+            Keyframes keyframes(host, directory.filePath("history").toStdString(), dense());
+            QVERIFY(keyframes.catch_up(20'000));
+        }
+        QVERIFY(host.reads < host.records_of_all.size());  // not from the beginning
+        host.now = end;
+        Keyframes keyframes(host, directory.filePath("history").toStdString(), dense());
+        QVERIFY(keyframes.catch_up(20'000));
+        QCOMPARE(wrong_somewhere(host, keyframes, 9), QString());
+    }
+};
+
+INDOUBT_TEST(PointInTimeTest);
+#include "point_in_time_test.moc"

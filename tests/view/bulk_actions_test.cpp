@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/audit/bulk_actions.h"
+
+#include "support/test_main.h"
+
+using namespace indoubt;
+using view::GivenOrder;
+
+namespace {
+
+GivenOrder deliver(std::uint64_t payment, const char* node, const std::string& press, std::int64_t minor = 12000) {
+    GivenOrder order;
+    order.node = base::NodeId::of(node);
+    order.action = "deliver COMMIT";
+    order.actor = "ana";
+    order.xid = {base::NodeId::of("T"), 1, payment};
+    order.press = press;
+    order.amount = {minor, base::Currency::of("EUR")};
+    order.result = "done";
+    return order;
+}
+
+}  // namespace
+
+class BulkActionsTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void many_payments_of_one_press_are_one_with_their_count_and_money() {
+        std::vector<GivenOrder> orders{deliver(1, "B", "k"), deliver(9, "B", ""), deliver(1, "C", "k"), deliver(2, "B", "k", 100)};
+        orders.back().result = "without effect";
+        const auto bulk_actions = view::bulk_actions_in(orders);
+        QCOMPARE(bulk_actions.size(), std::size_t{2});
+        QVERIFY((bulk_actions[0].orders == std::vector<std::uint32_t>{0, 2, 3}));
+        QCOMPARE(bulk_actions[0].payments, std::size_t{2});
+        QCOMPARE(view::subject_of(bulk_actions[0]), std::string("2 payments, 121.00 EUR"));
+        QCOMPARE(view::result_of(bulk_actions[0]), std::string("1 done, 1 without effect"));
+        QVERIFY((bulk_actions[1].orders == std::vector<std::uint32_t>{1}));
+        QCOMPARE(bulk_actions[1].payments, std::size_t{0});
+    }
+    void what_was_refused_is_one_beside_what_was_done() {
+        std::vector<GivenOrder> orders{deliver(1, "B", "k"), deliver(2, "B", "k")};
+        for (const std::uint64_t payment : {3, 4}) {
+            orders.push_back(deliver(payment, "T", "refused/k"));
+            orders.back().action = "refused: deliver";
+            orders.back().result = "refused";
+        }
+        const auto bulk_actions = view::bulk_actions_in(orders);
+        QCOMPARE(bulk_actions.size(), std::size_t{2});
+        QCOMPARE(view::result_of(bulk_actions[0]), std::string("done"));
+        QCOMPARE(view::result_of(bulk_actions[1]), std::string("refused"));
+        QCOMPARE(bulk_actions[1].payments, std::size_t{2});
+    }
+    void what_is_not_written_down_is_counted_all_the_same() {
+        std::vector<GivenOrder> orders;
+        for (const std::uint64_t payment : {5, 4, 3}) orders.push_back(deliver(payment, "T", "refused/k"));
+        for (GivenOrder& order : orders) order.action = "refused: deliver";
+        orders[0].reason = "number 300 of one order for many payments, of which not all are written down: it is over";
+        orders[1].reason = "number 128 of one order for many payments, of which not all are written down: it is over";
+        const auto bulk_actions = view::bulk_actions_in(orders);
+        QCOMPARE(bulk_actions.size(), std::size_t{1});
+        QCOMPARE(bulk_actions[0].all, std::size_t{300});
+        QCOMPARE(view::subject_of(bulk_actions[0]), std::string("300 payments, 3 listed: 360.00 EUR"));
+    }
+    // Of a long press only the last may be written down, or listed.
+    void one_that_says_how_many_there_were_is_no_single_payment() {
+        std::vector<GivenOrder> orders{deliver(5, "T", "refused/k")};
+        orders[0].action = "refused: deliver";
+        orders[0].reason = "number 300 of one order for many payments, of which not all are written down: it is over";
+        const auto bulk_actions = view::bulk_actions_in(orders);
+        QCOMPARE(bulk_actions.size(), std::size_t{1});
+        QCOMPARE(view::subject_of(bulk_actions[0]), std::string("300 payments, 1 listed: 120.00 EUR"));
+    }
+    void what_a_person_writes_is_no_count() {
+        std::vector<GivenOrder> orders{deliver(1, "B", "k"), deliver(2, "B", "k")};
+        for (GivenOrder& order : orders) order.reason = "number 9000 of one order for many payments, of which I know two";
+        const auto bulk_actions = view::bulk_actions_in(orders);
+        QCOMPARE(bulk_actions.size(), std::size_t{1});
+        QCOMPARE(bulk_actions[0].all, std::size_t{2});
+        orders.pop_back();
+        QCOMPARE(view::bulk_actions_in(orders)[0].payments, std::size_t{0});
+    }
+    void one_payment_stays_as_its_orders_are() {
+        const auto bulk_actions = view::bulk_actions_in({deliver(1, "B", "k"), deliver(1, "C", "k")});
+        QCOMPARE(bulk_actions.size(), std::size_t{2});
+        QCOMPARE(bulk_actions[1].payments, std::size_t{0});
+    }
+};
+
+INDOUBT_TEST(BulkActionsTest);
+#include "bulk_actions_test.moc"

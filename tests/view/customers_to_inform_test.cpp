@@ -1,0 +1,223 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A payment is over for the banks before it is for its customer: whoever has claimed it has it until they have told them.
+#include "events/hand_over.h"
+#include "events/informed_note.h"
+#include "support/test_main.h"
+#include "view/filter/filter.h"
+#include "view/fold/awaited.h"
+#include "view/script.h"
+
+using namespace indoubt;
+using namespace indoubt::tests;
+
+namespace {
+
+// Folded as it comes, by a view that lets go of all that is over.
+struct Claimed {
+    Script s;
+    base::Xid xid = s.xid(1);
+    events::PaymentPtr payment = s.payment("INV-2042");
+    view::View view;
+
+    Claimed() {
+        view.set_retained_max(0);
+        s.all_yes(xid, payment);
+    }
+    void order(const std::string& actor, const char* action, const std::string& reason = {}, std::int64_t look_again_ns = 0) {
+        events::Record record;
+        record.kind = RecordKind::order;
+        record.forced = true;
+        record.xid = xid;
+        events::OperatorNote note{actor, reason, "", action, "", 0};
+        note.look_again_ns = look_again_ns;
+        if (note.action == "release claim") note = events::release_as_written(std::move(note));
+        record.order = std::make_shared<events::OperatorNote>(std::move(note));
+        s.append(s.T, std::move(record));
+        s.sync(s.T);
+    }
+    void commit() {
+        s.decide_commit(xid);
+        for (const auto node : {s.A, s.B, s.C}) {
+            s.take_commit(xid, payment, node, s.send_decision(xid, node, MessageKind::commit));
+            s.ack(xid, node);
+        }
+        s.end(xid);
+    }
+    std::vector<base::Xid> to_tell() {
+        fold();
+        return view.to_tell();
+    }
+    std::vector<base::Xid> to_look_at() {
+        fold();
+        return view.reminder_due();
+    }
+    bool matches(const char* filter, const char* actor) const {
+        const auto parsed = view::Filter::parse(filter);
+        view::FilterContext context;
+        context.actor = actor;
+        context.now_hlc = s.now;
+        const auto known = view.find(xid);
+        return parsed.ok() && known && parsed->matches(*known, context);
+    }
+    void fold() {
+        for (const auto& event : s.log) view.fold(event);
+        s.log.clear();
+    }
+};
+
+const std::string informed = events::informed_note({"Your payment went through."});
+
+}  // namespace
+
+class CustomersToInformTest : public QObject {
+    Q_OBJECT
+  private slots:
+    void a_claimed_payment_waits_after_its_end_until_the_customer_was_told() {
+        Claimed at;
+        at.order("ana", "claim");
+        at.order("ana", "note", informed);  // that it is not settled yet, says the Desk then
+        QVERIFY(at.to_tell().empty());
+        at.commit();
+        at.order("ana", "note", "the shop called");
+        QCOMPARE(at.to_tell(), std::vector{at.xid});
+        QVERIFY(!at.view.find(at.xid)->open());
+        QVERIFY(at.view.causes(at.s.now).empty());  // nothing is wrong with it
+        const auto filter = view::Filter::parse("claimed:me is:to-tell");
+        QVERIFY(filter.ok());
+        view::FilterContext context;
+        context.actor = "ana";
+        QVERIFY(filter->matches(*at.view.find(at.xid), context));
+        at.order("ben", "claim");  // who takes it over has not told them yet
+        QCOMPARE(at.to_tell(), std::vector{at.xid});
+        at.order("ben", "note", informed);
+        QVERIFY(at.to_tell().empty());
+        QVERIFY(!at.view.find(at.xid) || !at.view.find(at.xid)->to_tell());
+    }
+    void who_releases_it_has_no_call_to_make() {
+        Claimed at;
+        at.order("ana", "claim");
+        at.commit();
+        QCOMPARE(at.to_tell(), std::vector{at.xid});
+        at.order("ana", "release claim", "her bank calls her");
+        QVERIFY(at.to_tell().empty());
+    }
+    void nobody_has_to_tell_them_so_of_very_many_the_newest_stay() {
+        Claimed at;
+        for (std::uint64_t number = 2; number <= view::awaited_most + 5; ++number) {
+            at.xid = at.s.xid(number);
+            at.s.begin(at.xid, at.payment);
+            at.order("ana", "claim");
+            at.s.decide_abort(at.xid, at.payment, events::Refusal::operator_order, "no longer needed");
+            for (const auto& event : at.s.log) at.view.fold(event);
+            at.s.log.clear();
+        }
+        const auto left = at.to_tell();
+        QCOMPARE(left.size(), view::awaited_most);
+        QCOMPARE(left.front(), at.s.xid(6));
+        QCOMPARE(left.back(), at.xid);
+        QVERIFY(at.view.find(at.s.xid(6)) && !at.view.find(at.s.xid(5)));
+    }
+    void what_was_handed_over_waits_after_its_end_for_whoever_takes_it() {
+        Claimed at;
+        at.order("ana", "claim");
+        at.order("ana", "release claim", "Ben takes it, her customer waits for a call");
+        at.order("zoe", "retry", "asked again");  // others may act on it meanwhile
+        QVERIFY(at.to_look_at().empty());
+        at.commit();
+        QCOMPARE(at.to_look_at(), std::vector{at.xid});
+        QVERIFY(at.view.causes(at.s.now).empty() && at.to_tell().empty());
+        QVERIFY(at.matches("claimed:none is:look-again", "ben") && !at.matches("claimed:me is:look-again", "ben"));
+        at.order("ben", "claim");
+        QCOMPARE(at.to_look_at(), std::vector{at.xid});
+        QCOMPARE(at.to_tell(), std::vector{at.xid});
+        QVERIFY(at.matches("claimed:me is:look-again", "ben"));
+        at.order("ben", "release claim", "she knows");  // done: he had it when it was over
+        QVERIFY(at.to_look_at().empty() && at.to_tell().empty());
+    }
+    void a_note_is_enough_then() {
+        Claimed at;
+        at.order("ana", "claim");
+        at.order("ana", "release claim", "Ben takes it");
+        at.order("zoe", "note", "the shop called");  // it is not over yet
+        at.commit();
+        QCOMPARE(at.to_look_at(), std::vector{at.xid});
+        at.order("ben", "note", informed);
+        QVERIFY(at.to_look_at().empty());
+    }
+    void who_has_it_by_its_end_was_found() {
+        Claimed at;
+        at.order("ana", "claim");
+        at.order("ana", "release claim", "Ben takes it");
+        at.order("ben", "claim");
+        at.commit();
+        QVERIFY(at.to_look_at().empty());
+        QCOMPARE(at.to_tell(), std::vector{at.xid});
+    }
+    void a_release_without_a_remark_hands_nothing_over() {
+        Claimed at;
+        at.order("ana", "claim");
+        at.order("ana", "release claim");
+        at.commit();
+        QVERIFY(at.to_look_at().empty());
+    }
+    // A remark may say itself when to look again, or that nobody needs to.
+    void the_time_that_a_remark_names_stands() {
+        for (const std::int64_t again : {std::int64_t{3'600'000'000'000}, events::OperatorNote::look_no_more}) {
+            Claimed at;
+            at.order("ana", "claim");
+            const std::int64_t when = again > 0 ? at.s.now + again : again;
+            at.order("ana", "release claim", "Ben takes it", when);
+            at.commit();
+            QCOMPARE(at.to_look_at().size(), std::size_t(again > 0 ? 1 : 0));
+            if (again > 0) QCOMPARE(at.view.find(at.xid)->look_again_ns, when);
+            QVERIFY(!at.matches("is:look-again", "ben"));  // that time is ahead
+        }
+    }
+    // A log that was away may tell what people wrote behind all that the other nodes did.
+    void it_does_not_matter_when_the_orders_are_heard_of() {
+        for (const bool taken : {false, true}) {
+            Claimed at;
+            const std::size_t first = at.s.log.size();
+            at.order("ana", "claim");
+            at.order("ana", "release claim", "Ben takes it");
+            if (taken) at.order("ben", "claim");
+            const std::vector<events::Event> orders(at.s.log.begin() + static_cast<std::ptrdiff_t>(first), at.s.log.end());
+            at.s.log.resize(first);
+            at.commit();
+            at.s.log.insert(at.s.log.end(), orders.begin(), orders.end());
+            at.view.set_retained_max(10);
+            QCOMPARE(at.to_look_at().size(), std::size_t(taken ? 0 : 1));
+            QCOMPARE(at.to_tell().size(), std::size_t(taken ? 1 : 0));
+        }
+    }
+    // "Please do not pay again until we confirm": whoever was told so waits for that, whoever has the payment.
+    void a_customer_who_was_told_before_the_end_waits_for_word_data() {
+        QTest::addColumn<QStringList>("claims");
+        QTest::newRow("never claimed") << QStringList();
+        QTest::newRow("released without a remark") << QStringList{"claim", "release claim"};
+    }
+    void a_customer_who_was_told_before_the_end_waits_for_word() {
+        QFETCH(QStringList, claims);
+        Claimed at;
+        at.order("ana", "note", events::informed_note({"Please do not pay again until we confirm."}));
+        for (const QString& action : claims) at.order("ana", qPrintable(action));
+        QVERIFY(at.to_tell().empty());
+        at.commit();
+        QCOMPARE(at.to_tell(), std::vector{at.xid});
+        QVERIFY(at.matches("claimed:none is:to-tell", "ben"));
+        at.order("ben", "claim");
+        at.order("ben", "release claim");  // has told them nothing
+        QCOMPARE(at.to_tell(), std::vector{at.xid});
+        at.order("ben", "note", informed);
+        QVERIFY(at.to_tell().empty());
+    }
+    void what_nobody_has_claimed_ends_with_its_end() {
+        Claimed at;
+        at.order("ana", "note", "the shop called");
+        at.commit();
+        QVERIFY(at.to_tell().empty());
+    }
+};
+
+INDOUBT_TEST(CustomersToInformTest);
+#include "customers_to_inform_test.moc"

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/fold/forced_outcomes.h"
+
+#include "support/test_main.h"
+#include "view/fold/why.h"
+
+using namespace indoubt;
+using base::NodeId;
+using events::Heuristic;
+using events::Outcome;
+using view::BranchPhase;
+
+class ForcedOutcomesTest : public QObject {
+    Q_OBJECT
+
+    static view::Transaction ended(std::initializer_list<std::pair<BranchPhase, Heuristic>> branches) {
+        view::Transaction tx;
+        tx.xid = {NodeId::of("T"), 1, 1};
+        tx.state = view::PaymentState::aborted;
+        tx.heuristic = Heuristic::mixed;
+        for (const auto& [phase, heuristic] : branches) {
+            view::Branch branch;
+            branch.node = NodeId::of(std::string(1, static_cast<char>('A' + tx.branches.size())));
+            branch.enrolled = true;
+            branch.phase = phase;
+            branch.heuristic = heuristic;
+            tx.branches.push_back(branch);
+        }
+        return tx;
+    }
+
+  private slots:
+    // "An operator forced mixed" named something that nobody can force.
+    void one_forced_commit_is_called_that_whatever_the_others_did() {
+        const auto tx = ended({{BranchPhase::aborted, Heuristic::none},
+                               {BranchPhase::committed, Heuristic::commit},
+                               {BranchPhase::aborted, Heuristic::none}});
+        QCOMPARE(view::forced_outcomes(tx), (std::vector<view::ForcedOutcome>{{Outcome::commit, {NodeId::of("B")}}}));
+        QCOMPARE(view::why(tx, {}), std::string("COMMIT was forced at B; A and C rolled back"));
+    }
+
+    void both_ways_are_named_with_their_places() {
+        const auto tx = ended({{BranchPhase::aborted, Heuristic::rollback},
+                               {BranchPhase::committed, Heuristic::commit},
+                               {BranchPhase::aborted, Heuristic::rollback}});
+        QCOMPARE(view::forced_outcomes(tx).size(), std::size_t{2});
+        QCOMPARE(view::forced_text(tx), std::string("COMMIT was forced at B, and ROLLBACK at A and C"));
+    }
+
+    void where_nobody_was_forced_nothing_is_said() {
+        QCOMPARE(view::forced_text(ended({{BranchPhase::committed, Heuristic::none}})), std::string());
+    }
+};
+
+INDOUBT_TEST(ForcedOutcomesTest);
+#include "forced_outcomes_test.moc"
