@@ -13,9 +13,9 @@
 namespace indoubt::view {
 namespace {
 
-constexpr std::int64_t second = 1'000'000'000, day_s = 86400, day = day_s * second;
+constexpr std::int64_t one_second = 1'000'000'000, day_s = 86400, day = day_s * one_second;
 
-std::int64_t seconds_of(std::int64_t ns) { return ns / second - (ns % second < 0); }
+std::int64_t seconds_of(std::int64_t ns) { return ns / one_second - (ns % one_second < 0); }
 
 bool digit(char c) { return c >= '0' && c <= '9'; }
 
@@ -96,10 +96,10 @@ std::optional<Stretch> read_clock(std::string_view& text) {
     std::int64_t hours = 0, minutes = 0, seconds = 0;
     if (!read_digits(text, text.size() > 1 && text[1] == ':' ? 1 : 2, 23, hours) || !skip(text, ":") || !read_digits(text, 2, 59, minutes))
         return std::nullopt;
-    const std::int64_t minute = (hours * 60 + minutes) * 60 * second;
-    if (!skip(text, ":")) return Stretch{minute, minute + 60 * second - 1};
+    const std::int64_t minute = (hours * 60 + minutes) * 60 * one_second;
+    if (!skip(text, ":")) return Stretch{minute, minute + 60 * one_second - 1};
     if (!read_digits(text, 2, 59, seconds)) return std::nullopt;
-    std::int64_t from = minute + seconds * second, unit = second;
+    std::int64_t from = minute + seconds * one_second, unit = one_second;
     // Some lists part the thousandths from the millionths: "30.221.507".
     while (text.size() > 1 && text[0] == '.' && digit(text[1]) && unit > 1) {
         text.remove_prefix(1);
@@ -131,7 +131,7 @@ std::int64_t local_zone(std::int64_t utc_s) {
     return ::localtime_r(&at, &local) ? local.tm_gmtoff : 0;
 }
 
-std::int64_t shown_ns(std::int64_t utc_ns, Zone zone) { return zone ? utc_ns + zone(seconds_of(utc_ns)) * second : utc_ns; }
+std::int64_t shown_ns(std::int64_t utc_ns, Zone zone) { return zone ? utc_ns + zone(seconds_of(utc_ns)) * one_second : utc_ns; }
 
 std::int64_t first_shown(std::int64_t shown, Zone zone) {
     if (!zone) return shown;
@@ -146,21 +146,21 @@ std::int64_t first_shown(std::int64_t shown, Zone zone) {
         else
             from = middle + 1;
     }
-    return to * second + (to + zone(to) == wanted ? shown - wanted * second : 0);
+    return to * one_second + (to + zone(to) == wanted ? shown - wanted * one_second : 0);
 }
 
 std::vector<Stretch> utc_of(Stretch shown, Zone zone) {
     if (!zone) return {shown};
     std::int64_t from = seconds_of(shown.from) - day_s, to = seconds_of(shown.to) + day_s;
     const std::int64_t before = zone(from), after = zone(to);
-    if (before == after) return {{shown.from - before * second, shown.to - before * second}};
+    if (before == after) return {{shown.from - before * one_second, shown.to - before * one_second}};
     while (to - from > 1) {  // to the second in which the clocks are changed
         const std::int64_t middle = from + (to - from) / 2;
         (zone(middle) == before ? from : to) = middle;
     }
     std::vector<Stretch> all;
-    const Stretch first{shown.from - before * second, std::min(shown.to - before * second, to * second - 1)};
-    const Stretch last{std::max(shown.from - after * second, to * second), shown.to - after * second};
+    const Stretch first{shown.from - before * one_second, std::min(shown.to - before * one_second, to * one_second - 1)};
+    const Stretch last{std::max(shown.from - after * one_second, to * one_second), shown.to - after * one_second};
     for (const Stretch& one : {first, last})
         if (one.from <= one.to) all.push_back(one);
     return all;
@@ -172,14 +172,14 @@ std::string utc_text(std::int64_t utc_ns) {
     ::gmtime_r(&at, &utc);
     char text[80];
     std::snprintf(text, sizeof text, "%04d-%02d-%02dT%02d:%02d:%02d.%09lldZ", utc.tm_year + 1900, utc.tm_mon + 1, utc.tm_mday, utc.tm_hour,
-                  utc.tm_min, utc.tm_sec, static_cast<long long>(utc_ns - at * second));
+                  utc.tm_min, utc.tm_sec, static_cast<long long>(utc_ns - at * one_second));
     return text;
 }
 
 WrittenTime WrittenTime::at_offset(std::int64_t seconds) const {
     WrittenTime utc = *this;
     utc.offset_s = 0;
-    utc.covers.from -= seconds * second;
+    utc.covers.from -= seconds * one_second;
     if (of_day) utc.covers.from = (utc.covers.from % day + day) % day;
     utc.covers.to = utc.covers.from + (covers.to - covers.from);
     return utc;
