@@ -7,7 +7,8 @@ mkdir -p "$root/build"
 
 packages+=(clang-format poppler-utils postgresql mariadb-server-core mariadb-client-core)
 install_packages
-build_release -DINDOUBT_TESTS=ON -DINDOUBT_WERROR=ON
+configure_release -DINDOUBT_TESTS=ON -DINDOUBT_WERROR=ON
+build_targets "the programs and the tests" 60 all
 
 # Most tests wait, for disks, clocks and processes: twice as many as there are cores keep these busy.
 at_once=$((2 * $(nproc)))

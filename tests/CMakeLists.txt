@@ -40,6 +40,8 @@ indoubt_tests(formats LINK storage runtime)
 indoubt_tests(storage/backup LINK backup cluster client)
 indoubt_tests(architecture LINK checks view)
 indoubt_tests(packaging)
+add_test(NAME packaging.run_script_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/packaging/run_script_test.py)
+set_tests_properties(packaging.run_script_test PROPERTIES LABELS packaging TIMEOUT 300)
 # One test per page runs its examples. The pages on internals show build commands, which are not run.
 file(GLOB_RECURSE pages CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/resources/docs/*.md)
 list(FILTER pages EXCLUDE REGEX "/internals/|/docs/README.md$")

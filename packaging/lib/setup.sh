@@ -57,13 +57,30 @@ install_packages() {
     fail "apt-get could not install the packages above; its own message says why"
 }
 
-build_release() {
+configure_release() {
   step "Configure ($build)"
   (cd "$root" && cmake --preset release "$@") >"$build.configure.log" 2>&1 || {
     tail -n 40 "$build.configure.log" >&2
     fail "CMake stopped; the whole output is in $build.configure.log"
   }
   note "$(grep -E '^-- (Configuring|Generating) done' "$build.configure.log" | tr '\n' ' ')"
-  step "Build (Release, $(nproc) jobs; the first time takes minutes, later only what changed)"
-  cmake --build "$build" --parallel "$(nproc)" || fail "the build stopped; the compiler's message is above"
+}
+
+# build_targets WHAT MINUTES TARGET...: MINUTES is the processor time of a first build, which is scaled by the share of the object files
+# that are still missing. The longest single file takes about two minutes, however many cores there are.
+build_targets() {
+  local what=$1 minutes=$2 object all=0 missing=0
+  shift 2
+  step "Build $what (Release, $(nproc) jobs)"
+  while read -r object; do
+    all=$((all + 1))
+    [ -e "$build/$object" ] || missing=$((missing + 1))
+  done < <(ninja -C "$build" -t commands "$@" | sed -n 's/.* -o \([^ ]*\.o\) -c .*/\1/p')
+  if [ "$missing" -eq 0 ]; then
+    note "Only what has changed since the last build is compiled."
+  else
+    minutes=$((minutes * missing / all / $(nproc)))
+    note "This takes about $((minutes > 2 ? minutes : 2)) minutes, or less if ccache has seen these files."
+  fi
+  cmake --build "$build" --parallel "$(nproc)" --target "$@" || fail "the build stopped; the compiler's message is above"
 }
