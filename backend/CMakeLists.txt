@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # One static library per entry, named after the last part of its folder. ARROWS are the libraries that it may include. LAYERS are its
 # sub-folders from the lowest to the highest: each may include only those before it. tests/architecture checks every include against this file.
-indoubt_library(base   RUN_FAST LIBRARIES ${UTF8PROC_LINK_LIBRARIES})
+indoubt_library(base   RUN_FAST LIBRARIES ${UTF8PROC_LINK_LIBRARIES} Threads::Threads)
 indoubt_library(events RUN_FAST ARROWS base)
 indoubt_library(wire   RUN_FAST ARROWS messages events base)
 

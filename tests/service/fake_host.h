@@ -7,6 +7,7 @@
 
 #include "events/approval.h"
 #include "service/host/host.h"
+#include "support/fake_clock.h"
 #include "support/transfer.h"
 
 namespace indoubt::tests {
@@ -223,6 +224,18 @@ class FakeHost : public operators::Host {
     operators::ClusterFacts m_facts;
     operators::Hub m_hub;
     operators::HubSource& m_source;
+};
+
+// A FakeHost, or a class derived from it, whose periodic tasks run only in advance(). Its UTC time follows the clock.
+template <class Base = FakeHost>
+class OnFakeClock : public Base {
+  public:
+    using Base::Base;
+    base::Clock& clock() const override { return m_clock; }
+    void advance(base::Clock::Duration duration = {}) { m_clock.advance(duration); }
+
+  private:
+    mutable FakeClock m_clock{[this](std::chrono::nanoseconds step) { this->pass(step.count()); }};
 };
 
 // An account with 1.00 EUR, as its node tells it when it starts.

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "base/clock.h"
 #include "events/likeness.h"
 #include "events/search_terms.h"
 #include "service/hub/hub.h"
@@ -56,6 +57,7 @@ class Host {
     virtual Hub& hub() = 0;
     virtual std::int64_t now_ns() const = 0;                              // quick; UTC, as hlc: how old things are
     virtual events::Day today() const { return events::day_of_ns(now_ns()); }  // quick; of the computer's clock and zone, as people set them
+    virtual base::Clock& clock() const { return base::real_clock(); }     // quick; for deadlines, pauses and periodic tasks
 
     // Quick. An error: turned away, no callback will come. UNAVAILABLE names the node, RESOURCE_EXHAUSTED says when to try again.
     virtual Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) = 0;
