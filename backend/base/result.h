@@ -28,10 +28,13 @@ enum class ErrorCode : unsigned char {
     unauthenticated = 16,
 };
 
+enum class ReasonCode : unsigned char;  // listed in reason_code.h, so that a new code does not recompile every file
+
 // `message` says what is wrong and what to do about it; it starts in lower case and has no full stop.
 struct Error {
     ErrorCode code = ErrorCode::internal;
     std::string message;
+    ReasonCode reason{};  // for programs, which never parse `message`; general by default
     friend bool operator==(const Error&, const Error&) = default;
 };
 
@@ -74,10 +77,10 @@ class [[nodiscard]] Result {
     std::variant<T, Error> m_state;
 };
 
-inline Error invalid_argument(std::string message) { return {ErrorCode::invalid_argument, std::move(message)}; }
-inline Error failed_precondition(std::string message) { return {ErrorCode::failed_precondition, std::move(message)}; }
-inline Error not_found(std::string message) { return {ErrorCode::not_found, std::move(message)}; }
-inline Error unavailable(std::string message) { return {ErrorCode::unavailable, std::move(message)}; }
-inline Error data_loss(std::string message) { return {ErrorCode::data_loss, std::move(message)}; }
+inline Error invalid_argument(std::string message, ReasonCode reason = {}) { return {ErrorCode::invalid_argument, std::move(message), reason}; }
+inline Error failed_precondition(std::string message, ReasonCode reason = {}) { return {ErrorCode::failed_precondition, std::move(message), reason}; }
+inline Error not_found(std::string message, ReasonCode reason = {}) { return {ErrorCode::not_found, std::move(message), reason}; }
+inline Error unavailable(std::string message, ReasonCode reason = {}) { return {ErrorCode::unavailable, std::move(message), reason}; }
+inline Error data_loss(std::string message, ReasonCode reason = {}) { return {ErrorCode::data_loss, std::move(message), reason}; }
 
 }  // namespace indoubt::base

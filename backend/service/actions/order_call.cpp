@@ -137,9 +137,7 @@ Status order(const ActionContext& action_context, const Caller& caller, const v1
     if (forces)
         if (const auto above = action_context.people.second_above(transaction)) return second.ask(asked, *above);
     const Status status = carry_out(host, action, *note, transaction, *plan, reply);
-    if (!status.ok())
-        return refused({static_cast<base::ErrorCode>(status.error_code()), status.error_message()},
-                       first && did_all(*first, plan->steps, false));
+    if (!status.ok()) return refused(to_error(status), first && did_all(*first, plan->steps, false));
     note->action = events::word(action);
     action_context.payments.wrote(host, transaction, *note);
     std::erase_if(plan->steps, [&](const OrderStep& step) {

@@ -11,8 +11,6 @@
 
 namespace indoubt::operators {
 
-grpc::Status to_status(const base::Error& error) { return {static_cast<grpc::StatusCode>(error.code), error.message}; }
-
 void to_message(const Xid& xid, v1::Xid& out) {
     out.set_coordinator(xid.coordinator.name());
     out.set_incarnation(xid.incarnation);

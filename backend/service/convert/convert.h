@@ -5,6 +5,7 @@
 
 #include "indoubt/v1/operator.pb.h"
 #include "indoubt/v1/people.pb.h"
+#include "net/transport/status.h"
 #include "service/host/host.h"
 #include "view/fold/given_order.h"
 #include "view/fold/users.h"
@@ -12,7 +13,9 @@
 
 namespace indoubt::operators {
 
-grpc::Status to_status(const base::Error& error);
+using transport::to_error;
+using transport::to_status;
+
 void to_message(const Xid& xid, v1::Xid& out);
 Result<Xid> from_message(const v1::Xid& xid);              // INVALID_ARGUMENT names the field xid
 Result<Xid> own_xid(const Host& host, const v1::Xid& xid); // also INVALID_ARGUMENT: it is another cluster's

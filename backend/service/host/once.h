@@ -21,7 +21,7 @@ class OnceTable {
         bool refused = false;  // for good, and nobody was told before: not of a call that is repeated
     };
     // A refusal that may become another answer later, for what was asked waits for somebody: it is not kept. Callers do not see the mark.
-    static grpc::Status for_now(const grpc::Status& status) { return {status.error_code(), status.error_message(), "for now"}; }  // untranslated
+    static grpc::Status for_now(const grpc::Status& status) { return {status.error_code(), status.error_message(), provisional_mark + status.error_details()}; }
 
     // `work` of the first call with this key; every later one gets its answer, or waits for it while it is at work. The key of
     // another request is refused: what was asked for must not be taken for done.
@@ -61,6 +61,7 @@ class OnceTable {
     }
 
   private:
+    static constexpr char provisional_mark = 0;  // precedes the details; no protobuf message starts with it
     static constexpr std::size_t keys_max = 10000;
     struct Entry {
         std::size_t request = 0;  // hash of the request
@@ -70,15 +71,17 @@ class OnceTable {
     static std::size_t hash(const std::string& request) { return std::hash<std::string>()(request); }
     static Answer first_reply(Answer answer) {
         answer.refused = is_refusal(answer.status);
-        if (!answer.status.error_details().empty()) answer.status = {answer.status.error_code(), answer.status.error_message()};
+        if (is_provisional(answer.status))
+            answer.status = {answer.status.error_code(), answer.status.error_message(), answer.status.error_details().substr(1)};
         return answer;
     }
     // What may come to be known is not final, and a refusal all the same.
     static bool is_refusal(const grpc::Status& status) {
         return !status.ok() && (is_final(status) || status.error_code() == grpc::StatusCode::NOT_FOUND);
     }
+    static bool is_provisional(const grpc::Status& status) { return status.error_details().starts_with(provisional_mark); }
     static bool is_final(const grpc::Status& status) {
-        if (!status.error_details().empty()) return false;
+        if (is_provisional(status)) return false;
         switch (status.error_code()) {
             case grpc::StatusCode::OK:
             case grpc::StatusCode::INVALID_ARGUMENT:

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/reason_code.h"
+
+#include <iterator>
+#include <utility>
+
+namespace indoubt::base {
+namespace {
+
+constexpr std::pair<ReasonCode, std::string_view> reason_names[] = {
+    {ReasonCode::approval_pending, "APPROVAL_PENDING"},   {ReasonCode::request_superseded, "REQUEST_SUPERSEDED"},
+    {ReasonCode::request_expired, "REQUEST_EXPIRED"},     {ReasonCode::request_withdrawn, "REQUEST_WITHDRAWN"},
+    {ReasonCode::request_declined, "REQUEST_DECLINED"},   {ReasonCode::approved_not_carried_out, "APPROVED_NOT_CARRIED_OUT"},
+    {ReasonCode::data_too_new, "DATA_TOO_NEW"},           {ReasonCode::data_in_use, "DATA_IN_USE"},
+    {ReasonCode::address_in_use, "ADDRESS_IN_USE"},       {ReasonCode::port_in_use, "PORT_IN_USE"},
+    {ReasonCode::token_unavailable, "TOKEN_UNAVAILABLE"},
+};
+
+// The names of gRPC's status codes, indexed by their numbers.
+// clang-format off
+constexpr std::string_view status_names[] = {
+    "OK", "CANCELLED", "UNKNOWN", "INVALID_ARGUMENT", "DEADLINE_EXCEEDED", "NOT_FOUND", "ALREADY_EXISTS", "PERMISSION_DENIED",
+    "RESOURCE_EXHAUSTED", "FAILED_PRECONDITION", "ABORTED", "OUT_OF_RANGE", "UNIMPLEMENTED", "INTERNAL", "UNAVAILABLE", "DATA_LOSS",
+    "UNAUTHENTICATED"};
+// clang-format on
+
+}  // namespace
+
+std::string_view reason_name(const Error& error) {
+    for (const auto& [reason, name] : reason_names)
+        if (reason == error.reason) return name;
+    const auto status = static_cast<std::size_t>(error.code);
+    return status < std::size(status_names) ? status_names[status] : "UNKNOWN";
+}
+
+ReasonCode reason_named(std::string_view name) {
+    for (const auto& [reason, known] : reason_names)
+        if (known == name) return reason;
+    return ReasonCode::general;
+}
+
+}  // namespace indoubt::base

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Reason codes: why a call failed, for programs. Code branches on Error::reason and never on Error::message.
+#pragma once
+#include <string_view>
+
+#include "base/result.h"
+
+namespace indoubt::base {
+
+// The names in reason_code.cpp are part of the API (gRPC error details, JSON): add to them, and never rename one. The numbers are not
+// stored.
+enum class ReasonCode : unsigned char {
+    general,  // nothing more specific than Error::code
+
+    // Four-eyes approval.
+    approval_pending,          // the request is recorded and waits for an approver
+    request_superseded,        // another request has replaced this one
+    request_expired,           // the facts that the request rests on have changed
+    request_withdrawn,         // by the user who made it
+    request_declined,          // by an approver
+    approved_not_carried_out,  // the request was approved, but the action then failed
+
+    // Starting a cluster, or connecting to one.
+    data_too_new,      // a newer version has written the data
+    data_in_use,       // another process has locked the data
+    address_in_use,    // another process listens at the socket
+    port_in_use,       // another process listens on the TCP port
+    token_unavailable  // the client has no usable token
+};
+
+// The name of the error's reason, such as "APPROVAL_PENDING". A general reason is named after the status code, such as "NOT_FOUND".
+std::string_view reason_name(const Error& error);
+// A name that this version does not know is a general reason.
+ReasonCode reason_named(std::string_view name);
+
+}  // namespace indoubt::base
