@@ -22,7 +22,7 @@
 #include "service/grpc/queries.h"
 #include "service/grpc/reactors.h"
 #include "service/grpc/rule_calls.h"
-#include "service/settlement/settlement_scheduler.h"
+#include "service/grpc/settlement_calls.h"
 #include "service/grpc/type_calls.h"
 #include "service/host/worker.h"
 
@@ -209,7 +209,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     }
 
     ServerUnaryReactor* GetPositions(CallbackServerContext* context, const v1::GetPositionsRequest* request, v1::GetPositionsReply* reply) override {
-        return on(m_queries, context, request, [this, request, reply] { return m_settlement.positions(*request, *reply); });
+        return on(m_queries, context, request, [this, request, reply] { return get_positions(m_host, *request, *reply); });
     }
     ServerUnaryReactor* ListTypes(CallbackServerContext* context, const v1::ListTypesRequest* request, v1::ListTypesReply* reply) override {
         return on(m_queries, context, request, [this, request, reply] { return list_types(m_host, m_types, *request, *reply); });
@@ -220,7 +220,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
 
     // ---- acts ----
     ServerUnaryReactor* Settle(CallbackServerContext* context, const v1::SettleRequest* request, v1::SettleReply* reply) override {
-        return once(m_settling, "settle", context, request, reply, [this](Host&, const auto& asked, auto& answer) { return m_settlement.order(asked, answer); });
+        return once(m_settling, "settle", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return order_settlement(host, m_settlement, asked, answer); });
     }
     ServerUnaryReactor* LoadTypes(CallbackServerContext* context, const v1::LoadTypesRequest* request, v1::LoadTypesReply* reply) override {
         return once(m_orders, "types", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return load_types(host, m_types, asked, answer); });

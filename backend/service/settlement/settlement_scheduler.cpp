@@ -7,65 +7,37 @@
 
 #include "events/likeness.h"
 #include "payments/clearing/accounts.h"
-#include "payments/clearing/bank_filter.h"
 #include "payments/clearing/payments.h"
 #include "service/accounts/account_settings.h"
 #include "service/accounts/chain.h"
 #include "service/accounts/client_legs.h"
 #include "service/accounts/own_accounts.h"
-#include "service/convert/convert.h"
 #include "service/host/act_parts.h"
-#include "service/host/coverage.h"
 #include "view/fold/account_line.h"
 
 namespace indoubt::operators {
 namespace {
 
 using base::Currency;
-using grpc::Status;
 using namespace std::chrono_literals;
 
 constexpr auto payment_most = 60s;
 constexpr int windows_a_day = 99;
-constexpr std::size_t windows_listed = 20;
 
-void tell(const clearing::BankStanding& bank, Currency currency, const view::View& view, v1::BankPosition& out) {
-    out.set_bank(bank.bank.name());
-    if (const auto* node = view.node(bank.bank)) out.set_title(node->title);
-    out.set_owes_minor(bank.owes_minor);
-    out.set_due_minor(bank.due_minor);
-    out.set_may_owe_minor(bank.may_owe_minor);
-    out.set_may_get_minor(bank.may_get_minor);
-    if (bank.money_minor) out.set_money_minor(*bank.money_minor);
-    if (const auto row = view.account(bank.bank, events::clearing_account(bank.bank, currency))) out.set_cap_minor(row->ceiling_minor);
-    out.set_credit_minor(bank.credit_minor);
-    out.set_lacks_minor(bank.lacks_minor());
-    out.set_owes_fund_minor(bank.owes_fund_minor);
-}
-
-v1::SettlementPayment& tell(const Progress& paid, events::Amount amount, v1::SettleReply& reply) {
-    auto& out = *reply.add_payments();
-    to_message(paid.xid, *out.mutable_xid());
-    out.mutable_amount()->set_minor(amount.minor);
-    out.mutable_amount()->set_currency(amount.currency.code());
-    out.set_outcome(static_cast<v1::Outcome>(paid.outcome));
-    out.set_text(paid.text);
-    return out;
-}
-
-Result<events::Amount> amount_to_move(const v1::SettleRequest& request) {
-    const auto currency = Currency::parse(request.amount().currency());
+Result<events::Amount> amount_to_move(const SettlementOrder& order) {
+    const auto currency = Currency::parse(order.currency);
     if (!currency) return base::invalid_argument("amount: " + currency.error().message);
-    if (request.amount().minor() <= 0) return base::invalid_argument("amount: it must be above zero");
-    return events::Amount{request.amount().minor(), *currency};
+    if (order.amount_minor.value_or(0) <= 0) return base::invalid_argument("amount: it must be above zero");
+    return events::Amount{*order.amount_minor, *currency};
 }
 
 // Of the payment that an order makes. An order without a key is a new one each time.
-Result<std::string> key_of_order(const std::string& kind, const v1::SettleRequest& request, std::int64_t now_ns) {
+Result<std::string> key_of_order(const std::string& kind, const SettlementOrder& order, std::int64_t now_ns) {
     static std::atomic<std::uint64_t> count{0};
-    if (request.idempotency_key().empty()) return kind + std::to_string(now_ns) + "/" + std::to_string(++count);
-    if (auto fit = fits("idempotency_key", request.idempotency_key(), base::limits::text_bytes_max - kind.size()); !fit) return fit.error();
-    return kind + request.idempotency_key();
+    if (order.note.idempotency_key.empty()) return kind + std::to_string(now_ns) + "/" + std::to_string(++count);
+    if (auto fit = fits("idempotency_key", order.note.idempotency_key, base::limits::text_bytes_max - kind.size()); !fit)
+        return fit.error();
+    return kind + order.note.idempotency_key;
 }
 
 // Settlement finds its accounts by their names.
@@ -79,11 +51,6 @@ Result<> names_are_free(const view::View& view, NodeId agent) {
                 if (const auto row = view.account(node, name); row && !is_of_bank(row->kind))
                     return base::failed_precondition("the bank needs the name " + name + " for itself, and a customer's account has it");
     return base::Ok{};
-}
-
-std::string state_of(const clearing::Standing& standing) {
-    if (!standing.due().empty()) return standing.short_of_money().empty() ? "due" : "short";
-    return standing.not_yet_due().empty() ? "settled" : "open";
 }
 
 }  // namespace
@@ -123,17 +90,14 @@ Result<> SettlementScheduler::open_accounts(NodeId agent, const events::Operator
     return done;
 }
 
-Status SettlementScheduler::make_agent(NodeId agent, const events::OperatorNote& by) {
+Result<> SettlementScheduler::make_agent(NodeId agent, const events::OperatorNote& by) {
     const NodeId now = m_host.hub().with_view(clearing::agent_of);
     if (!now.empty() && now != agent)
-        return to_status(
-            base::failed_precondition("the banks keep their settlement accounts at " + now.name() + " already, and money lies there"));
+        return base::failed_precondition("the banks keep their settlement accounts at " + now.name() + " already, and money lies there");
     if (!m_host.facts().shape.participates(agent))
-        return to_status(base::invalid_argument("bank: " + agent.name() + " keeps no accounts; name one of the participants"));
-    if (auto free = m_host.hub().with_view([&](const view::View& view) { return names_are_free(view, agent); }); !free)
-        return to_status(free.error());
-    if (auto opened = open_accounts(agent, by); !opened) return to_status(opened.error());
-    return Status::OK;
+        return base::invalid_argument("bank: " + agent.name() + " keeps no accounts; name one of the participants");
+    if (auto free = m_host.hub().with_view([&](const view::View& view) { return names_are_free(view, agent); }); !free) return free.error();
+    return open_accounts(agent, by);
 }
 
 Progress SettlementScheduler::pay(events::Payment payment, const std::string& actor) {
@@ -167,12 +131,12 @@ Progress SettlementScheduler::pay(events::Payment payment, const std::string& ac
     return shared->last;
 }
 
-// From disk, for they may have been closed before this program began. Each bank that owed or was owed has a part in its log there.
-std::vector<clearing::Window> SettlementScheduler::windows(NodeId agent, Currency currency) {
+// Windows may have been closed before this process started. Every bank that owed or was owed has a leg in the agent's log.
+std::vector<clearing::Window> closed_windows(Host& host, NodeId agent, Currency currency) {
     view::View alone;
     std::set<Xid> listed;
-    for (const NodeId bank : m_host.hub().with_view(clearing::banks_of)) {
-        const auto past = m_host.past_account(agent, events::due_account(agent, bank, currency), windows_listed * 2, 0);
+    for (const NodeId bank : host.hub().with_view(clearing::banks_of)) {
+        const auto past = host.past_account(agent, events::due_account(agent, bank, currency), windows_listed * 2, 0);
         std::set<Xid> news;
         for (const auto& event : past.events)
             if (!listed.contains(event.xid)) news.insert(event.xid), alone.fold(event);
@@ -181,12 +145,12 @@ std::vector<clearing::Window> SettlementScheduler::windows(NodeId agent, Currenc
     return clearing::windows_of(alone, currency);
 }
 
-Result<> SettlementScheduler::close(const clearing::Standing& standing, const std::string& actor, v1::SettleReply& reply) {
+Result<> SettlementScheduler::close(const clearing::Standing& standing, const std::string& actor, SettlementPayments& made) {
     const auto due = standing.not_yet_due();
     if (due.empty()) return base::Ok{};
     const std::string day = events::date_text(m_host.today());
     int next = 1;
-    for (const clearing::Window& window : windows(standing.agent, standing.currency))
+    for (const clearing::Window& window : closed_windows(m_host, standing.agent, standing.currency))
         if (window.number.starts_with(clearing::window_number(day, 0).substr(0, 8))) next = std::atoi(window.number.c_str() + 8) + 1;
     if (next > windows_a_day) return base::failed_precondition("99 windows were closed today; the next one can be closed tomorrow");
     const std::string number = clearing::window_number(day, next);
@@ -194,26 +158,24 @@ Result<> SettlementScheduler::close(const clearing::Standing& standing, const st
     const events::Amount amount = payment.amount;
     const Progress closed = pay(std::move(payment), actor);
     if (closed.xid.empty()) return base::Error{closed.code, closed.text};
-    tell(closed, amount, reply).set_window(number);
+    made.push_back({closed, amount, number});
     return base::Ok{};
 }
 
-Result<> SettlementScheduler::settle(const clearing::Standing& standing, const std::string& actor, v1::SettleReply& reply) {
+Result<> SettlementScheduler::settle(const clearing::Standing& standing, const std::string& actor, SettlementPayments& made) {
     const auto due = standing.due();
     if (due.empty()) return base::Ok{};
-    const auto closed = windows(standing.agent, standing.currency);
+    const auto closed = closed_windows(m_host, standing.agent, standing.currency);
     if (closed.empty())
         return base::unavailable("the log of node " + standing.agent.name() + " does not tell which window is due; try again");
     auto payment = clearing::settle(standing.agent, standing.currency, closed.back().number, due);
     const events::Amount amount = payment.amount;
     const Progress paid = pay(std::move(payment), actor);
     if (paid.xid.empty()) return base::Error{paid.code, paid.text};
-    auto& out = tell(paid, amount, reply);
-    out.set_window(closed.back().number);
+    made.push_back({paid, amount, closed.back().number});
     if (paid.outcome == events::Outcome::commit) return base::Ok{};
     if (paid.refusal != events::Refusal::insufficient_funds) return base::Ok{};
-    const auto view = m_host.hub().with_view([](const view::View& now) { return now; });
-    for (const NodeId bank : standing.short_of_money()) tell(*standing.bank(bank), standing.currency, view, *out.add_lacking());
+    for (const NodeId bank : standing.short_of_money()) made.back().lacking.push_back(*standing.bank(bank));
     return base::Ok{};
 }
 
@@ -230,53 +192,52 @@ Result<clearing::Guarantee> SettlementScheduler::guarantee(NodeId agent, Currenc
 }
 
 // Whether the fund has enough is for the agent's vote to say.
-Result<bool> SettlementScheduler::cover_lack(const clearing::Standing& standing, const v1::SettleRequest& request, v1::SettleReply& reply) {
+Result<bool> SettlementScheduler::cover_lack(const clearing::Standing& standing, const SettlementOrder& order, SettlementPayments& made) {
     const auto lacking = standing.lacking();
-    if (!request.cover() || lacking.empty()) return true;
+    if (!order.cover || lacking.empty()) return true;
     const events::Amount amount{clearing::to_pay(lacking), standing.currency};
-    if (request.has_amount() && request.amount().currency() != amount.currency.code()) return true;
-    if (request.has_amount() && amount.minor > request.amount().minor())
+    if (order.amount_minor && order.currency != amount.currency.code()) return true;
+    if (order.amount_minor && amount.minor > *order.amount_minor)
         return base::failed_precondition("the banks lack " + base::text(amount, true) +
                                          " by now, and that is more than the guarantee fund was to pay; look again");
     const auto accounts = guarantee(standing.agent, standing.currency, standing.short_of_money());
     if (!accounts) return accounts.error();
     const std::string key = "cover/" + amount.currency.code() + "/" + std::to_string(standing.cut_hlc);
-    const Progress paid = pay(clearing::cover(*accounts, lacking, key), request.actor());
+    const Progress paid = pay(clearing::cover(*accounts, lacking, key), order.actor);
     if (paid.xid.empty()) return base::Error{paid.code, paid.text};
-    auto& out = tell(paid, amount, reply);
-    out.set_covers(true);
-    const auto view = m_host.hub().with_view([](const view::View& now) { return now; });
-    for (const auto& [bank, minor] : lacking) tell(*standing.bank(bank), standing.currency, view, *out.add_lacking());
+    made.push_back({.result = paid, .amount = amount, .covers = true});
+    for (const auto& [bank, minor] : lacking) made.back().lacking.push_back(*standing.bank(bank));
     return paid.outcome == events::Outcome::commit;
 }
 
-Status SettlementScheduler::fund(NodeId bank, const v1::SettleRequest& request, v1::SettleReply& reply) {
+Result<> SettlementScheduler::fund(const SettlementOrder& order, SettlementPayments& made) {
+    const NodeId bank = order.bank;
     const NodeId agent = m_host.hub().with_view(clearing::agent_of);
-    if (agent.empty()) return to_status(not_set_up());
-    const auto amount = amount_to_move(request);
-    if (!amount) return to_status(amount.error());
+    if (agent.empty()) return not_set_up();
+    const auto amount = amount_to_move(order);
+    if (!amount) return amount.error();
     const Currency currency = amount->currency;
-    const auto key = key_of_order("funding/", request, m_host.now_ns());
-    if (!key) return to_status(key.error());
+    const auto key = key_of_order("funding/", order, m_host.now_ns());
+    if (!key) return key.error();
     const auto at_agent = own_account(m_host, agent, "outside", currency), at_bank = own_account(m_host, bank, "outside", currency);
-    if (!at_agent || !at_bank) return to_status(at_agent ? at_bank.error() : at_agent.error());
-    const Progress paid = pay(clearing::fund(agent, bank, *amount, {*at_agent, *at_bank}, *key), request.actor());
-    if (paid.xid.empty()) return to_status({paid.code, paid.text});
-    tell(paid, *amount, reply);
-    return Status::OK;
+    if (!at_agent || !at_bank) return at_agent ? at_bank.error() : at_agent.error();
+    const Progress paid = pay(clearing::fund(agent, bank, *amount, {*at_agent, *at_bank}, *key), order.actor);
+    if (paid.xid.empty()) return base::Error{paid.code, paid.text};
+    made.push_back({paid, *amount});
+    return base::Ok{};
 }
 
-Status SettlementScheduler::pay_to_guarantee(NodeId bank, const v1::SettleRequest& request, v1::SettleReply& reply) {
-    const auto amount = amount_to_move(request);
-    if (!amount) return to_status(amount.error());
+Result<> SettlementScheduler::pay_to_guarantee(NodeId bank, const SettlementOrder& order, SettlementPayments& made) {
+    const auto amount = amount_to_move(order);
+    if (!amount) return amount.error();
     const Currency currency = amount->currency;
     m_host.hub().catch_up();
     const auto view = m_host.hub().with_view([](const view::View& now) { return now; });
-    if (clearing::agent_of(view).empty()) return to_status(not_set_up());
+    if (clearing::agent_of(view).empty()) return not_set_up();
     const auto standing = clearing::standing_of(view, currency);
-    if (!standing) return to_status(base::failed_precondition("nobody has an account in " + currency.code()));
-    const auto key = key_of_order("guarantee/", request, m_host.now_ns());
-    if (!key) return to_status(key.error());
+    if (!standing) return base::failed_precondition("nobody has an account in " + currency.code());
+    const auto key = key_of_order("guarantee/", order, m_host.now_ns());
+    if (!key) return key.error();
     if (!bank.empty()) {
         const auto paid_before = [&] {  // then it owes less by now, and hears the first answer all the same
             const auto known = payment_with_key(m_host, *key);
@@ -284,119 +245,86 @@ Status SettlementScheduler::pay_to_guarantee(NodeId bank, const v1::SettleReques
         };
         const events::Amount owed{standing->bank(bank) ? standing->bank(bank)->owes_fund_minor : 0, currency};
         if (amount->minor > owed.minor && !paid_before())
-            return to_status(base::failed_precondition(bank.name() + " owes the guarantee fund only " + base::text(owed, true)));
+            return base::failed_precondition(bank.name() + " owes the guarantee fund only " + base::text(owed, true));
     }
     const auto accounts = guarantee(standing->agent, currency, bank.empty() ? std::vector<NodeId>() : std::vector{bank});
-    if (!accounts) return to_status(accounts.error());
+    if (!accounts) return accounts.error();
     const auto outside = bank.empty() ? own_account(m_host, standing->agent, "outside", currency) : Result<std::string>(std::string());
-    if (!outside) return to_status(outside.error());
+    if (!outside) return outside.error();
     const Progress paid = pay(
         bank.empty() ? clearing::pay_in(*accounts, amount->minor, *outside, *key) : clearing::repay(*accounts, bank, amount->minor, *key),
-        request.actor());
-    if (paid.xid.empty()) return to_status({paid.code, paid.text});
-    tell(paid, *amount, reply);
-    return Status::OK;
+        order.actor);
+    if (paid.xid.empty()) return base::Error{paid.code, paid.text};
+    made.push_back({paid, *amount});
+    return base::Ok{};
 }
 
 // A cap is the most that the bank's clearing account may hold, a credit line the floor of its account at the agent. The ledger keeps both
 // at each vote.
-Status SettlementScheduler::set_bound(NodeId bank, const v1::SettleRequest& request, events::OperatorNote by) {
-    const auto currency = Currency::parse(request.amount().currency());
-    if (!currency) return to_status(base::invalid_argument("amount: " + currency.error().message));
-    if (request.amount().minor() < 0) return to_status(base::invalid_argument("amount: it must not be below zero"));
+Result<> SettlementScheduler::set_bound(const SettlementOrder& order) {
+    const NodeId bank = order.bank;
+    const std::int64_t bound_minor = order.amount_minor.value_or(0);
+    events::OperatorNote by = order.note;
+    const auto currency = Currency::parse(order.currency);
+    if (!currency) return base::invalid_argument("amount: " + currency.error().message);
+    if (bound_minor < 0) return base::invalid_argument("amount: it must not be below zero");
     const NodeId agent = m_host.hub().with_view(clearing::agent_of);
-    if (agent.empty()) return to_status(not_set_up());
-    const bool cap = request.action() == v1::SETTLEMENT_ACTION_CAP;
-    if (!cap && by.reason.empty()) return to_status(base::invalid_argument("reason: name the collateral; the audit keeps it"));
+    if (agent.empty()) return not_set_up();
+    const bool cap = order.action == SettlementOrder::Action::set_cap;
+    if (!cap && by.reason.empty()) return base::invalid_argument("reason: name the collateral; the audit keeps it");
     const NodeId keeper = cap ? bank : agent;
     const std::string account = cap ? events::clearing_account(bank, *currency) : events::money_account(agent, bank, *currency);
     const auto row = m_host.hub().with_view([&](const view::View& view) { return view.account(keeper, account); });
-    if (!row) return to_status(base::not_found("no participant has the account " + account));
+    if (!row) return base::not_found("no participant has the account " + account);
     events::AccountSettings settings;
     events::AccountLine line = view::line_of(*row);
     if (cap)
-        settings.ceiling_minor = line.ceiling_minor = request.amount().minor();
+        settings.ceiling_minor = line.ceiling_minor = bound_minor;
     else
-        settings.floor_minor = line.floor_minor = -request.amount().minor();
-    if (auto fit = fit_together(line); !fit) return to_status(fit.error());
+        settings.floor_minor = line.floor_minor = -bound_minor;
+    if (auto fit = fit_together(line); !fit) return fit.error();
     by.action = action_of(settings);
     auto first = first_answer();
-    if (auto sent = m_host.set_account(keeper, account, settings, by, std::move(first.callback)); !sent) return to_status(sent.error());
+    if (auto sent = m_host.set_account(keeper, account, settings, by, std::move(first.callback)); !sent) return sent.error();
     if (first.future.wait_for(order_answer_most) != std::future_status::ready)
-        return {grpc::StatusCode::DEADLINE_EXCEEDED,
-                "node " + keeper.name() + " took the order and has not answered; look again before repeating it"};
+        return base::Error{base::ErrorCode::deadline_exceeded,
+                           "node " + keeper.name() + " took the order and has not answered; look again before repeating it"};
     const auto answer = first.future.get();
     m_host.hub().catch_up();
-    return answer.code == base::ErrorCode::ok ? Status::OK : to_status({answer.code, answer.text});
+    if (answer.code != base::ErrorCode::ok) return base::Error{answer.code, answer.text};
+    return base::Ok{};
 }
 
-Status SettlementScheduler::order(const v1::SettleRequest& request, v1::SettleReply& reply) {
-    const auto by = note_of(request, "set up settlement");
-    if (!by) return to_status(by.error());
-    const auto action = request.action();
-    const auto bank = node_named(request.bank(), "bank");
-    Status done;
-    if (!v1::SettlementAction_IsValid(action) || action == v1::SETTLEMENT_ACTION_UNSPECIFIED)
-        done = to_status(base::invalid_argument("action: one of agent, fund, cap, close window, settle, credit, guarantee, repay"));
-    else if (action == v1::SETTLEMENT_ACTION_CLOSE_WINDOW)
-        done = carry_out(Step::close, request, reply);
-    else if (action == v1::SETTLEMENT_ACTION_SETTLE)
-        done = carry_out(Step::settle, request, reply);
-    else if (action == v1::SETTLEMENT_ACTION_GUARANTEE)
-        done = pay_to_guarantee({}, request, reply);
-    else if (!bank)
-        done = to_status(bank.error());
-    else if (action == v1::SETTLEMENT_ACTION_AGENT)
-        done = make_agent(*bank, *by);
-    else if (action == v1::SETTLEMENT_ACTION_FUND)
-        done = fund(*bank, request, reply);
-    else if (action == v1::SETTLEMENT_ACTION_REPAY)
-        done = pay_to_guarantee(*bank, request, reply);
-    else
-        done = set_bound(*bank, request, *by);
-    if (done.ok()) cover(m_host, *reply.mutable_coverage());
-    return done;
-}
-
-Status SettlementScheduler::positions(const v1::GetPositionsRequest& request, v1::GetPositionsReply& reply) {
-    const auto filter = view::RowFilter::parse(request.filter(), view::RowsOf::positions);
-    if (!filter) return to_status(filter.error());
-    m_host.hub().catch_up();
-    const auto view = m_host.hub().with_view([](const view::View& now) { return now; });
-    const NodeId agent = clearing::agent_of(view);
-    if (!agent.empty()) reply.set_agent(agent.name());
-    for (const Currency currency : clearing::cleared(view)) {
-        const auto standing = clearing::standing_of(view, currency);
-        if (!standing) continue;
-        std::set<NodeId> fitting;
-        for (const auto& bank : standing->banks)
-            if (clearing::bank_fits(*filter, bank, currency, view)) fitting.insert(bank.bank);
-        if (fitting.empty()) continue;
-        auto& out = *reply.add_currencies();
-        out.set_currency(currency.code());
-        out.set_state(state_of(*standing));
-        out.set_guarantee_minor(standing->guarantee_minor);
-        for (const auto& bank : standing->banks)
-            if (fitting.contains(bank.bank)) tell(bank, currency, view, *out.add_banks());
-        const auto closed = windows(agent, currency);
-        for (auto window = closed.rbegin(); window != closed.rend(); ++window) {
-            if (static_cast<std::size_t>(out.windows_size()) == windows_listed) break;
-            auto& listed = *out.add_windows();
-            listed.set_number(window->number);
-            listed.set_due_minor(window->due_minor);
-            listed.set_closed_hlc(window->closed_hlc);
-            listed.set_settled_hlc(window->settled_hlc);
-        }
-        for (const auto& flow : clearing::open_flows(view, *standing, closed)) {
-            if (!fitting.contains(flow.from) && !fitting.contains(flow.to)) continue;
-            auto& listed = *out.add_flows();
-            listed.set_from(flow.from.name());
-            listed.set_to(flow.to.name());
-            listed.set_minor(flow.minor);
-        }
+Result<SettlementPayments> SettlementScheduler::execute(const SettlementOrder& order) {
+    using Action = SettlementOrder::Action;
+    SettlementPayments made;
+    Result<> done = base::Ok{};
+    switch (order.action) {
+        case Action::set_agent:
+            done = make_agent(order.bank, order.note);
+            break;
+        case Action::fund:
+            done = fund(order, made);
+            break;
+        case Action::set_cap:
+        case Action::set_credit_line:
+            done = set_bound(order);
+            break;
+        case Action::close_window:
+            done = carry_out(Step::close, order, made);
+            break;
+        case Action::settle:
+            done = carry_out(Step::settle, order, made);
+            break;
+        case Action::pay_guarantee:
+            done = pay_to_guarantee({}, order, made);
+            break;
+        case Action::repay_guarantee:
+            done = pay_to_guarantee(order.bank, order, made);
+            break;
     }
-    cover(m_host, *reply.mutable_coverage());
-    return Status::OK;
+    if (!done) return done.error();
+    return made;
 }
 
 }  // namespace indoubt::operators

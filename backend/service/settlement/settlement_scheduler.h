@@ -1,22 +1,55 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Clearing and settlement as people order them, and as they happen by themselves: windows close at 10:00, 14:00 and 18:00, and what is due
-// is paid then; where a bank cannot, every five minutes again. All of it is ordinary payments (payments/clearing/payments.h), so nothing
-// here has to outlast a restart. Calls wait for payments: on a worker.
+// Clearing and settlement, on an operator's order and on schedule. Windows close at 10:00, 14:00 and 18:00 and what is due is paid then.
+// If a bank cannot pay, settlement is retried every five minutes. Every step is an ordinary payment (payments/clearing/payments.h), so
+// this class has no durable state. Calls wait for payments and must run on a worker.
 #pragma once
-#include <grpcpp/support/status.h>
-
 #include <condition_variable>
 #include <mutex>
 #include <optional>
 #include <set>
 #include <thread>
 
-#include "indoubt/v1/settlement.pb.h"
 #include "payments/clearing/guarantee.h"
 #include "payments/clearing/windows.h"
 #include "service/payments/account_resolver.h"
 
 namespace indoubt::operators {
+
+struct SettlementOrder {
+    enum class Action : std::uint8_t {
+        set_agent = 1,
+        fund,
+        set_cap,
+        close_window,
+        settle,
+        set_credit_line,
+        pay_guarantee,
+        repay_guarantee
+    };
+    Action action = Action::settle;
+    NodeId bank = {};  // only if needs_bank()
+    std::optional<std::int64_t> amount_minor = {};
+    std::string currency = {};  // not validated yet
+    bool cover = false;         // settle: the guarantee fund first pays what the banks lack, up to the amount if there is one
+    std::string actor = {};     // the author of the payments; may be empty
+    events::OperatorNote note = {};
+
+    bool needs_bank() const { return action != Action::close_window && action != Action::settle && action != Action::pay_guarantee; }
+};
+
+// A payment that an order has made.
+struct SettlementPayment {
+    Progress result;
+    events::Amount amount;
+    std::string window = {};                           // the window that it closes, or the last one that it settles
+    std::vector<clearing::BankStanding> lacking = {};  // the banks that cannot pay what is due
+    bool covers = false;                               // the guarantee fund pays for them
+};
+using SettlementPayments = std::vector<SettlementPayment>;
+
+inline constexpr std::size_t windows_listed = 20;
+// The most recent closed windows, oldest first: at least windows_listed, if there are that many. Reads the agent's log.
+std::vector<clearing::Window> closed_windows(Host& host, NodeId agent, base::Currency currency);
 
 class SettlementScheduler {
   public:
@@ -26,8 +59,7 @@ class SettlementScheduler {
     SettlementScheduler& operator=(const SettlementScheduler&) = delete;
     void stop();
 
-    grpc::Status positions(const v1::GetPositionsRequest& request, v1::GetPositionsReply& reply);
-    grpc::Status order(const v1::SettleRequest& request, v1::SettleReply& reply);
+    Result<SettlementPayments> execute(const SettlementOrder& order);
 
   private:
     using Currency = base::Currency;
@@ -38,23 +70,22 @@ class SettlementScheduler {
     void run();
     void by_itself();
     void open_missing();
-    grpc::Status make_agent(NodeId agent, const events::OperatorNote& by);
+    Result<> make_agent(NodeId agent, const events::OperatorNote& by);
     Result<> open_accounts(NodeId agent, const events::OperatorNote& by);
-    grpc::Status fund(NodeId bank, const v1::SettleRequest& request, v1::SettleReply& reply);
-    grpc::Status set_bound(NodeId bank, const v1::SettleRequest& request, events::OperatorNote by);        // its cap, or its credit line
-    grpc::Status pay_to_guarantee(NodeId bank, const v1::SettleRequest& request, v1::SettleReply& reply);  // no bank: from outside
+    Result<> fund(const SettlementOrder& order, SettlementPayments& made);
+    Result<> set_bound(const SettlementOrder& order);                                                // a bank's cap or credit line
+    Result<> pay_to_guarantee(NodeId bank, const SettlementOrder& order, SettlementPayments& made);  // without a bank: from outside
     Result<clearing::Guarantee> guarantee(NodeId agent, Currency currency, const std::vector<NodeId>& banks);  // opens what is missing
-    // False: the fund has not paid, and the reply says why.
-    Result<bool> cover_lack(const clearing::Standing& standing, const v1::SettleRequest& request, v1::SettleReply& reply);
+    // Returns false if the fund has not paid; its payment in `made` says why.
+    Result<bool> cover_lack(const clearing::Standing& standing, const SettlementOrder& order, SettlementPayments& made);
     // Of every currency that has something to be done. What goes wrong in one holds up no other; the first error is told.
-    grpc::Status carry_out(Step step, const v1::SettleRequest& request, v1::SettleReply& reply);
+    Result<> carry_out(Step step, const SettlementOrder& order, SettlementPayments& made);
     Result<view::View> view_to_act_on();
-    Result<> carry_out_in(const view::View& view, Currency currency, Step step, const v1::SettleRequest& request, v1::SettleReply& reply);
+    Result<> carry_out_in(const view::View& view, Currency currency, Step step, const SettlementOrder& order, SettlementPayments& made);
     void close_by_itself(bool first_try);
-    Result<> close(const clearing::Standing& standing, const std::string& actor, v1::SettleReply& reply);
-    Result<> settle(const clearing::Standing& standing, const std::string& actor, v1::SettleReply& reply);
+    Result<> close(const clearing::Standing& standing, const std::string& actor, SettlementPayments& made);
+    Result<> settle(const clearing::Standing& standing, const std::string& actor, SettlementPayments& made);
     Progress pay(events::Payment payment, const std::string& actor);
-    std::vector<clearing::Window> windows(NodeId agent, Currency currency);  // the last ones, oldest first
 
     Host& m_host;
     AccountResolver& m_accounts;

@@ -10,7 +10,6 @@
 #include "base/limits.h"
 #include "base/utf8.h"
 #include "payments/clearing/standing.h"
-#include "service/convert/convert.h"
 #include "service/host/operator_notes.h"
 #include "service/settlement/settlement_scheduler.h"
 
@@ -27,10 +26,10 @@ int minute_of_day(std::int64_t now_ns) {
     return ::localtime_r(&at, &local) ? local.tm_hour * 60 + local.tm_min : 0;
 }
 
-// The first one that was refused or is not decided; null: all are paid.
-const v1::SettlementPayment* first_unpaid(const v1::SettleReply& reply) {
-    for (const auto& payment : reply.payments())
-        if (payment.outcome() != static_cast<v1::Outcome>(events::Outcome::commit)) return &payment;
+// The result of the first payment that was aborted or is undecided, or null if all are committed.
+const Progress* first_unpaid(const SettlementPayments& made) {
+    for (const auto& payment : made)
+        if (payment.result.outcome != events::Outcome::commit) return &payment.result;
     return nullptr;
 }
 
@@ -82,8 +81,8 @@ void SettlementScheduler::by_itself() {
         else if (m_again_at_ns == 0 || now < m_again_at_ns)
             return;
     }
-    v1::SettleReply nobody_reads;  // what is not paid stays due, and the positions say so
-    (void)carry_out(Step::settle, {}, nobody_reads);
+    SettlementPayments ignored;  // What is not paid stays due, and the positions show it.
+    (void)carry_out(Step::settle, {}, ignored);
 }
 
 // Nobody waits for the answer, so the audit is told where it fails. m_turn
@@ -91,15 +90,15 @@ void SettlementScheduler::close_by_itself(bool first_try) {
     m_close_at_ns = m_host.now_ns() + again_after_ns;
     const auto view = view_to_act_on();
     std::erase_if(m_unclosed, [&](Currency currency) {
-        v1::SettleReply reply;
-        const auto done = view ? carry_out_in(*view, currency, Step::close, {}, reply) : Result<>(view.error());
-        const auto* unpaid = first_unpaid(reply);
+        SettlementPayments made;
+        const auto done = view ? carry_out_in(*view, currency, Step::close, {}, made) : Result<>(view.error());
+        const auto* unpaid = first_unpaid(made);
         if (done && !unpaid) return true;
         if (!first_try) return false;
         events::OperatorNote note;
         note.actor = "indoubtd";
         note.action = "put off closing the window in " + currency.code();
-        note.reason = base::beginning(done ? unpaid->text() : done.error().message, base::limits::reason_bytes_max);
+        note.reason = base::beginning(done ? unpaid->text : done.error().message, base::limits::reason_bytes_max);
         (void)write_down(m_host, {}, nullptr, std::move(note));  // where no node is up, no log takes it
         return false;
     });
@@ -112,8 +111,8 @@ Result<view::View> SettlementScheduler::view_to_act_on() {
     return view;
 }
 
-Result<> SettlementScheduler::carry_out_in(const view::View& view, Currency currency, Step step, const v1::SettleRequest& request,
-                                           v1::SettleReply& reply) {
+Result<> SettlementScheduler::carry_out_in(const view::View& view, Currency currency, Step step, const SettlementOrder& order,
+                                           SettlementPayments& made) {
     const auto standing = clearing::standing_of(view, currency);
     if (!standing) return base::Ok{};
     if (standing->closing)
@@ -121,28 +120,28 @@ Result<> SettlementScheduler::carry_out_in(const view::View& view, Currency curr
                                  " is under way, and nobody has decided it yet; try again");
     if (standing->apart)
         return base::failed_precondition("what the banks owe in " + currency.code() + " does not sum to zero: records of a bank were lost");
-    if (step == Step::close) return close(*standing, request.actor(), reply);
-    const auto covered = cover_lack(*standing, request, reply);
+    if (step == Step::close) return close(*standing, order.actor, made);
+    const auto covered = cover_lack(*standing, order, made);
     if (!covered) return covered.error();
-    return *covered ? settle(*standing, request.actor(), reply) : Result<>(base::Ok{});
+    return *covered ? settle(*standing, order.actor, made) : Result<>(base::Ok{});
 }
 
-grpc::Status SettlementScheduler::carry_out(Step step, const v1::SettleRequest& request, v1::SettleReply& reply) {
+Result<> SettlementScheduler::carry_out(Step step, const SettlementOrder& order, SettlementPayments& made) {
     std::lock_guard turn(m_turn);
     // Until all is known to be paid. Without the fund: only a person has that pay.
     if (step == Step::settle) m_again_at_ns = m_host.now_ns() + again_after_ns;
     const auto view = view_to_act_on();
-    if (!view) return to_status(view.error());
+    if (!view) return view.error();
     std::optional<base::Error> failed;
     for (const Currency currency : clearing::cleared(*view))
-        if (auto done = carry_out_in(*view, currency, step, request, reply); !done && !failed) failed = done.error();
+        if (auto done = carry_out_in(*view, currency, step, order, made); !done && !failed) failed = done.error();
     m_host.hub().catch_up();
-    if (step == Step::close && !failed && !first_unpaid(reply)) m_unclosed.clear();  // a person has done what was put off
-    if (failed && reply.payments_size() > 0)
-        return to_status({failed->code, failed->message + ". That has not held up the rest: look at the positions"});
-    if (failed) return to_status(*failed);
-    if (step == Step::settle && !first_unpaid(reply)) m_again_at_ns = 0;
-    return grpc::Status::OK;
+    if (step == Step::close && !failed && !first_unpaid(made)) m_unclosed.clear();  // a person has done what was put off
+    if (failed && !made.empty())
+        return base::Error{failed->code, failed->message + ". That has not held up the rest: look at the positions"};
+    if (failed) return *failed;
+    if (step == Step::settle && !first_unpaid(made)) m_again_at_ns = 0;
+    return base::Ok{};
 }
 
 }  // namespace indoubt::operators
