@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/host/act_parts.h"
 
-#include "indoubt/v1/operator.pb.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -12,9 +11,7 @@ class ActPartsTest : public QObject {
   private slots:
     void a_typed_reason_is_not_taken_for_the_programs_own_words() {
         const auto written = [](const std::string& reason) {
-            v1::OrderRequest request;
-            request.set_reason(reason);
-            return operators::note_of(request, "force ROLLBACK").value().reason;
+            return operators::note_of({.reason = reason}, "force ROLLBACK").value().reason;
         };
         for (const std::string reason : {"approved by Ben: the customer waits", "  Approved  by Ben",
                                          "taken over from ana: she is at lunch", "approved by Ben:\u00a0the customer waits"}) {

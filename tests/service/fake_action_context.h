@@ -7,7 +7,7 @@ namespace indoubt::tests {
 
 struct FakeActionContext {
     explicit FakeActionContext(operators::Host& host, const std::string& environment = "sandbox")
-        : people({}, environment), action_context{host, people, serializer} {}
+        : people(environment), action_context{host, people, serializer} {}
     operators::Users people;
     operators::ActionSerializer serializer;
     const operators::ActionContext action_context;

@@ -10,6 +10,7 @@
 #include "indoubt/v1/operator_service.pb.h"
 #include "net/security/token.h"
 #include "service/access/refusals.h"
+#include "service/convert/attempts.h"
 #include "service/fake_action_context.h"
 #include "service/fake_service.h"
 #include "support/test_main.h"
@@ -95,11 +96,13 @@ class SlowHost : public tests::FakeHost {
     }
 };
 
-v1::OrderRequest one_of_many(std::uint64_t number) {
-    v1::OrderRequest request = order_by("Ana", v1::ORDER_ACTION_ABORT);
-    request.mutable_xid()->set_counter(number);
-    request.set_idempotency_key("1766-many/" + base::Xid{base::NodeId::of("T"), 1, number}.text());
-    return request;
+operators::Attempt one_of_many(std::uint64_t number) {
+    const base::Xid xid{base::NodeId::of("T"), 1, number};
+    return {operators::Operation::payment_action, {}, {}, events::OrderKind::abort, xid, "1766-many/" + xid.text()};
+}
+
+const google::protobuf::Message& empty_request(const google::protobuf::MethodDescriptor& method) {
+    return *google::protobuf::MessageFactory::generated_factory()->GetPrototype(method.input_type());
 }
 
 // Of the one press that was written down there; 0: they are not one.
@@ -122,8 +125,8 @@ class PermissionsTest : public QObject {
     void every_method_has_a_right() {
         const auto& service = service_of_operators();
         for (int i = 0; i < service.method_count(); ++i)
-            QVERIFY2(operators::has_right(*service.method(i)->input_type()),
-                     (service.method(i)->name() + " has no right: add it to backend/service/access/permissions.cpp").c_str());
+            QVERIFY2(operators::attempt_of(empty_request(*service.method(i))).operation != operators::Operation::unknown,
+                     (service.method(i)->name() + " has no right: add it to backend/service/convert/attempts.cpp").c_str());
     }
     void whoever_may_only_look_is_turned_away_from_everything_else() {
         tests::FakeService service;
@@ -136,8 +139,7 @@ class PermissionsTest : public QObject {
         for (int i = 0; i < methods.method_count(); ++i) {
             const auto* method = methods.method(i);
             if (method->server_streaming() || method->client_streaming()) continue;
-            const auto* empty = google::protobuf::MessageFactory::generated_factory()->GetPrototype(method->input_type());
-            const bool may = operators::right_for(*empty) == operators::Right::look;
+            const bool may = operators::right_for(operators::attempt_of(empty_request(*method))) == operators::Right::look;
             const grpc::Status status = call_empty(stub, method->name(), *token);
             QVERIFY2((status.error_code() != grpc::StatusCode::PERMISSION_DENIED) == may,
                      (method->name() + ": " + status.error_message()).c_str());
@@ -235,11 +237,8 @@ class PermissionsTest : public QObject {
         operators::Refusals refusals(host);
         std::vector<std::string> keys;
         for (const std::uint64_t number : {7, 8}) {
-            v1::OrderRequest request = order_by("Ana", v1::ORDER_ACTION_ABORT);
-            request.mutable_xid()->set_counter(number);
-            keys.push_back("1766-many/" + base::Xid{base::NodeId::of("T"), 1, number}.text());
-            request.set_idempotency_key(keys.back());
-            refusals.write(request, "Ana", true, "it is decided");
+            keys.push_back(one_of_many(number).idempotency_key);
+            refusals.write(one_of_many(number), "Ana", true, "it is decided");
         }
         refusals.stop();
         QCOMPARE(host.written.size(), std::size_t{2});
@@ -347,14 +346,14 @@ class PermissionsTest : public QObject {
     void a_loop_of_refusals_does_not_fill_the_disk() {
         tests::FakeHost host;
         operators::Refusals refusals(host);
-        for (int i = 0; i < 100'000; ++i) refusals.write(v1::SubmitRequest(), "Chen Li", false, "no");
+        for (int i = 0; i < 100'000; ++i) refusals.write({operators::Operation::pay}, "Chen Li", false, "no");
         refusals.stop();
         QVERIFY2(host.refusals >= 100 && host.refusals < 120, std::to_string(host.refusals).c_str());
     }
     void nor_does_one_that_makes_up_a_name_each_time() {
         tests::FakeHost host;
         operators::Refusals refusals(host);
-        for (int i = 0; i < 100'000; ++i) refusals.write(v1::SubmitRequest(), "job " + std::to_string(i), true, "no");
+        for (int i = 0; i < 100'000; ++i) refusals.write({operators::Operation::pay}, "job " + std::to_string(i), true, "no");
         refusals.stop();
         QCOMPARE(host.refusals.load(), 1000);
     }

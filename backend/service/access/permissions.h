@@ -1,20 +1,49 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a caller must be allowed to do for each method of OperatorService. One table: a method that is missing there needs the right to
-// administer. Internal to operator.
+// The permission that each operation of the service requires, and the name under which the audit log records a rejected attempt.
 #pragma once
-#include <google/protobuf/message.h>
+#include <cstdint>
+#include <string>
 
+#include "events/order.h"
 #include "service/access/users.h"
+#include "view/fold/facts.h"
 
 namespace indoubt::operators {
 
-// Rights of which one is enough; by the request, for each method has a kind of its own. Some depend on what it asks for.
-unsigned right_for(const google::protobuf::Message& request);
-// In the words of an order, for who is refused: "force ROLLBACK", "restart node T", "Submit".
-std::string what_is_asked(const google::protobuf::Message& request);
-// Which payment it is about; empty: none.
-base::Xid payment_of(const google::protobuf::Message& request);
-// Whether the table names the method that takes such requests.
-bool has_right(const google::protobuf::Descriptor& request);
+enum class Operation : std::uint8_t {
+    unknown,  // requires the permission to administer
+    read,
+    pay,
+    payment_action,
+    withdraw_scheduled,
+    open_accounts,
+    set_account,
+    control_node,
+    add_fault,
+    clear_faults,
+    set_rule,
+    remove_rule,
+    test_channel,
+    settle,
+    change_users,
+    load_types,
+};
+
+// What a caller asks for. The values have not been validated.
+struct Attempt {
+    Operation operation = Operation::unknown;
+    std::string object = {};  // the account, scheduled payment, node, fault or rule that it names, or the name of an unknown request
+    view::NodeAction node_action = {};  // control_node only
+    events::OrderKind action = {};      // payment_action only, like the following two
+    base::Xid xid = {};
+    std::string idempotency_key = {};
+};
+
+// A set of permissions, any one of which is sufficient.
+unsigned right_for(const Attempt& attempt);
+// Fails with PERMISSION_DENIED and names the users who have the permission.
+base::Result<> authorise(const Users& users, const Caller& caller, const Attempt& attempt);
+// For example "force ROLLBACK" or "restart node T".
+std::string audit_name(const Attempt& attempt);
 
 }  // namespace indoubt::operators

@@ -6,8 +6,6 @@
 
 #include "base/utf8.h"
 #include "events/approval.h"
-#include "indoubt/v1/operator.pb.h"
-#include "service/access/permissions.h"
 #include "service/history/past.h"
 #include "service/host/operator_notes.h"
 #include "view/audit/bulk_actions.h"
@@ -28,9 +26,7 @@ std::string as_text(const std::string& given, std::size_t most) {
 
 // The key of the order, so that those of one press are found together (view/audit/bulk_actions.h). With a word before it: whoever repeats
 // the order with its key asks whether it was carried out.
-std::string key_of(const google::protobuf::Message& request) {
-    if (request.GetDescriptor() != v1::OrderRequest::descriptor()) return {};
-    const std::string& given = static_cast<const v1::OrderRequest&>(request).idempotency_key();
+std::string rejection_key(const std::string& given) {
     const std::string key = "refused/" + given;
     return !given.empty() && key.size() <= base::limits::text_bytes_max && base::valid_utf8(key) ? key : std::string();
 }
@@ -65,17 +61,17 @@ std::uint64_t Refusals::number_of(const std::string& actor) {
     return more_fits() ? count : 0;
 }
 
-void Refusals::write(const google::protobuf::Message& request, const std::string& actor, bool owner, const std::string& why) {
+void Refusals::write(const Attempt& attempt, const std::string& actor, bool owner, const std::string& why) {
     events::OperatorNote note;
     note.actor = as_text(actor, base::limits::text_bytes_max);
     if (note.actor.empty()) note.actor = "somebody";
     note.owner = owner;
     const std::uint64_t count = number_of(note.actor);
-    const Xid xid = payment_of(request);
-    note.idempotency_key = key_of(request);
+    const Xid xid = attempt.xid;
+    note.idempotency_key = rejection_key(attempt.idempotency_key);
     const std::string press = press_of(note, xid);
     if (count == 0 && press.empty()) return;
-    note.action = as_text(events::refused_action(what_is_asked(request)), base::limits::text_bytes_max);
+    note.action = as_text(events::refused_action(audit_name(attempt)), base::limits::text_bytes_max);
     note.reason = as_text(why, base::limits::reason_bytes_max);
     if (press.empty()) {
         if (count > all_up_to)

@@ -8,8 +8,6 @@
 // within an hour, which is half a megabyte. One press may order thousands (view/audit/bulk_actions.h): each of its refusals that is written
 // behind the hundredth has its number among them, and so has the last, once none has come for a while. Any thread. Internal to operator.
 #pragma once
-#include <google/protobuf/message.h>
-
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
@@ -19,6 +17,7 @@
 #include <string>
 #include <utility>
 
+#include "service/access/permissions.h"
 #include "service/host/host.h"
 #include "service/host/worker.h"
 
@@ -29,8 +28,8 @@ class Refusals {
     // `press_over_after`: a press of which nothing more was refused for so long is over, as far as anybody can tell.
     explicit Refusals(Host& host, std::chrono::milliseconds press_over_after = std::chrono::seconds(1))
         : m_host(host), m_press_over_after(press_over_after) {}
-    // `request` says what was wanted (permissions.h). `owner`: it came with the cluster's own token, whatever name it gave.
-    void write(const google::protobuf::Message& request, const std::string& actor, bool owner, const std::string& why);
+    // `owner` is true if the call carried the cluster's own token, regardless of the name that it gave.
+    void write(const Attempt& attempt, const std::string& actor, bool owner, const std::string& why);
     void stop();  // writes what it has; what comes later is not written
 
   private:

@@ -1,45 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/access/users.h"
 
-#include <google/protobuf/util/json_util.h>
-
 #include <algorithm>
 #include <mutex>
 #include <utility>
 
+#include "base/limits.h"
 #include "base/spelling.h"
 #include "base/utf8.h"
-#include "indoubt/v1/people.pb.h"
-#include "net/security/files.h"
 #include "net/security/token.h"
-#include "service/convert/convert.h"
-#include "storage/disk/directory_files.h"
 #include "view/queries/approval_threshold.h"
 
 namespace indoubt::operators {
-
-namespace {
-
-constexpr std::uint32_t file_version = 1;
-constexpr std::size_t file_bytes_max = 1u << 20, hash_digits = 64;
-
-base::Error damaged(const std::filesystem::path& file, const std::string& why) {
-    return base::data_loss(
-        "the file " + file.string() + ", which says who may do what here, is damaged: " + why +
-        ". Put back a copy; or move it away, and the cluster's own token is the only one, and no forced outcome needs a second person");
-}
-
-std::string fault_of(const v1::PeopleFile& file) {
-    for (const auto& known : file.people()) {
-        if (known.person().name().empty()) return "somebody has no name";
-        if (known.token_hash().size() != hash_digits) return known.person().name() + " has no token";
-    }
-    for (const auto& amount : file.second_above())
-        if (!base::Currency::parse_any(amount.currency())) return "\"" + amount.currency() + "\" is no currency";
-    return {};
-}
-
-}  // namespace
 
 bool same_person(std::string_view a, std::string_view b) { return base::spelled(a) == base::spelled(b); }
 
@@ -58,52 +30,9 @@ std::string words_of(unsigned rights) {
     return words.empty() ? "look" : words;
 }
 
-Users::Users(const std::filesystem::path& directory, std::string environment)
-    : m_file(directory.empty() ? directory : directory / storage::users_file), m_environment(std::move(environment)) {}
-
-base::Result<> Users::load() {
-    std::error_code code;
-    if (m_file.empty() || !std::filesystem::exists(m_file, code)) return base::Ok{};
-    const auto content = security::read_private_file(m_file, file_bytes_max, security::Holds::settings);
-    if (!content) return content.error();
-    v1::PeopleFile file;
-    google::protobuf::util::JsonParseOptions options;
-    options.ignore_unknown_fields = true;  // of a newer version, which is then named
-    const auto parsed = google::protobuf::util::JsonStringToMessage(*content, &file, options);
-    if (!parsed.ok()) return damaged(m_file, std::string(parsed.message()));
-    if (file.version() > file_version)
-        return base::failed_precondition("a newer version of this program wrote " + m_file.string() + "; start the cluster with that one");
-    if (file.version() == 0) return damaged(m_file, "it names no version");
-    if (const std::string fault = fault_of(file); !fault.empty()) return damaged(m_file, fault);
-    State state;
-    for (const auto& known : file.people()) state.people.push_back({from_message(known.person()), known.token_hash()});
-    for (const auto& amount : file.second_above())
-        state.second_above.push_back({amount.minor(), *base::Currency::parse_any(amount.currency())});
+void Users::restore(State state) {
     const std::unique_lock lock(m_mutex);
     m_state = std::move(state);
-    return base::Ok{};
-}
-
-base::Result<> Users::keep(const State& state) const {
-    if (m_file.empty()) return base::Ok{};
-    v1::PeopleFile file;
-    file.set_version(file_version);
-    for (const Known& known : state.people) {
-        auto* out = file.add_people();
-        out->set_token_hash(known.token_hash);
-        to_message(known.person, *out->mutable_person());
-    }
-    for (const events::Amount& amount : state.second_above) {
-        auto* out = file.add_second_above();
-        out->set_minor(amount.minor);
-        out->set_currency(amount.currency.code());
-    }
-    std::string text;
-    google::protobuf::util::JsonPrintOptions options;
-    options.add_whitespace = true;
-    const auto printed = google::protobuf::util::MessageToJsonString(file, &text, options);
-    if (!printed.ok()) return base::invalid_argument("person.name: " + std::string(printed.message()));
-    return security::write_private_file(m_file, text);
 }
 
 std::optional<Caller> Users::with_token(std::string_view token) const {
@@ -190,7 +119,8 @@ base::Result<std::string> Users::change(const view::UserChange& order) {
     const std::unique_lock lock(m_mutex);
     auto next = changed(m_state, order, token);
     if (!next) return next.error();
-    if (auto kept = keep(*next); !kept) return kept.error();
+    if (m_save)
+        if (auto saved = m_save(*next); !saved) return saved.error();
     m_state = std::move(*next);
     return token;
 }

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// People who have a token of their own, what they may do, and above which amounts a forced outcome needs a second person. They stand in
-// people.json in the data directory, mode 0600, which holds no token but its hash. Any thread.
+// The users who have a token of their own, their permissions, and the amounts above which a forced outcome needs approval. Thread-safe.
 //
 // The cluster's own token, which is written anew at each start, is its owner's: it has all rights, and no name but the one that a request
 // gives. In a sandbox or a drill each such name counts as a person, so that one can practise alone; elsewhere the owner is one person.
 #pragma once
-#include <filesystem>
+#include <functional>
 #include <optional>
 #include <shared_mutex>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/result.h"
@@ -34,10 +34,19 @@ struct Caller {
 
 class Users {
   public:
-    // `directory` is empty: nothing is kept.
-    Users(const std::filesystem::path& directory, std::string environment);
-    // Errors: DATA_LOSS: the file makes no sense; FAILED_PRECONDITION: a newer version wrote it; PERMISSION_DENIED: others may read it.
-    base::Result<> load();
+    struct Known {
+        view::Person person;
+        std::string token_hash;
+    };
+    struct State {
+        std::vector<Known> people;  // by name
+        std::vector<events::Amount> second_above;
+    };
+    // Makes a changed state durable before it takes effect (service/convert/users_file.h).
+    using Save = std::function<base::Result<>(const State&)>;
+
+    explicit Users(std::string environment, Save save = {}) : m_environment(std::move(environment)), m_save(std::move(save)) {}
+    void restore(State state);
 
     static Caller owner() { return {{{}, true, true, true}, true}; }
     std::optional<Caller> with_token(std::string_view token) const;
@@ -58,19 +67,10 @@ class Users {
     bool practises() const { return m_environment == "sandbox" || m_environment == "drill"; }
 
   private:
-    struct Known {
-        view::Person person;
-        std::string token_hash;
-    };
-    struct State {
-        std::vector<Known> people;  // by name
-        std::vector<events::Amount> second_above;
-    };
-    base::Result<> keep(const State& state) const;
     static base::Result<State> changed(State state, const view::UserChange& order, const std::string& token);
 
-    const std::filesystem::path m_file;
     const std::string m_environment;
+    const Save m_save;
     mutable std::shared_mutex m_mutex;
     State m_state;  // m_mutex
 };

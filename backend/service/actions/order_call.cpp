@@ -90,7 +90,7 @@ Status order(const ActionContext& action_context, const Caller& caller, const v1
     if (request.action() == v1::ORDER_ACTION_UNSPECIFIED || !v1::OrderAction_IsValid(request.action()))
         return to_status(base::invalid_argument("action: name what to do"));
     if (request.actor().empty()) return to_status(base::invalid_argument("actor: an order needs a name that stands for it"));
-    auto note = note_of(request, {});
+    auto note = note_of(requester_of(request), {});
     if (!note) return to_status(note.error());
     auto action = static_cast<Action>(request.action());
     if (events::is_remark(action)) return remark(action_context, request, *note, reply);

@@ -36,12 +36,6 @@ Result<Xid> own_xid(const Host& host, const v1::Xid& message) {
     return xid;
 }
 
-Result<NodeId> node_named(const std::string& name, const char* field) {
-    auto node = base::NodeId::parse(name);
-    if (!node) return base::invalid_argument(std::string(field) + ": " + node.error().message);
-    return *node;
-}
-
 // Both ends cast from one to the other.
 static_assert(static_cast<int>(events::OrderKind::abort) == v1::ORDER_ACTION_ABORT && static_cast<int>(events::OrderKind::force_commit) == v1::ORDER_ACTION_RESOLVE_COMMIT &&
               static_cast<int>(events::OrderKind::force_rollback) == v1::ORDER_ACTION_RESOLVE_ROLLBACK && static_cast<int>(events::OrderKind::forget) == v1::ORDER_ACTION_FORGET &&

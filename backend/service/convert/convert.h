@@ -6,6 +6,7 @@
 #include "indoubt/v1/operator.pb.h"
 #include "indoubt/v1/people.pb.h"
 #include "net/transport/status.h"
+#include "service/host/act_parts.h"
 #include "service/host/host.h"
 #include "view/fold/given_order.h"
 #include "view/fold/users.h"
@@ -19,7 +20,16 @@ using transport::to_status;
 void to_message(const Xid& xid, v1::Xid& out);
 Result<Xid> from_message(const v1::Xid& xid);              // INVALID_ARGUMENT names the field xid
 Result<Xid> own_xid(const Host& host, const v1::Xid& xid); // also INVALID_ARGUMENT: it is another cluster's
-Result<NodeId> node_named(const std::string& name, const char* field);
+// A value that this version does not know becomes 0, which names no action.
+inline events::OrderKind from_message(v1::OrderAction action) { return v1::OrderAction_IsValid(action) ? static_cast<events::OrderKind>(action) : events::OrderKind{}; }
+inline NodeAction from_message(v1::NodeAction action) { return v1::NodeAction_IsValid(action) ? static_cast<NodeAction>(action) : NodeAction{}; }
+template <class Request>
+Requester requester_of(const Request& request) {
+    Requester by{request.actor(), {}, {}, request.idempotency_key()};
+    if constexpr (requires { request.reason(); }) by.reason = request.reason();
+    if constexpr (requires { request.ticket(); }) by.ticket = request.ticket();
+    return by;
+}
 void to_message(const view::Transaction& transaction, v1::Transaction& out);
 void to_message(const view::AccountRow& row, v1::AccountRow& out);
 void to_message(const view::Posting& posting, v1::Posting& out);

@@ -36,7 +36,7 @@ Status control_node(Host& host, const v1::ControlNodeRequest& request, v1::Contr
     auto node = node_named(request.node(), "node");
     if (!node) return to_status(node.error());
     const auto action = static_cast<NodeAction>(request.action());
-    const auto note = note_of(request, word_of(action));
+    const auto note = note_of(requester_of(request), word_of(action));
     if (!note) return to_status(note.error());
     if (action == NodeAction::accept_loss && note->reason.empty())
         return to_status(base::invalid_argument("reason: records of " + node->name() + " that are gone cannot be had back afterwards; say why it goes on without them"));
@@ -87,7 +87,7 @@ Status open_accounts(Host& host, const v1::OpenAccountsRequest& request, v1::Ope
     auto node = node_named(request.node(), "node");
     if (!node) return to_status(node.error());
     if (request.lines_size() > open_lines_max) return to_status(base::invalid_argument("lines: at most " + std::to_string(open_lines_max)));
-    const auto note = note_of(request, "open accounts");
+    const auto note = note_of(requester_of(request), "open accounts");
     if (!note) return to_status(note.error());
     auto lines = lines_from(request.lines());
     if (!lines) return to_status(lines.error());
@@ -121,7 +121,7 @@ Status set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAcco
     if (!asked) return to_status(asked.error());
     const events::AccountSettings& settings = *asked;
     if (request.actor().empty()) return to_status(base::invalid_argument("actor: an order needs a name that stands for it"));
-    const auto note = note_of(request, action_of(settings));
+    const auto note = note_of(requester_of(request), action_of(settings));
     if (!note) return to_status(note.error());
     const auto now = [&](const std::string& account, const std::string& node) {
         host.hub().catch_up();
@@ -155,7 +155,7 @@ Status set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAcco
 
 Status add_fault(Host& host, const v1::AddFaultRequest& request, v1::AddFaultReply& reply) {
     if (!host.facts().faults_allowed) return no_faults(host);
-    const auto note = note_of(request, "add fault");
+    const auto note = note_of(requester_of(request), "add fault");
     if (!note) return to_status(note.error());
     if (auto rule = fits("rule", request.rule(), runtime::fault_rule_bytes_max); !rule) return to_status(rule.error());
     auto fault = host.add_fault(request.rule(), *note);
@@ -167,7 +167,7 @@ Status add_fault(Host& host, const v1::AddFaultRequest& request, v1::AddFaultRep
 
 Status clear_faults(Host& host, const v1::ClearFaultsRequest& request, v1::ClearFaultsReply& reply) {
     if (!host.facts().faults_allowed) return no_faults(host);
-    const auto note = note_of(request, "clear faults");
+    const auto note = note_of(requester_of(request), "clear faults");
     if (!note) return to_status(note.error());
     auto cleared = host.clear_faults(request.has_id() ? std::optional<std::uint64_t>(request.id()) : std::nullopt, *note);
     if (!cleared) return to_status(cleared.error());

@@ -4,7 +4,7 @@
 #include <grpcpp/support/server_callback.h>
 
 #include "indoubt/v1/operator.pb.h"
-#include "service/access/access.h"
+#include "service/grpc/access.h"
 #include "service/payments/account_resolver.h"
 #include "service/payments/duplicate_detector.h"
 #include "service/payments/type_registry.h"

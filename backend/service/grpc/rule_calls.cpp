@@ -125,7 +125,7 @@ grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& cal
 }
 
 grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRequest& request, v1::SetRuleReply& reply) {
-    const auto by = note_of(request, {});
+    const auto by = note_of(requester_of(request), {});
     if (!by) return to_status(by.error());
     if (!request.has_rule() && !request.has_ways()) return {grpc::StatusCode::INVALID_ARGUMENT, "rule: name a rule, or ways, to be set"};
     if (request.has_rule()) {
@@ -147,7 +147,7 @@ grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRe
 }
 
 grpc::Status remove_rule(Host& host, AlertEvaluator& evaluator, const v1::RemoveRuleRequest& request, v1::RemoveRuleReply& reply) {
-    const auto by = note_of(request, {});
+    const auto by = note_of(requester_of(request), {});
     if (!by) return to_status(by.error());
     if (const auto gone = evaluator.remove(request.name(), *by); !gone) return to_status(gone.error());
     cover(host, *reply.mutable_coverage());
@@ -155,7 +155,7 @@ grpc::Status remove_rule(Host& host, AlertEvaluator& evaluator, const v1::Remove
 }
 
 grpc::Status test_channel(Host& host, AlertEvaluator& evaluator, const v1::TestWayRequest& request, v1::TestWayReply& reply) {
-    const auto by = note_of(request, {});
+    const auto by = note_of(requester_of(request), {});
     if (!by) return to_status(by.error());
     const auto channel = rules::channel_of(request.way());
     if (!channel) return to_status(base::invalid_argument("way: " + channel.error().message));

@@ -109,7 +109,7 @@ Status withdraw_scheduled(Host& host, const v1::WithdrawParkedRequest& request, 
     if (request.actor().empty()) return to_status(base::invalid_argument("actor: an order needs a name that stands for it"));
     if (request.reason().empty())
         return to_status(base::invalid_argument("reason: whoever waits for this money will ask; say why it is not paid"));
-    const auto note = note_of(request, "withdraw parked");
+    const auto note = note_of(requester_of(request), "withdraw parked");
     if (!note) return to_status(note.error());
     const auto named = [&] {
         host.hub().catch_up();

@@ -6,10 +6,12 @@
 #include <grpcpp/server.h>
 
 #include "indoubt/v1/operator_service.grpc.pb.h"
-#include "service/access/access.h"
+#include "service/grpc/access.h"
 #include "service/grpc/acts.h"
 #include "service/grpc/causes_stream.h"
+#include "service/convert/attempts.h"
 #include "service/convert/convert.h"
+#include "service/convert/users_file.h"
 #include "service/host/coverage.h"
 #include "service/grpc/given_orders.h"
 #include "service/history/keyframes.h"
@@ -54,9 +56,16 @@ class WorkerCall : public ServerUnaryReactor {
 class OperatorService final : public v1::OperatorService::CallbackService {
   public:
     OperatorService(Host& host, std::string token)
-        : m_host(host), m_token(std::move(token)), m_users(host.facts().data_directory, host.facts().shape.environment), m_gate(m_users, m_refusals, m_token) {}
+        : m_host(host), m_token(std::move(token)),
+          m_users(host.facts().shape.environment, [&host](const Users::State& state) { return write_users_file(host.facts().data_directory, state); }),
+          m_gate(m_users, m_refusals, m_token) {}
 
-    Result<> load() { return m_users.load(); }
+    Result<> load() {
+        auto users = read_users_file(m_host.facts().data_directory);
+        if (!users) return users.error();
+        m_users.restore(std::move(users).value());
+        return base::Ok{};
+    }
     std::unique_ptr<grpc::experimental::ServerInterceptorFactoryInterface> guard() { return make_guard(m_gate, m_lasting); }
 
     Result<std::string> serve_metrics(const std::string& listen) {
@@ -309,7 +318,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
                 return OnceTable::Answer{status, status.ok() ? reply->SerializeAsString() : std::string()};
             });
             reply->ParseFromString(answer.reply);
-            if (answer.refused) m_refusals.write(signed_by, signed_by.actor(), caller.owner, answer.status.error_message());
+            if (answer.refused) m_refusals.write(attempt_of(signed_by), signed_by.actor(), caller.owner, answer.status.error_message());
             return answer.status;
         });
     }

@@ -82,7 +82,7 @@ grpc::Status get_positions(Host& host, const v1::GetPositionsRequest& request, v
 }
 
 grpc::Status order_settlement(Host& host, SettlementScheduler& scheduler, const v1::SettleRequest& request, v1::SettleReply& reply) {
-    const auto note = note_of(request, "set up settlement");
+    const auto note = note_of(requester_of(request), "set up settlement");
     if (!note) return to_status(note.error());
     if (!v1::SettlementAction_IsValid(request.action()) || request.action() == v1::SETTLEMENT_ACTION_UNSPECIFIED)
         return to_status(base::invalid_argument("action: one of agent, fund, cap, close window, settle, credit, guarantee, repay"));

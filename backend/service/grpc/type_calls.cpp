@@ -45,7 +45,7 @@ grpc::Status list_types(Host& host, TypeRegistry& type_registry, const v1::ListT
 }
 
 grpc::Status load_types(Host& host, TypeRegistry& type_registry, const v1::LoadTypesRequest& request, v1::LoadTypesReply& reply) {
-    auto by = note_of(request, {});
+    auto by = note_of(requester_of(request), {});
     if (!by) return to_status(by.error());
     if (by->reason.empty()) return to_status(base::invalid_argument("reason: say why the types change; the audit keeps it"));
     const auto book = types::read_types(request.text(), types::built_in());

@@ -61,7 +61,7 @@ Status change_users(const ActionContext& action_context, const Caller&, const v1
         order.second_above = {request.second_above().minor(), *currency};
     }
     if (auto may = action_context.people.check(order); !may) return to_status(may.error());
-    auto note = note_of(request, std::string(base::beginning(action_of(order), base::limits::text_bytes_max)));
+    auto note = note_of(requester_of(request), std::string(base::beginning(action_of(order), base::limits::text_bytes_max)));
     if (!note) return to_status(note.error());
     if (auto written = write_down(action_context.host, {}, nullptr, std::move(*note)); !written) return to_status(written.error());
     auto token = action_context.people.change(order);

@@ -26,6 +26,12 @@ inline Result<> fits(const char* field, const std::string& text, std::size_t mos
     return base::Ok{};
 }
 
+inline Result<NodeId> node_named(const std::string& name, const char* field) {
+    auto node = base::NodeId::parse(name);
+    if (!node) return base::invalid_argument(std::string(field) + ": " + node.error().message);
+    return *node;
+}
+
 // The program itself begins reasons with "approved by" or "taken over from" and a name. Typed words that read like these are marked, so
 // that nobody takes them for an approval.
 inline std::string as_typed(const std::string& reason) {
@@ -34,25 +40,30 @@ inline std::string as_typed(const std::string& reason) {
     return like_ours ? "typed: " + reason : reason;
 }
 
-// What is written into a log stays there and is read by every viewer, within these bounds: what is beyond them is refused here, never cut.
-template <class Request>
-Result<events::OperatorNote> note_of(const Request& request, std::string action) {
+// Who requests an operator action and why, as the caller typed it.
+struct Requester {
+    std::string actor = {}, reason = {}, ticket = {}, idempotency_key = {};
+};
+
+// The audit record of an action. It stays in the log and every viewer reads it, so text that exceeds a limit is rejected, never truncated.
+inline Result<events::OperatorNote> note_of(const Requester& by, std::string action) {
+    if (auto actor = fits("actor", by.actor, base::limits::text_bytes_max); !actor) return actor.error();
+    if (auto reason = fits("reason", by.reason, base::limits::reason_bytes_max); !reason) return reason.error();
+    if (auto ticket = fits("ticket", by.ticket, base::limits::text_bytes_max); !ticket) return ticket.error();
+    if (auto key = fits("idempotency_key", by.idempotency_key, base::limits::text_bytes_max); !key) return key.error();
     events::OperatorNote note;
-    note.actor = request.actor().empty() ? "somebody" : request.actor();
+    note.actor = by.actor.empty() ? "somebody" : by.actor;
+    note.reason = as_typed(by.reason);
+    note.ticket = by.ticket;
     note.action = std::move(action);
-    note.idempotency_key = request.idempotency_key();
-    if (auto actor = fits("actor", note.actor, base::limits::text_bytes_max); !actor) return actor.error();
-    if constexpr (requires { request.reason(); }) {
-        note.reason = request.reason();
-        if (auto reason = fits("reason", note.reason, base::limits::reason_bytes_max); !reason) return reason.error();
-        note.reason = as_typed(note.reason);
-    }
-    if constexpr (requires { request.ticket(); }) {
-        note.ticket = request.ticket();
-        if (auto ticket = fits("ticket", note.ticket, base::limits::text_bytes_max); !ticket) return ticket.error();
-    }
-    if (auto key = fits("idempotency_key", note.idempotency_key, base::limits::text_bytes_max); !key) return key.error();
+    note.idempotency_key = by.idempotency_key;
     return note;
+}
+
+// The same for an action that must not be anonymous.
+inline Result<events::OperatorNote> signed_note_of(const Requester& by, std::string action) {
+    if (by.actor.empty()) return base::invalid_argument("actor: an order needs a name that stands for it");
+    return note_of(by, std::move(action));
 }
 
 inline std::string word_of(NodeAction action) {

@@ -10,7 +10,7 @@
 #include <memory>
 #include <string>
 
-#include "service/access/long_running_calls.h"
+#include "service/grpc/long_running_calls.h"
 #include "service/access/users.h"
 #include "service/access/refusals.h"
 

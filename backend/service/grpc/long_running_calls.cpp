@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "service/access/long_running_calls.h"
+#include "service/grpc/long_running_calls.h"
 
 #include <utility>
 #include <vector>

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "service/access/access.h"
+#include "service/grpc/access.h"
 
 #include <grpc/grpc.h>
 
 #include <cstring>
 
-#include "service/access/permissions.h"
+#include "service/convert/attempts.h"
+#include "service/convert/convert.h"
 #include "net/security/token.h"
 
 namespace indoubt::operators {
@@ -27,14 +28,12 @@ Admission Gate::admit(const grpc::ServerContextBase& context) const {
 
 Admission Gate::admit(const grpc::ServerContextBase& context, const google::protobuf::Message& request) const {
     Admission admission = admit(context);
-    const unsigned right = right_for(request);
-    if (!admission.status.ok() || has(admission.caller.person, right)) return admission;
-    const std::string& name = admission.caller.person.name;
-    const std::string others = m_users.who_may(right);
-    const std::string why = "this needs the right to " + words_of(right) + ", which " + name + " does not have; " + (others.empty() ? "" : others + " and ") +
-                            "the owner of the cluster may do it";
-    admission.status = {grpc::StatusCode::PERMISSION_DENIED, why};
-    m_refusals.write(request, name, false, why);
+    if (!admission.status.ok()) return admission;
+    const Attempt attempt = attempt_of(request);
+    if (const auto allowed = authorise(m_users, admission.caller, attempt); !allowed) {
+        admission.status = to_status(allowed.error());
+        m_refusals.write(attempt, admission.caller.person.name, false, allowed.error().message);
+    }
     return admission;
 }
 

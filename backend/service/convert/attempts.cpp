@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/convert/attempts.h"
+
+#include <unordered_map>
+
+#include "indoubt/v1/causes.pb.h"
+#include "indoubt/v1/operator.pb.h"
+#include "indoubt/v1/people.pb.h"
+#include "indoubt/v1/rules.pb.h"
+#include "indoubt/v1/settlement.pb.h"
+#include "indoubt/v1/types.pb.h"
+#include "service/convert/convert.h"
+
+namespace indoubt::operators {
+namespace {
+
+using OperationTable = std::unordered_map<const google::protobuf::Descriptor*, Operation>;
+
+template <class... Requests>
+void map_requests(OperationTable& table, Operation operation) {
+    (table.emplace(Requests::descriptor(), operation), ...);
+}
+
+OperationTable make_operation_table() {
+    OperationTable table;
+    map_requests<v1::GetInfoRequest, v1::WatchRequest, v1::GetClockRequest, v1::ListParkedRequest, v1::ListTransactionsRequest,
+                 v1::ResolveReferenceRequest, v1::GetTransactionRequest, v1::GetTimelineRequest, v1::ReadRecordsRequest, v1::CutLogsRequest,
+                 v1::ReadMomentRequest, v1::GetHistorySpanRequest, v1::ListOrdersRequest, v1::ListFaultsRequest, v1::ListAccountsRequest,
+                 v1::GetAccountHistoryRequest, v1::KeepTraceRequest, v1::ListPeopleRequest, v1::ListRulesRequest, v1::TryRuleRequest,
+                 v1::ListCausesRequest, v1::GetPositionsRequest, v1::ListTypesRequest, v1::GetFollowUpsRequest>(table, Operation::read);
+    map_requests<v1::SubmitRequest, v1::PayRequest>(table, Operation::pay);
+    map_requests<v1::OrderRequest>(table, Operation::payment_action);
+    map_requests<v1::WithdrawParkedRequest>(table, Operation::withdraw_scheduled);
+    map_requests<v1::OpenAccountsRequest>(table, Operation::open_accounts);
+    map_requests<v1::SetAccountRequest>(table, Operation::set_account);
+    map_requests<v1::ControlNodeRequest>(table, Operation::control_node);
+    map_requests<v1::AddFaultRequest>(table, Operation::add_fault);
+    map_requests<v1::ClearFaultsRequest>(table, Operation::clear_faults);
+    map_requests<v1::SetRuleRequest>(table, Operation::set_rule);
+    map_requests<v1::RemoveRuleRequest>(table, Operation::remove_rule);
+    map_requests<v1::TestWayRequest>(table, Operation::test_channel);
+    map_requests<v1::SettleRequest>(table, Operation::settle);
+    map_requests<v1::ChangePeopleRequest>(table, Operation::change_users);
+    map_requests<v1::LoadTypesRequest>(table, Operation::load_types);
+    return table;
+}
+
+}  // namespace
+
+Attempt attempt_of(const google::protobuf::Message& request) {
+    static const OperationTable table = make_operation_table();
+    const auto found = table.find(request.GetDescriptor());
+    if (found == table.end()) return {Operation::unknown, request.GetDescriptor()->name()};
+    const Operation operation = found->second;
+    switch (operation) {
+        case Operation::payment_action: {
+            const auto& order = static_cast<const v1::OrderRequest&>(request);
+            const auto xid = from_message(order.xid());
+            return {operation, {}, {}, from_message(order.action()), xid ? *xid : Xid(), order.idempotency_key()};
+        }
+        case Operation::control_node: {
+            const auto& control = static_cast<const v1::ControlNodeRequest&>(request);
+            return {operation, control.node(), from_message(control.action())};
+        }
+        case Operation::set_account:
+            return {operation, static_cast<const v1::SetAccountRequest&>(request).account()};
+        case Operation::withdraw_scheduled:
+            return {operation, static_cast<const v1::WithdrawParkedRequest&>(request).payment()};
+        case Operation::add_fault:
+            return {operation, static_cast<const v1::AddFaultRequest&>(request).rule()};
+        case Operation::remove_rule:
+            return {operation, static_cast<const v1::RemoveRuleRequest&>(request).name()};
+        default:
+            return {operation};
+    }
+}
+
+}  // namespace indoubt::operators

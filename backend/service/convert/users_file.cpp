@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/convert/users_file.h"
+
+#include <google/protobuf/util/json_util.h>
+
+#include "indoubt/v1/people.pb.h"
+#include "net/security/files.h"
+#include "service/convert/convert.h"
+#include "storage/disk/directory_files.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr std::uint32_t file_version = 1;
+constexpr std::size_t file_bytes_max = 1u << 20, hash_digits = 64;
+
+base::Error damaged(const std::filesystem::path& file, const std::string& why) {
+    return base::data_loss(
+        "the file " + file.string() + ", which says who may do what here, is damaged: " + why +
+        ". Put back a copy; or move it away, and the cluster's own token is the only one, and no forced outcome needs a second person");
+}
+
+std::string fault_of(const v1::PeopleFile& file) {
+    for (const auto& known : file.people()) {
+        if (known.person().name().empty()) return "somebody has no name";
+        if (known.token_hash().size() != hash_digits) return known.person().name() + " has no token";
+    }
+    for (const auto& amount : file.second_above())
+        if (!base::Currency::parse_any(amount.currency())) return "\"" + amount.currency() + "\" is no currency";
+    return {};
+}
+
+}  // namespace
+
+base::Result<Users::State> read_users_file(const std::filesystem::path& directory) {
+    const auto path = directory / storage::users_file;
+    std::error_code code;
+    if (directory.empty() || !std::filesystem::exists(path, code)) return Users::State();
+    const auto content = security::read_private_file(path, file_bytes_max, security::Holds::settings);
+    if (!content) return content.error();
+    v1::PeopleFile file;
+    google::protobuf::util::JsonParseOptions options;
+    options.ignore_unknown_fields = true;  // so that a newer file is reported as newer, not as damaged
+    const auto parsed = google::protobuf::util::JsonStringToMessage(*content, &file, options);
+    if (!parsed.ok()) return damaged(path, std::string(parsed.message()));
+    if (file.version() > file_version)
+        return base::failed_precondition("a newer version of this program wrote " + path.string() + "; start the cluster with that one");
+    if (file.version() == 0) return damaged(path, "it names no version");
+    if (const std::string fault = fault_of(file); !fault.empty()) return damaged(path, fault);
+    Users::State state;
+    for (const auto& known : file.people()) state.people.push_back({from_message(known.person()), known.token_hash()});
+    for (const auto& amount : file.second_above())
+        state.second_above.push_back({amount.minor(), *base::Currency::parse_any(amount.currency())});
+    return state;
+}
+
+base::Result<> write_users_file(const std::filesystem::path& directory, const Users::State& state) {
+    if (directory.empty()) return base::Ok{};
+    v1::PeopleFile file;
+    file.set_version(file_version);
+    for (const auto& known : state.people) {
+        auto* out = file.add_people();
+        out->set_token_hash(known.token_hash);
+        to_message(known.person, *out->mutable_person());
+    }
+    for (const events::Amount& amount : state.second_above) {
+        auto* out = file.add_second_above();
+        out->set_minor(amount.minor);
+        out->set_currency(amount.currency.code());
+    }
+    std::string text;
+    google::protobuf::util::JsonPrintOptions options;
+    options.add_whitespace = true;
+    const auto printed = google::protobuf::util::MessageToJsonString(file, &text, options);
+    if (!printed.ok()) return base::invalid_argument("person.name: " + std::string(printed.message()));
+    return security::write_private_file(directory / storage::users_file, text);
+}
+
+}  // namespace indoubt::operators
