@@ -160,6 +160,10 @@ class ProgressLog {
     QString m_text;
 };
 
+DuplicateDetector detector_for(Bank& bank) {
+    return {bank, std::bind_front(&Bank::submit, &bank), [](const view::View&, const events::Payment&) { return Result<>(base::Ok{}); }};
+}
+
 using Rows = std::vector<FileRow>;  // in braces, for arguments are evaluated in any order
 
 }  // namespace
@@ -169,8 +173,7 @@ class DuplicateDetectorTest : public QObject {
   private slots:
     void a_whole_file_is_judged_before_any_of_it_is_paid() {
         Bank bank;
-        AccountResolver accounts(bank);
-        DuplicateDetector duplicate_detector(bank, accounts);
+        DuplicateDetector duplicate_detector = detector_for(bank);
         bank.in_the_log = {earlier(invoice("E-2"), bank, 900)};
         const auto import = duplicate_detector.begin();
         ProgressLog compared, paid;
@@ -186,8 +189,7 @@ class DuplicateDetectorTest : public QObject {
 
     void what_waits_for_its_day_is_not_taken_a_second_time() {
         Bank bank;
-        AccountResolver accounts(bank);
-        DuplicateDetector duplicate_detector(bank, accounts);
+        DuplicateDetector duplicate_detector = detector_for(bank);
         const auto due_soon = [](const std::string& id, const std::string& file) {
             auto payment = std::make_shared<events::Payment>(*invoice(id, file));
             payment->execution_date = "2023-11-17";
@@ -204,8 +206,7 @@ class DuplicateDetectorTest : public QObject {
 
     void what_was_withdrawn_is_taken_again_only_where_it_is_allowed() {
         Bank bank;
-        AccountResolver accounts(bank);
-        DuplicateDetector duplicate_detector(bank, accounts);
+        DuplicateDetector duplicate_detector = detector_for(bank);
         const auto rent = [](const std::string& file) {
             auto payment = std::make_shared<events::Payment>(*invoice("E-1", file));
             payment->execution_date = "2023-11-17";
@@ -238,8 +239,7 @@ class DuplicateDetectorTest : public QObject {
     // A list is corrected, and imported again: the row is paid now, and what it corrects was paid too.
     void whoever_corrects_an_amount_hears_of_the_payment_that_stands() {
         Bank bank;
-        AccountResolver accounts(bank);
-        DuplicateDetector duplicate_detector(bank, accounts);
+        DuplicateDetector duplicate_detector = detector_for(bank);
         const auto of = [](const char* reference, std::int64_t minor, const char* day, const char* file) {
             auto payment = std::make_shared<events::Payment>(*invoice(std::string(reference) + std::to_string(minor), file));
             payment->refs.reference = reference;
@@ -273,26 +273,9 @@ class DuplicateDetectorTest : public QObject {
         duplicate_detector.stop();
     }
 
-    void a_payment_by_hand_is_not_taken_again_under_the_key_of_a_withdrawn_one() {
-        Bank bank;
-        AccountResolver accounts(bank);
-        DuplicateDetector duplicate_detector(bank, accounts);
-        auto payment = std::make_shared<events::Payment>(*invoice("RENT", ""));
-        payment->execution_date = "2023-11-17";
-        bank.feed({scheduled(payment)});
-        QVERIFY(!duplicate_detector.withdrawn_before(*payment));
-        bank.feed({scheduled(payment, events::ParkedEnd::withdrawn)});
-        const auto answer = duplicate_detector.withdrawn_before(*payment);
-        QVERIFY(answer && answer->outcome == Outcome::abort && answer->text.find("withdrawn by ana on 2023-11-14") != std::string::npos);
-        payment->idempotency_key = "another";
-        QVERIFY(!duplicate_detector.withdrawn_before(*payment));
-        duplicate_detector.stop();
-    }
-
     void rows_of_an_older_client_are_judged_as_they_come() {
         Bank bank;
-        AccountResolver accounts(bank);
-        DuplicateDetector duplicate_detector(bank, accounts);
+        DuplicateDetector duplicate_detector = detector_for(bank);
         bank.in_the_log = {earlier(invoice("E-1"), bank, 900)};
         const auto import = duplicate_detector.begin();
         ProgressLog delivered;
@@ -309,8 +292,7 @@ class DuplicateDetectorTest : public QObject {
 
     void a_suspected_duplicate_is_paid_only_where_it_is_allowed() {
         Bank bank;
-        AccountResolver accounts(bank);
-        DuplicateDetector duplicate_detector(bank, accounts);
+        DuplicateDetector duplicate_detector = detector_for(bank);
         bank.in_the_log = {earlier(invoice("E-1"), bank, 900)};
         ProgressLog delivered;
         duplicate_detector.pay(duplicate_detector.begin(), Rows{delivered.row(invoice("E-9", "second.csv"))});
@@ -336,8 +318,7 @@ class DuplicateDetectorTest : public QObject {
         QFETCH(bool, commits);
         QFETCH(QString, second);
         Bank bank;
-        AccountResolver accounts(bank);
-        DuplicateDetector duplicate_detector(bank, accounts);
+        DuplicateDetector duplicate_detector = detector_for(bank);
         const auto one = duplicate_detector.begin(), other = duplicate_detector.begin();
         ProgressLog compared, first, then;
         duplicate_detector.compare(one, Rows{compared.row(invoice("E-1"))});
@@ -357,8 +338,7 @@ class DuplicateDetectorTest : public QObject {
 
     void two_imports_with_equal_rows_pay_each_its_own() {
         Bank bank;
-        AccountResolver accounts(bank);
-        DuplicateDetector duplicate_detector(bank, accounts);
+        DuplicateDetector duplicate_detector = detector_for(bank);
         const auto one = duplicate_detector.begin(), other = duplicate_detector.begin();
         ProgressLog first, then;
         std::vector<FileRow> rows;
@@ -376,8 +356,7 @@ class DuplicateDetectorTest : public QObject {
 
     void nothing_is_paid_from_accounts_whose_log_cannot_tell() {
         Bank bank;
-        AccountResolver accounts(bank);
-        DuplicateDetector duplicate_detector(bank, accounts);
+        DuplicateDetector duplicate_detector = detector_for(bank);
         bank.down = base::NodeId::of("B");
         const auto import = duplicate_detector.begin();
         ProgressLog compared, paid;
@@ -391,8 +370,7 @@ class DuplicateDetectorTest : public QObject {
 
     void what_may_still_be_paid_is_neither_paid_again_nor_called_paid() {
         Bank bank;
-        AccountResolver accounts(bank);
-        DuplicateDetector duplicate_detector(bank, accounts);
+        DuplicateDetector duplicate_detector = detector_for(bank);
         bank.in_the_log = {earlier(invoice("E-1"), bank, 900, false)};
         ProgressLog delivered;
         duplicate_detector.pay(duplicate_detector.begin(), Rows{delivered.row(invoice("E-1", "second.csv"), true)});
@@ -403,8 +381,7 @@ class DuplicateDetectorTest : public QObject {
 
     void who_has_left_pays_nothing_more() {
         Bank bank;
-        AccountResolver accounts(bank);
-        DuplicateDetector duplicate_detector(bank, accounts);
+        DuplicateDetector duplicate_detector = detector_for(bank);
         const auto one = duplicate_detector.begin(), other = duplicate_detector.begin();
         ProgressLog first, then;
         duplicate_detector.pay(one, Rows{first.row(invoice("E-1"))});

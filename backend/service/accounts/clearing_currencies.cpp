@@ -10,7 +10,7 @@ static constexpr auto looks_every = std::chrono::seconds(1);  // a node that was
 
 std::set<base::Currency> Cleared::now() {
     std::lock_guard lock(m_mutex);
-    const auto time = std::chrono::steady_clock::now();
+    const auto time = m_host.clock().now();
     if (m_held || (m_looked.time_since_epoch().count() != 0 && time - m_looked < looks_every)) return m_currencies;
     if (m_looked.time_since_epoch().count() == 0) m_host.hub().catch_up();
     m_looked = time;
@@ -19,11 +19,6 @@ std::set<base::Currency> Cleared::now() {
 }
 
 events::PaymentPtr Cleared::with_positions(events::PaymentPtr payment) { return clearing::with_positions(std::move(payment), now()); }
-
-void Cleared::look_again() {
-    std::lock_guard lock(m_mutex);
-    m_looked = {};
-}
 
 void Cleared::hold(bool on) {
     std::lock_guard lock(m_mutex);

@@ -15,7 +15,6 @@ class Cleared {
     explicit Cleared(Host& host) : m_host(host) {}
     // The payment with a leg for each bank's position, where that is counted (payments/clearing/payments.h).
     events::PaymentPtr with_positions(events::PaymentPtr payment);
-    void look_again();
     // While accounts are being opened some banks have theirs already: no payment names them before all do.
     void hold(bool on);
 
@@ -23,9 +22,9 @@ class Cleared {
     std::set<base::Currency> now();
     Host& m_host;
     std::mutex m_mutex;
-    std::set<base::Currency> m_currencies;           // m_mutex
-    std::chrono::steady_clock::time_point m_looked;  // m_mutex
-    bool m_held = false;                             // m_mutex
+    std::set<base::Currency> m_currencies;  // m_mutex
+    base::Clock::Time m_looked;             // m_mutex
+    bool m_held = false;                    // m_mutex
 };
 
 }  // namespace indoubt::operators

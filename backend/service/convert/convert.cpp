@@ -3,7 +3,6 @@
 
 #include "base/account_number.h"
 #include "base/utf8.h"
-#include "events/likeness.h"
 #include "service/accounts/account_settings.h"
 #include "view/export/fields.h"
 #include "wire/by_fields.h"
@@ -23,11 +22,6 @@ Result<Xid> from_message(const v1::Xid& xid) {
     if (!node) return base::invalid_argument("xid.coordinator: " + node.error().message);
     if (xid.counter() == 0 || xid.counter() > base::xid_counter_max) return base::invalid_argument("xid.counter: out of range");
     return Xid{*node, xid.incarnation(), xid.counter(), xid.cluster()};
-}
-
-base::Error of_another_cluster(const Xid& xid, const events::ClusterShape& here) {
-    const std::string own = here.tag() == 0 ? "have 32 digits" : "begin with " + Xid{here.coordinator, 1, 1, here.tag()}.text().substr(0, 8);
-    return base::invalid_argument("this XID belongs to another cluster: " + xid.text() + "; those of this one " + own + "; name the cluster that issued it with --connect");
 }
 
 Result<Xid> own_xid(const Host& host, const v1::Xid& message) {
@@ -71,42 +65,6 @@ view::Person from_message(const v1::Person& message) {
 void to_message(const view::AccountRow& row, v1::AccountRow& out) {
     wire::to_generated(row, out);
     out.set_account(base::parts_of(row.account).number);
-}
-
-Result<events::PaymentPtr> payment_from(const v1::Payment& payment) {
-    auto decoded = wire::decode_payment(payment.SerializeAsString());
-    if (!decoded) return decoded.error();  // names the field from "payment." on
-    if (decoded->idempotency_key.empty())
-        return base::invalid_argument("payment.idempotency_key: empty; choose one per payment, so that a retry cannot pay twice");
-    const bool wants_legs = decoded->legs.empty() && !decoded->type.empty();  // the service makes them: service/payments/type_registry.h
-    if (!decoded->follows.empty() && !wants_legs)
-        return base::invalid_argument("payment.follows: name the type, and leave out the legs; they are made of what is left of the other payment");
-    if (wants_legs && payment.has_amount() && decoded->amount.minor <= 0)
-        return base::invalid_argument("payment.amount: must be more than zero; a follow-up without an amount takes all that is left");
-    if (decoded->expires_at_ns != 0 && !wants_legs)
-        return base::invalid_argument("payment.expires_at_ns: only an authorisation that can be released may have an expiry");
-    for (const events::Leg& leg : decoded->legs)
-        if (leg.exempt) return base::invalid_argument("payment.legs: only the service may mark a leg as exempt");
-    if (auto valid = wants_legs ? Result<>(base::Ok{}) : events::validate(*decoded); !valid) return valid.error();
-    if (const std::string& date = decoded->execution_date; !date.empty() && !events::day_of(date))  // else it would be paid at once
-        return base::invalid_argument("payment.execution_date: \"" + date + "\" is no day; write it as YYYY-MM-DD, such as 2026-12-31");
-    return events::PaymentPtr(std::make_shared<events::Payment>(std::move(*decoded)));
-}
-
-Result<> pays_no_account_of_its_own(const events::Payment& payment) {
-    for (const auto& from : payment.legs)
-        for (const auto& to : payment.legs) {
-            if (from.kind != events::LegKind::debit || from.node != to.node || from.account != to.account || from.bank != to.bank) continue;
-            const std::string account = "payment.legs: account " + from.name() + " at " + from.node.name();
-            if (to.kind == events::LegKind::credit) return base::invalid_argument(account + " would pay itself; name another creditor");
-            if (to.kind == events::LegKind::fee) return base::invalid_argument(account + " would pay the fee to itself; name another account for the fee");
-        }
-    return base::Ok{};
-}
-
-std::optional<events::ProtocolChoice> protocol_from(bool given, const v1::ProtocolChoice& protocol) {
-    if (!given || protocol.name().empty()) return std::nullopt;
-    return events::ProtocolChoice{protocol.name(), protocol.cooperative()};
 }
 
 Result<std::vector<events::AccountLine>> lines_from(const google::protobuf::RepeatedPtrField<v1::AccountLine>& lines) {

@@ -41,9 +41,6 @@ void to_message(const view::GivenOrder& order, v1::GivenOrder& out);
 void to_message(const view::Users& people, v1::ListPeopleReply& out);
 void to_message(const view::Person& person, v1::Person& out);
 view::Person from_message(const v1::Person& message);
-Result<events::PaymentPtr> payment_from(const v1::Payment& payment);
-Result<> pays_no_account_of_its_own(const events::Payment& payment);  // as the books name the accounts
-std::optional<events::ProtocolChoice> protocol_from(bool given, const v1::ProtocolChoice& protocol);
 Result<std::vector<events::AccountLine>> lines_from(const google::protobuf::RepeatedPtrField<v1::AccountLine>& lines);
 
 }  // namespace indoubt::operators

@@ -9,6 +9,7 @@
 #include "base/turn.h"
 #include "service/convert/convert.h"
 #include "service/grpc/reactors.h"
+#include "wire/codec.h"
 
 namespace indoubt::operators {
 namespace {
@@ -65,43 +66,28 @@ bool wanted(const Progress& progress, v1::Wait wait) {
     }
 }
 
-// Whoever has a token of their own pays under their name, whatever the payment says.
-Result<events::PaymentPtr> payment_by(const Caller& caller, const v1::Payment& given) {
-    auto payment = payment_from(given);
-    if (!payment || caller.owner || (*payment)->by == caller.person.name) return payment;
-    auto signed_by = std::make_shared<events::Payment>(**payment);
-    signed_by->by = caller.person.name;
-    return events::PaymentPtr(std::move(signed_by));
+// `item` is a SubmitRequest or a PayItem.
+template <class Item>
+Result<PaymentRequest> payment_request(const Item& item, const Caller& caller, bool allow_duplicate) {
+    auto payment = wire::decode_payment(item.payment().SerializeAsString());
+    if (!payment) return payment.error();
+    Result<PaymentRequest> request = PaymentRequest{.payment = std::move(payment).value(), .has_amount = item.payment().has_amount(), .allow_duplicate = allow_duplicate};
+    if (!caller.owner) request->user = caller.person.name;
+    if (!item.protocol().name().empty()) request->protocol = events::ProtocolChoice{item.protocol().name(), item.protocol().cooperative()};
+    return request;
 }
 
 // One submit call. The reactor may be gone (cancelled) before the coordinator answers: both meet in this state.
 class SubmitCall : public grpc::ServerUnaryReactor {
   public:
-    SubmitCall(AccountResolver& accounts, TypeRegistry& types, DuplicateDetector& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) : m_shared(std::make_shared<Shared>()) {
+    SubmitCall(PaymentAdmission& payments, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) : m_shared(std::make_shared<Shared>()) {
         m_shared->reactor = this;
         m_shared->reply = &reply;
         m_shared->wait = request.wait();
-        auto payment = payment_by(caller, request.payment());
-        if (!payment) {
-            m_shared->finish(to_status(payment.error()));
-            return;
-        }
-        const auto protocol = protocol_from(request.has_protocol(), request.protocol());
-        const auto on_progress = [shared = m_shared](const Progress& progress) { shared->progress(progress); };
-        if (events::comes_from_file(**payment)) {
-            std::vector<FileRow> rows{file_row(std::move(*payment), protocol, request.allow_duplicate(), on_progress)};
-            files.pay(files.begin(), std::move(rows));
-            return;
-        }
-        if (const auto withdrawn = files.withdrawn_before(**payment)) {
-            on_progress(*withdrawn);
-            return;
-        }
-        if (TypeRegistry::wants_legs(**payment)) {
-            types.submit(**payment, protocol, on_progress);
-            return;
-        }
-        const auto accepted = accounts.submit(std::move(payment).value(), protocol, on_progress);
+        auto asked = payment_request(request, caller, request.allow_duplicate());
+        PaymentAdmission::Session session(payments);
+        const auto accepted = asked ? session.submit(std::move(asked).value(), [shared = m_shared](const Progress& progress) { shared->progress(progress); }) : asked.error();
+        session.flush();
         if (!accepted) m_shared->finish(to_status(accepted.error()));
     }
     void OnCancel() override { m_shared->finish({grpc::StatusCode::CANCELLED, "the caller gave up; the payment goes its way"}); }
@@ -146,8 +132,8 @@ class SubmitCall : public grpc::ServerUnaryReactor {
 
 class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
   public:
-    PayStream(AccountResolver& accounts, TypeRegistry& types, DuplicateDetector& files, std::function<Admission()> admit)
-        : m_accounts(accounts), m_types(types), m_files(files), m_admit(std::move(admit)), m_shared(std::make_shared<Shared>()) {
+    PayStream(PaymentAdmission& payments, std::function<Admission()> admit)
+        : m_session(payments), m_admit(std::move(admit)), m_shared(std::make_shared<Shared>()) {
         m_shared->reactor = this;
         read_next();
     }
@@ -156,29 +142,18 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
         Admission admitted = m_admit();
         if (!admitted.status.ok()) return m_shared->finish(admitted.status);
         m_caller = std::move(admitted.caller);
-        for (const auto& item : m_request->compare())
-            if (auto payment = take(item)) m_file.push_back(file_row(payment, {}, false, answer_to(item)));
-        if (m_request->compare_ends()) m_files.compare(import(), std::exchange(m_file, {}));
-        std::vector<FileRow> rows;
+        for (const auto& item : m_request->compare()) take(item, &PaymentAdmission::Session::preview);
+        if (m_request->compare_ends()) m_session.end_preview();
         base::Turn turn;
-        for (const auto& item : m_request->items()) {
-            auto payment = take(item);
-            if (!payment) continue;
-            auto protocol = protocol_from(item.has_protocol(), item.protocol());
-            auto answer = answer_to(item);
-            if (events::comes_from_file(*payment)) rows.push_back(file_row(payment, std::move(protocol), m_request->allow_duplicates(), std::move(answer)));
-            else if (const auto withdrawn = m_files.withdrawn_before(*payment)) answer(*withdrawn);
-            else if (TypeRegistry::wants_legs(*payment)) m_types.submit(*payment, std::move(protocol), answer);
-            else if (auto accepted = m_accounts.submit(std::move(payment), std::move(protocol), std::move(answer)); !accepted) refuse(item.id(), accepted.error());
-        }
+        for (const auto& item : m_request->items()) take(item, &PaymentAdmission::Session::submit);
         turn.end();
-        if (!rows.empty()) m_files.pay(import(), std::move(rows));
+        m_session.flush();
         read_next();
     }
     void OnWriteDone(bool ok) override { m_shared->written(ok); }
     void OnCancel() override { m_shared->finish(grpc::Status::CANCELLED); }
     void OnDone() override {
-        if (m_import) m_files.leave(m_import);
+        m_session.cancel();
         delete this;
     }
 
@@ -258,16 +233,14 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
         m_request = google::protobuf::Arena::CreateMessage<v1::PayRequest>(&m_arena);
         StartRead(m_request);
     }
-    // Null: it was refused.
-    events::PaymentPtr take(const v1::PayItem& item) {
+    void take(const v1::PayItem& item, Result<> (PaymentAdmission::Session::*admit)(PaymentRequest&&, ProgressCallback)) {
         {
             std::lock_guard lock(m_shared->mutex);
             ++m_shared->open;
         }
-        auto payment = payment_by(m_caller, item.payment());
-        if (payment) return std::move(payment).value();
-        refuse(item.id(), payment.error());
-        return nullptr;
+        auto asked = payment_request(item, m_caller, m_request->allow_duplicates());
+        const auto accepted = asked ? (m_session.*admit)(std::move(asked).value(), answer_to(item)) : asked.error();
+        if (!accepted) refuse(item.id(), accepted.error());
     }
     void refuse(std::uint64_t id, const base::Error& error) {
         v1::PayResult result;
@@ -293,19 +266,11 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
             shared->answer(std::move(result), done);
         };
     }
-    const std::shared_ptr<DuplicateDetector::Import>& import() {
-        if (!m_import) m_import = m_files.begin();
-        return m_import;
-    }
 
-    AccountResolver& m_accounts;
-    TypeRegistry& m_types;
-    DuplicateDetector& m_files;
+    PaymentAdmission::Session m_session;
     const std::function<Admission()> m_admit;
     Caller m_caller;  // of the message at hand
     std::shared_ptr<Shared> m_shared;
-    std::shared_ptr<DuplicateDetector::Import> m_import;  // of rows of payment files
-    std::vector<FileRow> m_file;                 // to be compared, once all have come
     std::vector<char> m_first_block = std::vector<char>(request_block_bytes);
     google::protobuf::Arena m_arena{m_first_block.data(), m_first_block.size()};
     v1::PayRequest* m_request = nullptr;  // on the arena
@@ -313,12 +278,12 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
 
 }  // namespace
 
-grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(AccountResolver& accounts, TypeRegistry& types, DuplicateDetector& files, std::function<Admission()> admit) {
-    return new PayStream(accounts, types, files, std::move(admit));
+grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* make_pay_stream(PaymentAdmission& payments, std::function<Admission()> admit) {
+    return new PayStream(payments, std::move(admit));
 }
 
-grpc::ServerUnaryReactor* make_submit(AccountResolver& accounts, TypeRegistry& types, DuplicateDetector& files, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) {
-    return new SubmitCall(accounts, types, files, request, caller, reply);
+grpc::ServerUnaryReactor* make_submit(PaymentAdmission& payments, const v1::SubmitRequest& request, const Caller& caller, v1::SubmitReply& reply) {
+    return new SubmitCall(payments, request, caller, reply);
 }
 
 }  // namespace indoubt::operators

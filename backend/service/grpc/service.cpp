@@ -80,9 +80,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         m_metrics.reset();
         m_rules.stop();
         m_settlement.stop();
-        m_files.stop();
-        m_types.stop();
-        m_account_resolver.stop();
+        m_admission.stop();
         for (Worker* worker : {&m_clock, &m_queries, &m_payments, &m_searches, &m_records, &m_past, &m_causes, &m_trials,
                                &m_rule_calls, &m_settling, &m_audit, &m_accounts, &m_orders, &m_control})
             worker->stop();
@@ -109,12 +107,12 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>* Pay(CallbackServerContext* context) override {
         const auto admit = [this, context] { return m_gate.admit(*context, v1::PayRequest::default_instance()); };
         if (auto admitted = admit(); !admitted.status.ok()) return new Refused<grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply>>(admitted.status);
-        return make_pay_stream(m_account_resolver, m_types, m_files, admit);
+        return make_pay_stream(m_admission, admit);
     }
     ServerUnaryReactor* Submit(CallbackServerContext* context, const v1::SubmitRequest* request, v1::SubmitReply* reply) override {
         const auto admitted = m_gate.admit(*context, *request);
         if (!admitted.status.ok()) return new Refused<ServerUnaryReactor>(admitted.status);
-        return make_submit(m_account_resolver, m_types, m_files, *request, admitted.caller, *reply);
+        return make_submit(m_admission, *request, admitted.caller, *reply);
     }
 
     // ---- questions ----
@@ -221,10 +219,10 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return on(m_queries, context, request, [this, request, reply] { return get_positions(m_host, *request, *reply); });
     }
     ServerUnaryReactor* ListTypes(CallbackServerContext* context, const v1::ListTypesRequest* request, v1::ListTypesReply* reply) override {
-        return on(m_queries, context, request, [this, request, reply] { return list_types(m_host, m_types, *request, *reply); });
+        return on(m_queries, context, request, [this, request, reply] { return list_types(m_host, m_admission.types(), *request, *reply); });
     }
     ServerUnaryReactor* GetFollowUps(CallbackServerContext* context, const v1::GetFollowUpsRequest* request, v1::GetFollowUpsReply* reply) override {
-        return on(m_payments, context, request, [this, request, reply] { return get_follow_ups(m_host, m_types, *request, *reply); });
+        return on(m_payments, context, request, [this, request, reply] { return get_follow_ups(m_host, m_admission.types(), *request, *reply); });
     }
 
     // ---- acts ----
@@ -232,7 +230,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return once(m_settling, "settle", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return order_settlement(host, m_settlement, asked, answer); });
     }
     ServerUnaryReactor* LoadTypes(CallbackServerContext* context, const v1::LoadTypesRequest* request, v1::LoadTypesReply* reply) override {
-        return once(m_orders, "types", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return load_types(host, m_types, asked, answer); });
+        return once(m_orders, "types", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return load_types(host, m_admission.types(), asked, answer); });
     }
     ServerUnaryReactor* SetRule(CallbackServerContext* context, const v1::SetRuleRequest* request, v1::SetRuleReply* reply) override {
         return once(m_rule_calls, "rule", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return set_rule(host, m_rules, asked, answer); });
@@ -247,7 +245,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return once(m_accounts, "accounts", context, request, reply, open_accounts);
     }
     ServerUnaryReactor* SetAccount(CallbackServerContext* context, const v1::SetAccountRequest* request, v1::SetAccountReply* reply) override {
-        return once(m_orders, "account", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return set_account(host, asked, answer, m_types.started_ns()); });
+        return once(m_orders, "account", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return set_account(host, asked, answer, m_admission.types().started_ns()); });
     }
     ServerUnaryReactor* Order(CallbackServerContext* context, const v1::OrderRequest* request, v1::OrderReply* reply) override {
         return once(m_orders, "order", context, request, reply, order);
@@ -335,10 +333,8 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     Keyframes m_keyframes{m_host, history_path(m_host)};
     LastFold m_last_fold;  // of m_past's thread
     // By what they wait for: a slow disk or a large account file holds up no order, and no order another one.
-    AccountResolver m_account_resolver{m_host};
-    TypeRegistry m_types{m_host, m_account_resolver};
-    DuplicateDetector m_files{m_host, m_account_resolver};
-    SettlementScheduler m_settlement{m_host, m_account_resolver};
+    PaymentAdmission m_admission{m_host};
+    SettlementScheduler m_settlement{m_host, m_admission};
     Worker m_clock{"operator-clock"};
     Worker m_queries{"operator-query"};
     Worker m_payments{"operator-payment", payment_threads};

@@ -4,11 +4,7 @@
 #include <algorithm>
 
 #include "base/account_number.h"
-#include "engine/ledger/wording.h"
-#include "events/likeness.h"
 #include "service/accounts/aliases.h"
-#include "service/accounts/client_legs.h"
-#include "service/convert/convert.h"
 #include "service/host/act_parts.h"
 
 namespace indoubt::operators {
@@ -53,7 +49,32 @@ void take_apart(std::string& number, std::string* bank) {
     if (bank) *bank = std::move(parts.bank);
 }
 
+Result<> pays_no_account_of_its_own(const events::Payment& payment) {
+    for (const auto& from : payment.legs)
+        for (const auto& to : payment.legs) {
+            if (from.kind != events::LegKind::debit || from.node != to.node || from.account != to.account || from.bank != to.bank) continue;
+            const std::string account = "payment.legs: account " + from.name() + " at " + from.node.name();
+            if (to.kind == events::LegKind::credit) return base::invalid_argument(account + " would pay itself; name another creditor");
+            if (to.kind == events::LegKind::fee)
+                return base::invalid_argument(account + " would pay the fee to itself; name another account for the fee");
+        }
+    return base::Ok{};
+}
+
 }  // namespace
+
+Result<NamedPayment> resolve_accounts(Host& host, events::PaymentPtr payment) {
+    const auto all_legs = [&](auto are) {
+        return std::all_of(payment->legs.begin(), payment->legs.end(), [&](const events::Leg& leg) { return are(leg, *payment); });
+    };
+    // Most payments need no lookup, and so do not take the view's lock.
+    if (all_legs(is_settled) || (!host.hub().has_other_account_names() && all_legs(is_plain))) {
+        if (auto fits = pays_no_account_of_its_own(*payment); !fits) return fits.error();
+        return NamedPayment{std::move(payment), {}};
+    }
+    const auto& shape = host.facts().shape;
+    return host.hub().with_view([&](const view::View& view) { return name_accounts(view, shape, payment); });
+}
 
 Result<NamedPayment> name_accounts(const view::View& view, const events::ClusterShape& shape, events::PaymentPtr payment) {
     NamedPayment named;
@@ -124,80 +145,6 @@ Result<> settle_bank(Host& host, const view::AccountRow& account, const std::str
     if (const auto answer = first.future.get(); answer.code != base::ErrorCode::ok) return base::Error{answer.code, answer.text};
     host.hub().catch_up();
     return base::Ok{};
-}
-
-Result<ledger::Verdict> foresee(const view::View& view, const events::Payment& payment) {
-    namespace wording = ledger::wording;
-    for (const events::Leg& leg : payment.legs) {
-        const auto account = view.account(leg.node, leg.name());
-        if (!account) {
-            const view::NodeRow* node = view.node(leg.node);
-            if (!node || node->state == view::NodeState::down || node->state == view::NodeState::unknown)
-                return base::unavailable("node " + leg.node.name() + " is not up, and whether it has the account " + leg.name() +
-                                         " cannot be told; nothing was taken, try again when it is back");
-            return wording::unknown_account(leg.name());
-        }
-        if (account->state == events::AccountState::closed) return wording::account_closed(leg.name(), false);
-        if (account->currency != leg.amount.currency) return wording::wrong_currency(leg.name(), account->currency, leg.amount.currency);
-        if (leg.kind == events::LegKind::debit && account->limit_minor >= 0 && leg.amount.minor > account->limit_minor)
-            return wording::over_limit(leg.name(), account->limit_minor, leg.amount.minor, account->currency);
-    }
-    return ledger::Verdict{};
-}
-
-// Whoever names a day is told at once that there is no such account, and not on that day.
-Result<> AccountResolver::pass_on(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
-    payment = m_cleared.with_positions(std::move(payment));
-    if (payment->legs.size() > static_cast<std::size_t>(base::limits::legs_max))
-        return base::invalid_argument("payment.legs: with a leg for what each bank owes the others there are " +
-                                      std::to_string(payment->legs.size()) + ", and a payment has at most " +
-                                      std::to_string(base::limits::legs_max));
-    const auto day = events::day_of(payment->execution_date);
-    if (!day || *day <= m_host.today()) return m_host.submit(std::move(payment), std::move(protocol), std::move(progress));
-    const auto foreseen = m_host.hub().with_view([&](const view::View& view) { return foresee(view, *payment); });
-    if (!foreseen) return foreseen.error();
-    if (foreseen->vote != events::Vote::no) return m_host.submit(std::move(payment), std::move(protocol), std::move(progress));
-    Progress refused;
-    refused.stage = Progress::Stage::applied;
-    refused.outcome = events::Outcome::abort;
-    refused.refusal = foreseen->refusal;
-    refused.text = foreseen->text;
-    progress(refused);
-    return base::Ok{};
-}
-
-Result<> AccountResolver::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
-                                 LegsBy by) {
-    const auto judge = [&](const events::Payment& named) {
-        return by == LegsBy::client ? client_may_pay(m_host, named) : Result<>(base::Ok{});
-    };
-    const auto all_legs = [&](auto are) {
-        return std::all_of(payment->legs.begin(), payment->legs.end(), [&](const events::Leg& leg) { return are(leg, *payment); });
-    };
-    const bool settled = all_legs(is_settled) || (!m_host.hub().has_other_account_names() && all_legs(is_plain));
-    if (settled) {
-        if (auto fits = pays_no_account_of_its_own(*payment); !fits) return fits;
-        if (auto may = judge(*payment); !may) return may;
-        return pass_on(std::move(payment), std::move(protocol), std::move(progress));
-    }
-    const auto& shape = m_host.facts().shape;
-    auto named = m_host.hub().with_view([&](const view::View& view) { return name_accounts(view, shape, payment); });
-    if (!named) return named.error();
-    if (auto may = judge(*named->payment); !may) return may;
-    if (named->unowned.empty()) return pass_on(std::move(named->payment), std::move(protocol), std::move(progress));
-    const bool queued = m_worker.run([this, payment, by, unowned = std::move(named->unowned), protocol = std::move(protocol), progress] {
-        Result<> done = base::Ok{};
-        for (const auto& [account, bank] : unowned)
-            if (done) done = settle_bank(m_host, account, bank);
-        if (done) done = submit(payment, protocol, progress, by);
-        if (done) return;
-        Progress failed;
-        failed.stage = Progress::Stage::failed;
-        failed.code = done.error().code;
-        failed.text = done.error().message;
-        progress(failed);
-    });
-    return queued ? Result<>(base::Ok{}) : base::unavailable("the cluster is stopping");
 }
 
 }  // namespace indoubt::operators

@@ -3,10 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
-#include <thread>
 
-#include "service/accounts/aliases.h"
-#include "service/accounts/client_legs.h"
 #include "service/payments/corrected_rows.h"
 
 namespace indoubt::operators {
@@ -18,26 +15,11 @@ using events::Likeness;
 constexpr auto undecided_most = std::chrono::seconds(5);  // what a restart left open is decided well before
 constexpr auto undecided_pause = std::chrono::milliseconds(50);
 
-Progress failure(const base::Error& error) {
-    Progress progress;
-    progress.stage = Progress::Stage::failed;
-    progress.code = error.code;
-    progress.text = error.message;
-    return progress;
-}
-
 // Whose log tells what the payer has paid.
 base::NodeId payer_of(const events::Payment& payment) {
     for (const auto& leg : payment.legs)
         if (leg.kind == events::LegKind::debit) return leg.node;
     return {};
-}
-
-// What the service would reject when the row is submitted, so that a preview shows it too.
-base::Result<> check_admission(Host& host, const view::View& view, const events::Payment& payment) {
-    for (const events::Leg& leg : payment.legs)
-        if (const auto node = node_of_name(view, payment, leg); !node) return node.error();
-    return client_may_pay(host, payment);
 }
 
 std::vector<Likeness> likes_of(const std::vector<FileRow>& rows) {
@@ -62,7 +44,7 @@ class DuplicateDetector::Import {
         bool whole_file = false;
         std::vector<FileRow> rows;
     };
-    // Guarded by the desk.
+    // Guarded by the detector's mutex.
     std::deque<Job> jobs;
     bool working = false, gone = false;
     bool alone = true;  // so far no other import has paid anything
@@ -111,18 +93,6 @@ void DuplicateDetector::pay(const std::shared_ptr<Import>& import, std::vector<F
     add_job(import, false, std::move(rows));
 }
 
-std::optional<Progress> DuplicateDetector::withdrawn_before(const events::Payment& payment) const {
-    if (payment.execution_date.empty()) return std::nullopt;
-    const auto row = m_host.hub().with_view([&](const view::View& view) { return view.scheduled(payment.idempotency_key); });
-    if (!row || row->end() != events::ParkedEnd::withdrawn) return std::nullopt;
-    Progress progress;
-    progress.stage = Progress::Stage::applied;
-    progress.outcome = events::Outcome::abort;
-    progress.refusal = events::Refusal::suspected_duplicate;
-    progress.text = withdrawn_words(*row->over) + "; nothing was taken now. If it is to be paid all the same, submit it with another key";
-    return progress;
-}
-
 // ---- an import's jobs, one at a time ----
 
 void DuplicateDetector::add_job(const std::shared_ptr<Import>& import, bool whole_file, std::vector<FileRow> rows) {
@@ -153,7 +123,7 @@ void DuplicateDetector::judge_file(Import& import, std::vector<FileRow> file) {
     LookedUp found = look_up(file);
     std::erase_if(file, [&](const FileRow& row) {
         const auto unknown = found.unknown.find(payer_of(*row.payment));
-        if (unknown != found.unknown.end()) row.progress(failure(unknown->second));
+        if (unknown != found.unknown.end()) row.progress(failed_with(unknown->second));
         return unknown != found.unknown.end();
     });
     for (const FileRow& row : file) import.rows.looked_up(row.like.money, payer_of(*row.payment));
@@ -165,7 +135,7 @@ void DuplicateDetector::judge_file(Import& import, std::vector<FileRow> file) {
         Progress answer = answer_of(judged[i]);
         if (!replaced[i].empty()) answer.text = replaced[i];
         if (judged[i].repeat == DuplicateKind::none || judged[i].repeat == DuplicateKind::tried_before)
-            if (const auto admitted = check_admission(m_host, view, *file[i].payment); !admitted) answer = failure(admitted.error());
+            if (const auto admitted = m_check(view, *file[i].payment); !admitted) answer = failed_with(admitted.error());
         file[i].progress(answer);
     }
 }
@@ -197,7 +167,7 @@ void DuplicateDetector::judge_rows(const std::shared_ptr<Import>& import, std::v
             std::lock_guard lock(m_mutex);
             leave_group(*import, rows[i].like.money);
         }
-        rows[i].progress(known ? answer_of(judged[i]) : failure(found.unknown.at(payer_of(*rows[i].payment))));
+        rows[i].progress(known ? answer_of(judged[i]) : failed_with(found.unknown.at(payer_of(*rows[i].payment))));
     }
 }
 
@@ -256,8 +226,8 @@ void DuplicateDetector::submit(const std::shared_ptr<Import>& import, FileRow ro
         }
         flight->progress(progress);
     };
-    if (auto accepted = m_accounts.submit(std::move(row.payment), std::move(row.protocol), on_progress); !accepted)
-        on_progress(failure(accepted.error()));
+    if (auto accepted = m_next(std::move(row.payment), std::move(row.protocol), on_progress); !accepted)
+        on_progress(failed_with(accepted.error()));
 }
 
 void DuplicateDetector::ended(Flight& flight, const Progress& progress) {
@@ -302,7 +272,7 @@ DuplicateDetector::LookedUp DuplicateDetector::look_up(const std::vector<FileRow
 // has just come back it takes a moment until there is one.
 base::Result<> DuplicateDetector::settle_undecided(base::NodeId payer, Earlier& found) {
     using view::PaymentState;
-    const auto until = std::chrono::steady_clock::now() + undecided_most;
+    const auto until = m_host.clock().now() + undecided_most;
     for (;;) {
         const auto is_open = [](const EarlierPayment& one) { return !one.decided; };
         if (std::none_of(found.begin(), found.end(), is_open)) return base::Ok{};
@@ -321,8 +291,8 @@ base::Result<> DuplicateDetector::settle_undecided(base::NodeId payer, Earlier& 
         std::vector<Likeness> open;
         for (const EarlierPayment& one : found)
             if (is_open(one)) open.push_back(one.like);
-        if (open.empty() || std::chrono::steady_clock::now() >= until) return base::Ok{};
-        std::this_thread::sleep_for(undecided_pause);
+        if (open.empty() || m_host.clock().now() >= until) return base::Ok{};
+        m_host.clock().sleep_for(undecided_pause);
         auto again = m_host.paid_like(payer, open);
         if (!again) return again.error();
         std::erase_if(found, [&](EarlierPayment& one) {

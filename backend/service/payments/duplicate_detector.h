@@ -1,19 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where rows of payment files are compared with what was paid (duplicates.h), before they reach a coordinator.
+// The step of payment admission that compares rows of payment files with earlier payments (duplicates.h).
 //
-// An import is one Pay stream, or a single call. Whoever sends the whole file first gets every row judged before any is paid; rows of
-// older clients are judged as they come. What an import has paid itself is never held against its other rows: two equal invoices in one
-// file are two. Several imports at once hear of each other: payments of the same money run for one of them at a time, and what one has
-// paid the others know.
+// An import is the rows of one session. If the client sends the whole file first, every row is compared before any is paid; rows from
+// older clients are compared as they arrive. A row is never a duplicate of another row of its own import. Concurrent imports take turns
+// for payments with the same accounts and amount, and each learns what the others have paid.
 //
-// Any thread. Answers come on the desk's own threads, a node's loop thread or the caller's, and must only enqueue.
+// Thread-safe. Answers come on a worker, on a node's loop thread or on the caller's thread, and must only enqueue.
 #pragma once
 #include <deque>
 #include <map>
 #include <mutex>
 
 #include "service/host/worker.h"
-#include "service/payments/account_resolver.h"
+#include "service/payments/admission_step.h"
 #include "service/payments/file_import.h"
 #include "service/payments/scheduled_lookalikes.h"
 
@@ -33,14 +32,14 @@ FileRow file_row(events::PaymentPtr payment, std::optional<events::ProtocolChoic
 class DuplicateDetector {
   public:
     class Import;
-    DuplicateDetector(Host& host, AccountResolver& accounts) : m_host(host), m_accounts(accounts) {}
+    // Tells a preview whether the next steps would reject a row that is not a duplicate.
+    using PreviewCheck = std::function<Result<>(const view::View&, const events::Payment&)>;
+    DuplicateDetector(Host& host, NextStep next, PreviewCheck check) : m_host(host), m_next(std::move(next)), m_check(std::move(check)) {}
 
     std::shared_ptr<Import> begin();
     // Judges a whole file and answers each row; nothing is paid. At most once an import, and first.
     void compare(const std::shared_ptr<Import>& import, std::vector<FileRow> file);
     void pay(const std::shared_ptr<Import>& import, std::vector<FileRow> rows);
-    // Of one that no file has brought the key alone counts. Nothing: nobody has withdrawn it; else the answer, for whoever sends it again.
-    std::optional<Progress> withdrawn_before(const events::Payment& payment) const;
     // Nobody listens any more: what has not begun does not begin.
     void leave(const std::shared_ptr<Import>& import);
     void stop() { m_worker.stop(); }
@@ -73,7 +72,8 @@ class DuplicateDetector {
     bool others_at_work(const Import& import) const;                   // m_mutex
 
     Host& m_host;
-    AccountResolver& m_accounts;
+    const NextStep m_next;
+    const PreviewCheck m_check;
     ScheduledLookalikes m_scheduled;
     std::mutex m_mutex;
     std::vector<std::weak_ptr<Import>> m_imports;

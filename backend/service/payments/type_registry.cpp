@@ -26,23 +26,6 @@ namespace {
 
 constexpr auto taken_most = std::chrono::seconds(5);
 
-void turn_away(const ProgressCallback& progress, const base::Error& error) {
-    Progress failed;
-    failed.stage = Progress::Stage::failed;
-    failed.code = error.code;
-    failed.text = error.message;
-    progress(failed);
-}
-
-void refuse(const ProgressCallback& progress, events::Refusal refusal, std::string why) {
-    Progress refused;
-    refused.stage = Progress::Stage::applied;
-    refused.outcome = events::Outcome::abort;
-    refused.refusal = refusal;
-    refused.text = std::move(why);
-    progress(refused);
-}
-
 Result<types::Account> account_at(const view::View& view, base::NodeId node, const events::Party& party, const char* field) {
     const auto [number, in_name] = base::parts_of(base::account_number(party.account));
     const std::string bank = in_name.empty() ? base::bank_code(party.bic) : in_name;
@@ -162,13 +145,11 @@ std::pair<std::future<void>, ProgressCallback> first_progress(ProgressCallback p
             }};
 }
 
-constexpr auto by_type = AccountResolver::LegsBy::service;
-
 }  // namespace
 
-TypeRegistry::TypeRegistry(Host& host, AccountResolver& accounts)
+TypeRegistry::TypeRegistry(Host& host, NextStep next)
     : m_host(host),
-      m_accounts(accounts),
+      m_next(std::move(next)),
       m_path(host.facts().data_directory.empty() ? std::string() : host.facts().data_directory + "/" + storage::types_file),
       m_started_ns(host.now_ns()) {}
 
@@ -219,33 +200,33 @@ Result<> TypeRegistry::load(const std::string& text, events::OperatorNote by) {
     return base::Ok{};
 }
 
-void TypeRegistry::submit(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
+void TypeRegistry::expand(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
     const auto types = book();
-    if (!types) return turn_away(progress, types.error());
+    if (!types) return progress(failed_with(types.error()));
     const types::Type* type = types->find(payment.type);
     if (!type) {
         std::vector<std::string> names;
         for (const auto& one : types->types) names.push_back(one.name);
         const std::string near = base::nearest(payment.type, names);
-        return turn_away(progress,
-                         base::invalid_argument("there is no payment type \"" + payment.type + "\"" +
-                                                (near.empty() ? "; `indoubtctl type list` has them" : "; did you mean " + near + "?")));
+        return progress(
+            failed_with(base::invalid_argument("there is no payment type \"" + payment.type + "\"" +
+                                               (near.empty() ? "; `indoubtctl type list` has them" : "; did you mean " + near + "?"))));
     }
     if (!types::is_reason_code(payment.reason_code))
-        return turn_away(progress, base::invalid_argument("reason_code: four letters or digits, such as AC04"));
+        return progress(failed_with(base::invalid_argument("reason_code: four letters or digits, such as AC04")));
     payment.type = type->name;
     if (type->begins() != payment.follows.empty())
-        return turn_away(progress, type->begins() ? base::invalid_argument(type->name + " continues no payment")
-                                                  : base::invalid_argument(type->name + " continues a payment: say which"));
-    if (const auto used = uses_all_fields(*types, *type, payment); !used) return turn_away(progress, used.error());
+        return progress(failed_with(type->begins() ? base::invalid_argument(type->name + " continues no payment")
+                                                   : base::invalid_argument(type->name + " continues a payment: say which")));
+    if (const auto used = uses_all_fields(*types, *type, payment); !used) return progress(failed_with(used.error()));
     Worker& worker = type->begins() ? m_worker : m_follow_ups;
     const bool begins = type->begins();
     const bool queued = worker.run([this, begins, payment = std::move(payment), protocol = std::move(protocol), progress]() mutable {
         const auto done =
             begins ? begin(std::move(payment), std::move(protocol), progress) : go_on(std::move(payment), std::move(protocol), progress);
-        if (!done) turn_away(progress, done.error());
+        if (!done) progress(failed_with(done.error()));
     });
-    if (!queued) turn_away(progress, base::unavailable("the cluster is stopping"));
+    if (!queued) progress(failed_with(base::unavailable("the cluster is stopping")));
 }
 
 Result<> TypeRegistry::begin(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
@@ -263,7 +244,7 @@ Result<> TypeRegistry::begin(events::Payment payment, std::optional<events::Prot
                    (!type->asks_payee() || is_party_of(view, payment.creditor, made, made.creditor));
         });
         if (same_parties && is_repeated(*type, payment, **known, std::nullopt) && has_same_expiry(payment, **known, m_host.now_ns()))
-            return m_accounts.submit((*known)->payment, std::move(protocol), progress, by_type);
+            return m_next((*known)->payment, std::move(protocol), progress);
         return key_was_used(payment.idempotency_key, (*known)->xid);
     }
     if (payment.expires_at_ns != 0 && payment.expires_at_ns <= m_host.now_ns())
@@ -283,7 +264,7 @@ Result<> TypeRegistry::begin(events::Payment payment, std::optional<events::Prot
     if (auto payee = person(type->asks_payee(), payment.creditor, "payment.creditor.account", asked.payee); !payee) return payee;
     if (std::string why = m_host.hub().with_view([&](const view::View& view) { return wants_a_wallet(view, *type, asked); });
         !why.empty()) {
-        refuse(progress, events::Refusal::type_not_allowed, std::move(why));
+        progress(aborted_with(events::Refusal::type_not_allowed, std::move(why)));
         return base::Ok{};
     }
     asked.payment = std::move(payment);
@@ -304,7 +285,7 @@ void TypeRegistry::release_expired(const ChainLink& authorisation) {
     release.idempotency_key = authorisation.left.next_key();
     release.remark = "the authorisation expired";
     auto [answered, notify] = first_progress({});
-    submit(std::move(release), std::nullopt, notify);
+    expand(std::move(release), std::nullopt, notify);
     answered.wait_for(taken_most);  // one at a time, so that operators' follow-ups do not queue behind many releases
 }
 
@@ -346,9 +327,8 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
             answer.duplicate = answer.duplicate || answer.xid == xid;
             progress(answer);
         };
-        return start_follow_up(follows, as_duplicate, [&](const ProgressCallback& on_progress) {
-            return m_accounts.submit(one->payment, protocol, on_progress, by_type);
-        });
+        return start_follow_up(follows, as_duplicate,
+                               [&](const ProgressCallback& on_progress) { return m_next(one->payment, protocol, on_progress); });
     }
     const ChainLink link = with_rest(*before, *follow_ups);
     if (types::is_numbered_key(payment.idempotency_key) && (!number || *number > link.left.next))
@@ -379,7 +359,7 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     asked.left = link.left;
     const auto filled = types::fill(*type, asked);
     if (!filled && filled.error().code == base::ErrorCode::failed_precondition) {
-        refuse(progress, events::Refusal::beyond_rest, filled.error().message);
+        progress(aborted_with(events::Refusal::beyond_rest, filled.error().message));
         return base::Ok{};
     }
     if (!filled) return filled.error();
@@ -412,7 +392,7 @@ Result<> TypeRegistry::pay(const events::Payment& payment, types::Type type, typ
     }
     auto filled = types::fill(type, std::move(asked));
     if (!filled) return filled.error();
-    return m_accounts.submit(std::make_shared<const events::Payment>(std::move(filled).value()), std::move(protocol), progress, by_type);
+    return m_next(std::make_shared<const events::Payment>(std::move(filled).value()), std::move(protocol), progress);
 }
 
 }  // namespace indoubt::operators

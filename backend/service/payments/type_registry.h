@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Keeps the cluster's payment types, in a file of the data directory, which all managers share, and makes the legs of payments that come
-// with a type and without any. From then on such a payment is one like all others.
+// The cluster's payment types, and the step of payment admission that makes the legs of a payment from its type. Loaded types are kept
+// in a file of the data directory.
 //
-// Follow-ups are made one after the other: what is left of a payment is counted with all that came before. Any thread.
+// Follow-ups are expanded one at a time, so that each counts all earlier ones against what is left of the payment. Thread-safe.
 #pragma once
 #include <future>
 #include <map>
@@ -13,19 +13,18 @@
 #include "payments/types/fill.h"
 #include "service/accounts/chain.h"
 #include "service/host/worker.h"
-#include "service/payments/account_resolver.h"
+#include "service/payments/admission_step.h"
 #include "service/payments/authorisation_expiry.h"
 
 namespace indoubt::operators {
 
 class TypeRegistry {
   public:
-    TypeRegistry(Host& host, AccountResolver& accounts);
+    TypeRegistry(Host& host, NextStep next);
     void stop();
 
-    static bool wants_legs(const events::Payment& payment) { return payment.legs.empty() && !payment.type.empty(); }
-    // As Host::submit, but every answer comes by the callback.
-    void submit(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
+    // Makes the legs on a worker and hands the payment to the next step. Errors also come through `progress`.
+    void expand(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress);
 
     // Built-in ones, and those that were loaded. DATA_LOSS: the file of the data directory cannot be read.
     Result<types::Book> book();
@@ -47,7 +46,7 @@ class TypeRegistry {
     Result<types::Book> read();  // m_mutex
 
     Host& m_host;
-    AccountResolver& m_accounts;
+    const NextStep m_next;
     const std::string m_path;  // empty: nothing is kept
     const std::int64_t m_started_ns;
     std::mutex m_mutex;

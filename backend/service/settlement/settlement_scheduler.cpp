@@ -72,7 +72,7 @@ Result<> SettlementScheduler::open_accounts(NodeId agent, const events::Operator
     std::lock_guard turn(m_turn);
     m_host.hub().catch_up();
     const auto missing = m_host.hub().with_view([&](const view::View& view) { return clearing::missing_accounts(view, agent); });
-    m_accounts.cleared().hold(true);
+    m_admission.cleared().hold(true);
     Result<> done = base::Ok{};
     for (const auto& [node, lines] : missing) {
         auto first = first_answer();
@@ -86,7 +86,7 @@ Result<> SettlementScheduler::open_accounts(NodeId agent, const events::Operator
         if (!done) break;
     }
     m_host.hub().catch_up();
-    m_accounts.cleared().hold(false);
+    m_admission.cleared().hold(false);
     return done;
 }
 
@@ -109,23 +109,15 @@ Progress SettlementScheduler::pay(events::Payment payment, const std::string& ac
     };
     auto shared = std::make_shared<Shared>();
     payment.by = actor;
-    const auto sent = m_accounts.submit(
-        std::make_shared<const events::Payment>(std::move(payment)), {},
-        [shared](const Progress& progress) {
+    const auto sent =
+        m_admission.submit_internal(std::make_shared<const events::Payment>(std::move(payment)), {}, [shared](const Progress& progress) {
             std::lock_guard lock(shared->mutex);
             if (shared->over) return;
             shared->last = progress;
             shared->over = progress.stage == Progress::Stage::applied || progress.stage == Progress::Stage::failed;
             shared->changed.notify_all();
-        },
-        AccountResolver::LegsBy::service);
-    Progress failed;
-    failed.stage = Progress::Stage::failed;
-    if (!sent) {
-        failed.code = sent.error().code;
-        failed.text = sent.error().message;
-        return failed;
-    }
+        });
+    if (!sent) return failed_with(sent.error());
     std::unique_lock lock(shared->mutex);
     shared->changed.wait_for(lock, payment_most, [&] { return shared->over; });
     return shared->last;

@@ -11,7 +11,7 @@
 
 #include "payments/clearing/guarantee.h"
 #include "payments/clearing/windows.h"
-#include "service/payments/account_resolver.h"
+#include "service/payments/admission.h"
 
 namespace indoubt::operators {
 
@@ -53,7 +53,7 @@ std::vector<clearing::Window> closed_windows(Host& host, NodeId agent, base::Cur
 
 class SettlementScheduler {
   public:
-    SettlementScheduler(Host& host, AccountResolver& accounts);
+    SettlementScheduler(Host& host, PaymentAdmission& admission);
     ~SettlementScheduler();
     SettlementScheduler(const SettlementScheduler&) = delete;
     SettlementScheduler& operator=(const SettlementScheduler&) = delete;
@@ -88,7 +88,7 @@ class SettlementScheduler {
     Progress pay(events::Payment payment, const std::string& actor);
 
     Host& m_host;
-    AccountResolver& m_accounts;
+    PaymentAdmission& m_admission;
     std::mutex m_turn;   // one payment of clearing at a time: each rests on what the one before has left
     std::mutex m_mutex;  // what follows
     std::condition_variable m_changed;

@@ -39,8 +39,8 @@ base::Error SettlementScheduler::not_set_up() {
     return base::failed_precondition("nobody has set up settlement; `settle agent` names the bank where the others keep money for it");
 }
 
-SettlementScheduler::SettlementScheduler(Host& host, AccountResolver& accounts)
-    : m_host(host), m_accounts(accounts), m_minute(minute_of_day(host.now_ns())), m_again_at_ns(host.now_ns() + again_after_ns) {
+SettlementScheduler::SettlementScheduler(Host& host, PaymentAdmission& admission)
+    : m_host(host), m_admission(admission), m_minute(minute_of_day(host.now_ns())), m_again_at_ns(host.now_ns() + again_after_ns) {
     m_thread = std::thread([this] {
         pthread_setname_np(pthread_self(), "settlement");
         run();

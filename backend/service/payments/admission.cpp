@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/payments/admission.h"
+
+#include <utility>
+
+#include "base/limits.h"
+#include "engine/ledger/ledger.h"
+#include "engine/ledger/wording.h"
+#include "events/likeness.h"
+#include "service/accounts/aliases.h"
+#include "service/accounts/client_legs.h"
+#include "service/payments/account_resolver.h"
+
+namespace indoubt::operators {
+namespace {
+
+bool needs_expansion(const events::Payment& payment) { return payment.legs.empty() && !payment.type.empty(); }
+
+// Step 1.
+Result<> validate_and_sign(PaymentRequest& request) {
+    events::Payment& payment = request.payment;
+    if (payment.idempotency_key.empty())
+        return base::invalid_argument("payment.idempotency_key: empty; choose one per payment, so that a retry cannot pay twice");
+    const bool typed = needs_expansion(payment);
+    if (!payment.follows.empty() && !typed)
+        return base::invalid_argument(
+            "payment.follows: name the type, and leave out the legs; they are made of what is left of the other payment");
+    if (typed && request.has_amount && payment.amount.minor <= 0)
+        return base::invalid_argument("payment.amount: must be more than zero; a follow-up without an amount takes all that is left");
+    if (payment.expires_at_ns != 0 && !typed)
+        return base::invalid_argument("payment.expires_at_ns: only an authorisation that can be released may have an expiry");
+    for (const events::Leg& leg : payment.legs)
+        if (leg.exempt) return base::invalid_argument("payment.legs: only the service may mark a leg as exempt");
+    if (!typed)
+        if (auto valid = events::validate(payment); !valid) return valid;
+    // A payment with a malformed date would be paid at once.
+    if (const std::string& date = payment.execution_date; !date.empty() && !events::day_of(date))
+        return base::invalid_argument("payment.execution_date: \"" + date + "\" is no day; write it as YYYY-MM-DD, such as 2026-12-31");
+    if (request.user) payment.by = std::move(*request.user);
+    return base::Ok{};
+}
+
+events::PaymentPtr take_payment(PaymentRequest& request) { return std::make_shared<const events::Payment>(std::move(request.payment)); }
+
+// Step 2 for a payment that is not from a file. Returns the answer if a scheduled payment with its key was withdrawn.
+std::optional<Progress> withdrawn_before(Host& host, const events::Payment& payment) {
+    if (payment.execution_date.empty()) return std::nullopt;
+    const auto row = host.hub().with_view([&](const view::View& view) { return view.scheduled(payment.idempotency_key); });
+    if (!row || row->end() != events::ParkedEnd::withdrawn) return std::nullopt;
+    return aborted_with(
+        events::Refusal::suspected_duplicate,
+        withdrawn_words(*row->over) + "; nothing was taken now. If it is to be paid all the same, submit it with another key");
+}
+
+// The checks of steps 4 and 5 that a preview reports.
+Result<> check_previewed(Host& host, const view::View& view, const events::Payment& payment) {
+    for (const events::Leg& leg : payment.legs)
+        if (const auto node = node_of_name(view, payment, leg); !node) return node.error();
+    return client_may_pay(host, payment);
+}
+
+// Predicts the participants' vote on a scheduled payment, so that the client learns of a wrong account now and not on the execution date.
+// Funds are not checked, because they may still arrive. Fails if a participant is down and its accounts are unknown.
+Result<ledger::Verdict> predict_vote(const view::View& view, const events::Payment& payment) {
+    namespace wording = ledger::wording;
+    for (const events::Leg& leg : payment.legs) {
+        const auto account = view.account(leg.node, leg.name());
+        if (!account) {
+            const view::NodeRow* node = view.node(leg.node);
+            if (!node || node->state == view::NodeState::down || node->state == view::NodeState::unknown)
+                return base::unavailable("node " + leg.node.name() + " is not up, and whether it has the account " + leg.name() +
+                                         " cannot be told; nothing was taken, try again when it is back");
+            return wording::unknown_account(leg.name());
+        }
+        if (account->state == events::AccountState::closed) return wording::account_closed(leg.name(), false);
+        if (account->currency != leg.amount.currency) return wording::wrong_currency(leg.name(), account->currency, leg.amount.currency);
+        if (leg.kind == events::LegKind::debit && account->limit_minor >= 0 && leg.amount.minor > account->limit_minor)
+            return wording::over_limit(leg.name(), account->limit_minor, leg.amount.minor, account->currency);
+    }
+    return ledger::Verdict{};
+}
+
+}  // namespace
+
+PaymentAdmission::PaymentAdmission(Host& host)
+    : m_host(host),
+      m_cleared(host),
+      m_types(host, from_step_4(LegsBy::service)),
+      m_duplicates(host, from_step_4(LegsBy::client), std::bind_front(check_previewed, std::ref(host))) {}
+
+// Earlier steps stop first, because they still hand their queued payments on.
+void PaymentAdmission::stop() {
+    m_duplicates.stop();
+    m_types.stop();
+    m_worker.stop();
+}
+
+Result<> PaymentAdmission::Session::submit(PaymentRequest&& request, ProgressCallback progress) {
+    if (auto valid = validate_and_sign(request); !valid) return valid;
+    if (events::comes_from_file(request.payment))
+        m_rows.push_back(file_row(take_payment(request), std::move(request.protocol), request.allow_duplicate, std::move(progress)));
+    else if (const auto withdrawn = withdrawn_before(m_admission.m_host, request.payment))
+        progress(*withdrawn);
+    else if (needs_expansion(request.payment))
+        m_admission.m_types.expand(std::move(request.payment), std::move(request.protocol), progress);
+    else
+        return m_admission.resolve(take_payment(request), std::move(request.protocol), std::move(progress), LegsBy::client);
+    return base::Ok{};
+}
+
+void PaymentAdmission::Session::flush() {
+    if (!m_rows.empty()) m_admission.m_duplicates.pay(import(), std::exchange(m_rows, {}));
+}
+
+Result<> PaymentAdmission::Session::preview(PaymentRequest&& request, ProgressCallback progress) {
+    if (auto valid = validate_and_sign(request); !valid) return valid;
+    m_previewed.push_back(file_row(take_payment(request), {}, false, std::move(progress)));
+    return base::Ok{};
+}
+
+void PaymentAdmission::Session::end_preview() { m_admission.m_duplicates.compare(import(), std::exchange(m_previewed, {})); }
+
+void PaymentAdmission::Session::cancel() {
+    if (m_import) m_admission.m_duplicates.leave(m_import);
+}
+
+const std::shared_ptr<DuplicateDetector::Import>& PaymentAdmission::Session::import() {
+    if (!m_import) m_import = m_admission.m_duplicates.begin();
+    return m_import;
+}
+
+Result<> PaymentAdmission::submit_internal(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
+                                           ProgressCallback progress) {
+    return resolve(std::move(payment), std::move(protocol), std::move(progress), LegsBy::service);
+}
+
+NextStep PaymentAdmission::from_step_4(LegsBy by) {
+    return [this, by](events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
+        return resolve(std::move(payment), std::move(protocol), std::move(progress), by);
+    };
+}
+
+Result<> PaymentAdmission::resolve(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress,
+                                   LegsBy by) {
+    auto named = resolve_accounts(m_host, payment);
+    if (!named) return named.error();
+    if (by == LegsBy::client)
+        if (auto allowed = client_may_pay(m_host, *named->payment); !allowed) return allowed;
+    if (named->unowned.empty()) return submit(std::move(named->payment), std::move(protocol), std::move(progress));
+    // Store the banks of these accounts, then resolve the original payment again.
+    const bool queued = m_worker.run([this, payment, by, unowned = std::move(named->unowned), protocol = std::move(protocol), progress] {
+        Result<> done = base::Ok{};
+        for (const auto& [account, bank] : unowned)
+            if (done) done = settle_bank(m_host, account, bank);
+        if (done) done = resolve(payment, protocol, progress, by);
+        if (!done) progress(failed_with(done.error()));
+    });
+    return queued ? Result<>(base::Ok{}) : base::unavailable("the cluster is stopping");
+}
+
+Result<> PaymentAdmission::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, ProgressCallback progress) {
+    payment = m_cleared.with_positions(std::move(payment));
+    if (payment->legs.size() > static_cast<std::size_t>(base::limits::legs_max))
+        return base::invalid_argument("payment.legs: with a leg for what each bank owes the others there are " +
+                                      std::to_string(payment->legs.size()) + ", and a payment has at most " +
+                                      std::to_string(base::limits::legs_max));
+    if (const auto day = events::day_of(payment->execution_date); day && *day > m_host.today()) {
+        const auto verdict = m_host.hub().with_view([&](const view::View& view) { return predict_vote(view, *payment); });
+        if (!verdict) return verdict.error();
+        if (verdict->vote == events::Vote::no) {
+            progress(aborted_with(verdict->refusal, verdict->text));
+            return base::Ok{};
+        }
+    }
+    return m_host.submit(std::move(payment), std::move(protocol), std::move(progress));
+}
+
+}  // namespace indoubt::operators
