@@ -23,7 +23,7 @@ struct Words {
     const char* rule;
 };
 
-constexpr Words words[] = {
+constexpr Words invariant_words[] = {
     {"TCConsistent", QT_TRANSLATE_NOOP("Invariants", "Consistency"), QT_TRANSLATE_NOOP("Invariants", "No branch commits where another aborts")},
     {"Stability", QT_TRANSLATE_NOOP("Invariants", "Stability"), QT_TRANSLATE_NOOP("Invariants", "No node decides twice differently")},
     {"Commit validity", QT_TRANSLATE_NOOP("Invariants", "Commit validity"), QT_TRANSLATE_NOOP("Invariants", "Before a COMMIT every updater has PREPARED on disk")},
@@ -53,7 +53,7 @@ constexpr Words words[] = {
 };
 
 const Words* wordsOf(const std::string& name) {
-    for (const Words& one : words)
+    for (const Words& one : invariant_words)
         if (QString::fromStdString(name).compare(QLatin1String(one.name), Qt::CaseInsensitive) == 0) return &one;  // the explorer says "stability"
     return nullptr;
 }
