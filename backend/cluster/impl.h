@@ -38,6 +38,7 @@ class Cluster::Impl : public operators::Host {
     operators::Hub& hub() override { return m_hub; }
     std::int64_t now_ns() const override { return m_clock.host_ns(); }
     events::Day today() const override { return m_clock.today(); }
+    base::Clock& clock() const override { return *m_options.service_clock; }
 
     // ---- payments and orders go to their nodes: host.cpp ----
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,

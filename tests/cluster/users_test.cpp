@@ -10,6 +10,7 @@
 #include "events/approval.h"
 #include "net/security/token.h"
 #include "storage/log/sqlite_log.h"
+#include "support/fake_clock.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
@@ -38,7 +39,12 @@ void take_snapshot(const std::string& path, const char* node, const events::Clus
 // Ana may act, Ben may act and approve, Chen may look.
 class UsersCluster {
   public:
-    bool start() { return live.start().ok(); }
+    explicit UsersCluster(base::Clock& clock = base::real_clock()) : m_clock(clock) {}
+    bool start() {
+        auto options = live.options();
+        options.service_clock = &m_clock;
+        return live.start(options).ok();
+    }
     bool add_people() {
         return add({"Ana Ruiz", true, false, false}) && add({"Ben Roth", true, true, false}) && add({"Chen Li", false, false, false});
     }
@@ -99,6 +105,9 @@ class UsersCluster {
     }
 
     tests::LiveCluster live;
+
+  private:
+    base::Clock& m_clock;
 };
 
 std::string text_of(const base::Result<client::OrderReply>& reply) { return reply ? reply->text : reply.error().message; }
@@ -251,7 +260,9 @@ class UsersTest : public QObject {
     }
     // After a restart of them all, every fact is again as it was.
     void a_lapsed_request_stays_so_after_a_restart_and_the_audit_says_why() {
-        UsersCluster fixture;
+        using namespace std::chrono_literals;
+        tests::FakeClock clock;
+        UsersCluster fixture(clock);
         QVERIFY(fixture.start() && fixture.add_people() && fixture.second_above(0));
         const base::Xid xid = fixture.in_doubt_for_ever("LAPSED");
         QVERIFY(!xid.empty());
@@ -265,7 +276,11 @@ class UsersTest : public QObject {
             return reported;
         };
         const std::vector<std::string> once{"the cluster: C went down"};
+        clock.advance(500ms - 1ns);
+        QVERIFY(expiries().empty());
+        clock.advance(5s);
         QTRY_COMPARE(expiries(), once);
+        clock.advance(30s);
         QVERIFY(fixture.live.client().node(NodeId::of("C"), client::NodeAction::restart, "Mara").ok());
         fixture.live.stop();
         QVERIFY(fixture.start());
@@ -274,6 +289,7 @@ class UsersTest : public QObject {
         QVERIFY(!fixture.live.show(xid)->to_approve());
         const auto late = fixture.as("Ben Roth")->order(UsersCluster::order(xid, events::OrderKind::approve_request));
         QVERIFY2(text_of(late).starts_with("not carried out: the request has lapsed, for since then: C went down"), text_of(late).c_str());
+        clock.advance(30s);
         QCOMPARE(expiries(), once);
     }
     void who_asked_may_withdraw_and_others_decline_with_a_reason() {

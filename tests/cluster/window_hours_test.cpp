@@ -9,6 +9,7 @@
 
 #include "client/api/settlement_calls.h"
 #include "indoubt/v1/operator_service.grpc.pb.h"
+#include "support/fake_clock.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 
@@ -23,9 +24,15 @@ class WindowHoursTest : public QObject {
     void set_clock(int hour, int minute) {
         m_ahead_ms = QDateTime(m_day, QTime(hour, minute)).toMSecsSinceEpoch() - QDateTime::currentMSecsSinceEpoch();
     }
+    // The scheduler reads the time of day every five seconds.
+    void run_scheduler_at(int hour, int minute) {
+        set_clock(hour, minute);
+        m_timers.advance(std::chrono::seconds(5));
+    }
     bool start() {
         auto options = m_live->options();
         options.prepare_timeout_ms = 1'000;
+        options.service_clock = &m_timers;
         options.wall_ns = [this] {
             const std::chrono::nanoseconds real = std::chrono::system_clock::now().time_since_epoch();
             return real.count() + m_ahead_ms * 1'000'000;
@@ -60,26 +67,44 @@ class WindowHoursTest : public QObject {
     }
     void cleanup() { m_live.reset(); }
 
+    void a_window_closes_once_at_its_hour() {
+        QVERIFY(order(Action::agent, c).ok() && paid(tests::story_payment("INV-1")) && order(Action::fund, a, {24'000, eur}).ok());
+        run_scheduler_at(9, 59);
+        QCOMPARE(state(), std::string("open"));
+        run_scheduler_at(10, 0);
+        QTRY_COMPARE_WITH_TIMEOUT(state(), std::string("settled"), 20'000);
+        QCOMPARE(m_live->posted("C/for-A"), 12'000);
+        QVERIFY(paid(tests::story_payment("INV-2")));
+        run_scheduler_at(10, 1);
+        run_scheduler_at(13, 59);
+        QCOMPARE(m_live->posted("C/for-A"), 12'000);
+        run_scheduler_at(14, 0);
+        QTRY_COMPARE_WITH_TIMEOUT(m_live->posted("C/for-A"), 0, 20'000);
+    }
+
     void what_a_bank_could_not_pay_is_tried_again_also_after_a_restart() {
         QVERIFY(order(Action::agent, c).ok() && paid(tests::story_payment("INV-1")));
-        set_clock(10, 0);
+        run_scheduler_at(10, 0);
         QTRY_COMPARE_WITH_TIMEOUT(state(), std::string("short"), 20'000);
         m_live->stop();
         QVERIFY(start());
         QVERIFY(order(Action::fund, a, {12'000, eur}).ok());
         QCOMPARE(state(), std::string("due"));
-        set_clock(10, 7);
+        run_scheduler_at(10, 4);
+        QCOMPARE(state(), std::string("due"));
+        run_scheduler_at(10, 7);
         QTRY_COMPARE_WITH_TIMEOUT(state(), std::string("settled"), 20'000);
     }
 
     void a_window_that_could_not_be_closed_is_told_and_tried_again() {
         QVERIFY(order(Action::agent, c).ok() && paid(tests::story_payment("INV-1")) && order(Action::fund, a, {12'000, eur}).ok());
         QVERIFY(m_live->client().add_fault("drop PREPARE from T to C always", "ana").ok());
-        set_clock(10, 0);
+        run_scheduler_at(10, 0);
         QTRY_VERIFY_WITH_TIMEOUT(audit_has("put off closing the window in EUR"), 20'000);
         QVERIFY(m_live->client().clear_faults(std::nullopt, "ana").ok());
+        run_scheduler_at(10, 4);
         QCOMPARE(state(), std::string("open"));
-        set_clock(10, 7);
+        run_scheduler_at(10, 7);
         QTRY_COMPARE_WITH_TIMEOUT(state(), std::string("settled"), 20'000);
     }
 
@@ -131,6 +156,7 @@ class WindowHoursTest : public QObject {
   private:
     QDate m_day;
     std::atomic<std::int64_t> m_ahead_ms{0};
+    tests::FakeClock m_timers;
     std::unique_ptr<tests::LiveCluster> m_live;
 };
 

@@ -8,11 +8,13 @@
 
 #include <future>
 
+#include "events/schedule_alert_rule.h"
 #include "service/alert_host.h"
 #include "support/test_main.h"
 #include "view/fold/rejections.h"
 
 using namespace indoubt;
+using namespace std::chrono_literals;
 using operators::AlertEvaluator;
 using tests::AlertHost;
 using tests::Mailbox;
@@ -28,6 +30,35 @@ base::Result<rules::Rule> count_more_than(AlertEvaluator& evaluator, const std::
 
 bool mails_go(AlertEvaluator& evaluator) {
     return evaluator.set(rules::ChannelsChange{{}, std::vector<std::string>{"ops@example.org"}}, by_mara).ok();
+}
+
+class SteppedAlertHost : public tests::OnFakeClock<AlertHost> {
+  public:
+    using OnFakeClock::OnFakeClock;
+    // Runs one evaluation, and sends the notifications that it causes.
+    void evaluate() {
+        until_folded();
+        advance(500ms);
+    }
+};
+
+// The records of a scheduled payment that could not begin in time.
+std::vector<events::Event> expired_scheduled_payment(const std::string& key, std::int64_t now_ns) {
+    std::vector<events::Event> list;
+    for (const auto end : {events::ParkedEnd::none, events::ParkedEnd::expired}) {
+        auto record = std::make_shared<events::Record>();
+        record->kind = end == events::ParkedEnd::none ? events::RecordKind::scheduled : events::RecordKind::scheduled_over;
+        record->idempotency_key = key;
+        record->at_ns = now_ns;
+        if (end == events::ParkedEnd::none) record->payment = tests::transfer(key, "A", "A-1", "B", "B-1", 100);
+        record->parking = std::make_shared<const events::Parking>(events::Parking{"dated", "2023-11-04", end, {}});
+        events::Event& event = list.emplace_back();
+        event.node = base::NodeId::of("T");
+        event.kind = events::EventKind::append;
+        event.lsn = list.size();
+        event.payload = events::RecordPtr(std::move(record));
+    }
+    return list;
 }
 
 // Takes the call, and never answers.
@@ -56,43 +87,84 @@ class SilentServer {
 class AlertEvaluatorTest : public QObject {
     Q_OBJECT
   private slots:
+    void a_rule_fires_once_at_the_next_evaluation() {
+        const QTemporaryDir directory;
+        SteppedAlertHost host(directory.path());
+        AlertEvaluator evaluator(host);
+        QVERIFY(evaluator.set({"one", "", "count>0", 300, {}}, by_mara).ok());
+        host.pay(1);
+        host.until_folded();
+        host.advance(500ms - 1ns);
+        QCOMPARE(host.written().mid(1), QStringList{});
+        host.advance(1ns);
+        QCOMPARE(host.written().mid(1), QStringList{"T alert: rule one"});
+        host.advance(10s);
+        QCOMPARE(host.written().mid(1), QStringList{"T alert: rule one"});
+    }
+
+    void failed_scheduled_payments_are_reported_every_two_seconds_until_acknowledged() {
+        const QTemporaryDir directory;
+        SteppedAlertHost host(directory.path());
+        AlertEvaluator evaluator(host);
+        const QString alert = "T alert: rule " + QString::fromStdString(events::schedule_alert_rule);
+        host.feed(expired_scheduled_payment("RENT", host.now_ns()));
+        host.advance(500ms - 1ns);
+        QCOMPARE(host.written(), QStringList{});
+        host.advance(1ns);
+        QCOMPARE(host.written(), QStringList{alert});
+        host.feed(expired_scheduled_payment("WAGES", host.now_ns()));
+        host.advance(2s - 1ns);
+        QCOMPARE(host.written(), QStringList{alert});
+        host.advance(1ns);
+        QCOMPARE(host.written(), (QStringList{alert, alert}));
+        QVERIFY(evaluator.remove(events::schedule_alert_rule, by_mara).ok());
+        host.advance(10s);
+        QCOMPARE(host.written().size(), 4);  // with the acknowledgement and the end of the alert
+        QCOMPARE(evaluator.remove(events::schedule_alert_rule, by_mara).error().code, base::ErrorCode::not_found);
+    }
+
     void while_no_node_is_up_every_alert_reaches_people() {
         const QTemporaryDir directory;
         const Mailbox mailbox;
-        AlertHost host(directory.path());
+        SteppedAlertHost host(directory.path());
         AlertEvaluator evaluator(host);
         QVERIFY(mails_go(evaluator) && count_more_than(evaluator, "one", 0).ok() && count_more_than(evaluator, "two", 1).ok());
         const auto orders = host.written().size();
         host.set_all_down(true);
         host.pay(1);
-        QTRY_COMPARE_WITH_TIMEOUT(mailbox.subjects(), QStringList{"Indoubt: one"}, patience);
+        host.evaluate();
+        QCOMPARE(mailbox.subjects(), QStringList{"Indoubt: one"});
         host.pay(2);
-        QTRY_COMPARE_WITH_TIMEOUT(mailbox.subjects(), (QStringList{"Indoubt: one", "Indoubt: two"}), patience);
+        host.evaluate();
+        QCOMPARE(mailbox.subjects(), (QStringList{"Indoubt: one", "Indoubt: two"}));
         QCOMPARE(host.written().size(), orders);
         host.set_all_down(false);
-        QTRY_COMPARE_WITH_TIMEOUT(host.written().mid(orders), (QStringList{"T alert: rule one", "T alert: rule two"}), patience);
+        host.evaluate();
+        QCOMPARE(host.written().mid(orders), (QStringList{"T alert: rule one", "T alert: rule two"}));
         QCOMPARE(mailbox.subjects().size(), 2);
     }
 
     void payments_that_nobody_took_fire_as_refused_also_for_a_rule_that_comes_later() {
         const QTemporaryDir directory;
-        AlertHost host(directory.path());
+        SteppedAlertHost host(directory.path());
         AlertEvaluator evaluator(host);
         const auto refusals = [&](const char* name) { return evaluator.set({name, "", "refused>20%", 300, {}}, by_mara).ok(); };
         QVERIFY(refusals("first"));
         host.feed({view::rejected_at(base::NodeId::of("T"), 30, "T was down", 0)});
         host.pass(3'000'000'000);
-        QTRY_VERIFY_WITH_TIMEOUT(host.written().contains("T alert: rule first"), patience);
+        host.evaluate();
+        QVERIFY(host.written().contains("T alert: rule first"));
         QCOMPARE(evaluator.totals().refused, std::uint64_t{30});
         QCOMPARE(evaluator.totals().turned_away, std::uint64_t{30});
         QVERIFY(refusals("later"));
         host.pass(3'000'000'000);
-        QTRY_VERIFY_WITH_TIMEOUT(host.written().contains("T alert: rule later"), patience);
+        host.evaluate();
+        QVERIFY(host.written().contains("T alert: rule later"));
     }
 
     void a_rule_for_some_payments_asks_who_was_turned_away() {
         const QTemporaryDir directory;
-        AlertHost host(directory.path());
+        SteppedAlertHost host(directory.path());
         AlertEvaluator evaluator(host);
         const auto refusals = [&](const char* name, const char* filter) {
             return evaluator.set({name, filter, "refused>20%", 300, {}}, by_mara).ok();
@@ -104,10 +176,12 @@ class AlertEvaluatorTest : public QObject {
             host.hub().turn_away(view::rejected_payment(std::move(payment), {}, base::NodeId::of("T"), "T was down", host.now_ns()));
         }
         host.pass(3'000'000'000);
-        QTRY_VERIFY_WITH_TIMEOUT(host.written().contains("T alert: rule first"), patience);
+        host.evaluate();
+        QVERIFY(host.written().contains("T alert: rule first"));
         QVERIFY(refusals("later", "party:mara"));
         host.pass(3'000'000'000);
-        QTRY_VERIFY_WITH_TIMEOUT(host.written().contains("T alert: rule later"), patience);
+        host.evaluate();
+        QVERIFY(host.written().contains("T alert: rule later"));
         QVERIFY(!host.written().contains("T alert: rule others"));
     }
 
@@ -189,17 +263,20 @@ class AlertEvaluatorTest : public QObject {
     void a_copy_notifies_nobody_until_its_channels_are_enabled() {
         const QTemporaryDir directory;
         const Mailbox mailbox;
-        AlertHost host(directory.path());
+        SteppedAlertHost host(directory.path());
         AlertEvaluator evaluator(host);
         QVERIFY(mails_go(evaluator) && count_more_than(evaluator, "one", 0).ok());
         QVERIFY(evaluator.set(rules::ChannelsChange{{}, {}, true}, by_mara).ok());
         host.pay(1);
-        QTRY_VERIFY_WITH_TIMEOUT(host.written().contains("T alert: rule one"), patience);
+        host.evaluate();
+        QVERIFY(host.written().contains("T alert: rule one"));
         const auto test = evaluator.test(rules::ChannelKind::mail, "Mara");
         QVERIFY(!test.ok() && test.error().message.find("restored copy") != std::string::npos);
+        host.advance(1min);
         QVERIFY(evaluator.list()->channels.off && mailbox.subjects().isEmpty());
         QVERIFY(evaluator.set(rules::ChannelsChange{{}, {}, false}, by_mara).ok());
-        QTRY_COMPARE_WITH_TIMEOUT(mailbox.subjects(), QStringList{"Indoubt: one"}, patience);
+        host.evaluate();
+        QCOMPARE(mailbox.subjects(), QStringList{"Indoubt: one"});
     }
 
     void who_changes_one_address_leaves_the_other_alone() {

@@ -258,14 +258,14 @@ class PermissionsTest : public QObject {
     }
     // A program that takes its time between the payments: its last one is the one that tells how many there were.
     void a_slow_press_is_counted_to_its_end() {
-        SlowHost host;
-        operators::Refusals refusals(host, std::chrono::milliseconds(10));
+        tests::OnFakeClock<SlowHost> host;
+        operators::Refusals refusals(host);
         constexpr std::uint64_t all = 120;
         for (std::uint64_t number = 1; number <= all; ++number) {
             refusals.write(one_of_many(number), "Ana", true, "it is decided");
-            if (number > 100) QTest::qWait(30);
+            if (number > 100) host.advance(std::chrono::seconds(3));
         }
-        QTest::qWait(1000);
+        host.advance(std::chrono::seconds(100));
         refusals.stop();
         QVERIFY2(host.written.size() < 115, std::to_string(host.written.size()).c_str());
         QCOMPARE(counted_in(host), std::size_t{all});

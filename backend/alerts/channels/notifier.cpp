@@ -1,58 +1,47 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/channels/notifier.h"
 
-#include <pthread.h>
-
 #include <algorithm>
 
 namespace indoubt::channels {
 
 namespace {
 
-constexpr std::chrono::milliseconds longest_pause = std::chrono::minutes(5);
+constexpr std::chrono::milliseconds first_pause = std::chrono::seconds(2), longest_pause = std::chrono::minutes(5);
 
 }  // namespace
 
-Notifier::Notifier(std::chrono::milliseconds first_pause, Arrived arrived) : m_first_pause(first_pause), m_arrived(std::move(arrived)) {
+Notifier::Notifier(base::Clock& clock, Arrived arrived) : m_clock(clock), m_arrived(std::move(arrived)) {
     for (const rules::ChannelKind channel : {rules::ChannelKind::desktop, rules::ChannelKind::webhook, rules::ChannelKind::mail})
-        m_threads.emplace_back([this, channel] {
-            pthread_setname_np(pthread_self(), std::string(rules::word(channel)).c_str());
-            run(channel);
-        });
+        m_senders.try_emplace(channel, clock, std::string(rules::word(channel)), base::PeriodicTask::on_request,
+                              [this, channel] { send_due(channel); });
 }
 
 Notifier::~Notifier() { stop(); }
 
 void Notifier::stop() {
-    {
-        std::lock_guard lock(m_mutex);
-        m_stopping = true;
-    }
-    m_changed.notify_all();
-    for (auto& thread : m_threads)
-        if (thread.joinable()) thread.join();
+    m_stopping = true;
+    for (auto& [channel, sender] : m_senders) sender.stop();
 }
 
 void Notifier::use(const rules::ChannelSettings& settings) {
-    {
-        std::lock_guard lock(m_mutex);
-        if (m_settings == settings) return;
-        m_settings = settings;
-        for (auto& [channel, jobs] : m_waiting)
-            for (auto& [rule, job] : jobs) job.due = Clock::now();
-    }
-    m_changed.notify_all();
+    std::lock_guard lock(m_mutex);
+    if (m_settings == settings) return;
+    m_settings = settings;
+    for (auto& [channel, jobs] : m_waiting)
+        for (auto& [rule, job] : jobs) job.due = m_clock.now();
+    for (auto& [channel, sender] : m_senders) sender.wake();
 }
 
 void Notifier::dispatch(const Message& message, const std::vector<rules::ChannelKind>& channels) {
-    {
-        std::lock_guard lock(m_mutex);
-        for (auto& [channel, jobs] : m_waiting) jobs.erase(message.alert.rule);
-        for (const rules::ChannelKind channel : channels)
-            if (channel != rules::ChannelKind::window)  // it reads the nodes' logs
-                m_waiting[channel].insert_or_assign(message.alert.rule, Job{message, ++m_count, Clock::now(), m_first_pause});
+    std::lock_guard lock(m_mutex);
+    for (auto& [channel, jobs] : m_waiting) jobs.erase(message.alert.rule);
+    for (const rules::ChannelKind channel : channels) {
+        const auto sender = m_senders.find(channel);
+        if (sender == m_senders.end()) continue;  // The console reads its alerts from the nodes' logs.
+        m_waiting[channel].insert_or_assign(message.alert.rule, Job{message, ++m_count, m_clock.now(), first_pause});
+        sender->second.wake();
     }
-    m_changed.notify_all();
 }
 
 base::Result<> Notifier::send(rules::ChannelKind channel, const Message& message, const rules::ChannelSettings& settings) const {
@@ -104,20 +93,14 @@ std::string Notifier::trouble() const {
     return all;
 }
 
-void Notifier::run(rules::ChannelKind channel) {
+void Notifier::send_due(rules::ChannelKind channel) {
     std::unique_lock lock(m_mutex);
     Jobs& jobs = m_waiting[channel];
     while (!m_stopping) {
         const auto next =
             std::min_element(jobs.begin(), jobs.end(), [](const auto& a, const auto& b) { return a.second.due < b.second.due; });
-        if (next == jobs.end() || m_settings.off) {
-            m_changed.wait(lock);
-            continue;
-        }
-        if (const auto due = next->second.due; due > Clock::now()) {
-            m_changed.wait_until(lock, due);
-            continue;
-        }
+        if (next == jobs.end() || m_settings.off) return;
+        if (const auto left = next->second.due - m_clock.now(); left.count() > 0) return m_senders.at(channel).wake(left);
         const Job job = next->second;
         const rules::ChannelSettings settings = m_settings;
         lock.unlock();
@@ -136,7 +119,7 @@ void Notifier::tried(rules::ChannelKind channel, const Job& job, const base::Res
     const bool newest = known != jobs.end() && known->second.number == job.number;  // else there is more to say of it by now
     if (sent) {
         if (newest) jobs.erase(known);
-        for (auto& [name, other] : jobs) other.due = Clock::now();  // the way is open again
+        for (auto& [name, other] : jobs) other.due = m_clock.now();  // the way is open again
         return;
     }
     if (!newest) return;
@@ -145,7 +128,7 @@ void Notifier::tried(rules::ChannelKind channel, const Job& job, const base::Res
         jobs.erase(known);
         return;
     }
-    again.due = Clock::now();
+    again.due = m_clock.now();
     if (leads_elsewhere) return;
     again.due += again.pause;
     again.pause = std::min(again.pause * 4, longest_pause);

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "base/clock.h"
 #include "base/limits.h"
 #include "cluster/config/trace_level.h"
 #include "xa/databases/attached.h"
@@ -56,6 +57,7 @@ struct ClusterOptions {
     OpenDatabase open_database;                 // tests: a server that does what real ones do seldom; empty: databases::open
     std::function<std::shared_ptr<storage::VfsShim>(base::NodeId)> disk;  // tests and drills: the disk of a node, which may fail; empty: its own
     std::function<std::int64_t()> wall_ns;      // tests: the computer's clock, UTC, which people set and which runs on while it sleeps; empty: its own
+    base::Clock* service_clock = &base::real_clock();  // of the operator service's schedulers and deadlines; tests replace it
     std::function<void(Remark, const std::string&)> log_line;  // any thread; may be empty
 };
 

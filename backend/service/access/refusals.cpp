@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <chrono>
 
 #include "base/utf8.h"
 #include "events/approval.h"
@@ -17,7 +18,8 @@ namespace {
 constexpr std::int64_t lately_ns = 3'600'000'000'000;
 constexpr std::uint64_t all_up_to = 100, written_most = 1000;
 constexpr std::size_t users_counted_max = 1000, bulk_actions_counted_max = 1000;
-constexpr int waits_doubled_most = 6;  // about a minute
+constexpr std::chrono::seconds bulk_action_idle{1};  // without a further refusal, after which a bulk action counts as ended
+constexpr int waits_doubled_most = 6;                // about a minute
 
 // What was refused may be no text at all.
 std::string as_text(const std::string& given, std::size_t most) {
@@ -80,9 +82,9 @@ void Refusals::write(const Attempt& attempt, const std::string& actor, bool owne
         return put(xid, std::move(note));
     }
     std::unique_lock lock(m_mutex);
-    const auto now = std::chrono::steady_clock::now();
+    const auto now = m_host.clock().now();
     if (m_bulk_actions.size() >= bulk_actions_counted_max)
-        std::erase_if(m_bulk_actions, [&](const auto& one) { return !one.second.last && now - one.second.at > m_press_over_after; });
+        std::erase_if(m_bulk_actions, [&](const auto& one) { return !one.second.last && now - one.second.at > bulk_action_idle; });
     BulkAction& its = m_bulk_actions[press];
     its.at = now;
     ++its.count;
@@ -96,7 +98,7 @@ void Refusals::write(const Attempt& attempt, const std::string& actor, bool owne
         return put(xid, std::move(note));
     }
     its.last = {xid, std::move(note)};
-    if (!std::exchange(m_awaits_ends, true)) m_ends.run([this] { write_ends(); });
+    m_ends.wake(bulk_action_idle);
 }
 
 void Refusals::put(const Xid& xid, events::OperatorNote note) {
@@ -104,31 +106,23 @@ void Refusals::put(const Xid& xid, events::OperatorNote note) {
 }
 
 void Refusals::write_ends() {
-    std::unique_lock lock(m_mutex);
-    while (m_awaits_ends) {
-        m_stops.wait_for(lock, m_press_over_after, [this] { return m_stopping; });
-        m_awaits_ends = false;
-        for (auto& [key, press] : m_bulk_actions) {
-            if (!press.last) continue;
-            const auto over_after = m_press_over_after * (1 << std::min(press.ends, waits_doubled_most));
-            if (!m_stopping && std::chrono::steady_clock::now() - press.at < over_after) {
-                m_awaits_ends = true;
-                continue;
-            }
-            ++press.ends;
-            if (more_fits()) put(press.last->first, std::move(press.last->second));
-            press.last.reset();
+    const std::lock_guard lock(m_mutex);
+    for (auto& [key, action] : m_bulk_actions) {
+        if (!action.last) continue;
+        const auto idle = bulk_action_idle * (1 << std::min(action.ends, waits_doubled_most));
+        if (!m_ends.stopping() && m_host.clock().now() - action.at < idle) {
+            m_ends.wake(bulk_action_idle);
+            continue;
         }
+        ++action.ends;
+        if (more_fits()) put(action.last->first, std::move(action.last->second));
+        action.last.reset();
     }
 }
 
 void Refusals::stop() {
-    {
-        const std::lock_guard lock(m_mutex);
-        m_stopping = true;
-    }
-    m_stops.notify_all();
     m_ends.stop();
+    write_ends();
     m_writer.stop();
 }
 

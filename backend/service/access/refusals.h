@@ -8,8 +8,6 @@
 // within an hour, which is half a megabyte. One press may order thousands (view/audit/bulk_actions.h): each of its refusals that is written
 // behind the hundredth has its number among them, and so has the last, once none has come for a while. Any thread. Internal to operator.
 #pragma once
-#include <chrono>
-#include <condition_variable>
 #include <cstdint>
 #include <map>
 #include <mutex>
@@ -17,6 +15,7 @@
 #include <string>
 #include <utility>
 
+#include "base/periodic_task.h"
 #include "service/access/permissions.h"
 #include "service/host/host.h"
 #include "service/host/worker.h"
@@ -25,9 +24,7 @@ namespace indoubt::operators {
 
 class Refusals {
   public:
-    // `press_over_after`: a press of which nothing more was refused for so long is over, as far as anybody can tell.
-    explicit Refusals(Host& host, std::chrono::milliseconds press_over_after = std::chrono::seconds(1))
-        : m_host(host), m_press_over_after(press_over_after) {}
+    explicit Refusals(Host& host) : m_host(host) {}
     // `owner` is true if the call carried the cluster's own token, regardless of the name that it gave.
     void write(const Attempt& attempt, const std::string& actor, bool owner, const std::string& why);
     void stop();  // writes what it has; what comes later is not written
@@ -41,24 +38,23 @@ class Refusals {
         std::uint64_t count = 0;
         int ends = 0;  // how often its last one was written, and it may have gone on: the next is waited for twice as long
         std::optional<std::pair<Xid, events::OperatorNote>> last;  // unless that is written
-        std::chrono::steady_clock::time_point at;
+        base::Clock::Time at;
     };
     // The how many-th of this person within the hour; 0: it is not written.
     std::uint64_t number_of(const std::string& actor);
     bool more_fits();  // m_mutex; of all people together
     void put(const Xid& xid, events::OperatorNote note);
     void write_down(const Xid& xid, events::OperatorNote note);
+    // Writes the last refusal of each bulk action that has ended. After stop() all of them have.
     void write_ends();
 
     Host& m_host;
-    const std::chrono::milliseconds m_press_over_after;
     std::mutex m_mutex;
     std::map<std::string, Lately> m_lately;            // m_mutex; by who
     Lately m_written;                                  // m_mutex; of all together
     std::map<std::string, BulkAction> m_bulk_actions;  // m_mutex; by the beginning of their keys
-    std::condition_variable m_stops;
-    bool m_stopping = false, m_awaits_ends = false;  // m_mutex
-    Worker m_writer{"operator-refusals"}, m_ends{"operator-presses"};
+    Worker m_writer{"operator-refusals"};              // It may wait for the logs, which no refused call should do.
+    base::PeriodicTask m_ends{m_host.clock(), "operator-bulk", base::PeriodicTask::on_request, [this] { write_ends(); }};
 };
 
 }  // namespace indoubt::operators

@@ -40,8 +40,8 @@ using PaymentFits = std::function<bool(const events::Payment&)>;
 Result<std::vector<view::TransactionPtr>> in_the_logs(Host& host, const view::View& seen, const events::SearchTerms& terms,
                                                       const PaymentFits& fits, std::int64_t from_ns) {
     std::vector<view::TransactionPtr> found;
-    const auto until = std::chrono::steady_clock::now() + chain_most;
-    const auto too_late = [&] { return std::chrono::steady_clock::now() >= until; };
+    const auto until = host.clock().now() + chain_most;
+    const auto too_late = [&] { return host.clock().now() >= until; };
     const bool complete = each_logged_payment(host, seen, terms, from_ns, too_late, [&](view::TransactionPtr one) {
         if (!one->duplicates_another() && fits(*one->payment)) found.push_back(std::move(one));
     });

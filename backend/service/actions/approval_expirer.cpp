@@ -17,15 +17,15 @@ void ApprovalExpirer::look(const std::vector<view::TransactionPtr>& changed, std
     for (const auto& payment : changed)
         if (is_news(*payment)) m_expired.try_emplace(payment->xid);
     if (m_expired.empty()) return;
-    const auto now = Clock::now();
+    const auto now = m_host.clock().now();
     for (auto one = m_expired.begin(); one != m_expired.end();) {
         const auto payment = m_host.hub().with_view([&](const view::View& view) { return view.find(one->first); });
         if (!payment || !is_news(*payment)) {
             one = m_expired.erase(one);
             continue;
         }
-        Clock::time_point& given = one->second;
-        const bool due = given == Clock::time_point{} || now - given >= again_after;
+        base::Clock::Time& given = one->second;
+        const bool due = given == base::Clock::Time{} || now - given >= again_after;
         if (due && payment->request->changed_hlc <= watermark && write(*payment)) given = now;
         ++one;
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Writes down which requests for a second person have lapsed, and why (events/approval_expiry.h). Internal to operator.
 #pragma once
-#include <chrono>
 #include <map>
 #include <vector>
 
@@ -24,8 +23,7 @@ class ApprovalExpirer {
     Host& m_host;
     static constexpr std::int64_t start_ns = 60'000'000'000;  // the nodes may have begun so long before this
     const std::int64_t m_since_ns;                            // what changed before is in the logs, and is seen anew at each start
-    using Clock = std::chrono::steady_clock;
-    std::map<Xid, Clock::time_point> m_expired;  // and when that was given to a node; 0: not yet
+    std::map<Xid, base::Clock::Time> m_expired;               // and when that was given to a node; 0: not yet
 };
 
 }  // namespace indoubt::operators

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/alerts/alert_evaluator.h"
 
-#include <pthread.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <limits>
@@ -19,7 +17,7 @@ namespace {
 
 using namespace std::chrono_literals;
 constexpr auto judged_every = 500ms;
-constexpr auto looked_again_every = 3s, alert_written_most = 2s, first_pause = 2s;
+constexpr auto reload_interval = 3s, alert_written_most = 2s;
 constexpr std::int64_t late_ns = 1'000'000'000;  // a disk takes a moment to say that a payment is over
 constexpr std::int64_t test_lasts_ns = 20'000'000'000;
 constexpr std::size_t at_the_door_most = 10'000;  // some 15 MB
@@ -71,7 +69,8 @@ AlertEvaluator::AlertEvaluator(Host& host)
       m_path(path_beside_logs(host, rules::book_file)),
       m_notified_path(path_beside_logs(host, rules::notified_file)),
       m_started_ns(host.now_ns()),
-      m_alert_notifier(first_pause, [this](const events::Alert& alert, rules::ChannelKind channel) { arrived(alert, channel); }) {
+      m_alert_notifier(host.clock(), [this](const events::Alert& alert, rules::ChannelKind channel) { arrived(alert, channel); }),
+      m_task(host.clock(), "rules", judged_every, [this] { run(); }) {
     {
         std::lock_guard lock(m_mutex);
         if (!m_notified_path.empty())
@@ -79,22 +78,14 @@ AlertEvaluator::AlertEvaluator(Host& host)
                 m_notified = rules::NotifiedChannels::read(*notified);
         (void)load();
     }
-    m_thread = std::thread([this] {
-        pthread_setname_np(pthread_self(), "rules");
-        run();
-    });
+    m_task.wake();
 }
 
 AlertEvaluator::~AlertEvaluator() { stop(); }
 
 void AlertEvaluator::stop() {
-    {
-        std::lock_guard lock(m_mutex);
-        m_stopping = true;
-    }
-    m_changed.notify_all();
-    m_alert_notifier.stop();  // somebody may wait for it to answer a test
-    if (m_thread.joinable()) m_thread.join();
+    m_task.stop();
+    m_alert_notifier.stop();  // This also ends a channel test that a caller is waiting for.
     m_keeper.stop();
 }
 
@@ -147,21 +138,19 @@ void AlertEvaluator::add_gauge(const rules::Rule& rule, std::int64_t since_ns) {
 }
 
 void AlertEvaluator::run() {
-    resume_firing();
-    for (auto looked = std::chrono::steady_clock::now();;) {
-        {
-            std::unique_lock lock(m_mutex);
-            if (m_changed.wait_for(lock, judged_every, [this] { return m_stopping.load(); })) return;
-            if (const auto now = std::chrono::steady_clock::now(); now - looked >= looked_again_every) {
-                looked = now;
-                if (m_unreadable.code != base::ErrorCode::ok) (void)load();  // whoever has mended it may ask for nothing
-            }
+    if (!m_schedule) return resume_firing();  // the first run
+    {
+        // A repaired file takes effect even if no client lists the rules.
+        std::lock_guard lock(m_mutex);
+        if (const auto now = m_host.clock().now(); m_unreadable.code != base::ErrorCode::ok && now >= m_next_reload) {
+            m_next_reload = now + reload_interval;
+            (void)load();
         }
-        judge();
-        judge_schedule();
-        notify_transitions();
-        write_turns();
     }
+    judge();
+    judge_schedule();
+    notify_transitions();
+    write_turns();
 }
 
 void AlertEvaluator::judge() {
@@ -212,7 +201,8 @@ void AlertEvaluator::judge_schedule() {
     std::lock_guard lock(m_mutex);
     const bool fired_before = m_schedule->since_ns() != 0;
     // Notifications are sent when it fires. Further failures only update its text.
-    if (auto alert = m_schedule->update(view)) m_turns.push_back({std::move(*alert), configured_channels(m_book.channels), fired_before});
+    if (auto alert = m_schedule->update(view, m_host.clock().now()))
+        m_turns.push_back({std::move(*alert), configured_channels(m_book.channels), fired_before});
 }
 
 Result<> AlertEvaluator::acknowledge_schedule(const events::OperatorNote& by) {
@@ -226,8 +216,12 @@ Result<> AlertEvaluator::acknowledge_schedule(const events::OperatorNote& by) {
     if (const std::int64_t since = m_schedule->since_ns(); since != 0) end_alert(schedule_alert_rule, since, "it was acknowledged");
     m_schedule->acknowledge();
     // Wait for the end to be written, so that the caller does not see the alert again.
-    const auto until = std::chrono::steady_clock::now() + alert_written_most;
-    while (!m_turns.empty() && !m_stopping && std::chrono::steady_clock::now() < until) m_changed.wait_for(lock, 20ms);
+    base::Clock& clock = m_host.clock();
+    for (const auto until = clock.now() + alert_written_most; !m_turns.empty() && !m_task.stopping() && clock.now() < until;) {
+        lock.unlock();
+        clock.sleep_for(20ms);
+        lock.lock();
+    }
     lock.unlock();
     m_host.hub().catch_up();
     return base::Ok{};
@@ -318,16 +312,16 @@ bool AlertEvaluator::write(const Record& note, Repeat repeat) {
         if (node.state != "up") continue;
         auto first = first_answer();
         if (!m_host.remark(node.node, {}, note, std::move(first.callback))) continue;
-        const auto until = std::chrono::steady_clock::now() + alert_written_most;
+        constexpr auto step = 50ms;
         auto state = std::future_status::timeout;
-        while (state != std::future_status::ready && !m_stopping && std::chrono::steady_clock::now() < until)
-            state = first.future.wait_for(50ms);
+        for (auto steps = alert_written_most / step; steps > 0 && state != std::future_status::ready && !m_task.stopping(); --steps)
+            state = first.future.wait_for(step);
         if (state == std::future_status::ready) {
             if (first.future.get().code == base::ErrorCode::ok) return true;
             continue;
         }
         comes = true;  // that disk stands still
-        if (repeat == Repeat::no || m_stopping) return true;
+        if (repeat == Repeat::no || m_task.stopping()) return true;
     }
     return comes;
 }
@@ -347,8 +341,8 @@ void AlertEvaluator::notify_transitions() {
 }
 
 void AlertEvaluator::write_turns() {
-    const auto until = std::chrono::steady_clock::now() + alert_written_most;  // the payments of that time are to be judged, too
-    while (!m_stopping && std::chrono::steady_clock::now() < until) {
+    const auto until = m_host.clock().now() + alert_written_most;  // the payments of that time are to be judged, too
+    while (!m_task.stopping() && m_host.clock().now() < until) {
         Record note;
         {
             std::lock_guard lock(m_mutex);

@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Keeps the cluster's rules, and judges by them what happens to payments: a thread `rules` follows the hub and holds up nobody. What it
-// finds is written into a node's log (events/alert.h), and rings on the ways that the rule names. Calls that change something wait for a
-// disk: on a worker.
+// Stores the cluster's alert rules and evaluates them in a periodic task that follows the hub. Alerts are written to a node's log
+// (events/alert.h) and sent to the channels that their rule names. Calls that change something wait for a disk, so make them on a worker.
 #pragma once
-#include <atomic>
-#include <condition_variable>
 #include <deque>
 #include <map>
 #include <mutex>
 #include <optional>
 #include <string>
-#include <thread>
 
 #include "alerts/channels/metrics_server.h"
 #include "alerts/channels/notifier.h"
@@ -19,6 +15,7 @@
 #include "alerts/rules/notified_channels.h"
 #include "alerts/rules/payments.h"
 #include "alerts/rules/totals.h"
+#include "base/periodic_task.h"
 #include "service/actions/approval_expirer.h"
 #include "service/alerts/schedule_alert.h"
 #include "service/host/host.h"
@@ -89,9 +86,8 @@ class AlertEvaluator {
     Host& m_host;
     const std::string m_path, m_notified_path;  // empty: no file
     const std::int64_t m_started_ns;
-    mutable std::mutex m_mutex;  // what follows
-    std::condition_variable m_changed;
-    std::atomic<bool> m_stopping{false};
+    mutable std::mutex m_mutex;       // what follows
+    base::Clock::Time m_next_reload;  // of a rule file that is unreadable
     base::Error m_unreadable{base::ErrorCode::ok, {}};
     rules::Book m_book;
     std::map<std::string, Kept> m_gauges;
@@ -108,7 +104,7 @@ class AlertEvaluator {
     std::int64_t m_test_since = 0, m_test_until = 0;  // an alert of nobody, for whoever tries the window
     Worker m_keeper{"rules-told"};                    // a disk that stands still holds up no alert
     channels::Notifier m_alert_notifier;
-    std::thread m_thread;
+    base::PeriodicTask m_task;
 };
 
 }  // namespace indoubt::operators

@@ -2,6 +2,7 @@
 #include "service/alerts/schedule_alert.h"
 
 #include <algorithm>
+#include <chrono>
 #include <cstddef>
 #include <vector>
 
@@ -43,8 +44,7 @@ ScheduleAlert::ScheduleAlert(const events::Alert& last, std::int64_t hlc)
       m_reported_ns(hlc),
       m_text(last.firing ? last.text : std::string()) {}
 
-std::optional<events::Alert> ScheduleAlert::update(const view::View& view) {
-    const auto now = std::chrono::steady_clock::now();
+std::optional<events::Alert> ScheduleAlert::update(const view::View& view, base::Clock::Time now) {
     if (view.scheduled_version() == m_version || now < m_next_update) return std::nullopt;
     m_version = view.scheduled_version();
     m_next_update = now + schedule_read_every;

@@ -2,11 +2,11 @@
 // The built-in alert for scheduled payments that were refused or have expired. It fires until an operator acknowledges it, and again at
 // the next failure. It is logged like the alert of a rule, and its last record restores its state after a restart. Not thread-safe.
 #pragma once
-#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
 
+#include "base/clock.h"
 #include "events/alert.h"
 #include "view/fold/view.h"
 
@@ -19,7 +19,7 @@ class ScheduleAlert {
     ScheduleAlert(const events::Alert& last, std::int64_t hlc);
 
     // Returns the alert if it fires now, or if further failures have changed its text.
-    std::optional<events::Alert> update(const view::View& view);
+    std::optional<events::Alert> update(const view::View& view, base::Clock::Time now);
     // Covers the failures that the alert has reported so far.
     void acknowledge();
     std::int64_t since_ns() const { return m_since_ns; }  // 0: it is not firing
@@ -29,7 +29,7 @@ class ScheduleAlert {
     std::int64_t m_acknowledged_ns = 0, m_reported_ns = 0;  // failures up to these times
     std::string m_text;
     std::uint64_t m_version = 0;  // of the scheduled payments in the view
-    std::chrono::steady_clock::time_point m_next_update;
+    base::Clock::Time m_next_update;
 };
 
 }  // namespace indoubt::operators

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/payments/authorisation_expiry.h"
 
-#include <pthread.h>
-
 #include <algorithm>
 #include <chrono>
 #include <utility>
@@ -37,45 +35,33 @@ bool has_reserved_money(const view::View& view) {
 }  // namespace
 
 AuthorisationExpiry::AuthorisationExpiry(Host& host, Release release)
-    : m_host(host), m_release(std::move(release)), m_started_ns(host.now_ns()), m_thread([this] { run(); }) {}
+    : m_host(host),
+      m_release(std::move(release)),
+      m_started_ns(host.now_ns()),
+      m_task(host.clock(), "operator-expiry", expiry_tick, [this] { run(); }) {
+    m_task.start();
+}
 
 void AuthorisationExpiry::add(const events::Payment& authorisation) {
     const std::lock_guard lock(m_mutex);
     m_schedule.insert({authorisation.expires_at_ns, authorisation.idempotency_key});
 }
 
-void AuthorisationExpiry::stop() {
-    {
-        const std::lock_guard lock(m_mutex);
-        m_stopping = true;
-    }
-    m_wakeup.notify_all();
-    if (m_thread.joinable()) m_thread.join();
-}
-
 // The wall clock is read at every tick, because it may be set and the computer may sleep.
 void AuthorisationExpiry::run() {
-    pthread_setname_np(pthread_self(), "operator-expiry");
-    bool loaded = false;
-    int failed_loads = 0;
-    std::int64_t next_load_ns = 0;
+    if (!m_loaded && m_host.now_ns() >= m_next_load_ns && m_host.hub().with_view(has_reserved_money)) {
+        m_loaded = load();
+        m_next_load_ns = m_host.now_ns() + expiry_backoff_ns(++m_load_attempts);
+    }
     std::unique_lock lock(m_mutex);
-    while (!m_wakeup.wait_for(lock, expiry_tick, [this] { return m_stopping.load(); })) {
+    while (!m_task.stopping() && !m_schedule.empty() && m_schedule.begin()->due_ns <= m_host.now_ns()) {
+        Entry entry = std::move(m_schedule.extract(m_schedule.begin()).value());
         lock.unlock();
-        if (!loaded && m_host.now_ns() >= next_load_ns && m_host.hub().with_view(has_reserved_money)) {
-            loaded = load();
-            next_load_ns = m_host.now_ns() + expiry_backoff_ns(++failed_loads);
-        }
+        const bool done = expire(entry);
         lock.lock();
-        while (!m_stopping && !m_schedule.empty() && m_schedule.begin()->due_ns <= m_host.now_ns()) {
-            Entry entry = std::move(m_schedule.extract(m_schedule.begin()).value());
-            lock.unlock();
-            const bool done = expire(entry);
-            lock.lock();
-            if (done) continue;
-            entry.due_ns = m_host.now_ns() + expiry_backoff_ns(++entry.attempts);
-            m_schedule.insert(std::move(entry));
-        }
+        if (done) continue;
+        entry.due_ns = m_host.now_ns() + expiry_backoff_ns(++entry.attempts);
+        m_schedule.insert(std::move(entry));
     }
 }
 
@@ -99,7 +85,7 @@ bool AuthorisationExpiry::load() {
     const view::View seen = m_host.hub().with_view([](const view::View& now) { return now; });
     for (std::size_t i = 0; i < seen.size(); ++i)
         if (const auto& one = seen.at(i); one.payment && one.payment->expires_at_ns != 0) take(seen.find(one.xid));
-    const auto stopping = [this] { return m_stopping.load(); };
+    const auto stopping = [this] { return m_task.stopping(); };
     const bool searched = each_logged_payment(m_host, seen, whole_text(events::expiry_marker), m_started_ns, stopping, take);
     schedule_batch();
     return searched && complete;

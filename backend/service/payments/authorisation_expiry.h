@@ -2,15 +2,13 @@
 // Releases authorisations when they expire. The expiry is a field of the authorisation, so the nodes' logs are the only stored state:
 // after a restart the schedule is rebuilt from them. Any thread.
 #pragma once
-#include <atomic>
-#include <condition_variable>
 #include <cstdint>
 #include <functional>
 #include <mutex>
 #include <set>
 #include <string>
-#include <thread>
 
+#include "base/periodic_task.h"
 #include "service/accounts/chain.h"
 
 namespace indoubt::operators {
@@ -21,12 +19,9 @@ class AuthorisationExpiry {
     using Release = std::function<void(const ChainLink&)>;
 
     AuthorisationExpiry(Host& host, Release release);
-    ~AuthorisationExpiry() { stop(); }
-    AuthorisationExpiry(const AuthorisationExpiry&) = delete;
-    AuthorisationExpiry& operator=(const AuthorisationExpiry&) = delete;
 
     void add(const events::Payment& authorisation);
-    void stop();
+    void stop() { m_task.stop(); }
 
   private:
     struct Entry {
@@ -43,11 +38,12 @@ class AuthorisationExpiry {
     Host& m_host;
     const Release m_release;
     const std::int64_t m_started_ns;
+    bool m_loaded = false;  // this and the next two are used by m_task only
+    int m_load_attempts = 0;
+    std::int64_t m_next_load_ns = 0;
     std::mutex m_mutex;
-    std::condition_variable m_wakeup;
     std::set<Entry> m_schedule;  // guarded by m_mutex
-    std::atomic<bool> m_stopping = false;
-    std::thread m_thread;
+    base::PeriodicTask m_task;
 };
 
 }  // namespace indoubt::operators

@@ -3,12 +3,11 @@
 // If a bank cannot pay, settlement is retried every five minutes. Every step is an ordinary payment (payments/clearing/payments.h), so
 // this class has no durable state. Calls wait for payments and must run on a worker.
 #pragma once
-#include <condition_variable>
 #include <mutex>
 #include <optional>
 #include <set>
-#include <thread>
 
+#include "base/periodic_task.h"
 #include "payments/clearing/guarantee.h"
 #include "payments/clearing/windows.h"
 #include "service/payments/admission.h"
@@ -54,10 +53,7 @@ std::vector<clearing::Window> closed_windows(Host& host, NodeId agent, base::Cur
 class SettlementScheduler {
   public:
     SettlementScheduler(Host& host, PaymentAdmission& admission);
-    ~SettlementScheduler();
-    SettlementScheduler(const SettlementScheduler&) = delete;
-    SettlementScheduler& operator=(const SettlementScheduler&) = delete;
-    void stop();
+    void stop() { m_task.stop(); }
 
     Result<SettlementPayments> execute(const SettlementOrder& order);
 
@@ -67,7 +63,6 @@ class SettlementScheduler {
 
     static base::Error not_set_up();
 
-    void run();
     void by_itself();
     void open_missing();
     Result<> make_agent(NodeId agent, const events::OperatorNote& by);
@@ -89,16 +84,13 @@ class SettlementScheduler {
 
     Host& m_host;
     PaymentAdmission& m_admission;
-    std::mutex m_turn;   // one payment of clearing at a time: each rests on what the one before has left
-    std::mutex m_mutex;  // what follows
-    std::condition_variable m_changed;
-    bool m_stopping = false;
-    std::thread m_thread;
-    std::int64_t m_minute = 0;  // of the day, when m_thread looked last; its own
+    std::mutex m_turn;          // one payment of clearing at a time: each rests on what the one before has left
+    std::int64_t m_minute = 0;  // the minute of the day at the last run; used by m_task only
     // The currencies whose window is still to be closed by itself, and when that is tried again. m_turn
     std::set<Currency> m_unclosed;
     std::int64_t m_close_at_ns = 0;
     std::int64_t m_again_at_ns;  // what may still be due is tried again, also after a start; 0: nothing is. m_turn
+    base::PeriodicTask m_task;
 };
 
 }  // namespace indoubt::operators

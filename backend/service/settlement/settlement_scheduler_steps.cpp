@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // When windows are closed and settled: on an order, at their hours, and again where that did not get through.
-#include <pthread.h>
 
 #include <algorithm>
 #include <chrono>
@@ -40,30 +39,12 @@ base::Error SettlementScheduler::not_set_up() {
 }
 
 SettlementScheduler::SettlementScheduler(Host& host, PaymentAdmission& admission)
-    : m_host(host), m_admission(admission), m_minute(minute_of_day(host.now_ns())), m_again_at_ns(host.now_ns() + again_after_ns) {
-    m_thread = std::thread([this] {
-        pthread_setname_np(pthread_self(), "settlement");
-        run();
-    });
-}
-
-SettlementScheduler::~SettlementScheduler() { stop(); }
-
-void SettlementScheduler::stop() {
-    {
-        std::lock_guard lock(m_mutex);
-        m_stopping = true;
-    }
-    m_changed.notify_all();
-    if (m_thread.joinable()) m_thread.join();
-}
-
-void SettlementScheduler::run() {
-    for (std::unique_lock lock(m_mutex); !m_changed.wait_for(lock, looks_for_due_every, [this] { return m_stopping; });) {
-        lock.unlock();
-        by_itself();
-        lock.lock();
-    }
+    : m_host(host),
+      m_admission(admission),
+      m_minute(minute_of_day(host.now_ns())),
+      m_again_at_ns(host.now_ns() + again_after_ns),
+      m_task(host.clock(), "settlement", looks_for_due_every, [this] { by_itself(); }) {
+    m_task.start();
 }
 
 // A window that nobody closed while this program was away is closed with the next one.

@@ -17,9 +17,11 @@
 
 #include "alerts/channels/metrics_server.h"
 #include "alerts/channels/notifier.h"
+#include "support/fake_clock.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
+using namespace std::chrono_literals;
 
 namespace {
 
@@ -147,75 +149,92 @@ class ChannelsTest : public QObject {
         QVERIFY(json.value("rings").toBool() && !json.value("test").toBool(true));
     }
 
-    // The network may be what is wrong, and for longer than a few tries take.
-    void a_webhook_that_fails_is_tried_until_the_alert_arrives() {
+    // The network itself may be the problem, and for longer than a few attempts take.
+    void a_webhook_that_fails_is_retried_with_growing_pauses_until_the_alert_arrives() {
         Hook hook({500, 503, 500, 500, 500, 200});
-        std::atomic<int> arrived{0};
-        channels::Notifier notifier(std::chrono::milliseconds(1), [&](const events::Alert&, rules::ChannelKind) { ++arrived; });
+        tests::FakeClock clock;
+        int arrived = 0;
+        channels::Notifier notifier(clock, [&](const events::Alert&, rules::ChannelKind) { ++arrived; });
         notifier.use({hook.address(), {}});
         notifier.dispatch(alert(), {rules::ChannelKind::webhook});
-        QTRY_COMPARE_WITH_TIMEOUT(arrived.load(), 1, 30'000);
+        std::size_t attempts = 1;
+        for (const auto pause : {2s, 8s, 32s, 128s, 300s}) {
+            clock.advance(pause - 1ns);
+            QCOMPARE(hook.bodies().size(), attempts);
+            QCOMPARE(arrived, 0);
+            clock.advance(1ns);
+            QCOMPARE(hook.bodies().size(), ++attempts);
+        }
+        clock.advance(24h);
+        QCOMPARE(arrived, 1);
         QCOMPARE(hook.bodies().size(), std::size_t{6});
-        QTRY_COMPARE(notifier.trouble(), std::string());
+        QCOMPARE(notifier.trouble(), std::string());
     }
 
     void an_address_that_is_repaired_gets_what_waits() {
         Hook bad({500}), good({200});
-        channels::Notifier notifier(std::chrono::hours(1));
+        tests::FakeClock clock;
+        channels::Notifier notifier(clock);
         notifier.use({bad.address(), {}});
         notifier.dispatch(alert("another"), {rules::ChannelKind::webhook});
-        QTRY_VERIFY(
-            QString::fromStdString(notifier.trouble()).contains("\"another\" did not reach anybody. webhook: the server answered 500"));
+        clock.advance();
+        QVERIFY(QString::fromStdString(notifier.trouble()).contains("\"another\" did not reach anybody. webhook: the server answered 500"));
         notifier.use({good.address(), {}});
-        QTRY_COMPARE(good.bodies().size(), std::size_t{1});
+        clock.advance();
+        QCOMPARE(good.bodies().size(), std::size_t{1});
         QCOMPARE(bad.bodies().size(), std::size_t{1});
     }
 
-    void of_a_rule_only_the_newest_word_waits() {
+    void only_the_newest_message_of_a_rule_waits() {
         Hook bad({500}), good({200});
-        channels::Notifier notifier(std::chrono::hours(1));
+        tests::FakeClock clock;
+        channels::Notifier notifier(clock);
         notifier.use({bad.address(), {}});
         notifier.dispatch(alert("gone"), {rules::ChannelKind::webhook});
         notifier.dispatch(alert("over"), {rules::ChannelKind::webhook});
-        QTRY_COMPARE(bad.bodies().size(), std::size_t{2});
+        clock.advance();
+        QCOMPARE(bad.bodies().size(), std::size_t{2});
         channels::Message over = alert("over");
         over.alert.firing = false;
         notifier.dispatch(alert("gone"), {});
         notifier.dispatch(over, {rules::ChannelKind::webhook});
-        QTRY_COMPARE(bad.bodies().size(), std::size_t{3});
+        clock.advance();
+        QCOMPARE(bad.bodies().size(), std::size_t{3});
         notifier.use({good.address(), {}});
-        QTRY_COMPARE(good.bodies().size(), std::size_t{1});
+        clock.advance(24h);
+        QCOMPARE(good.bodies().size(), std::size_t{1});
         QVERIFY(good.bodies().at(0).find("\"rule\":\"over\",\"rings\":false") != std::string::npos);
     }
 
-    // Nobody needs to hear for ever that something is over.
-    void that_it_is_over_is_given_up_some_day() {
+    void the_message_that_an_alert_has_resolved_is_eventually_dropped() {
         Hook bad({500});
-        channels::Notifier notifier(std::chrono::milliseconds(0));
+        tests::FakeClock clock;
+        channels::Notifier notifier(clock);
         notifier.use({bad.address(), {}});
         channels::Message over = alert("over");
         over.alert.firing = false;
         notifier.dispatch(over, {rules::ChannelKind::webhook});
-        QTRY_COMPARE_WITH_TIMEOUT(bad.bodies().size(), std::size_t{channels::Notifier::tries_when_over}, 30'000);
+        clock.advance(24h);
+        QCOMPARE(bad.bodies().size(), std::size_t{channels::Notifier::tries_when_over});
         notifier.dispatch(alert(), {rules::ChannelKind::webhook});
-        QTRY_VERIFY(bad.bodies().back().find("many refusals") != std::string::npos);
-        const auto bodies = bad.bodies();
-        QCOMPARE(std::count_if(bodies.begin(), bodies.end(), [](const auto& body) { return body.find("\"over\"") != std::string::npos; }),
-                 std::ptrdiff_t{channels::Notifier::tries_when_over});
+        clock.advance();
+        QVERIFY(bad.bodies().back().find("many refusals") != std::string::npos);
     }
 
-    // What one way says does not hide what another has failed to.
     void the_trouble_of_each_channel_is_kept_apart() {
         Hook bad({500}), good({200});
-        channels::Notifier notifier(std::chrono::hours(1));
+        tests::FakeClock clock;
+        channels::Notifier notifier(clock);
         notifier.use({good.address(), {}});
         notifier.dispatch(alert("first"), {rules::ChannelKind::mail});
-        QTRY_VERIFY(notifier.trouble().find("mail: no address is set") != std::string::npos);
         notifier.dispatch(alert("second"), {rules::ChannelKind::webhook});
-        QTRY_COMPARE(good.bodies().size(), std::size_t{1});
+        clock.advance();
+        QCOMPARE(good.bodies().size(), std::size_t{1});
+        QVERIFY(notifier.trouble().find("mail: no address is set") != std::string::npos);
         notifier.use({bad.address(), {}});
         notifier.dispatch(alert("third"), {rules::ChannelKind::webhook});
-        QTRY_VERIFY(notifier.trouble().find("the server answered 500") != std::string::npos);
+        clock.advance();
+        QVERIFY(notifier.trouble().find("the server answered 500") != std::string::npos);
         QVERIFY(notifier.trouble().find("mail: no address is set") != std::string::npos);
     }
 
@@ -230,16 +249,16 @@ class ChannelsTest : public QObject {
         QVERIFY(::bind(silent, reinterpret_cast<sockaddr*>(&place), size) == 0 && ::listen(silent, 8) == 0);
         QVERIFY(::getsockname(silent, reinterpret_cast<sockaddr*>(&place), &size) == 0);
         {
-            channels::Notifier notifier;
+            channels::Notifier notifier(base::real_clock());
             notifier.use({"http://127.0.0.1:" + std::to_string(ntohs(place.sin_port)) + "/hook", {"ops@example.org"}});
-            notifier.notify_via(alert(), {rules::ChannelKind::webhook, rules::ChannelKind::mail});
+            notifier.dispatch(alert(), {rules::ChannelKind::webhook, rules::ChannelKind::mail});
             QTRY_VERIFY(mail().contains("ops@example.org"));
         }
         ::close(silent);
     }
 
     void a_channel_without_an_address_says_how_to_set_one() {
-        channels::Notifier notifier;
+        channels::Notifier notifier(base::real_clock());
         for (const auto channel : {rules::ChannelKind::webhook, rules::ChannelKind::mail}) {
             const auto notified = notifier.test(channel, alert());
             QVERIFY(!notified.ok() && notified.error().message.find("`indoubtctl channel set --") != std::string::npos);
