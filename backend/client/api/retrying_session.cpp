@@ -2,10 +2,11 @@
 #include "client/api/retrying_session.h"
 
 #include <chrono>
-#include <condition_variable>
 #include <map>
 #include <mutex>
-#include <thread>
+#include <optional>
+
+#include "base/periodic_task.h"
 
 namespace indoubt::workload {
 
@@ -23,9 +24,8 @@ class PatientSession final : public client::SubmitSession {
         {
             const std::lock_guard lock(m_mutex);
             m_closing = true;
-            m_changed.notify_all();
         }
-        if (m_thread.joinable()) m_thread.join();
+        if (m_retries) m_retries->stop();
         m_session.reset();  // whatever is under way is answered
         for (const auto& [due, order] : m_due)
             order->done(base::unavailable("nothing was paid, and the session was closed before it was tried again"));
@@ -64,11 +64,11 @@ class PatientSession final : public client::SubmitSession {
             const std::lock_guard lock(m_mutex);
             const auto due = Clock::now() + order->pause;
             if (!m_closing && due < order->end) {
+                if (!m_retries) m_retries.emplace(base::real_clock(), "retries", base::PeriodicTask::on_request, [this] { send_due(); });
+                m_retries->wake(order->pause);
                 order->pause = std::min(order->pause * 2, std::chrono::milliseconds(m_patience.most_ms));
                 ++order->tries;
                 m_due.emplace(due, order);
-                if (!m_thread.joinable()) m_thread = std::thread([this] { run(); });
-                m_changed.notify_all();
                 return;
             }
         }
@@ -77,30 +77,24 @@ class PatientSession final : public client::SubmitSession {
         order->done(last);
     }
 
-    void run() {
+    void send_due() {
         std::unique_lock lock(m_mutex);
-        while (!m_closing) {
-            if (m_due.empty()) {
-                m_changed.wait(lock);
-            } else if (const auto due = m_due.begin()->first; Clock::now() < due) {
-                m_changed.wait_until(lock, due);
-            } else {
-                const OrderPtr order = m_due.begin()->second;
-                m_due.erase(m_due.begin());
-                lock.unlock();
-                send(order);
-                lock.lock();
-            }
+        while (!m_closing && !m_due.empty()) {
+            if (const auto left = m_due.begin()->first - Clock::now(); left.count() > 0) return m_retries->wake(left);
+            const OrderPtr order = m_due.begin()->second;
+            m_due.erase(m_due.begin());
+            lock.unlock();
+            send(order);
+            lock.lock();
         }
     }
 
     std::unique_ptr<client::SubmitSession> m_session;
     const Patience m_patience;
     std::mutex m_mutex;
-    std::condition_variable m_changed;
     std::multimap<Clock::time_point, OrderPtr> m_due;  // to be tried again
-    std::thread m_thread;                              // there is one from the first of them on
     bool m_closing = false;
+    std::optional<base::PeriodicTask> m_retries;  // created for the first retry
 };
 
 }  // namespace

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/config/memory.h"
 
-#include <pthread.h>
-
 #include <algorithm>
 #include <chrono>
 
@@ -35,29 +33,18 @@ operators::HubLimits part_of(const operators::HubLimits& share, double part) {
 }
 
 MemoryKeeper::MemoryKeeper(operators::Hub& hub, const operators::HubLimits& share, int memory_mb)
-    : m_hub(hub), m_share(share), m_allowance(static_cast<std::size_t>(memory_mb) * 1'000'000), m_thread([this] {
-          pthread_setname_np(pthread_self(), "memory");
-          run();
-      }) {}
-
-MemoryKeeper::~MemoryKeeper() {
-    {
-        std::lock_guard lock(m_mutex);
-        m_stopping = true;
-    }
-    m_wake.notify_all();
-    m_thread.join();
+    : m_hub(hub),
+      m_share(share),
+      m_allowance(static_cast<std::size_t>(memory_mb) * 1'000'000),
+      m_task(base::real_clock(), "memory", look_every, [this] { run(); }) {
+    m_task.start();
 }
 
 void MemoryKeeper::run() {
-    double part = 1;
-    std::unique_lock lock(m_mutex);
-    for (int look = 1; !m_wake.wait_for(lock, look_every, [this] { return m_stopping; }); ++look) {
-        const base::MemoryUse use = base::memory_use();
-        base::give_spare_back(use);
-        if (look % looks_a_judgement != 0) continue;
-        if (const double now = base::part_of_share(part, use); now != part) m_hub.limit(part_of(m_share, part = now));
-    }
+    const base::MemoryUse use = base::memory_use();
+    base::give_spare_back(use);
+    if (++m_runs % looks_a_judgement != 0) return;
+    if (const double now = base::part_of_share(m_part, use); now != m_part) m_hub.limit(part_of(m_share, m_part = now));
 }
 
 }  // namespace indoubt::cluster

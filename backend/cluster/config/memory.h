@@ -2,11 +2,9 @@
 // How the memory that a cluster may take is shared out between what it shows of the past: events for consoles that come later, payments
 // that are over, and each node's trace. What is open, and accounts, stay whatever they take; what leaves is on disk.
 #pragma once
-#include <condition_variable>
 #include <cstddef>
-#include <mutex>
-#include <thread>
 
+#include "base/periodic_task.h"
 #include "base/process_memory.h"
 #include "service/hub/hub.h"
 
@@ -27,17 +25,15 @@ operators::HubLimits part_of(const operators::HubLimits& share, double part);
 class MemoryKeeper {
   public:
     MemoryKeeper(operators::Hub& hub, const operators::HubLimits& share, int memory_mb);
-    ~MemoryKeeper();
 
   private:
     void run();
     operators::Hub& m_hub;
     const operators::HubLimits m_share;
     const base::MemoryAllowance m_allowance;
-    std::mutex m_mutex;
-    std::condition_variable m_wake;
-    bool m_stopping = false;
-    std::thread m_thread;
+    double m_part = 1;  // of its share that the hub may use
+    unsigned m_runs = 0;
+    base::PeriodicTask m_task;
 };
 
 }  // namespace indoubt::cluster

@@ -4,14 +4,13 @@
 // tries again within a minute counts once. The payments themselves it hands on at once, for rules that count only some of them.
 #pragma once
 #include <chrono>
-#include <condition_variable>
 #include <cstdint>
 #include <map>
 #include <mutex>
 #include <string>
-#include <thread>
 #include <utility>
 
+#include "base/periodic_task.h"
 #include "cluster/control/recent_keys.h"
 #include "cluster/node/clock.h"
 #include "service/hub/hub.h"
@@ -21,9 +20,6 @@ namespace indoubt::cluster {
 class Rejections {
   public:
     Rejections(operators::Hub& hub, const HostClock& clock);  // before the hub starts
-    ~Rejections() { stop(); }
-    Rejections(const Rejections&) = delete;
-    Rejections& operator=(const Rejections&) = delete;
 
     // Any thread, quick. `protocol`: what the payment would have been made by.
     void add(base::NodeId node, const std::string& why, events::PaymentPtr payment, const events::ProtocolChoice& protocol);
@@ -31,21 +27,18 @@ class Rejections {
 
   private:
     using Time = std::chrono::steady_clock::time_point;
-    void run();
-    void tell();  // m_mutex
+    void report();
 
     operators::Hub& m_hub;
     operators::HubSource& m_source;
     const HostClock& m_clock;
-    std::mutex m_mutex;  // what follows
-    std::condition_variable m_changed;
+    std::mutex m_mutex;                                                      // what follows
     std::map<std::pair<base::NodeId, std::string>, std::uint64_t> m_counts;  // not told yet: by who was away, and why
     RecentKeys m_keys;                                                       // of payments that were counted
     Time m_since, m_latest;                                                  // the first one turned away, and the last
     std::int64_t m_latest_hlc = 0;
     std::uint64_t m_reported = 0;
-    bool m_stopping = false;
-    std::thread m_thread;
+    base::PeriodicTask m_task{base::real_clock(), "rejections", base::PeriodicTask::on_request, [this] { report(); }};
 };
 
 }  // namespace indoubt::cluster

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/repair/log_repairer.h"
 
-#include <pthread.h>
-
 #include <algorithm>
 #include <chrono>
 #include <future>
+#include <thread>
 
 #include "engine/runtime/repair_records.h"
 
@@ -53,35 +52,18 @@ bool settled(const storage::SqliteLog& log) {
 
 }  // namespace
 
-LogRepairer::LogRepairer(Cluster cluster) : m_cluster(std::move(cluster)) {
-    m_thread = std::thread([this] {
-        pthread_setname_np(pthread_self(), "mender");
-        run();
-    });
-}
-
-LogRepairer::~LogRepairer() { stop(); }
-
-void LogRepairer::stop() {
-    {
-        const std::lock_guard lock(m_mutex);
-        m_stopping = true;
-    }
-    m_changed.notify_all();
-    if (m_thread.joinable()) m_thread.join();
+LogRepairer::LogRepairer(Cluster cluster)
+    : m_cluster(std::move(cluster)), m_task(base::real_clock(), "log-repair", between_looks, [this] { run(); }) {
+    m_task.start();
 }
 
 void LogRepairer::run() {
-    for (std::unique_lock lock(m_mutex); !m_changed.wait_for(lock, between_looks, [this] { return m_stopping.load(); });) {
-        lock.unlock();
-        for (Node* node : m_cluster.nodes) {
-            const auto life = node->reach();
-            if (!life) continue;
-            Care& care = m_cares[node];
-            if (care.incarnation != (*life)->incarnation()) care = {(*life)->incarnation(), (*life)->losses().unread(), {}, {}, 0, {}};
-            look_after(*node, **life, care);
-        }
-        lock.lock();
+    for (Node* node : m_cluster.nodes) {
+        const auto life = node->reach();
+        if (!life) continue;
+        Care& care = m_cares[node];
+        if (care.incarnation != (*life)->incarnation()) care = {(*life)->incarnation(), (*life)->losses().unread(), {}, {}, 0, {}};
+        look_after(*node, **life, care);
     }
 }
 
@@ -156,7 +138,7 @@ std::optional<std::uint64_t> LogRepairer::read_through(Life& witness, Life& life
     std::vector<events::RecordPtr> records;
     for (std::uint64_t lsn = first_from(witness, life.whole_until() - apart_most_ns);;) {
         const auto page = witness.read(lsn, page_records);
-        if (!page || m_stopping) return std::nullopt;
+        if (!page || m_task.stopping()) return std::nullopt;
         for (const auto& event : *page) proofs.read(event, records);
         const bool over = page->size() < page_records;
         if (over) proofs.end(records);
@@ -196,7 +178,7 @@ std::optional<std::uint64_t> LogRepairer::tell(Life& life, std::vector<events::R
     if (!life.amend(std::exchange(records, {}), [promise](const runtime::OutAnswer& said) { promise->set_value(said); }))
         return std::nullopt;
     for (auto left = answer_most; answer.wait_for(between_looks) != std::future_status::ready; left -= between_looks)
-        if (m_stopping || left < between_looks) return std::nullopt;
+        if (m_task.stopping() || left < between_looks) return std::nullopt;
     const auto said = answer.get();
     if (said.code != base::ErrorCode::ok) return std::nullopt;
     return std::strtoull(said.text.c_str(), nullptr, 10);

@@ -3,14 +3,11 @@
 // idempotency keys were used. One thread, page by page, while the cluster runs; until it is done the node takes no new payments, or it
 // would judge them by books that are not whole.
 #pragma once
-#include <atomic>
-#include <condition_variable>
 #include <functional>
 #include <map>
-#include <mutex>
 #include <set>
-#include <thread>
 
+#include "base/periodic_task.h"
 #include "cluster/node/node.h"
 
 namespace indoubt::cluster {
@@ -24,8 +21,7 @@ class LogRepairer {
         std::function<void(const std::string& line)> log;
     };
     explicit LogRepairer(Cluster cluster);
-    ~LogRepairer();
-    void stop();
+    void stop() { m_task.stop(); }
 
   private:
     // Of one life of a node, as far as it has been looked after.
@@ -49,11 +45,8 @@ class LogRepairer {
     std::uint64_t suppose(const Node& node, Life& life, Care& care);
 
     const Cluster m_cluster;
-    std::map<const Node*, Care> m_cares;  // on its own thread
-    std::mutex m_mutex;
-    std::condition_variable m_changed;
-    std::atomic<bool> m_stopping{false};
-    std::thread m_thread;
+    std::map<const Node*, Care> m_cares;  // used by m_task only
+    base::PeriodicTask m_task;
 };
 
 }  // namespace indoubt::cluster

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/xa/decision_reader.h"
 
-#include <pthread.h>
-
 #include <algorithm>
 #include <chrono>
 #include <iterator>
@@ -35,26 +33,11 @@ std::vector<base::Xid> undecided(const operators::Hub& hub) {
 }  // namespace
 
 DecisionReader::DecisionReader(const Members& members, operators::Hub& hub, ForeignTransactions& transactions)
-    : m_members(members), m_hub(hub), m_transactions(transactions), m_thread([this] { run(); }) {}
-
-DecisionReader::~DecisionReader() {
-    {
-        std::lock_guard lock(m_mutex);
-        m_stopping = true;
-    }
-    m_wake.notify_all();
-    m_thread.join();
-}
-
-void DecisionReader::run() {
-    pthread_setname_np(pthread_self(), "db-decisions");
-    std::unique_lock lock(m_mutex);
-    while (!m_stopping) {
-        lock.unlock();
-        read(undecided(m_hub));
-        lock.lock();
-        m_wake.wait_for(lock, between_readings, [this] { return m_stopping; });
-    }
+    : m_members(members),
+      m_hub(hub),
+      m_transactions(transactions),
+      m_task(base::real_clock(), "db-decisions", between_readings, [this] { read(undecided(m_hub)); }) {
+    m_task.wake();
 }
 
 events::Outcome DecisionReader::read_for(const base::Xid& xid) { return read({xid}); }

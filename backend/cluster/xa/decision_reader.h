@@ -3,13 +3,12 @@
 // the transactions that wait here. A recorded decision is one from then on; that there is none is a note, for its manager may still be at
 // it.
 #pragma once
-#include <condition_variable>
 #include <map>
 #include <mutex>
 #include <string>
-#include <thread>
 #include <vector>
 
+#include "base/periodic_task.h"
 #include "cluster/xa/foreign_transactions.h"
 
 namespace indoubt::cluster {
@@ -17,11 +16,9 @@ namespace indoubt::cluster {
 class DecisionReader {
   public:
     DecisionReader(const Members& members, operators::Hub& hub, ForeignTransactions& transactions);
-    ~DecisionReader();
     events::Outcome read_for(const base::Xid& xid);  // reads the logs now; none unless they record a decision
 
   private:
-    void run();
     events::Outcome read(const std::vector<base::Xid>& waiting);  // of the last that is decided
 
     const Members& m_members;
@@ -29,10 +26,7 @@ class DecisionReader {
     ForeignTransactions& m_transactions;
     std::mutex m_reading;
     std::map<base::Xid, std::string> m_noted;  // what was written down last, where that is no decision
-    std::mutex m_mutex;
-    std::condition_variable m_wake;
-    bool m_stopping = false;
-    std::thread m_thread;
+    base::PeriodicTask m_task;
 };
 
 }  // namespace indoubt::cluster
