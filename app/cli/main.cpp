@@ -104,7 +104,7 @@ int main(int argc, char** argv) {
         if (code == 0) return finish_output(exit_ok);
         // Parsing broke off before it may have come to --json: the words themselves are asked.
         if (std::any_of(argv + 1, argv + argc, [](const char* word) { return std::string_view(word) == "--json"; }))
-            context.print({{"error", {{"code", "INVALID_ARGUMENT"}, {"message", explain(app, error)}}}});
+            context.print({{"error", error_json(indoubt::base::invalid_argument(explain(app, error)))}});
         return finish_output(exit_bad_input);
     } catch (const std::system_error& error) {
         if (std::ferror(stdout) == 0) throw;  // not of printing

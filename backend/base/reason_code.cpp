@@ -8,12 +8,11 @@ namespace indoubt::base {
 namespace {
 
 constexpr std::pair<ReasonCode, std::string_view> reason_names[] = {
-    {ReasonCode::approval_pending, "APPROVAL_PENDING"},   {ReasonCode::request_superseded, "REQUEST_SUPERSEDED"},
-    {ReasonCode::request_expired, "REQUEST_EXPIRED"},     {ReasonCode::request_withdrawn, "REQUEST_WITHDRAWN"},
-    {ReasonCode::request_declined, "REQUEST_DECLINED"},   {ReasonCode::approved_not_carried_out, "APPROVED_NOT_CARRIED_OUT"},
-    {ReasonCode::data_too_new, "DATA_TOO_NEW"},           {ReasonCode::data_in_use, "DATA_IN_USE"},
-    {ReasonCode::address_in_use, "ADDRESS_IN_USE"},       {ReasonCode::port_in_use, "PORT_IN_USE"},
-    {ReasonCode::token_unavailable, "TOKEN_UNAVAILABLE"},
+    {ReasonCode::approval_pending, "APPROVAL_PENDING"}, {ReasonCode::request_superseded, "REQUEST_SUPERSEDED"},
+    {ReasonCode::request_expired, "REQUEST_EXPIRED"},   {ReasonCode::request_withdrawn, "REQUEST_WITHDRAWN"},
+    {ReasonCode::request_declined, "REQUEST_DECLINED"}, {ReasonCode::approved_not_carried_out, "APPROVED_NOT_CARRIED_OUT"},
+    {ReasonCode::data_too_new, "DATA_TOO_NEW"},         {ReasonCode::data_in_use, "DATA_IN_USE"},
+    {ReasonCode::port_in_use, "PORT_IN_USE"},           {ReasonCode::token_unavailable, "TOKEN_UNAVAILABLE"},
 };
 
 // The names of gRPC's status codes, indexed by their numbers.
@@ -26,11 +25,15 @@ constexpr std::string_view status_names[] = {
 
 }  // namespace
 
+std::string_view status_name(ErrorCode code) {
+    const auto number = static_cast<std::size_t>(code);
+    return number < std::size(status_names) ? status_names[number] : "INTERNAL";
+}
+
 std::string_view reason_name(const Error& error) {
     for (const auto& [reason, name] : reason_names)
         if (reason == error.reason) return name;
-    const auto status = static_cast<std::size_t>(error.code);
-    return status < std::size(status_names) ? status_names[status] : "UNKNOWN";
+    return status_name(error.code);
 }
 
 ReasonCode reason_named(std::string_view name) {

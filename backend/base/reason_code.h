@@ -23,12 +23,13 @@ enum class ReasonCode : unsigned char {
     // Starting a cluster, or connecting to one.
     data_too_new,      // a newer version has written the data
     data_in_use,       // another process has locked the data
-    address_in_use,    // another process listens at the socket
     port_in_use,       // another process listens on the TCP port
     token_unavailable  // the client has no usable token
 };
 
-// The name of the error's reason, such as "APPROVAL_PENDING". A general reason is named after the status code, such as "NOT_FOUND".
+// gRPC's name for a status code, such as "NOT_FOUND".
+std::string_view status_name(ErrorCode code);
+// The name of the error's reason, such as "APPROVAL_PENDING". A general reason is named after the status code.
 std::string_view reason_name(const Error& error);
 // A name that this version does not know is a general reason.
 ReasonCode reason_named(std::string_view name);

@@ -38,8 +38,6 @@ Approved approved_of(std::string_view reason) {
     return parts ? Approved{std::move(parts->first), std::move(parts->second)} : Approved{{}, std::string(reason)};
 }
 
-bool tells_of_request(std::string_view answer) { return answer.starts_with("the request is made"); }
-
 std::string refused_action(std::string_view action) { return std::string(refused_lead) + std::string(action); }
 bool is_refused(const OperatorNote& note) { return note.action.starts_with(refused_lead); }
 

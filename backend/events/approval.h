@@ -30,9 +30,6 @@ struct Approved {
 std::string text(const Approved& approved);
 Approved approved_of(std::string_view reason);
 
-// What the service answers to whoever forces an outcome that needs a second person: nothing is forced yet, and nothing has gone wrong.
-bool tells_of_request(std::string_view answer);
-
 std::string refused_action(std::string_view action);
 bool is_refused(const OperatorNote& note);
 

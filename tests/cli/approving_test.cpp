@@ -34,6 +34,29 @@ class ApprovingTest : public QObject {
         const Answer other = daemon.ctl({"--as", "Ben", "tx", "approve", "INV-2042"});
         QVERIFY2(other.code == 0, other.text());
     }
+
+    void a_script_learns_from_the_reason_code_that_a_request_waits() {
+        tests::Daemon daemon;
+        QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
+        QCOMPARE(daemon.ctl({"person", "second", "100EUR"}).code, 0);
+        QCOMPARE(daemon.ctl({"fault", "add", "crash", "before", "force", "COMMIT", "at", "T"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--first"}).code, 1);
+        const auto error = [](const Answer& answer, const char* key) {
+            return answer.json().value("error").toObject().value(key).toString();
+        };
+        const QStringList force{"--json",     "--as",     "Ana", "tx",       "resolve",  "INV-2042",
+                                "--rollback", "--branch", "A",   "--reason", "she waits"};
+        Answer asked = daemon.ctl(force);
+        const auto pending = [&] { return error(asked, "reason") == "APPROVAL_PENDING"; };
+        QTRY_VERIFY2_WITH_TIMEOUT(pending() || (asked = daemon.ctl(force), pending()), asked.text(), 15'000);
+        QCOMPARE(asked.code, 1);
+        QCOMPARE(error(asked, "code"), QString("FAILED_PRECONDITION"));
+        QVERIFY2(error(asked, "message").startsWith("the request is made"), asked.text());  // released clients rely on this prefix
+        QCOMPARE(error(daemon.ctl({"--json", "--as", "Ana", "tx", "approve", "INV-2042"}), "reason"), QString("PERMISSION_DENIED"));
+        QCOMPARE(error(daemon.ctl({"--json", "tx", "show", "INV-NONE"}), "reason"), QString("NOT_FOUND"));
+        QCOMPARE(error(daemon.ctl({"--json", "tx", "show", "--no-such-option"}), "reason"), QString("INVALID_ARGUMENT"));
+        QCOMPARE(error(daemon.ctl({"--json", "--token-file", "/no/such/file", "node", "list"}), "reason"), QString("TOKEN_UNAVAILABLE"));
+    }
 };
 
 INDOUBT_TEST(ApprovingTest);

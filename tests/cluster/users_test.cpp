@@ -5,6 +5,7 @@
 #include <fstream>
 #include <thread>
 
+#include "base/reason_code.h"
 #include "cluster/node_files.h"
 #include "engine/runtime/core.h"
 #include "events/approval.h"
@@ -241,6 +242,7 @@ class UsersTest : public QObject {
         const auto late = fixture.as("Ben Roth")->order(UsersCluster::order(xid, events::OrderKind::approve_request));
         QVERIFY2(text_of(late).starts_with("not carried out: the request has lapsed, for since then: ABORT decided"),
                  text_of(late).c_str());
+        QVERIFY(late.error().reason == base::ReasonCode::request_expired);
         QTRY_COMPARE(fixture.refused(xid), std::vector<std::string>{"Ben Roth: approve"});
     }
     // Whoever reads the request sees that C can be asked. A client that approves all the same gets no further.
@@ -447,7 +449,7 @@ class UsersTest : public QObject {
         const auto after = fixture.live.show(xid)->request;
         QVERIFY(*after == before);                                     // also when it was made: by that time an approval names it
         const auto repeated = fixture.as("Ana Ruiz")->order(request);  // the same once more, for its answer was lost
-        QVERIFY2(events::tells_of_request(text_of(repeated)), text_of(repeated).c_str());
+        QVERIFY2(!repeated && repeated.error().reason == base::ReasonCode::approval_pending, text_of(repeated).c_str());
         const auto approved = fixture.as("Ben Roth")->order(UsersCluster::order(xid, events::OrderKind::approve_request));
         QVERIFY2(approved.ok(), text_of(approved).c_str());
     }

@@ -9,48 +9,12 @@
 #include <cstdlib>
 #include <random>
 
+#include "base/reason_code.h"
 #include "client/api/running.h"
 
 namespace indoubt::cli {
 
 namespace {
-
-const char* code_name(base::ErrorCode code) {
-    using base::ErrorCode;
-    switch (code) {
-        case ErrorCode::ok:
-            return "OK";
-        case ErrorCode::invalid_argument:
-            return "INVALID_ARGUMENT";
-        case ErrorCode::deadline_exceeded:
-            return "DEADLINE_EXCEEDED";
-        case ErrorCode::not_found:
-            return "NOT_FOUND";
-        case ErrorCode::already_exists:
-            return "ALREADY_EXISTS";
-        case ErrorCode::permission_denied:
-            return "PERMISSION_DENIED";
-        case ErrorCode::resource_exhausted:
-            return "RESOURCE_EXHAUSTED";
-        case ErrorCode::failed_precondition:
-            return "FAILED_PRECONDITION";
-        case ErrorCode::aborted:
-            return "ABORTED";
-        case ErrorCode::out_of_range:
-            return "OUT_OF_RANGE";
-        case ErrorCode::unimplemented:
-            return "UNIMPLEMENTED";
-        case ErrorCode::internal:
-            return "INTERNAL";
-        case ErrorCode::unavailable:
-            return "UNAVAILABLE";
-        case ErrorCode::data_loss:
-            return "DATA_LOSS";
-        case ErrorCode::unauthenticated:
-            return "UNAUTHENTICATED";
-    }
-    return "INTERNAL";
-}
 
 // What the person can do about it where the message cannot know: it comes from the other end.
 const char* hint(base::ErrorCode code) {
@@ -109,6 +73,10 @@ void Context::tell_of_others() const {
         message("indoubtctl: talks to the cluster of this session:" + here + "\nOthers of yours run too; --connect ADDRESS or INDOUBT_CONNECT chooses one:" + elsewhere);
 }
 
+Json error_json(const base::Error& error) {
+    return {{"code", base::status_name(error.code)}, {"reason", base::reason_name(error)}, {"message", error.message}};
+}
+
 void Context::fail(const base::Error& error) {
     using base::ErrorCode;
     const bool state =
@@ -118,7 +86,7 @@ void Context::fail(const base::Error& error) {
     exit_code = state || node_down ? exit_failed : exit_bad_input;
     message("indoubtctl: " + error.message);
     if (const char* what_to_do = node_down ? nullptr : hint(error.code)) message(what_to_do);
-    if (json) print({{"error", {{"code", code_name(error.code)}, {"message", error.message}}}});
+    if (json) print({{"error", error_json(error)}});
 }
 
 void Context::message(const std::string& text) const {

@@ -17,6 +17,9 @@ using Json = nlohmann::ordered_json;
 
 enum ExitCode : int { exit_ok = 0, exit_failed = 1, exit_bad_input = 2 };
 
+// The "error" object of a JSON document: status code, reason code and message.
+Json error_json(const base::Error& error);
+
 class Context {
   public:
     // Set by the global options.

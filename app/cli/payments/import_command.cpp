@@ -144,7 +144,8 @@ void refuse(Context& context, const ImportWords& words, const base::Error& error
                   {"rejected", 0},
                   {"duplicates", 0},
                   {"results", Json::array()},
-                  {"error", {{"code", "INVALID_ARGUMENT"}, {"reason_code", refusal.code}, {"message", error.message}}}};
+                  {"error", error_json(base::invalid_argument(error.message))}};
+    document["error"]["reason_code"] = refusal.code;
     if (refusal.question) document["error"]["question"] = question_json(*refusal.question);
     context.print(document);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/tx/force_request.h"
 
+#include "base/reason_code.h"
 #include "cli/common/render.h"
 #include "view/audit/past_requests.h"
 
@@ -24,7 +25,7 @@ void print_request(const view::ForceRequest& request) {
 }
 
 bool tell_asked(Context& context, const base::Xid& xid, const base::Error& error) {
-    if (context.json || !events::tells_of_request(error.message)) return false;
+    if (context.json || error.reason != base::ReasonCode::approval_pending) return false;
     context.fail_expectation();
     say("{}  {}\n", xid.short_text(), error.message);
     say("{}\n", how_to_approve(xid));

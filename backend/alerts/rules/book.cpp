@@ -5,6 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "base/reason_code.h"
+
 namespace indoubt::rules {
 
 namespace {
@@ -35,8 +37,9 @@ base::Result<Book> book_of(const Json& json) {
     const int format = json.at("format").get<int>();
     if (format > book_format)
         return base::failed_precondition(std::string(book_file) + " was written by a newer version of Indoubt (format " +
-                                         std::to_string(format) + "; this one reads " + std::to_string(book_format) +
-                                         "); start that version");
+                                             std::to_string(format) + "; this one reads " + std::to_string(book_format) +
+                                             "); start that version",
+                                         base::ReasonCode::data_too_new);
     Book book;
     for (const auto& one : json.at("rules")) {
         for (const auto& name : one.value("ring", Json::array()))

@@ -3,6 +3,7 @@
 
 #include <cstdlib>
 
+#include "base/reason_code.h"
 #include "client/api/convert.h"
 #include "client/api/running.h"
 #include "net/security/address.h"
@@ -22,7 +23,7 @@ Result<std::string> Target::token_file() const {
         if (security::same_address(running.address, name())) return running.token_file;
     if (const char* file = std::getenv(token_variable); file && *file) return std::string(file);
     return base::not_found("no cluster of this user is known at " + name() +
-                           "; is the address right? For another one, name the file with its token: --token-file or INDOUBT_TOKEN_FILE");
+                           "; is the address right? For another one, name the file with its token: --token-file or INDOUBT_TOKEN_FILE", base::ReasonCode::token_unavailable);
 }
 
 Result<std::string> Target::token() {
@@ -30,7 +31,7 @@ Result<std::string> Target::token() {
     auto file = token_file();
     if (!file) return file.error();
     auto token = security::read_token_file(*file);
-    if (!token) return base::Error{token.error().code, "the token of " + name() + ": " + token.error().message};
+    if (!token) return base::Error{token.error().code, "the token of " + name() + ": " + token.error().message, base::ReasonCode::token_unavailable};
     return m_token = std::move(token).value();
 }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/api/convert.h"
 
+#include "base/reason_code.h"
 #include "client/api/unreadable.h"
+#include "net/transport/status.h"
 #include "view/export/fields.h"
 #include "wire/by_fields.h"
 #include "wire/codec.h"
@@ -14,9 +16,33 @@ Result<NodeId> node_of(const std::string& name) {
     if (name.empty()) return NodeId{};
     return NodeId::parse(name);
 }
+
+// Daemons that send no reason codes are recognised by their messages. These texts were released and must not be edited.
+base::ReasonCode legacy_reason(std::string_view message) {
+    using enum base::ReasonCode;
+    struct Entry {
+        std::string_view prefix, infix;
+        base::ReasonCode reason;
+    };
+    // untranslated: patterns, which are never shown
+    constexpr Entry entries[] = {
+        {"the request is made", "", approval_pending},
+        {"not carried out, and ", "", request_superseded},
+        {"not carried out: the request has lapsed", "", request_expired},
+        {"not carried out: ", " has declined it: ", request_declined},
+        {"not carried out: ", " has withdrawn the request", request_withdrawn},
+        {"approved, and not carried out: ", "", approved_not_carried_out},
+        {"", " has approved it, and it was not carried out", approved_not_carried_out},
+    };
+    for (const Entry& entry : entries)
+        if (message.starts_with(entry.prefix) && message.find(entry.infix) != message.npos) return entry.reason;
+    return general;
+}
 }  // namespace
 
 base::Error from_status(const grpc::Status& status, const std::string& target) {
+    // Only a daemon sends details. Any other status comes from an older daemon or from the gRPC library.
+    if (!status.error_details().empty()) return transport::to_error(status);
     auto code = static_cast<base::ErrorCode>(status.error_code());
     std::string message = status.error_message();
     if (code == base::ErrorCode::unavailable && (message.starts_with("failed to connect") || message.starts_with("connections to all") || message.empty()))
@@ -29,7 +55,7 @@ base::Error from_status(const grpc::Status& status, const std::string& target) {
     if (status.error_code() == grpc::StatusCode::UNIMPLEMENTED && message.empty()) message = "the cluster at " + target + " runs an older version, which cannot do this; start it with this one";
     if (message.empty()) message = "the call to " + target + " could not be made, or its answer not be read: one of its texts may be no UTF-8";
     if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED && message == "Deadline Exceeded") message = target + " did not answer in time; whether the call was carried out is not known";
-    return {code, message};
+    return {code, message, legacy_reason(message)};
 }
 
 Result<Xid> from_message(const v1::Xid& xid) {

@@ -9,6 +9,7 @@
 #include <thread>
 #include <unordered_map>
 
+#include "base/reason_code.h"
 #include "client/api/convert.h"
 #include "wire/codec.h"
 
@@ -130,7 +131,7 @@ class Session : public SubmitSession {
                     waiting = &last.mapped();
                 }
             }
-            if (failed) waiting->done(base::Error{static_cast<base::ErrorCode>(result.code()), result.error()});
+            if (failed) waiting->done(base::Error{static_cast<base::ErrorCode>(result.code()), result.error(), base::reason_named(result.reason())});
             else waiting->done(from_message(result.reply()));
         }
         std::lock_guard lock(m_mutex);

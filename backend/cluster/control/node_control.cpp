@@ -42,7 +42,7 @@ void NodeControl::run() {
 base::Result<> NodeControl::bring_up(Node& node, const events::OperatorNote* accepted) {
     if (auto opened = node.open(accepted != nullptr); !opened) {
         m_history_replay.tell_refused(node);
-        return base::Error{opened.error().code, "node " + node.id().name() + ": " + node.facts().problem};
+        return base::Error{opened.error().code, "node " + node.id().name() + ": " + node.facts().problem, opened.error().reason};
     }
     m_lost_records.tell(node, accepted);
     if (auto begun = node.begin(m_members.shared_shape()); !begun) return begun;

@@ -66,7 +66,7 @@ void Node::put_away(const base::Error& why) {
 base::Error Node::failed(const base::Error& error) {
     std::lock_guard lock(m_mutex);
     m_problem = error.message;
-    return {error.code, "node " + id().name() + ": " + error.message};
+    return {error.code, "node " + id().name() + ": " + error.message, error.reason};
 }
 
 void Node::go(const std::map<base::NodeId, std::string>& addresses, const std::function<bool(base::NodeId)>& eager) {

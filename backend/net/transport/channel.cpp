@@ -17,6 +17,7 @@
 #include <charconv>
 #include <cstring>
 
+#include "base/reason_code.h"
 #include "net/security/address.h"
 
 namespace indoubt::transport {
@@ -130,7 +131,7 @@ base::Result<> listen_on(grpc::ServerBuilder& builder, const std::string& addres
     if (colon == std::string::npos || std::from_chars(first, last, number).ptr != last || number < 0 || number > 65535)
         return base::invalid_argument("address '" + address + "': needs a port from 0 to 65535");
     if (number != 0 && !port_free(number, host == "[::1]"))
-        return base::failed_precondition("port " + std::to_string(number) + " is in use by another program; choose another, or 0 for any free one");
+        return base::failed_precondition("port " + std::to_string(number) + " is in use by another program; choose another, or 0 for any free one", base::ReasonCode::port_in_use);
     builder.AddListeningPort((host == "localhost" ? "127.0.0.1" : host) + ":" + std::to_string(number), grpc::InsecureServerCredentials(), port);
     return base::Ok{};
 }

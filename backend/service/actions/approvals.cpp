@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/reason_code.h"
 #include "events/withdrawal.h"
 #include "service/actions/earlier_actions.h"
 #include "service/actions/order_steps.h"
@@ -95,8 +96,9 @@ Status Approvals::ask(const events::Asked& asked, const events::Amount& above) c
     const auto asked_now = m_action_context.payments.as_written(m_action_context.host, std::make_shared<view::Transaction>(m_payment));
     const Approvals now(m_action_context, m_caller, *asked_now, m_note);
     return for_now(base::failed_precondition("the request is made: a forced outcome of more than " + base::text(above, true) +
-                                             " needs a second person; " + now.how_to_approve() +
-                                             ". It holds until one of these facts changes: " + facts));
+                                                 " needs a second person; " + now.how_to_approve() +
+                                                 ". It holds until one of these facts changes: " + facts,
+                                             base::ReasonCode::approval_pending));
 }
 
 Status Approvals::repeated(const events::Asked& asked, v1::OrderReply& reply) const {
@@ -106,7 +108,8 @@ Status Approvals::repeated(const events::Asked& asked, v1::OrderReply& reply) co
     if (newest) return as_it_stands(reply);
     if (!is_forced(m_payment, asked))
         return for_now(
-            base::failed_precondition("not carried out, and " + request->asked_by + " has asked to " + wanted(*request) + " since"));
+            base::failed_precondition("not carried out, and " + request->asked_by + " has asked to " + wanted(*request) + " since",
+                                      base::ReasonCode::request_superseded));
     reply.set_text("done: it was approved");
     cover(m_action_context.host, *reply.mutable_coverage());
     return Status::OK;
@@ -118,18 +121,23 @@ Status Approvals::as_it_stands(v1::OrderReply& reply) const {
     if (request->end == End::approved) {
         if (!is_forced(m_payment, {request->kind(), request->branch}))
             return for_now(base::failed_precondition(
-                request->ended_by + " has approved it, and it was not carried out; if it is still needed, it has to be asked for again"));
+                request->ended_by + " has approved it, and it was not carried out; if it is still needed, it has to be asked for again",
+                base::ReasonCode::approved_not_carried_out));
         reply.set_text("done: " + request->ended_by + " has approved it");
         cover(m_action_context.host, *reply.mutable_coverage());
         return Status::OK;
     }
     if (view::is_withdrawn(*request))
-        return to_status(base::failed_precondition("not carried out: " + request->ended_by + " has withdrawn the request"));
+        return to_status(base::failed_precondition("not carried out: " + request->ended_by + " has withdrawn the request",
+                                                   base::ReasonCode::request_withdrawn));
     if (request->end == End::declined)
-        return to_status(base::failed_precondition("not carried out: " + request->ended_by + " has declined it: " + request->ended_reason));
+        return to_status(base::failed_precondition("not carried out: " + request->ended_by + " has declined it: " + request->ended_reason,
+                                                   base::ReasonCode::request_declined));
     if (!request->changed.empty())
-        return for_now(base::failed_precondition("not carried out: the request has lapsed, for since then: " + request->changed));
-    return for_now(base::failed_precondition("the request is made, and nobody has answered it yet; " + how_to_approve()));
+        return for_now(base::failed_precondition("not carried out: the request has lapsed, for since then: " + request->changed,
+                                                 base::ReasonCode::request_expired));
+    return for_now(base::failed_precondition("the request is made, and nobody has answered it yet; " + how_to_approve(),
+                                             base::ReasonCode::approval_pending));
 }
 
 bool Approvals::is_another(std::int64_t asked_hlc) const { return asked_hlc != 0 && asked_hlc != m_payment.request->asked_hlc; }
@@ -169,7 +177,8 @@ Status Approvals::approve(std::int64_t asked_hlc, v1::OrderReply& reply) const {
             {base::ErrorCode::permission_denied, "you have asked for this, so somebody else has to approve it: " + who_else()});
     if (!request->changed.empty())
         return to_status(base::failed_precondition("not carried out: the request has lapsed, for since then: " + request->changed +
-                                                   "; look again, and ask anew if it is still needed"));
+                                                       "; look again, and ask anew if it is still needed",
+                                                   base::ReasonCode::request_expired));
     const std::optional<NodeId> branch = request->branch.empty() ? std::nullopt : std::optional(request->branch);
     const auto plan = plan_order(request->kind(), branch, request->reason, m_payment, host.nodes());
     if (!plan) return to_status(plan.error());
@@ -178,8 +187,10 @@ Status Approvals::approve(std::int64_t asked_hlc, v1::OrderReply& reply) const {
         request->asked_by, events::text(events::Approved{m_note.actor, request->reason}), request->ticket, {}, {}, 0};
     const Status done = carry_out(host, request->kind(), order, m_payment, *plan, reply);
     if (!done.ok())
-        return {done.error_code(),
-                "approved, and not carried out: " + done.error_message() + "; if it is still needed, it has to be asked for again"};
+        return to_status(
+            {to_error(done).code,
+             "approved, and not carried out: " + done.error_message() + "; if it is still needed, it has to be asked for again",
+             base::ReasonCode::approved_not_carried_out});
     reply.set_text(reply.text() + ", as " + request->asked_by + " had asked");
     return Status::OK;
 }

@@ -76,11 +76,11 @@ base::Error with_last_order(base::Error error, const view::Transaction& payment,
                             const ActionSerializer::Act* first, std::int64_t came_ns) {
     constexpr std::int64_t a_minute_ns = 60'000'000'000;
     if (error.code == base::ErrorCode::failed_precondition && first && first->by != actor && came_ns - first->ended_ns < a_minute_ns)
-        return {error.code, with_first(error.message, *first, came_ns)};
+        return {error.code, with_first(error.message, *first, came_ns), error.reason};
     const auto& last = payment.order;
     if (error.code != base::ErrorCode::failed_precondition || !last || last->actor.empty() || last->actor == actor) return error;
     if (last->action.empty() || last->action == events::word(Action::note) || last->action == events::word(Action::claim)) return error;
-    return {error.code, error.message + "; the last order for it was \"" + last->action + "\" by " + last->actor};
+    return {error.code, error.message + "; the last order for it was \"" + last->action + "\" by " + last->actor, error.reason};
 }
 
 }  // namespace

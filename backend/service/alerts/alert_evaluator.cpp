@@ -99,7 +99,8 @@ Result<> AlertEvaluator::load() {
     const auto text = security::read_private_file(m_path, rules::book_bytes_max, security::Holds::settings);
     auto book = text ? rules::read_book(*text) : Result<rules::Book>(text.error());
     if (!book) {
-        m_unreadable = {book.error().code, book.error().message + ". No rule rings until " + m_path + " is mended, or moved away"};
+        m_unreadable = {book.error().code, book.error().message + ". No rule rings until " + m_path + " is mended, or moved away",
+                        book.error().reason};
         return m_unreadable;
     }
     m_book = std::move(book).value();

@@ -3,6 +3,7 @@
 
 #include <google/protobuf/util/json_util.h>
 
+#include "base/reason_code.h"
 #include "indoubt/v1/people.pb.h"
 #include "net/security/files.h"
 #include "service/convert/convert.h"
@@ -44,7 +45,8 @@ base::Result<Users::State> read_users_file(const std::filesystem::path& director
     const auto parsed = google::protobuf::util::JsonStringToMessage(*content, &file, options);
     if (!parsed.ok()) return damaged(path, std::string(parsed.message()));
     if (file.version() > file_version)
-        return base::failed_precondition("a newer version of this program wrote " + path.string() + "; start the cluster with that one");
+        return base::failed_precondition("a newer version of this program wrote " + path.string() + "; start the cluster with that one",
+                                         base::ReasonCode::data_too_new);
     if (file.version() == 0) return damaged(path, "it names no version");
     if (const std::string fault = fault_of(file); !fault.empty()) return damaged(path, fault);
     Users::State state;

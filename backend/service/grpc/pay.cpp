@@ -6,6 +6,7 @@
 #include <memory>
 #include <mutex>
 
+#include "base/reason_code.h"
 #include "base/turn.h"
 #include "service/convert/convert.h"
 #include "service/grpc/reactors.h"
@@ -242,11 +243,15 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
         const auto accepted = asked ? (m_session.*admit)(std::move(asked).value(), answer_to(item)) : asked.error();
         if (!accepted) refuse(item.id(), accepted.error());
     }
+    static void set_failure(v1::PayResult& result, const base::Error& error) {
+        result.set_code(static_cast<std::uint32_t>(error.code));
+        result.set_error(error.message);
+        result.set_reason(std::string(base::reason_name(error)));
+    }
     void refuse(std::uint64_t id, const base::Error& error) {
         v1::PayResult result;
         result.set_id(id);
-        result.set_code(static_cast<std::uint32_t>(error.code));
-        result.set_error(error.message);
+        set_failure(result, error);
         m_shared->answer(std::move(result), true);
     }
     ProgressCallback answer_to(const v1::PayItem& item) {
@@ -259,10 +264,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
             fill(progress, *result.mutable_reply());
             result.mutable_reply()->set_decided_us(decided_us);
             if (progress.stage == Progress::Stage::applied) result.mutable_reply()->set_applied_us(micros_since(start));
-            if (progress.stage == Progress::Stage::failed) {
-                result.set_code(static_cast<std::uint32_t>(progress.code));
-                result.set_error(progress.text);
-            }
+            if (progress.stage == Progress::Stage::failed) set_failure(result, {progress.code, progress.text});
             shared->answer(std::move(result), done);
         };
     }

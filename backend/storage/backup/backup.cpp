@@ -68,7 +68,7 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
             if (progress) progress(before + records);
         };
         const auto copy = storage::copy_log(log.path, source.hlc, (directory / saved.file()).string(), on_progress);
-        if (!copy) return base::Error{copy.error().code, "node " + log.node.name() + ": " + copy.error().message};
+        if (!copy) return base::Error{copy.error().code, "node " + log.node.name() + ": " + copy.error().message, copy.error().reason};
         before += copy->last_lsn;
         saved.last_lsn = copy->last_lsn;
         saved.last_life = copy->last_life;
@@ -152,7 +152,7 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
     const auto text = base::read_file((directory / storage::manifest_file).string(), manifest_bytes_max);
     if (!text) return base::data_loss(text.error().message);
     auto manifest = parse_manifest(*text);
-    if (!manifest) return base::Error{manifest.error().code, directory.string() + ": " + manifest.error().message};
+    if (!manifest) return base::Error{manifest.error().code, directory.string() + ": " + manifest.error().message, manifest.error().reason};
     for (const SavedLog& log : manifest->logs) {
         if (!log.saved()) continue;
         const auto file = directory / log.file();

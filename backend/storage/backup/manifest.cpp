@@ -7,6 +7,7 @@
 #include <sstream>
 #include <utility>
 
+#include "base/reason_code.h"
 #include "storage/disk/directory_files.h"
 #include "wire/checksum.h"
 
@@ -72,7 +73,8 @@ base::Result<Manifest> parse_manifest(const std::string& text) {
     std::istringstream first(line);
     if (!(first >> word >> found_version) || word != "indoubt-backup") return damaged("it does not say what it is");
     if (found_version > version)
-        return base::failed_precondition("a newer version of this program wrote the backup; restore it with that one");
+        return base::failed_precondition("a newer version of this program wrote the backup; restore it with that one",
+                                         base::ReasonCode::data_too_new);
     if (text.substr(end) != "end " + hex(wire::crc32c(text.substr(0, end)), 8) + "\n") return damaged("its checksum is wrong");
     while (std::getline(lines, line)) {
         std::istringstream words(line);

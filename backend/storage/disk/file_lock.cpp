@@ -15,6 +15,7 @@
 
 #include "base/hash.h"
 #include "base/disk_limits.h"
+#include "base/reason_code.h"
 #include "wire/checksum.h"
 
 namespace indoubt::storage {
@@ -78,7 +79,7 @@ base::Result<FileLock> FileLock::take(const std::string& database_path) {
         std::string holder = known ? text : "";
         holder.resize(holder.find_last_not_of(" \n") + 1);
         return base::failed_precondition("the database " + database_path + " is in use" + (holder.empty() ? "" : " by " + holder) +
-                                         "; stop that process first, or choose another data directory");
+                                         "; stop that process first, or choose another data directory", base::ReasonCode::data_in_use);
     }
     lock.read(lock.m_file);
     return lock;

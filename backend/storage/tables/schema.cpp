@@ -3,6 +3,7 @@
 
 #include <cstring>
 
+#include "base/reason_code.h"
 #include "storage/tables/archive.h"
 #include "storage/tables/late_bookings.h"
 #include "storage/tables/packing.h"
@@ -88,7 +89,7 @@ base::Error of_another_program(const std::string& path) { return base::failed_pr
 
 base::Error of_a_newer_version(const std::string& path, std::int64_t version) {
     return base::failed_precondition(path + " has schema version " + std::to_string(version) + ", this program knows versions up to " + std::to_string(schema_version) +
-                                     "; start it with the newer version that wrote it, nothing was changed");
+                                     "; start it with the newer version that wrote it, nothing was changed", base::ReasonCode::data_too_new);
 }
 
 struct Migration {

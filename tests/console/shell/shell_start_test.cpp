@@ -10,6 +10,7 @@
 #include <QPushButton>
 #include <filesystem>
 
+#include "base/reason_code.h"
 #include "shell/main_window.h"
 #include "shell/startup/start_page.h"
 #include "storage/disk/vfs_shim.h"
@@ -81,7 +82,7 @@ class ShellStartTest : public QObject {
         page.resize(1280, 720);
         page.show();
         const QString target = QStringLiteral("unix:/srv/clusters/of/ana/a-directory-with-a-long-name/of-somebody-elses-cluster/operator.sock");
-        page.showFailure(base::not_found("No cluster of this user is known at " + target.toStdString() + "; is the address right? For another one, name the file with its token: --token-file or INDOUBT_TOKEN_FILE"), target, {}, false);
+        page.showFailure(base::not_found("No cluster of this user is known at " + target.toStdString() + "; is the address right? For another one, name the file with its token: --token-file or INDOUBT_TOKEN_FILE", base::ReasonCode::token_unavailable), target, {}, false);
         QTest::qWait(50);
         for (const char* name : {"title", "words", "advice"}) {
             const auto* label = page.findChild<QLabel*>(QStringLiteral("startPage.") + QLatin1String(name));
@@ -131,6 +132,17 @@ class ShellStartTest : public QObject {
         QVERIFY2(console.label("words").contains(QStringLiteral("schema version 99")), qPrintable(console.label("words")));
         QCOMPARE(console.label("advice"), QStringLiteral("A newer Indoubt has written this data. Nothing was changed. Use that version, or open another directory."));
         QVERIFY(!console.button("retry")->isVisible() && console.button("elsewhere")->isVisible());
+    }
+
+    void words_in_the_path_do_not_change_the_advice() {
+        const tests::LiveCluster cluster;
+        const std::string path = cluster.path() + "-newer";
+        FullDisk disk;
+        Started console(path);
+        QVERIFY(console.failed());
+        QVERIFY2(console.label("words").contains(QStringLiteral("-newer")), qPrintable(console.label("words")));
+        QCOMPARE(console.label("advice"), QStringLiteral("Free some space and retry. Nothing that was acknowledged is lost."));
+        QVERIFY(console.button("retry")->isVisible());
     }
 
     void a_full_disk_is_said_and_retry_goes_on_once_there_is_room() {

@@ -4,6 +4,7 @@
 #include <QLabel>
 #include <QPushButton>
 
+#include "base/reason_code.h"
 #include "console/support/story_support.h"
 #include "shell/startup/gui_stats.h"
 #include "shell/startup/parts.h"
@@ -152,9 +153,9 @@ class ShellWindowTest : public QObject {
             QVERIFY(failure.retry && failure.title.contains(remote));
         }
         QVERIFY(startFailure(base::unavailable("no route"), remote, data).title.contains(QStringLiteral("does not answer")));
-        const auto newer = startFailure(base::failed_precondition("schema 9 of a newer version"), {}, data);
+        const auto newer = startFailure(base::failed_precondition("schema 9 of a newer version", base::ReasonCode::data_too_new), {}, data);
         QVERIFY2(!newer.retry && !newer.elsewhere.isEmpty(), "a second try ends as the first");
-        const auto port = startFailure(base::failed_precondition("port 7300 is in use by another program"), {}, data);
+        const auto port = startFailure(base::failed_precondition("port 7300 is in use by another program", base::ReasonCode::port_in_use), {}, data);
         QVERIFY2(port.retry && port.elsewhere.isEmpty(), "another directory frees no port");
     }
 

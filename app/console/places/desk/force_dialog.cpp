@@ -8,12 +8,12 @@
 #include <QVBoxLayout>
 #include <algorithm>
 
+#include "base/reason_code.h"
 #include "view/advice/customer_informed.h"
 #include "base/written_amount.h"
 #include "places/desk/due_field.h"
 #include "places/desk/request_box.h"
 #include "places/desk/verdict_delegate.h"
-#include "events/approval.h"
 #include "feed/text/reasons.h"
 #include "feed/text/said.h"
 #include "feed/queries/vote_time.h"
@@ -260,7 +260,7 @@ void ForceDialog::carryOut() {
             return review();
         }
         setBusy(false);
-        if (!answer.ok() && !events::tells_of_request(answer.error().message)) return setBlockedWhy(notCarriedOut(answer.error()));
+        if (!answer.ok() && answer.error().reason != base::ReasonCode::approval_pending) return setBlockedWhy(notCarriedOut(answer.error()));
         if (answer.ok()) emit carriedOut();
         else sayAsked();
         accept();

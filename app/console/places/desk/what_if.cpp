@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
+#include "base/reason_code.h"
 #include "events/stake.h"
 #include "feed/text/discrepancy.h"
 #include "feed/text/said.h"
@@ -239,7 +240,16 @@ QStringList forceEffects(const view::View& view, const view::Transaction& t, con
 
 QString notCarriedOut(const base::Error& error) {
     const QString why = feed::errorText(error);
-    return error.message.find("not carried out") == std::string::npos ? tr("Not carried out. %1").arg(why) : why;
+    switch (error.reason) {
+        case base::ReasonCode::request_superseded:
+        case base::ReasonCode::request_expired:
+        case base::ReasonCode::request_withdrawn:
+        case base::ReasonCode::request_declined:
+        case base::ReasonCode::approved_not_carried_out:
+            return why;  // these messages say so themselves
+        default:
+            return tr("Not carried out. %1").arg(why);
+    }
 }
 
 }  // namespace indoubt::console::desk

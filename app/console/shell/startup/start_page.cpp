@@ -7,6 +7,7 @@
 #include <QScrollArea>
 #include <QVBoxLayout>
 
+#include "base/reason_code.h"
 #include "feed/text/said.h"
 #include "feed/text/wording.h"
 #include "shell/startup/options.h"
@@ -29,7 +30,7 @@ StartFailure connectFailure(const base::Error& error, const QString& target) {
     if (silent) failure.advice = StartPage::tr("Check that the cluster runs and that the address is right, then retry.");
     else if (error.code == Code::unauthenticated) failure.advice = StartPage::tr("The token must be the one the cluster wrote at its last start. Name its file with --token-file, or retry when it is there.");
     else if (error.code == Code::permission_denied) failure.advice = StartPage::tr("The token can be read by its owner only: start the console as that user.");
-    else if (feed::qs(error.message).contains(QLatin1String("token"))) failure.advice = StartPage::tr("Name the token file the cluster wrote with --token-file, or retry when it is there.");
+    else if (error.reason == base::ReasonCode::token_unavailable) failure.advice = StartPage::tr("Name the token file the cluster wrote with --token-file, or retry when it is there.");
     else failure.advice = StartPage::tr("Nothing was changed. Check the address, then retry.");
     return failure;
 }
@@ -42,19 +43,18 @@ StartFailure startFailure(const base::Error& error, const QString& target, const
     StartFailure failure;
     failure.title = StartPage::tr("The cluster did not start");
     failure.elsewhere = StartPage::tr("Open another directory...");
-    const QString text = feed::qs(error.message);
     if (running) {
         failure.advice = StartPage::tr("Another Indoubt runs on this data. Watch its cluster from here, or open another directory.");
         failure.watch = true;
-    } else if (text.contains(QLatin1String("newer"))) {
+    } else if (error.reason == base::ReasonCode::data_too_new) {
         failure.advice = StartPage::tr("A newer Indoubt has written this data. Nothing was changed. Use that version, or open another directory.");
         failure.retry = false;
     } else if (error.code == Code::data_loss) {
         failure.advice = StartPage::tr("Nothing was changed. Copy %1 before anything else; a backup or the log of another node may hold what is missing.").arg(dataDirectory);
-    } else if (text.startsWith(QLatin1String("port "))) {
+    } else if (error.reason == base::ReasonCode::port_in_use) {
         failure.advice = StartPage::tr("Close the program that uses the port, then retry.");
         failure.elsewhere.clear();  // the same port waits there
-    } else if (text.contains(QLatin1String("in use")) || error.code == Code::already_exists) {
+    } else if (error.reason == base::ReasonCode::data_in_use || error.code == Code::already_exists) {
         failure.advice = StartPage::tr("Another Indoubt runs on this data. Close it and retry, or open another directory here.");
     } else if (error.code == Code::resource_exhausted) {
         failure.advice = StartPage::tr("Free some space and retry. Nothing that was acknowledged is lost.");
