@@ -1,0 +1,112 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compares JSON output, exit codes and gRPC status codes with those of release f1b8ada6."""
+import argparse
+import json
+import sys
+import time
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+import golden  # noqa: E402
+from cluster import Cluster, Failure  # noqa: E402
+from scenarios import SCENARIOS  # noqa: E402
+
+GOLDEN = Path(__file__).resolve().parent / "golden"
+READ_TIMEOUT_S = 30  # how long a reading command may take to reach the expected state
+STABLE_S = 0.5  # when recording, how long its output must stay the same
+
+
+class Checker:
+    """Runs the cases of one scenario, and records their results or compares them with the golden file."""
+
+    def __init__(self, name, cluster, record):
+        self.cluster, self.record = cluster, record
+        self.file = GOLDEN / f"{name}.json"
+        self.expected = {} if record else json.loads(self.file.read_text(encoding="utf-8"))
+        self.new_cluster = True
+        self.cases = []
+        self.uses = Counter()
+        self.problems = []
+
+    def check(self, name, produce, repeatable=False):
+        """A repeatable case changes nothing. It is repeated until it matches, because the daemon updates its views asynchronously."""
+        self.uses[name] += 1
+        if self.uses[name] > 1:
+            name += f" ({self.uses[name]})"
+        self.cases.append(name)
+        if self.record:
+            self.expected[name] = self._stable(produce) if repeatable else golden.pattern_of(produce(), self.new_cluster)
+            return
+        if name not in self.expected:
+            raise Failure(f"{name}: this case has not been recorded")
+        deadline = time.monotonic() + (READ_TIMEOUT_S if repeatable and not self.problems else 0)
+        while (found := list(golden.differences(self.expected[name], produce()))) and time.monotonic() < deadline:
+            time.sleep(0.1)
+        self.problems += [f"{name}: {line}" for line in found[:5]]
+
+    def _stable(self, produce):
+        previous = None
+        for _ in range(int(READ_TIMEOUT_S / STABLE_S)):
+            pattern = golden.pattern_of(produce(), self.new_cluster)
+            if pattern == previous:
+                return pattern
+            previous = pattern
+            time.sleep(STABLE_S)
+        raise Failure(f"{self.cases[-1]}: the output keeps changing")
+
+    def _command(self, command, select):
+        reply = self.cluster.run(command)
+        return {"exit_code": reply.exit_code, "json": select(reply.json) if select else reply.json}
+
+    def read(self, command, select=None):
+        self.check(command, lambda: self._command(command, select), repeatable=True)
+
+    def run(self, *commands, select=None):
+        for command in commands:
+            self.check(command, lambda: self._command(command, select))
+
+    def call(self, name, method, request, token=None):
+        self.check(f"gRPC {method}: {name}", lambda: dict(zip(("status", "message"), self.cluster.call(method, request, token))))
+
+    def finish(self):
+        if self.record:
+            self.file.write_text(golden.dump(self.expected) + "\n", encoding="utf-8")
+        self.problems += [f"{name}: this recorded case did not run" for name in self.expected if name not in self.cases]
+
+
+def run_scenario(name, arguments):
+    with Cluster(arguments.bin.resolve() / "indoubtd", (arguments.ctl or arguments.bin / "indoubtctl").resolve()) as cluster:
+        # Settlement windows close by themselves at fixed local times. In this time zone the run starts between 02:00 and 03:00.
+        cluster.environment["TZ"] = f"TEST{time.gmtime().tm_hour - 2:+d}"
+        checker = Checker(name, cluster, arguments.record)
+        try:
+            SCENARIOS[name](checker, cluster)
+            checker.finish()
+        except Failure as failure:
+            checker.problems.append(str(failure))
+    return checker
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--bin", type=Path, required=True, metavar="DIR", help="the directory with indoubtd and indoubtctl")
+    parser.add_argument("--ctl", type=Path, metavar="PATH", help="another indoubtctl, such as the released one")
+    parser.add_argument("--only", choices=SCENARIOS, action="append", help="run only this scenario")
+    parser.add_argument("--record", action="store_true", help="write the golden files; use the programs of the release")
+    arguments = parser.parse_args()
+    names = arguments.only or list(SCENARIOS)
+    failed = False
+    with ThreadPoolExecutor(len(names)) as pool:
+        for name, checker in zip(names, pool.map(lambda name: run_scenario(name, arguments), names)):
+            print(f"{'FAIL' if checker.problems else 'ok'} {name}: {len(checker.cases)} cases", flush=True)
+            for problem in checker.problems:
+                print(f"  {problem}")
+            failed = failed or bool(checker.problems)
+    return int(failed)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
