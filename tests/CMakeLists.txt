@@ -63,6 +63,9 @@ add_test(NAME model.service_model_test COMMAND ${model_test} --seed 26 --steps 1
 add_test(NAME model.service_model_long_test COMMAND ${model_test} --seed 100 --sequences 20 --steps 400)
 set_tests_properties(model.service_model_test PROPERTIES LABELS model TIMEOUT 900 COST 900)
 set_tests_properties(model.service_model_long_test PROPERTIES LABELS "model;nightly" TIMEOUT 7200)
+# Debian's Python is the one for which python3-grpcio is installed.
+add_test(NAME compatibility.release COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/compatibility/compatibility_test.py --bin ${PROJECT_BINARY_DIR}/bin)
+set_tests_properties(compatibility.release PROPERTIES LABELS compatibility TIMEOUT 900 COST 600)
 if(INDOUBT_CONSOLE)
   indoubt_tests(console GUI LINK console_shell console_imports console_watch console_desk console_timeline console_log console_money console_lab console_feed
                 console_widgets console_plots console_theme cluster simulation import load PkgConfig::HTTPLIB)
