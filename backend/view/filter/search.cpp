@@ -6,7 +6,6 @@
 
 #include "events/references.h"
 #include "view/filter/filter_node.h"
-#include "view/fold/state.h"
 
 namespace indoubt::view {
 

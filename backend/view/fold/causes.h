@@ -17,6 +17,9 @@ inline constexpr std::int64_t quiet_ns = 15'000'000'000;
 // Nobody calls a payment slow that takes no longer. From stuck_after_ns on it has a cause of its own.
 inline constexpr std::int64_t slow_ns = 400'000'000;
 
+// Snapshot records that the log cannot date are numbered from 1 (cluster/history/history_replay.cpp).
+inline bool is_a_time(std::int64_t hlc) { return hlc >= 1'000'000'000; }
+
 // A node that is slow is late with its votes and with what it is told: that is one cause.
 inline Cause::Kind root(Cause::Kind kind) { return kind == Cause::Kind::not_delivered ? Cause::Kind::no_answer : kind; }
 

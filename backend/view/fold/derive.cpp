@@ -2,8 +2,9 @@
 // A payment's state from its branches and the decision, as one rule: whatever is in doubt somewhere is not finished.
 #include <algorithm>
 
-#include "view/fold/awaited.h"
-#include "view/fold/state.h"
+#include "view/fold/folds.h"
+#include "view/fold/force_request.h"
+#include "view/fold/obstacles.h"
 
 namespace indoubt::view {
 
@@ -86,16 +87,7 @@ void blame_refusal(Transaction& tx) {
 
 }  // namespace
 
-bool is_among(const std::vector<std::uint64_t>& ascending, std::uint64_t slot) { return std::binary_search(ascending.begin(), ascending.end(), slot); }
-
-void keep_among(std::vector<std::uint64_t>& ascending, std::uint64_t slot, bool in) {
-    const auto place = std::lower_bound(ascending.begin(), ascending.end(), slot);
-    const bool there = place != ascending.end() && *place == slot;
-    if (in && !there) ascending.insert(place, slot);
-    if (!in && there) ascending.erase(place);
-}
-
-void View::State::derive(Transaction& tx, Slot slot, std::int64_t hlc) {
+void PaymentLifecycle::derive(Transaction& tx, Slot slot, std::int64_t hlc) {
     blame_refusal(tx);
     const bool was_open = tx.open();
     const std::int64_t was_in_doubt = tx.in_doubt_hlc;
@@ -103,20 +95,20 @@ void View::State::derive(Transaction& tx, Slot slot, std::int64_t hlc) {
     tx.in_doubt_hlc = 0;
     bool coordinator_up = true, looked = false;
     const bool aborts = tx.decision == Outcome::abort && tx.decision_durable;
-    const auto& losses = books[node_index(tx.xid.coordinator)].losses;
-    const bool never = losses && losses->cover(tx.xid, tx.xid.coordinator) && !tx.decision_durable;
+    m_nodes.edit(tx.xid.coordinator);  // A payment may be the first mention of its coordinator.
+    const bool never = !tx.decision_durable && m_logs.may_have_lost(tx.xid.coordinator, tx.xid);
     tx.orphaned = never && std::any_of(tx.branches.begin(), tx.branches.end(), [](const Branch& branch) { return branch.in_doubt(); });
     for (Branch& branch : tx.branches) {
-        if (aborts) stop_waiting(slot, branch);  // the ABORT ends the wait, without a record of the branch's own
+        if (aborts) m_locks.stop_waiting(slot, branch);  // the ABORT ends the wait, without a record of the branch's own
         bool blocked = false;
         if (branch.in_doubt()) {
             any_in_doubt = true;
             if (tx.in_doubt_hlc == 0 || branch.prepared_hlc < tx.in_doubt_hlc) tx.in_doubt_hlc = branch.prepared_hlc;
             if (!looked) {
-                coordinator_up = is_up(tx.xid.coordinator);
+                coordinator_up = m_nodes.is_up(tx.xid.coordinator);
                 looked = true;
             }
-            blocked = (!coordinator_up || branch.asked_hlc != 0 || tx.orphaned) && !a_peer_can_tell(tx, branch, nodes);
+            blocked = (!coordinator_up || branch.asked_hlc != 0 || tx.orphaned) && !a_peer_can_tell(tx, branch, m_nodes.rows());
         }
         if (blocked != branch.blocked) branch.blocked_hlc = blocked ? hlc : 0;
         branch.blocked = blocked;
@@ -126,73 +118,52 @@ void View::State::derive(Transaction& tx, Slot slot, std::int64_t hlc) {
     tx.damage = std::any_of(tx.branches.begin(), tx.branches.end(), [](const Branch& branch) { return branch.damage; });
     if (tx.damage && tx.payment) tx.damage_minor = events::in(tx.damages(), tx.payment->amount.currency);
     tx.state = state_of(tx, any_in_doubt, any_blocked, never);
-    judge_request(tx, nodes, hlc);
-    if (!late_votes.empty() && (tx.decision_durable || !tx.open())) late_votes.erase(slot);
-    if (was_in_doubt != 0 && tx.in_doubt_hlc == 0) {
-        FlowBucket* now = bucket(hlc);
-        if (now) now->oldest_in_doubt_ns = std::max(now->oldest_in_doubt_ns, hlc - was_in_doubt);
-    }
-
-    if (was_open && !tx.open()) {
-        close(tx, hlc);
-        keep_pace(slot, tx);
-    }
-    if (!tx.open() && is_among(handed_over, slot)) {
-        keep_among(handed_over, slot, false);
-        if (tx.look_again_ns == 0) tx.look_again_ns = tx.ended_hlc;
-    }
-    const bool was_kept = is_among(notable, slot) || is_among(awaited, slot);
-    const bool touched = tx.heuristic != Heuristic::none || tx.damage || tx.order;  // few are: all others need no look at their branches
-    keep_among(notable, slot, touched && tx.forced_open());
-    keep_among(awaited, slot, touched && waits_for_a_person(tx));
-    const bool is_kept = is_among(notable, slot) || is_among(awaited, slot);
-    if (!tx.open() && !is_kept && (was_open || was_kept)) finished.push_back(slot);
-    if (awaited.size() > awaited_most) {
-        const Slot oldest = awaited.front();
-        awaited.erase(awaited.begin());
-        if (!is_among(notable, oldest)) finished.push_back(oldest);
-    }
-    if (was_open && !tx.open()) {
-        const auto place = std::lower_bound(open.begin(), open.end(), slot, [](Slot a, Slot b) { return (a & ~gone) < b; });
-        if (place != open.end() && *place == slot) {
-            *place |= gone;
-            if (++open_gone * 2 > open.size() + 64) {
-                std::erase_if(open, [](Slot one) { return (one & gone) != 0; });
-                open_gone = 0;
-            }
-        }
-    } else if (!was_open && tx.open()) {  // a lazy record was lost in a crash: it is in doubt again
-        tx.ended_hlc = 0;
-        const auto place = std::lower_bound(open.begin(), open.end(), slot, [](Slot a, Slot b) { return (a & ~gone) < b; });
-        if (place != open.end() && (*place & ~gone) == slot) {
-            *place = slot;
-            --open_gone;
-        } else {
-            open.insert(place, slot);
-        }
-    }
+    judge_request(tx, m_nodes.rows(), hlc);
+    if (tx.decision_durable || !tx.open()) m_causes.drop_late_vote(slot);
+    if (was_in_doubt != 0 && tx.in_doubt_hlc == 0) m_flow.count_doubt(was_in_doubt, hlc);
+    if (was_open && !tx.open()) close(tx, slot, hlc);
+    m_payments.reclassify(tx, slot, was_open);
 }
 
 // Over everywhere: since the last branch knew. Its event may have come here late.
-void View::State::close(Transaction& tx, std::int64_t hlc) {
+void PaymentLifecycle::close(Transaction& tx, Slot slot, std::int64_t hlc) {
     tx.ended_hlc = std::max(hlc, tx.decided_hlc);
     for (const Branch& branch : tx.branches) tx.ended_hlc = std::max(tx.ended_hlc, branch.decided_hlc);
-    if (tx.decision != Outcome::none) took(tx);
-    if (tx.state == PaymentState::committed && !spells.empty()) answered(tx);
+    if (tx.decision != Outcome::none) m_flow.count_end(tx, m_nodes.is_foreign(tx.xid));
+    if (tx.state == PaymentState::committed) m_causes.answered(tx);
+    if (!m_locks.finish(slot)) m_pace.observe(tx, m_nodes, m_causes);  // A lock wait says nothing about the speed of a node.
 }
 
-void View::State::retain() {
-    while (finished.size() > retained_max) {
-        const Slot slot = finished[0];
-        finished.pop_front();
-        if (!transactions.alive(slot)) continue;
-        const Transaction& tx = *transactions.get(slot);
-        if (tx.open() || is_among(notable, slot) || is_among(awaited, slot)) continue;  // it came back after a crash
-        if (tx.payment)
-            for (const auto& leg : tx.payment->legs)
-                if (leg.moves_money()) accounts.forget(leg.node, leg.name(), tx.xid);
-        transactions.erase(slot);
-        ++dropped;
+void PaymentLifecycle::decided(Transaction& tx, Outcome outcome, std::int64_t hlc) {
+    if (tx.decided_hlc != 0) return;
+    tx.decided_hlc = hlc;
+    if (outcome == Outcome::commit) {  // it has all votes
+        m_nodes.heard_from(answer_at(tx), tx);
+        for (const Branch& branch : tx.branches)
+            if (branch.vote != Vote::none) m_nodes.heard_from(branch.node, tx);
+    }
+    m_flow.count_decision(outcome, m_nodes.is_foreign(tx.xid), hlc);
+}
+
+// No information at the coordinator means abort: the presumption that gives the protocol its name.
+void PaymentLifecycle::never_began(Transaction& tx, std::int64_t hlc) {
+    const bool alone = !m_nodes.shape() || m_nodes.shape()->managers().size() == 1;  // else the other managers may know, and decide, without it
+    if (!alone || tx.decision_durable) return;
+    tx.decision = Outcome::abort;
+    tx.decision_durable = true;
+    tx.decided_at = tx.xid.coordinator;
+    tx.refusal = Refusal::coordinator_restart;
+    tx.reason = "the coordinator crashed before it had anything of this payment on disk";
+    tx.last_event = "lost with " + tx.xid.coordinator.name();
+    decided(tx, Outcome::abort, hlc);
+}
+
+void PaymentLifecycle::node_changed(NodeId id, std::int64_t hlc) {
+    for (Slot slot : m_payments.open_slots()) {
+        const Transaction& seen = *m_payments.get(slot);
+        if (seen.xid.coordinator != id && !seen.branch(id) && !seen.request) continue;
+        m_changed.push_back(seen.xid);
+        derive(m_payments.edit(slot), slot, hlc);
     }
 }
 

@@ -3,9 +3,10 @@
 #include <tuple>
 
 #include "events/approval.h"
-#include "view/fold/state.h"
+#include "view/fold/folds.h"
 #include "view/fold/flow_summary.h"
 #include "view/fold/rejections.h"
+#include "view/fold/retries.h"
 
 namespace indoubt::view {
 
@@ -17,63 +18,28 @@ static bool is_remark(const events::Event& event) {
     return ordered && event.node == event.xid.coordinator;
 }
 
-void View::State::fold(const events::Event& event) {
-    if (tells_flow(event)) return flowed_before(event);
+void FoldState::fold(const events::Event& event, std::vector<Xid>& changed) {
+    if (tells_flow(event)) return flow.restore(event);
     ++folded;
     const std::int64_t newest = last.hlc;
     last = std::max(last, events::position(event));
-    if (event.hlc / 1'000'000'000 > newest / 1'000'000'000 && newest != 0) roll_over(event.hlc / 1'000'000'000);
-    if (FlowBucket* now = bucket(event.hlc)) ++now->events;
+    if (event.hlc / 1'000'000'000 > newest / 1'000'000'000 && newest != 0) flow.roll_over(event.hlc / 1'000'000'000, payments.in_doubt_since());
+    flow.count_event(event.hlc);
     if (turned_away(event) != 0) return;  // no sign of life: its node was away
-    fold_node(event);
-    if (!event.xid.empty() && !(is_remark(event) && transactions.find(event.xid) == TransactionTable::none)) fold_payment(event, slot_of(event.xid, event.hlc));
+    if (event.kind == events::EventKind::gap && tried_again(event).empty()) gaps += event.note() ? std::max<std::uint64_t>(event.note()->count, 1) : 1;
+    // A balance without a sequence number comes from a summary of the state, not from a node.
+    if (event.kind == events::EventKind::balance && event.seq == 0) watermark_hlc = std::max(watermark_hlc, event.hlc);
+
+    PaymentLifecycle lifecycle(*this, changed);
+    RecordFold records(*this, lifecycle, changed);
+    NodeFold(*this, lifecycle, records).fold_node(event);
+    if (!event.xid.empty() && !(is_remark(event) && payments.find(event.xid) == TransactionTable::none))
+        TraceFold(*this, lifecycle, records, changed).fold_payment(event, payments.find_or_add(event.xid, event.hlc));
     // A sync that covers it has been seen already: history re-stated to a late viewer.
-    if (event.kind == events::EventKind::append && event.record() && event.lsn <= node(event.node).synced_lsn) {
-        if (event.durable) take_effect(event.node, *std::get_if<events::RecordPtr>(&event.payload), event.lsn, event.hlc);
-        accepted(event.node, *event.record());
+    if (event.kind == events::EventKind::append && event.record() && event.lsn <= nodes.edit(event.node).synced_lsn) {
+        if (event.durable) records.take_effect(event.node, *std::get_if<events::RecordPtr>(&event.payload), event.lsn, event.hlc);
+        records.accepted(event.node, *event.record());
     }
-}
-
-std::size_t View::State::node_index(NodeId id) {
-    for (std::size_t i = 0; i < nodes.size(); ++i)
-        if (nodes[i].node == id) return i;
-    // The coordinator first, then by id.
-    NodeRow row;
-    row.node = id;
-    if (shape) row.coordinator = shape->manages(id) && !shape->participates(id);
-    const auto place = std::find_if(nodes.begin(), nodes.end(), [&](const NodeRow& other) { return !other.coordinator && (row.coordinator || id < other.node); });
-    const auto index = static_cast<std::size_t>(place - nodes.begin());
-    nodes.insert(place, row);
-    books.insert(books.begin() + static_cast<std::ptrdiff_t>(index), NodeBook{});
-    return index;
-}
-
-const NodeRow* View::State::find_node(NodeId id) const {
-    for (const NodeRow& row : nodes)
-        if (row.node == id) return &row;
-    return nullptr;
-}
-
-bool View::State::is_up(NodeId id) const {
-    const NodeRow* row = find_node(id);
-    return !row || row->state == NodeState::up || row->state == NodeState::unknown;
-}
-
-View::State::Slot View::State::slot_of(const Xid& xid, std::int64_t hlc) {
-    Slot slot = transactions.find(xid);
-    if (slot != TransactionTable::none) return slot;
-    slot = transactions.append(xid);
-    transactions.edit(slot).begun_hlc = hlc;
-    open.push_back(slot);
-    return slot;
-}
-
-std::vector<View::State::Slot> View::State::open_slots() const {
-    std::vector<Slot> slots;
-    slots.reserve(open.size() - open_gone);
-    for (Slot slot : open)
-        if (!(slot & gone)) slots.push_back(slot);
-    return slots;
 }
 
 Branch& branch_of(Transaction& tx, NodeId node) {

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A disk that no longer has what it had reported as written: its node has forgotten that, and so does the view.
+// Removes from the view the records that a disk has lost after reporting them as synced.
 #include <algorithm>
 #include <set>
 
 #include "view/fold/decision_record.h"
-#include "view/fold/state.h"
+#include "view/fold/folds.h"
 
 namespace indoubt::view {
 
@@ -19,7 +19,7 @@ void forget_decision(Branch& branch) {
     branch.decided_hlc = 0;
 }
 
-// The coordinator's record is gone. What a branch has written of the decision proves it still.
+// The coordinator's record is gone, but a branch's decision record still proves the outcome.
 void lose_decision(Transaction& tx) {
     tx.decision_on_disk = false;
     const auto left = decision_record(tx);
@@ -32,18 +32,18 @@ void lose_decision(Transaction& tx) {
 
 }  // namespace
 
-// Of the records that a node has written of a payment, the newest.
+// The LSN of the branch's newest record.
 static std::uint64_t newest_lsn(const Branch& branch) { return std::max({branch.prepared_lsn, branch.stand_lsn, branch.decided_lsn}); }
 
-void View::State::forget_after(NodeId id, std::uint64_t lsn, std::int64_t hlc) {
-    for (std::size_t i = 0; i < transactions.size(); ++i) {
-        const Transaction& seen = *transactions.at(i);
+void RecordFold::forget_after(NodeId id, std::uint64_t lsn, std::int64_t hlc) {
+    for (std::size_t i = 0; i < m_payments.size(); ++i) {
+        const Transaction& seen = *m_payments.at(i);
         const Branch* known = seen.branch(id);
         const bool decision = seen.decided_at == id && seen.decision_lsn > lsn;
         const bool pre_committed = seen.xid.coordinator == id && seen.pre_committed_lsn > lsn;
         if (!decision && !pre_committed && (!known || newest_lsn(*known) <= lsn)) continue;
-        const Slot slot = transactions.find(seen.xid);
-        Transaction& tx = transactions.edit(slot);
+        const Slot slot = m_payments.find(seen.xid);
+        Transaction& tx = m_payments.edit(slot);
         if (known && newest_lsn(*known) > lsn) {
             Branch& branch = branch_of(tx, id);
             if (branch.decided_lsn > lsn) forget_decision(branch);
@@ -64,27 +64,26 @@ void View::State::forget_after(NodeId id, std::uint64_t lsn, std::int64_t hlc) {
         }
         tx.ended = false;
         tx.last_event = id.name() + " has lost its records";
-        if (changed) changed->push_back(tx.xid);
-        derive(tx, slot, hlc);
+        m_changed.push_back(tx.xid);
+        m_lifecycle.derive(tx, slot, hlc);
     }
 }
 
-void View::State::hold_unheard(NodeId id, const std::vector<events::AccountLine>& lines, std::int64_t hlc,
-                               const std::function<void(const events::AccountLine&)>& set) {
+void RecordFold::hold_unheard(NodeId id, const std::vector<events::AccountLine>& lines, std::int64_t hlc,
+                              const std::function<void(const events::AccountLine&)>& set) {
     std::set<std::string> unheard;
     for (const auto& line : lines) {
-        if (books[node_index(id)].losses && !accounts.find(id, line.name())) unheard.insert(line.name());
+        if (m_logs.has_losses(id) && !m_accounts.find(id, line.name())) unheard.insert(line.name());
         set(line);
     }
     if (unheard.empty()) return;
-    for (const Slot slot : open) {
-        if (slot & gone) continue;
-        const Transaction& tx = *transactions.get(slot);
+    for (const Slot slot : m_payments.open_slots()) {
+        const Transaction& tx = *m_payments.get(slot);
         const Branch* branch = tx.branch(id);
         if (!branch || !branch->locked || !tx.payment) continue;
         for (const auto& leg : tx.payment->legs)
             if (leg.node == id && events::takes(leg.kind) && unheard.contains(leg.name()))
-                accounts.hold(id, leg.name(), leg.amount.minor, hlc);
+                m_accounts.hold(id, leg.name(), leg.amount.minor, hlc);
     }
 }
 

@@ -10,7 +10,7 @@
 #include "events/hand_over.h"
 #include "events/informed_note.h"
 #include "events/order.h"
-#include "view/fold/state.h"
+#include "view/fold/folds.h"
 
 namespace indoubt::view {
 
@@ -64,9 +64,10 @@ void order_given(Transaction& tx, std::shared_ptr<const events::OperatorNote> or
     tx.order_hlc = hlc;
 }
 
-void View::State::take_order(Slot slot, const std::shared_ptr<const events::OperatorNote>& written, std::int64_t hlc) {
+void take_order(PaymentTable& payments, const NodeTable& nodes, Slot slot, const std::shared_ptr<const events::OperatorNote>& written,
+                std::int64_t hlc) {
     if (events::is_refused(*written)) return;  // nothing came of it
-    FoldedTransaction& tx = transactions.edit(slot);
+    FoldedTransaction& tx = payments.edit(slot);
     std::vector<Said> said = tx.said ? *tx.said : std::vector<Said>();
     const auto place = std::upper_bound(said.begin(), said.end(), hlc, [](std::int64_t when, const Said& one) { return when < one.hlc; });
     for (auto same = place; same != said.begin() && std::prev(same)->hlc == hlc; --same)
@@ -86,9 +87,9 @@ void View::State::take_order(Slot slot, const std::shared_ptr<const events::Oper
         if (tx.order_hlc == hlc) tx.last_event = tx.order->actor + ": " + tx.order->action;
     }
     // What another program's log says of its own transaction.
-    if (tx.decision == Outcome::none && shape && !shape->manages(tx.xid.coordinator) && written->actor == tx.xid.coordinator.name())
+    if (tx.decision == Outcome::none && nodes.is_foreign(tx.xid) && written->actor == tx.xid.coordinator.name())
         tx.reason = written->reason;
-    keep_among(handed_over, slot, follow(tx, said));
+    payments.set_handed_over(slot, follow(tx, said));
     tx.said = std::make_shared<const std::vector<Said>>(std::move(said));
 }
 

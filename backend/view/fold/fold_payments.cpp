@@ -6,7 +6,7 @@
 #include "events/approval_expiry.h"
 #include "events/approval.h"
 #include "view/fold/causes.h"
-#include "view/fold/state.h"
+#include "view/fold/folds.h"
 #include "view/fold/retries.h"
 
 namespace indoubt::view {
@@ -80,15 +80,15 @@ bool is_message(EventKind kind) {
 
 }  // namespace
 
-void View::State::fold_payment(const Event& event, Slot slot) {
-    const auto stuck_for = remember_why(slot, event.hlc);
-    Transaction& tx = transactions.edit(slot);
+void TraceFold::fold_payment(const Event& event, Slot slot) {
+    const auto stuck_for = m_causes.remember_why(m_diagnosis, slot, *m_payments.get(slot), event.hlc);
+    Transaction& tx = m_payments.edit(slot);
     ++tx.events;
     if (event.fault != 0) tx.faulted = true;
     if (event.hlc < tx.begun_hlc || tx.begun_hlc == 0) tx.begun_hlc = event.hlc;
     const bool newest = event.hlc >= tx.last_hlc;
     tx.last_hlc = std::max(tx.last_hlc, event.hlc);
-    if (changed && (changed->empty() || changed->back() != tx.xid)) changed->push_back(tx.xid);
+    if (m_changed.empty() || m_changed.back() != tx.xid) m_changed.push_back(tx.xid);
     // The words for the list are the newest event's; one that arrives late fills in the rest.
     std::string words;
     if (!newest) words = tx.last_event;
@@ -96,10 +96,10 @@ void View::State::fold_payment(const Event& event, Slot slot) {
     else if (event.kind == EventKind::append) fold_append(event, tx, slot);
     else fold_note(event, tx, slot);
     if (!newest) tx.last_event = std::move(words);
-    remember_progress(slot, stuck_for, event.hlc);
+    if (stuck_for) m_causes.remember_progress(m_diagnosis, slot, *m_payments.get(slot), *stuck_for, event.hlc);
 }
 
-void View::State::fold_message(const Event& event, Transaction& tx, Slot slot) {
+void TraceFold::fold_message(const Event& event, Transaction& tx, Slot slot) {
     const auto* message = event.message();
     if (!message) return;
     const MessageKind kind = message->kind;
@@ -113,7 +113,7 @@ void View::State::fold_message(const Event& event, Transaction& tx, Slot slot) {
                 if (!message->enrolled.empty() && tx.branches.empty()) enrol(tx, message->enrolled);
                 if (!tx.payment) learn_payment(tx, message->payment, false);
                 tx.last_event = "PREPARE sent, 0 of " + std::to_string(tx.branches.size());
-                derive(tx, slot, event.hlc);
+                m_lifecycle.derive(tx, slot, event.hlc);
             } else if (kind == MessageKind::commit) {  // an ABORT keeps the words that say why
                 tx.last_event = std::string(name) + " sent, " + std::to_string(acks(tx)) + " ACK";
             } else if (kind == MessageKind::inquiry || kind == MessageKind::peer_inquiry) {
@@ -126,8 +126,8 @@ void View::State::fold_message(const Event& event, Transaction& tx, Slot slot) {
                 Branch& branch = branch_of(tx, event.peer);
                 branch.vote_received = true;
                 // A NO waits for no disk, and overtakes the YES to an earlier payment: that one is late, and not lost.
-                if (kind != MessageKind::vote_no) heard_from(event.peer, tx);
-                if (tx.decision == Outcome::none && tx.in_doubt_hlc != 0 && event.hlc - tx.in_doubt_hlc > stuck_after_ns / 2) late_votes[slot] = event.hlc;
+                if (kind != MessageKind::vote_no) m_nodes.heard_from(event.peer, tx);
+                if (tx.decision == Outcome::none && tx.in_doubt_hlc != 0 && event.hlc - tx.in_doubt_hlc > stuck_after_ns / 2) m_causes.add_late_vote(slot, event.hlc);
                 if (branch.vote == Vote::none) branch.vote = vote_of(kind);
                 if (kind == MessageKind::vote_no) {
                     if (branch.refusal == Refusal::none) branch.refusal = message->refusal;
@@ -149,7 +149,7 @@ void View::State::fold_message(const Event& event, Transaction& tx, Slot slot) {
                 Branch& branch = branch_of(tx, event.node);
                 if (branch.asked_hlc != 0 && event.peer == tx.xid.coordinator && branch.asked_hlc <= event.hlc) {
                     branch.asked_hlc = 0;
-                    derive(tx, slot, event.hlc);
+                    m_lifecycle.derive(tx, slot, event.hlc);
                 }
             }
             return;
@@ -157,23 +157,19 @@ void View::State::fold_message(const Event& event, Transaction& tx, Slot slot) {
             tx.last_event = std::string(name) + " to " + message->to.name() + " lost";
             return;
         case EventKind::hold:
-            held.push_back({slot, event.node, event.hlc});
+            m_faults.hold({slot, event.node, event.hlc});
             tx.last_event = std::string(name) + " from " + message->from.name() + " held back";
             return;
-        case EventKind::release: {
-            const auto one = std::find_if(held.begin(), held.end(), [&](const Held& h) { return h.slot == slot && h.node == event.node; });
-            if (one != held.end()) held.erase(one);
-            return;
-        }
+        case EventKind::release: return m_faults.release(slot, event.node);
         default: return;
     }
 }
 
-void View::State::fold_append(const Event& event, Transaction& tx, Slot slot) {
+void TraceFold::fold_append(const Event& event, Transaction& tx, Slot slot) {
     const auto* record = event.record();
     if (!record) return;
     if (!event.durable) {
-        take_effect(event.node, *std::get_if<events::RecordPtr>(&event.payload), event.lsn, event.hlc);
+        m_records.take_effect(event.node, *std::get_if<events::RecordPtr>(&event.payload), event.lsn, event.hlc);
         if (record->kind == RecordKind::decision && record->coordinator && record->outcome == Outcome::abort && tx.reason.empty())
             tx.reason = std::string(events::word(record->refusal));
         return;
@@ -182,7 +178,7 @@ void View::State::fold_append(const Event& event, Transaction& tx, Slot slot) {
     switch (record->kind) {
         case RecordKind::prepared: {
             Branch& branch = branch_of(tx, event.node);
-            stop_waiting(slot, branch);
+            m_locks.stop_waiting(slot, branch);
             if (branch.phase == BranchPhase::none) branch.phase = BranchPhase::active;
             learn_payment(tx, record->payment, false);
             tx.last_event = event.node.name() + " syncing PREPARED";
@@ -196,7 +192,7 @@ void View::State::fold_append(const Event& event, Transaction& tx, Slot slot) {
     }
 }
 
-void View::State::fold_note(const Event& event, Transaction& tx, Slot slot) {
+void TraceFold::fold_note(const Event& event, Transaction& tx, Slot slot) {
     const auto* note = event.note();
     bool counts = true;  // else it changes nothing that the payment's state is derived from
     switch (event.kind) {
@@ -228,10 +224,10 @@ void View::State::fold_note(const Event& event, Transaction& tx, Slot slot) {
         case EventKind::gap: count_tries(event, tx); return;
         default: return;  // apply, undo, unlock, timer, answer, heuristic, damage, forget: their records have said it
     }
-    if (counts) derive(tx, slot, event.hlc);
+    if (counts) m_lifecycle.derive(tx, slot, event.hlc);
 }
 
-bool View::State::fold_submit(const events::Note& note, Transaction& tx) {
+bool TraceFold::fold_submit(const events::Note& note, Transaction& tx) {
     learn_payment(tx, note.payment, true);
     if (tx.branches.empty()) {
         tx.protocol = note.protocol;
@@ -241,26 +237,21 @@ bool View::State::fold_submit(const events::Note& note, Transaction& tx) {
     return true;
 }
 
-bool View::State::fold_wait(const Event& event, const events::Note& note, Transaction& tx, Slot slot) {
+bool TraceFold::fold_wait(const Event& event, const events::Note& note, Transaction& tx, Slot slot) {
     Branch& branch = branch_of(tx, event.node);
     if (branch.phase != BranchPhase::none && branch.phase != BranchPhase::active) return false;
     // An abort that has overtaken it ends the wait without a record of the branch's own.
     if (tx.decision == Outcome::abort && tx.decision_durable) return false;
-    stop_waiting(slot, branch);
     branch.phase = BranchPhase::active;
-    branch.waiting = true;
-    branch.waiting_hlc = event.hlc;
-    branch.waits_for = events::lock_blockers(note);
-    branch.waits_at = note.account;
-    waits.push_back({slot, event.node, note.account, event.hlc});
+    m_locks.start_waiting(slot, branch, note, event.hlc);
     tx.last_event = event.node.name() + " waits for " + events::text(branch.waits_for);
     return true;
 }
 
-bool View::State::fold_vote(const Event& event, const events::Note& note, Transaction& tx, Slot slot) {
+bool TraceFold::fold_vote(const Event& event, const events::Note& note, Transaction& tx, Slot slot) {
     Branch& branch = branch_of(tx, event.node);
     if (branch.phase != BranchPhase::none && branch.phase != BranchPhase::active) return false;  // late: the record said so already
-    stop_waiting(slot, branch);
+    m_locks.stop_waiting(slot, branch);
     if (note.vote == Vote::yes) {  // nobody hears it before it is on disk, and a crash may take it back until then
         branch.phase = BranchPhase::active;
         tx.last_event = event.node.name() + " syncing PREPARED";
@@ -280,7 +271,7 @@ bool View::State::fold_vote(const Event& event, const events::Note& note, Transa
 
 // Who refused and why, or what else ended it: that a branch asked in between is not what the list should keep. Of several that
 // refused it is the one the coordinator names.
-void View::State::say_abort(Transaction& tx) {
+void say_abort(Transaction& tx) {
     const Branch* refused = nullptr;
     for (const Branch& branch : tx.branches)
         if (branch.vote == Vote::no && (!refused || (branch.refusal == tx.refusal && refused->refusal != tx.refusal))) refused = &branch;
@@ -293,20 +284,20 @@ void View::State::say_abort(Transaction& tx) {
 }
 
 // A decided ABORT is presumed: nothing has to reach the disk for it to be true. A COMMIT waits for its record.
-bool View::State::fold_abort(const Event& event, const events::Note& note, Transaction& tx) {
+bool TraceFold::fold_abort(const Event& event, const events::Note& note, Transaction& tx) {
     if (note.outcome != Outcome::abort || (tx.decision != Outcome::none && tx.decision_durable)) return false;
     tx.decision = Outcome::abort;
     tx.decision_durable = true;
-    if (event.node == tx.xid.coordinator || (shape && shape->manages(event.node))) tx.decided_at = event.node;  // else a branch that leads a termination
+    if (event.node == tx.xid.coordinator || (m_nodes.shape() && m_nodes.shape()->manages(event.node))) tx.decided_at = event.node;  // else a branch that leads a termination
     tx.refusal = note.refusal;
     tx.reason = reason_of(note);
     say_abort(tx);
-    decided(tx, Outcome::abort, event.hlc);
+    m_lifecycle.decided(tx, Outcome::abort, event.hlc);
     return true;
 }
 
 // Turned away before it began: it never had a branch.
-bool View::State::fold_refuse(const Event& event, const events::Note& note, Transaction& tx) {
+bool TraceFold::fold_refuse(const Event& event, const events::Note& note, Transaction& tx) {
     if (!note.payment || tx.decision_durable || !tx.branches.empty()) return false;
     learn_payment(tx, note.payment, true);
     tx.decision = Outcome::abort;
@@ -315,16 +306,16 @@ bool View::State::fold_refuse(const Event& event, const events::Note& note, Tran
     tx.refusal = note.refusal;
     tx.reason = reason_of(note);
     tx.last_event = "refused, " + tx.reason;
-    decided(tx, Outcome::abort, event.hlc);
+    m_lifecycle.decided(tx, Outcome::abort, event.hlc);
     return true;
 }
 
-void View::State::fold_end(const Event& event, Transaction& tx) {
+void TraceFold::fold_end(const Event& event, Transaction& tx) {
     tx.ended = true;
     if (tx.decision == Outcome::none && !tx.branches.empty() && updaters(tx) == 0) {
         tx.decision = Outcome::commit;  // all read-only: nothing to decide, nothing to undo
         tx.decision_durable = true;
-        decided(tx, Outcome::commit, event.hlc);
+        m_lifecycle.decided(tx, Outcome::commit, event.hlc);
         tx.last_event = "END, all read-only";
     }
 }

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "events/compensation.h"
-#include "view/fold/state.h"
+#include "view/fold/folds.h"
 
 namespace indoubt::view {
 
@@ -16,57 +16,40 @@ int says(events::Refusal refusal) { return refusal == events::Refusal::none ? 0 
 
 using events::RecordKind;
 
-void View::State::introduce(const events::ClusterShape& cluster) {
-    for (const auto& member : cluster.members) {
-        NodeRow& row = this->node(member.node);
-        row.title = member.title;
-        row.bic = member.bic;
-        row.coordinator = cluster.manages(member.node) && !cluster.participates(member.node);
-    }
-    for (std::size_t i = 1; i < nodes.size(); ++i)
-        for (std::size_t j = i; j > 0 && nodes[j].coordinator && !nodes[j - 1].coordinator; --j) {
-            std::swap(nodes[j], nodes[j - 1]);
-            std::swap(books[j], books[j - 1]);
-        }
-}
-
-void View::State::take_effect(NodeId node, const events::RecordPtr& written, std::uint64_t lsn, std::int64_t hlc) {
+void RecordFold::take_effect(NodeId node, const events::RecordPtr& written, std::uint64_t lsn, std::int64_t hlc) {
     const events::Record& record = *written;
     switch (record.kind) {
         case RecordKind::incarnation: {
-            NodeRow& row = this->node(node);
+            NodeRow& row = m_nodes.edit(node);
             row.incarnation = std::max(row.incarnation, record.incarnation);
             return;
         }
-        case RecordKind::shape: {
-            if (!record.shape) return;
-            shape = record.shape;
-            introduce(*shape);
+        case RecordKind::shape:
+            if (record.shape) m_nodes.set_shape(record.shape);
             return;
-        }
         case RecordKind::account:
             hold_unheard(node, record.accounts, hlc, [&](const events::AccountLine& line) {
-                if (!accounts.reopen(node, line, hlc)) accounts.set(node, line, hlc, AccountTable::Line::opening);
+                if (!m_accounts.reopen(node, line, hlc)) m_accounts.set(node, line, hlc, AccountTable::Line::opening);
             });
             return;
         case RecordKind::account_set:
-            for (const auto& line : record.accounts) accounts.settle(node, record.text, line, hlc);
+            for (const auto& line : record.accounts) m_accounts.settle(node, record.text, line, hlc);
             return;
         case RecordKind::lost: return lost(node, record, hlc);
         case RecordKind::scheduled:
         case RecordKind::scheduled_over:
-            if (scheduled.take(node, written, hlc)) ++scheduled_version;
+            m_scheduled.take(node, written, hlc);
             return;
         case RecordKind::order:
-            if (record.xid.empty()) return fold_alert(node, written, hlc);
+            if (record.xid.empty()) return m_alerts.take(node, written, hlc);
             break;
         default: break;
     }
-    if (record.xid.empty() || (record.kind == RecordKind::order && node == record.xid.coordinator && transactions.find(record.xid) == TransactionTable::none)) return;
-    const Slot slot = slot_of(record.xid, hlc);
-    Transaction& tx = transactions.edit(slot);
+    if (record.xid.empty() || (record.kind == RecordKind::order && node == record.xid.coordinator && m_payments.find(record.xid) == TransactionTable::none)) return;
+    const Slot slot = m_payments.find_or_add(record.xid, hlc);
+    Transaction& tx = m_payments.edit(slot);
     tx.last_hlc = std::max(tx.last_hlc, hlc);
-    if (changed) changed->push_back(tx.xid);
+    m_changed.push_back(tx.xid);
     const bool of_both = record.kind == RecordKind::decision || record.kind == RecordKind::pre_committed;
     if (record.kind == RecordKind::begin || record.kind == RecordKind::end || (of_both && record.coordinator))
         coordinator_record(tx, node, record, lsn, hlc);
@@ -76,29 +59,25 @@ void View::State::take_effect(NodeId node, const events::RecordPtr& written, std
         tx.last_event = node.name() + " " + std::string(events::word(record.kind));
     }
     else branch_record(tx, slot, node, record, lsn, hlc);
-    derive(tx, slot, hlc);
+    m_lifecycle.derive(tx, slot, hlc);
 }
 
-void View::State::lost(NodeId node, const events::Record& record, std::int64_t hlc) {
-    hold_unheard(node, record.accounts, hlc, [&](const events::AccountLine& line) { accounts.set_unopened(node, line, hlc); });
-    auto& losses = books[node_index(node)].losses;
-    if (!losses) losses = std::make_shared<events::Losses>();
-    own(losses).add(std::make_shared<const events::Record>(record));
-    if (!record.spans.empty()) books[node_index(node)].lost_hlcs.push_back(hlc);
-    if (scheduled.lose(node, record, hlc)) ++scheduled_version;
-    const bool group = std::any_of(books.begin(), books.end(), [](const NodeBook& book) { return book.replica != nullptr; });  // it has them all
-    if (!record.spans.empty() && shape && shape->coordinator == node && !group) scheduled_lost_ns = scheduled_lost_ns == 0 ? std::max<std::int64_t>(record.at_ns, 1) : std::min(scheduled_lost_ns, record.at_ns);
-    node_changed(node, hlc);
+void RecordFold::lost(NodeId node, const events::Record& record, std::int64_t hlc) {
+    hold_unheard(node, record.accounts, hlc, [&](const events::AccountLine& line) { m_accounts.set_unopened(node, line, hlc); });
+    m_logs.add_loss(node, record, hlc);
+    m_scheduled.lose(node, record, hlc);
+    // A replicated coordinator still has every scheduled payment in the other replicas.
+    if (!record.spans.empty() && m_nodes.shape() && m_nodes.shape()->coordinator == node && !m_logs.has_replicas()) m_scheduled.mark_incomplete(record.at_ns);
+    m_lifecycle.node_changed(node, hlc);
 }
 
-void View::State::coordinator_record(Transaction& tx, NodeId node, const events::Record& record, std::uint64_t lsn, std::int64_t hlc) {
+void RecordFold::coordinator_record(Transaction& tx, NodeId node, const events::Record& record, std::uint64_t lsn, std::int64_t hlc) {
     if (record.kind == RecordKind::begin) {
         learn_payment(tx, record.payment, true);
         tx.protocol = record.protocol;
         enrol(tx, record.enrolled);
         tx.last_event = "begun";
-        ++begun;
-        if (FlowBucket* now = bucket(hlc)) ++now->begun;
+        m_flow.count_begin(hlc);
         return;
     }
     if (record.kind == RecordKind::end) {
@@ -125,7 +104,7 @@ void View::State::coordinator_record(Transaction& tx, NodeId node, const events:
         return;
     }
     // Of another program's transaction people may say something else until a server has carried it out: the last record counts.
-    const bool others = shape && !shape->manages(tx.xid.coordinator), anew = others && node == tx.decided_at && lsn != tx.decision_lsn;
+    const bool others = m_nodes.is_foreign(tx.xid), anew = others && node == tx.decided_at && lsn != tx.decision_lsn;
     if (anew && lsn < tx.decision_lsn) return;
     if (anew) tx.decided_hlc = 0;
     tx.decision = record.outcome;
@@ -138,7 +117,7 @@ void View::State::coordinator_record(Transaction& tx, NodeId node, const events:
     if (tx.decided_at.empty() || tx.decision_lsn == 0 || node == tx.xid.coordinator || anew) {  // of several managers each keeps its own
         tx.decided_at = node;
         tx.decision_lsn = lsn;
-        tx.decision_on_disk = lsn != 0 && lsn <= this->node(node).synced_lsn;
+        tx.decision_on_disk = lsn != 0 && lsn <= m_nodes.edit(node).synced_lsn;
     }
     if (record.outcome == Outcome::abort) {
         // Of several managers the one that heard the NO itself knows why; the others have it from somebody.
@@ -151,7 +130,7 @@ void View::State::coordinator_record(Transaction& tx, NodeId node, const events:
         tx.last_event = "COMMIT on disk";
         for (Branch& branch : tx.branches) branch.vote_received = true;  // it rests on every vote
     }
-    decided(tx, record.outcome, hlc);
+    m_lifecycle.decided(tx, record.outcome, hlc);
 }
 
 // A damaged branch does after all what was decided, once: what it posts for that stands in its record.
@@ -170,7 +149,7 @@ static void compensate_by(Transaction& tx, Branch& branch, const events::Record&
 }
 
 // A branch whose records were lost has its legs again. Its balances were those of before, whatever this view had seen since.
-void View::State::book_again(Transaction& tx, Branch& branch, const events::Record& record, std::uint64_t lsn, std::int64_t hlc) {
+void RecordFold::book_again(Transaction& tx, Branch& branch, const events::Record& record, std::uint64_t lsn, std::int64_t hlc) {
     if (!tx.payment) learn_payment(tx, record.payment, false);
     if (!record.protocol.name.empty()) tx.protocol = record.protocol;
     if (tx.decision == Outcome::none || !tx.decision_durable) {
@@ -184,12 +163,12 @@ void View::State::book_again(Transaction& tx, Branch& branch, const events::Reco
     branch.decided_hlc = hlc;
     branch.decided_lsn = lsn;
     branch.decided_on_disk = true;  // it was forced
-    for (const auto& leg : record.payment->legs) accounts.post(leg.node, leg.name(), tx.xid, leg.signed_minor(), hlc);
+    for (const auto& leg : record.payment->legs) m_accounts.post(leg.node, leg.name(), tx.xid, leg.signed_minor(), hlc);
 }
 
-void View::State::branch_record(Transaction& tx, Slot slot, NodeId node, const events::Record& record, std::uint64_t lsn, std::int64_t hlc) {
+void RecordFold::branch_record(Transaction& tx, Slot slot, NodeId node, const events::Record& record, std::uint64_t lsn, std::int64_t hlc) {
     if (events::compensates(record)) {
-        compensate_by(tx, branch_of(tx, node), record, accounts, lsn, hlc);
+        compensate_by(tx, branch_of(tx, node), record, m_accounts, lsn, hlc);
         return;
     }
     if (events::books_again(record)) {
@@ -199,14 +178,14 @@ void View::State::branch_record(Transaction& tx, Slot slot, NodeId node, const e
     learn_payment(tx, record.payment, false);
     if (!record.enrolled.empty() && (record.kind == RecordKind::prepared || record.kind == RecordKind::heuristic)) enrol(tx, record.enrolled);
     if (record.kind == RecordKind::order) {  // makes no branch of the node: it may be the coordinator's
-        if (record.order) take_order(slot, record.order, hlc);
+        if (record.order) take_order(m_payments, m_nodes, slot, record.order, hlc);
         return;
     }
     Branch& branch = branch_of(tx, node);
     const auto decided_by = [&](Branch& one, std::uint64_t at, std::int64_t when) {
         one.decided_lsn = at;
         one.decided_hlc = when;
-        one.decided_on_disk = at != 0 && at <= this->node(node).synced_lsn;
+        one.decided_on_disk = at != 0 && at <= m_nodes.edit(node).synced_lsn;
     };
     switch (record.kind) {
         case RecordKind::prepared:
@@ -216,11 +195,11 @@ void View::State::branch_record(Transaction& tx, Slot slot, NodeId node, const e
             branch.prepared_hlc = hlc;
             // A branch of another manager's transaction, at a database of the user's own: it was prepared before anybody here looked. At a
             // start that is told before the nodes are known; but every payment moves something.
-            if (record.at_ns != 0 && record.at_ns < hlc && (shape ? !shape->manages(tx.xid.coordinator) : record.payment && record.payment->legs.empty())) {
+            if (record.at_ns != 0 && record.at_ns < hlc && (m_nodes.shape() ? !m_nodes.shape()->manages(tx.xid.coordinator) : record.payment && record.payment->legs.empty())) {
                 branch.prepared_hlc = record.at_ns;
                 tx.begun_hlc = std::min(tx.begun_hlc, record.at_ns);
             }
-            stop_waiting(slot, branch);
+            m_locks.stop_waiting(slot, branch);
             set_phase(tx, branch, BranchPhase::prepared, hlc);
             tx.last_event = node.name() + " prepared";
             return;
@@ -236,7 +215,7 @@ void View::State::branch_record(Transaction& tx, Slot slot, NodeId node, const e
             branch.refusal = record.refusal;
             branch.reason = record.text.empty() ? std::string(events::word(record.refusal)) : record.text;
             decided_by(branch, lsn, hlc);
-            stop_waiting(slot, branch);
+            m_locks.stop_waiting(slot, branch);
             set_phase(tx, branch, BranchPhase::aborted, hlc);
             tx.last_event = node.name() + " NO, " + std::string(record.refusal == Refusal::none ? branch.reason : events::word(record.refusal));
             return;
@@ -244,12 +223,12 @@ void View::State::branch_record(Transaction& tx, Slot slot, NodeId node, const e
             // What was forced stays what this branch did, and when: the decision that comes later is only heard.
             if (branch.heuristic == Heuristic::none) decided_by(branch, lsn, hlc);
             branch.asked_hlc = 0;
-            stop_waiting(slot, branch);
+            m_locks.stop_waiting(slot, branch);
             // A branch's decision record proves the outcome, even when the coordinator's own events are missing.
             if (tx.decision == Outcome::none || !tx.decision_durable) {
                 tx.decision = record.outcome;
                 tx.decision_durable = true;
-                decided(tx, record.outcome, hlc);
+                m_lifecycle.decided(tx, record.outcome, hlc);
             }
             if (branch.heuristic == Heuristic::none) settle(tx, branch, record.outcome, hlc);
             else branch.heard = true;
@@ -272,7 +251,7 @@ void View::State::branch_record(Transaction& tx, Slot slot, NodeId node, const e
             if (record.outcome != Outcome::none && (tx.decision == Outcome::none || !tx.decision_durable)) {
                 tx.decision = record.outcome;
                 tx.decision_durable = true;
-                decided(tx, record.outcome, hlc);
+                m_lifecycle.decided(tx, record.outcome, hlc);
             }
             tx.last_event = "damage at " + node.name();
             return;
@@ -287,31 +266,27 @@ void View::State::branch_record(Transaction& tx, Slot slot, NodeId node, const e
 }
 
 // A lazy record has reached the disk: what it says counts already, from now on as evidence too.
-void View::State::on_disk(NodeId node, const events::Record& record, std::uint64_t lsn) {
+void RecordFold::on_disk(NodeId node, const events::Record& record, std::uint64_t lsn) {
     if (record.xid.empty() || (record.kind != RecordKind::refused && record.kind != RecordKind::decision)) return;
-    const Slot slot = transactions.find(record.xid);
+    const Slot slot = m_payments.find(record.xid);
     if (slot == TransactionTable::none) return;
-    Transaction& tx = transactions.edit(slot);
+    Transaction& tx = m_payments.edit(slot);
     if (record.coordinator) {
         if (tx.decision_lsn == lsn && node == tx.decided_at) tx.decision_on_disk = true;
     } else if (Branch& branch = branch_of(tx, node); branch.decided_lsn == lsn) {
         branch.decided_on_disk = true;
     }
-    if (changed) changed->push_back(tx.xid);
+    m_changed.push_back(tx.xid);
 }
 
 // Evidence of a decision that several keep together. A promise writes down what was accepted before it.
-void View::State::accepted(NodeId node, const events::Record& record) {
-    if (record.kind == RecordKind::raft_entries || record.kind == RecordKind::raft_snapshot) {
-        auto& replica = books[node_index(node)].replica;
-        if (!replica) replica = std::make_shared<ReplicaLog>();
-        return own(replica).take(record);
-    }
+void RecordFold::accepted(NodeId node, const events::Record& record) {
+    if (record.kind == RecordKind::raft_entries || record.kind == RecordKind::raft_snapshot) return m_logs.replicate(node, record);
     const bool stands = !record.coordinator && (record.kind == RecordKind::pre_committed || record.kind == RecordKind::pre_aborted);
     if (!stands && record.kind != RecordKind::accepted && record.kind != RecordKind::promised) return;
-    const Slot slot = transactions.find(record.xid);
-    if (slot == TransactionTable::none || transactions.get(slot)->ended) return;
-    auto& known = transactions.edit(slot).accepted;
+    const Slot slot = m_payments.find(record.xid);
+    if (slot == TransactionTable::none || m_payments.get(slot)->ended) return;
+    auto& known = m_payments.edit(slot).accepted;
     const auto accept = [&](const events::InstanceVote& value) {
         const Accepted one{node, value};
         if (value.vote != Vote::none && std::find(known.begin(), known.end(), one) == known.end()) known.push_back(one);
@@ -320,29 +295,16 @@ void View::State::accepted(NodeId node, const events::Record& record) {
     else if (record.agreement) std::for_each(record.agreement->votes.begin(), record.agreement->votes.end(), accept);
 }
 
-// No information at the coordinator means abort: the presumption that gives the protocol its name.
-void View::State::never_began(Transaction& tx, std::int64_t hlc) {
-    const bool alone = !shape || shape->managers().size() == 1;  // else the other managers may know, and decide, without it
-    if (!alone || tx.decision_durable) return;
-    tx.decision = Outcome::abort;
-    tx.decision_durable = true;
-    tx.decided_at = tx.xid.coordinator;
-    tx.refusal = Refusal::coordinator_restart;
-    tx.reason = "the coordinator crashed before it had anything of this payment on disk";
-    tx.last_event = "lost with " + tx.xid.coordinator.name();
-    decided(tx, Outcome::abort, hlc);
-}
-
 // A lazy record did not survive the crash: the node has forgotten it, so the view does.
-void View::State::take_back(NodeId node, const events::Record& record, std::int64_t hlc) {
+void RecordFold::take_back(NodeId node, const events::Record& record, std::int64_t hlc) {
     if (record.xid.empty()) return;
-    const Slot slot = transactions.find(record.xid);
+    const Slot slot = m_payments.find(record.xid);
     if (slot == TransactionTable::none) return;
-    Transaction& tx = transactions.edit(slot);
-    if (changed) changed->push_back(tx.xid);
+    Transaction& tx = m_payments.edit(slot);
+    m_changed.push_back(tx.xid);
     if (record.kind == RecordKind::begin) {
-        --begun;
-        never_began(tx, hlc);
+        m_flow.uncount_begin();
+        m_lifecycle.never_began(tx, hlc);
     } else if (record.kind == RecordKind::end) {
         tx.ended = false;
     } else if (!record.coordinator) {
@@ -358,38 +320,38 @@ void View::State::take_back(NodeId node, const events::Record& record, std::int6
             set_phase(tx, branch, BranchPhase::none, hlc);
         }
     }
-    derive(tx, slot, hlc);
+    m_lifecycle.derive(tx, slot, hlc);
 }
 
-void View::State::set_phase(Transaction& tx, Branch& branch, BranchPhase phase, std::int64_t hlc) {
+void RecordFold::set_phase(Transaction& tx, Branch& branch, BranchPhase phase, std::int64_t hlc) {
     const bool was = branch.in_doubt();
     branch.phase = phase;
     if (was != branch.in_doubt()) {
-        NodeRow& row = node(branch.node);
+        NodeRow& row = m_nodes.edit(branch.node);
         row.in_doubt += branch.in_doubt() ? 1u : ~0u;
     }
     set_locked(tx, branch, branch.in_doubt(), hlc);
 }
 
-void View::State::settle(Transaction& tx, Branch& branch, Outcome outcome, std::int64_t hlc) {
+void RecordFold::settle(Transaction& tx, Branch& branch, Outcome outcome, std::int64_t hlc) {
     if (branch.phase == BranchPhase::committed || branch.phase == BranchPhase::forgotten) return;  // exactly once
     set_phase(tx, branch, outcome == Outcome::commit ? BranchPhase::committed : BranchPhase::aborted, hlc);
     if (outcome != Outcome::commit || !tx.payment) return;
     for (const auto& leg : tx.payment->legs)
-        if (leg.node == branch.node && leg.moves_money()) accounts.post(leg.node, leg.name(), tx.xid, leg.signed_minor(), hlc);
+        if (leg.node == branch.node && leg.moves_money()) m_accounts.post(leg.node, leg.name(), tx.xid, leg.signed_minor(), hlc);
 }
 
-void View::State::unsettle(Transaction& tx, Branch& branch, std::int64_t hlc) {
+void RecordFold::unsettle(Transaction& tx, Branch& branch, std::int64_t hlc) {
     if (branch.phase == BranchPhase::committed && tx.payment)
         for (const auto& leg : tx.payment->legs)
-            if (leg.node == branch.node && leg.moves_money()) accounts.post(leg.node, leg.name(), tx.xid, -leg.signed_minor(), hlc);
+            if (leg.node == branch.node && leg.moves_money()) m_accounts.post(leg.node, leg.name(), tx.xid, -leg.signed_minor(), hlc);
     branch.decided_lsn = 0;
     branch.decided_hlc = 0;
     branch.decided_on_disk = false;
     set_phase(tx, branch, branch.prepared_lsn != 0 ? BranchPhase::prepared : BranchPhase::none, hlc);
 }
 
-void View::State::set_locked(Transaction& tx, Branch& branch, bool locked, std::int64_t hlc) {
+void RecordFold::set_locked(Transaction& tx, Branch& branch, bool locked, std::int64_t hlc) {
     if (branch.locked == locked) return;
     branch.locked = locked;
     branch.held_minor = 0;
@@ -399,21 +361,11 @@ void View::State::set_locked(Transaction& tx, Branch& branch, bool locked, std::
         if (leg.node != branch.node || !leg.moves_money()) continue;
         ++legs;
         if (!events::takes(leg.kind)) continue;
-        accounts.hold(leg.node, leg.name(), locked ? leg.amount.minor : -leg.amount.minor, hlc);
+        m_accounts.hold(leg.node, leg.name(), locked ? leg.amount.minor : -leg.amount.minor, hlc);
     }
     if (locked) branch.held_minor = events::in(events::held_of(*tx.payment, branch.node), tx.payment->amount.currency);
-    NodeRow& row = node(branch.node);
+    NodeRow& row = m_nodes.edit(branch.node);
     row.locks += locked ? legs : ~legs + 1u;
-}
-
-void View::State::stop_waiting(Slot slot, Branch& branch) {
-    if (!branch.waiting) return;
-    if (std::find(queued.begin(), queued.end(), slot) == queued.end()) queued.push_back(slot);
-    branch.waiting = false;
-    branch.waiting_hlc = 0;
-    branch.waits_for = {};
-    branch.waits_at.clear();
-    std::erase_if(waits, [&](const Wait& wait) { return wait.slot == slot && wait.node == branch.node; });
 }
 
 }  // namespace indoubt::view

@@ -27,7 +27,7 @@ ScheduledTable::Shard& ScheduledTable::edit(std::string_view key) {
     return own(shard);
 }
 
-bool ScheduledTable::take(NodeId node, const events::RecordPtr& record, std::int64_t hlc) {
+bool ScheduledTable::apply(NodeId node, const events::RecordPtr& record, std::int64_t hlc) {
     if (!record->parking || record->idempotency_key.empty()) return false;
     const auto known = find(record->idempotency_key);
     const bool same = known && known->scheduled->low_water == record->low_water;
@@ -50,7 +50,7 @@ bool ScheduledTable::take(NodeId node, const events::RecordPtr& record, std::int
     return true;
 }
 
-bool ScheduledTable::lose(NodeId node, const events::Record& lost, std::int64_t hlc) {
+bool ScheduledTable::apply_loss(NodeId node, const events::Record& lost, std::int64_t hlc) {
     if (lost.spans.empty() || m_waiting == 0) return false;
     bool any = false;
     for (const ScheduledRow& row : rows()) {
@@ -64,7 +64,7 @@ bool ScheduledTable::lose(NodeId node, const events::Record& lost, std::int64_t 
         auto parking = std::make_shared<events::Parking>(*row.scheduled->parking);
         parking->end = ParkedEnd::refused;
         over->parking = std::move(parking);
-        any = take(node, std::move(over), hlc) || any;
+        any = apply(node, std::move(over), hlc) || any;
     }
     return any;
 }

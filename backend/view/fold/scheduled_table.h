@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Payments that wait for their day, as their records tell, and how the waiting of the others ended. Inside of the fold. Copies are cheap.
 #pragma once
+#include <algorithm>
 #include <map>
 #include <string>
 
@@ -11,21 +12,32 @@ namespace indoubt::view {
 
 class ScheduledTable {
   public:
-    // Of several replicas each writes the same down; what is known changes nothing. False: nothing changed.
-    bool take(NodeId node, const events::RecordPtr& record, std::int64_t hlc);
-    // Records of that node are gone, and with them perhaps what became of those that it alone kept.
-    bool lose(NodeId node, const events::Record& lost, std::int64_t hlc);
+    // Every replica writes the same record; a repeated one changes nothing.
+    void take(NodeId node, const events::RecordPtr& record, std::int64_t hlc) { m_version += apply(node, record, hlc) ? 1u : 0u; }
+    // The node has lost records, and with them perhaps the outcome of payments that only it kept.
+    void lose(NodeId node, const events::Record& lost, std::int64_t hlc) { m_version += apply_loss(node, lost, hlc) ? 1u : 0u; }
+    // Payments that were scheduled from this time on may be missing.
+    void mark_incomplete(std::int64_t since_ns) {
+        m_lost_ns = m_lost_ns == 0 ? std::max<std::int64_t>(since_ns, 1) : std::min(m_lost_ns, since_ns);
+    }
 
     std::vector<ScheduledRow> rows() const;
     std::optional<ScheduledRow> find(std::string_view key) const;
     std::size_t waiting() const { return m_waiting; }
+    std::uint64_t version() const { return m_version; }
+    std::int64_t lost_ns() const { return m_lost_ns; }
 
   private:
     using Shard = std::map<std::string, ScheduledRow, std::less<>>;
     static constexpr std::size_t shards = 256;
+    // Both return whether anything changed.
+    bool apply(NodeId node, const events::RecordPtr& record, std::int64_t hlc);
+    bool apply_loss(NodeId node, const events::Record& lost, std::int64_t hlc);
     Shard& edit(std::string_view key);
     std::vector<std::shared_ptr<Shard>> m_shards = std::vector<std::shared_ptr<Shard>>(shards);
     std::size_t m_waiting = 0;
+    std::uint64_t m_version = 0;
+    std::int64_t m_lost_ns = 0;
 };
 
 }  // namespace indoubt::view

@@ -49,20 +49,20 @@ Standing View::standing(std::string_view written, std::int64_t now_hlc) const {
     for (const Cause& cause : causes(now_hlc))
         if (names(id, cause.id())) return Standing::lasts;
     // What broke and was mended has its payments only from before.
-    for (const Break& one : state.breaks) {
+    for (const Outage& one : state.causes.outages()) {
         if (!names(id, place_of(one.kind, one.node, one.peer, one.since_hlc).id())) continue;
-        const auto left = [&](State::Slot slot) { return state.transactions.get(slot)->begun_hlc <= one.mended_hlc; };
-        const auto open = state.open_slots();
+        const auto left = [&](Slot slot) { return state.payments.get(slot)->begun_hlc <= one.mended_hlc; };
+        const auto open = state.payments.open_slots();
         if (one.lasts() || (now_hlc - one.mended_hlc <= catch_up_ns && std::any_of(open.begin(), open.end(), left))) return Standing::lasts;
     }
-    for (const Spell& one : state.spells) {
+    for (const Episode& one : state.causes.episodes()) {
         if (now_hlc - one.until_hlc <= quiet_ns && names(id, place_of(one.kind, one.node, {}, one.since_hlc).id())) return Standing::lasts;
     }
     const std::string_view place = std::string_view(id).substr(0, since == 0 ? id.size() : id.rfind('.'));
     const auto was = [&](const CausePlace& one) { return names(place, place_of(one.kind, one.node, one.peer, 0).place()); };
     const auto fired = [&](const auto& one) { return names(place, "rule." + one.first); };
-    const bool known = std::any_of(state.cause_places.begin(), state.cause_places.end(), was) ||
-                       std::any_of(state.alerts_over.begin(), state.alerts_over.end(), fired);
+    const bool known = std::any_of(state.causes.places().begin(), state.causes.places().end(), was) ||
+                       std::any_of(state.alerts.resolved().begin(), state.alerts.resolved().end(), fired);
     if (since == 0) return known ? Standing::over : Standing::not_begun;
     // A payment waits for a while before that is a cause. A view that was told a state does not know all that was before.
     return now_hlc - since <= (known ? stuck_after_ns : quiet_ns) ? Standing::not_begun : Standing::over;

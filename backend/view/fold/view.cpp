@@ -66,30 +66,28 @@ View::State& View::edit() { return own(m_state); }
 
 void View::fold(const events::Event& event) {
     State& state = edit();
-    state.changed = &m_changed;
-    state.fold(event);
-    state.changed = nullptr;
-    state.retain();
+    state.fold(event, m_changed);
+    state.payments.evict(state.accounts);
     if (m_changed.size() > changed_max) {
         m_changed.clear();
         m_all_changed = true;
     }
 }
 
-std::size_t View::size() const { return m_state->transactions.size(); }
-const Transaction& View::at(std::size_t index) const { return *m_state->transactions.at(index); }
+std::size_t View::size() const { return m_state->payments.size(); }
+const Transaction& View::at(std::size_t index) const { return *m_state->payments.at(index); }
 
 TransactionPtr View::find(const Xid& xid) const {
     if (m_recalled)
         for (const auto& payment : *m_recalled)
             if (payment->xid == xid) return payment;
-    const auto slot = m_state->transactions.find(xid);
+    const auto slot = m_state->payments.find(xid);
     if (slot == TransactionTable::none) return nullptr;
-    return m_state->transactions.get(slot);
+    return m_state->payments.get(slot);
 }
 
 void View::introduce(const View& later) {
-    if (!shape() && later.shape()) edit().introduce(*later.shape());
+    if (!shape() && later.shape()) edit().nodes.introduce(*later.shape());
 }
 
 void View::recall(std::vector<TransactionPtr> payments) {
@@ -99,16 +97,16 @@ void View::recall(std::vector<TransactionPtr> payments) {
 }
 
 std::size_t View::index_of(const Xid& xid) const {
-    const auto slot = m_state->transactions.find(xid);
-    return slot == TransactionTable::none ? npos : m_state->transactions.index_of(slot);
+    const auto slot = m_state->payments.find(xid);
+    return slot == TransactionTable::none ? npos : m_state->payments.index_of(slot);
 }
 
-std::uint64_t View::dropped() const { return m_state->dropped; }
-std::uint64_t View::begun() const { return m_state->begun; }
+std::uint64_t View::dropped() const { return m_state->payments.dropped(); }
+std::uint64_t View::begun() const { return m_state->flow.begun(); }
 
 void View::set_retained_max(std::size_t count) {
-    edit().retained_max = count;
-    m_state->retain();
+    edit().payments.set_retained_max(count);
+    m_state->payments.evict(m_state->accounts);
 }
 
 std::vector<Xid> View::take_changed() {
@@ -128,39 +126,39 @@ std::vector<Xid> View::take_changed() {
 
 std::vector<Xid> View::open_transactions() const {
     std::vector<Xid> xids;
-    for (const auto slot : m_state->open_slots()) xids.push_back(m_state->transactions.get(slot)->xid);
+    for (const auto slot : m_state->payments.open_slots()) xids.push_back(m_state->payments.get(slot)->xid);
     return xids;
 }
 
 std::vector<Xid> View::reminder_due() const {
     std::vector<Xid> xids;
-    for (const auto slot : m_state->awaited)
-        if (const Transaction& tx = *m_state->transactions.get(slot); !tx.open() && tx.look_again_ns != 0) xids.push_back(tx.xid);
+    for (const auto slot : m_state->payments.awaited())
+        if (const Transaction& tx = *m_state->payments.get(slot); !tx.open() && tx.look_again_ns != 0) xids.push_back(tx.xid);
     return xids;
 }
 
 std::vector<Xid> View::to_tell() const {
     std::vector<Xid> xids;
-    for (const auto slot : m_state->awaited)
-        if (const Transaction& tx = *m_state->transactions.get(slot); tx.to_tell()) xids.push_back(tx.xid);
+    for (const auto slot : m_state->payments.awaited())
+        if (const Transaction& tx = *m_state->payments.get(slot); tx.to_tell()) xids.push_back(tx.xid);
     return xids;
 }
 
-const std::vector<NodeRow>& View::nodes() const { return m_state->nodes; }
-const NodeRow* View::node(NodeId id) const { return m_state->find_node(id); }
-const events::ClusterShape* View::shape() const { return m_state->shape.get(); }
+const std::vector<NodeRow>& View::nodes() const { return m_state->nodes.rows(); }
+const NodeRow* View::node(NodeId id) const { return m_state->nodes.find(id); }
+const events::ClusterShape* View::shape() const { return m_state->nodes.shape(); }
 
 std::vector<LockRow> View::locks() const {
     std::map<std::pair<NodeId, std::string>, std::shared_ptr<std::vector<Xid>>> queues;
-    for (const auto& wait : m_state->waits) {
+    for (const auto& wait : m_state->locks.entries()) {
         auto& queue = queues[{wait.node, wait.account}];
         if (!queue) queue = std::make_shared<std::vector<Xid>>();
-        queue->push_back(m_state->transactions.get(wait.slot)->xid);
+        queue->push_back(m_state->payments.get(wait.slot)->xid);
     }
     const auto nobody = std::make_shared<const std::vector<Xid>>();
     std::vector<LockRow> rows;
-    for (const auto slot : m_state->open_slots()) {
-        const Transaction& tx = *m_state->transactions.get(slot);
+    for (const auto slot : m_state->payments.open_slots()) {
+        const Transaction& tx = *m_state->payments.get(slot);
         if (!tx.payment) continue;
         for (const auto& leg : tx.payment->legs) {
             const Branch* branch = leg.moves_money() ? tx.branch(leg.node) : nullptr;
@@ -185,22 +183,22 @@ static bool keeps(const Transaction& tx, NodeId node, const std::string& account
 
 std::vector<Xid> View::waiting_behind(const Xid& holder) const {
     std::vector<Xid> xids;
-    if (m_state->waits.empty()) return xids;
-    const auto slot = m_state->transactions.find(holder);
+    if (m_state->locks.entries().empty()) return xids;
+    const auto slot = m_state->payments.find(holder);
     if (slot == TransactionTable::none) return xids;
-    const Transaction& tx = *m_state->transactions.get(slot);
+    const Transaction& tx = *m_state->payments.get(slot);
     if (!tx.open()) return xids;
     std::unordered_set<Xid, base::IdHash> seen;  // it may wait at two nodes
-    for (const auto& wait : m_state->waits) {
+    for (const auto& wait : m_state->locks.entries()) {
         if (wait.slot == slot) continue;
-        const Transaction& waiter = *m_state->transactions.get(wait.slot);
+        const Transaction& waiter = *m_state->payments.get(wait.slot);
         const Branch* branch = waiter.branch(wait.node);
         if (branch && keeps(tx, wait.node, wait.account, *branch) && seen.insert(waiter.xid).second) xids.push_back(waiter.xid);
     }
     return xids;
 }
 
-std::size_t View::waiting_count(const Xid& holder) const { return m_state->waits.empty() ? 0 : waiting_behind(holder).size(); }
+std::size_t View::waiting_count(const Xid& holder) const { return m_state->locks.entries().empty() ? 0 : waiting_behind(holder).size(); }
 
 std::vector<AccountRow> View::accounts(std::size_t most) const {
     std::vector<AccountRow> rows;
@@ -223,8 +221,8 @@ std::vector<AccountRow> View::accounts_by_alias(std::string_view alias) const { 
 std::optional<AccountRow> View::account(NodeId node, std::string_view account) const { return m_state->accounts.find(node, account); }
 std::vector<Posting> View::postings(NodeId node, std::string_view account) const { return m_state->accounts.postings(node, account); }
 std::map<Currency, std::int64_t> View::sums() const { return m_state->accounts.sums(); }
-std::vector<FaultRow> View::faults() const { return m_state->faults; }
-const std::vector<AlertRow>& View::alerts() const { return m_state->alerts; }
+std::vector<FaultRow> View::faults() const { return m_state->faults.rows(); }
+const std::vector<AlertRow>& View::alerts() const { return m_state->alerts.firing(); }
 std::vector<ScheduledRow> View::scheduled() const {
     auto rows = m_state->scheduled.rows();
     find_begun(*this, rows);
@@ -236,46 +234,31 @@ std::optional<ScheduledRow> View::scheduled(std::string_view key) const {
     return row;
 }
 std::size_t View::scheduled_waiting() const { return m_state->scheduled.waiting(); }
-std::uint64_t View::scheduled_version() const { return m_state->scheduled_version; }
-std::int64_t View::scheduled_lost_ns() const { return m_state->scheduled_lost_ns; }
+std::uint64_t View::scheduled_version() const { return m_state->scheduled.version(); }
+std::int64_t View::scheduled_lost_ns() const { return m_state->scheduled.lost_ns(); }
 
 std::vector<events::InstanceVote> View::accepted(const Transaction& transaction, NodeId node) const {
     std::vector<events::InstanceVote> values;
     for (const Accepted& one : transaction.accepted)
         if (one.by == node) values.push_back(one.value);
     if (!values.empty()) return values;
-    for (std::size_t i = 0; i < m_state->nodes.size(); ++i)
-        if (m_state->nodes[i].node == node && m_state->books[i].replica) return m_state->books[i].replica->accepted(transaction.xid);
-    return values;
+    const ReplicaLog* replica = m_state->logs.replica(node);
+    return replica ? replica->accepted(transaction.xid) : values;
 }
 
-bool View::may_have_lost(NodeId node, const Xid& xid) const {
-    for (std::size_t i = 0; i < m_state->nodes.size(); ++i)
-        if (m_state->nodes[i].node == node) return m_state->books[i].losses && m_state->books[i].losses->cover(xid, node);
-    return false;
-}
+bool View::may_have_lost(NodeId node, const Xid& xid) const { return m_state->logs.may_have_lost(node, xid); }
 
 bool View::may_have_written(NodeId node, const Xid& xid) const {
-    const auto* row = m_state->find_node(node);
-    const auto* book = m_state->find_book(node);
-    if (!row || !book || m_state->is_up(node)) return false;  // who is suspended goes on with it
-    return std::any_of(book->unsynced.begin(), book->unsynced.end(), [&](const State::Unsynced& one) {
+    if (m_state->nodes.is_up(node)) return false;  // who is suspended goes on with it
+    const auto& unsynced = m_state->logs.unsynced(node);
+    return std::any_of(unsynced.begin(), unsynced.end(), [&](const UnsyncedRecord& one) {
         return one.record->xid == xid && !one.record->coordinator && one.record->kind != events::RecordKind::order;
     });
 }
 
-std::int64_t View::flow_since() const { return m_state->flow_since; }
-std::int64_t View::last_commit_hlc() const { return m_state->last_commit_hlc; }
-
-std::vector<FlowBucket> View::flow(std::int64_t from_second) const {
-    std::vector<FlowBucket> buckets;
-    const auto& all = m_state->flow;
-    std::size_t first = all.size();
-    while (first > 0 && all[first - 1].second >= from_second) --first;
-    buckets.reserve(all.size() - first);
-    for (std::size_t i = first; i < all.size(); ++i) buckets.push_back(all[i]);
-    return buckets;
-}
+std::vector<FlowBucket> View::flow(std::int64_t from_second) const { return m_state->flow.buckets(from_second); }
+std::int64_t View::flow_since() const { return m_state->flow.complete_since(); }
+std::int64_t View::last_commit_hlc() const { return m_state->flow.last_commit_hlc(); }
 
 std::uint64_t View::folded() const { return m_state->folded; }
 std::uint64_t View::gaps() const { return m_state->gaps; }

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The injected faults, and the messages that they currently hold back.
+#pragma once
+#include <algorithm>
+#include <vector>
+
+#include "view/fold/payment_table.h"
+
+namespace indoubt::view {
+
+class FaultTable {
+  public:
+    struct HeldMessage {
+        Slot slot;
+        NodeId node;
+        std::int64_t hlc;
+    };
+    const std::vector<FaultRow>& rows() const { return m_rows; }
+    const std::vector<HeldMessage>& held() const { return m_held; }
+
+    // Returns false if the fault was active already. A restarted cluster numbers its faults from 1 again.
+    bool activate(const FaultRow& fault) {
+        const auto known = std::find_if(m_rows.begin(), m_rows.end(), [&](const FaultRow& row) { return row.id == fault.id; });
+        if (known == m_rows.end())
+            m_rows.push_back(fault);
+        else if (!known->active || known->rule != fault.rule)
+            *known = fault;
+        else
+            return false;
+        return true;
+    }
+    void deactivate(std::uint64_t id) {
+        for (FaultRow& row : m_rows)
+            if (row.id == id) row.active = false;
+    }
+    void end_before(std::int64_t hlc) {
+        for (FaultRow& row : m_rows)
+            if (row.since_hlc < hlc) row.active = false;
+        std::erase_if(m_held, [hlc](const HeldMessage& one) { return one.hlc < hlc; });
+    }
+
+    void hold(const HeldMessage& message) { m_held.push_back(message); }
+    void release(Slot slot, NodeId node) {
+        const auto found =
+            std::find_if(m_held.begin(), m_held.end(), [&](const HeldMessage& one) { return one.slot == slot && one.node == node; });
+        if (found != m_held.end()) m_held.erase(found);
+    }
+    void drop_held(NodeId node) {
+        std::erase_if(m_held, [&](const HeldMessage& one) { return one.node == node; });
+    }
+
+  private:
+    std::vector<FaultRow> m_rows;
+    std::vector<HeldMessage> m_held;
+};
+
+}  // namespace indoubt::view

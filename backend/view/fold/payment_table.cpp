@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "view/fold/payment_table.h"
+
+#include <algorithm>
+
+#include "view/fold/awaited.h"
+
+namespace indoubt::view {
+
+static bool is_among(const std::vector<std::uint64_t>& ascending, std::uint64_t slot) {
+    return std::binary_search(ascending.begin(), ascending.end(), slot);
+}
+
+static void keep_among(std::vector<std::uint64_t>& ascending, std::uint64_t slot, bool in) {
+    const auto place = std::lower_bound(ascending.begin(), ascending.end(), slot);
+    const bool there = place != ascending.end() && *place == slot;
+    if (in && !there) ascending.insert(place, slot);
+    if (!in && there) ascending.erase(place);
+}
+
+Slot PaymentTable::find_or_add(const Xid& xid, std::int64_t hlc) {
+    Slot slot = find(xid);
+    if (slot != none) return slot;
+    slot = append(xid);
+    edit(slot).begun_hlc = hlc;
+    m_open.push_back(slot);
+    return slot;
+}
+
+std::vector<Slot> PaymentTable::open_slots() const {
+    std::vector<Slot> slots;
+    slots.reserve(m_open.size() - m_open_gone);
+    for (Slot slot : m_open)
+        if (!(slot & gone)) slots.push_back(slot);
+    return slots;
+}
+
+void PaymentTable::reclassify(Transaction& tx, Slot slot, bool was_open) {
+    if (!tx.open() && is_among(m_handed_over, slot)) {
+        keep_among(m_handed_over, slot, false);
+        if (tx.look_again_ns == 0) tx.look_again_ns = tx.ended_hlc;
+    }
+    const bool was_kept = is_among(m_forced, slot) || is_among(m_awaited, slot);
+    const bool touched = tx.heuristic != Heuristic::none || tx.damage || tx.order;  // Rare, so most payments skip the scans below.
+    keep_among(m_forced, slot, touched && tx.forced_open());
+    keep_among(m_awaited, slot, touched && waits_for_a_person(tx));
+    const bool is_kept = is_among(m_forced, slot) || is_among(m_awaited, slot);
+    if (!tx.open() && !is_kept && (was_open || was_kept)) m_finished.push_back(slot);
+    if (m_awaited.size() > awaited_most) {
+        const Slot oldest = m_awaited.front();
+        m_awaited.erase(m_awaited.begin());
+        if (!is_among(m_forced, oldest)) m_finished.push_back(oldest);
+    }
+    if (was_open && !tx.open()) {
+        const auto place = std::lower_bound(m_open.begin(), m_open.end(), slot, [](Slot a, Slot b) { return (a & ~gone) < b; });
+        if (place != m_open.end() && *place == slot) {
+            *place |= gone;
+            if (++m_open_gone * 2 > m_open.size() + 64) {
+                std::erase_if(m_open, [](Slot one) { return (one & gone) != 0; });
+                m_open_gone = 0;
+            }
+        }
+    } else if (!was_open && tx.open()) {  // A lazy record was lost in a crash, so it is in doubt again.
+        tx.ended_hlc = 0;
+        const auto place = std::lower_bound(m_open.begin(), m_open.end(), slot, [](Slot a, Slot b) { return (a & ~gone) < b; });
+        if (place != m_open.end() && (*place & ~gone) == slot) {
+            *place = slot;
+            --m_open_gone;
+        } else {
+            m_open.insert(place, slot);
+        }
+    }
+}
+
+void PaymentTable::evict(AccountTable& accounts) {
+    while (m_finished.size() > m_retained_max) {
+        const Slot slot = m_finished[0];
+        m_finished.pop_front();
+        if (!alive(slot)) continue;
+        const Transaction& tx = *get(slot);
+        if (tx.open() || is_among(m_forced, slot) || is_among(m_awaited, slot)) continue;  // It was reopened after a crash.
+        if (tx.payment)
+            for (const auto& leg : tx.payment->legs)
+                if (leg.moves_money()) accounts.forget(leg.node, leg.name(), tx.xid);
+        erase(slot);
+        ++m_dropped;
+    }
+}
+
+void PaymentTable::set_handed_over(Slot slot, bool handed_over) { keep_among(m_handed_over, slot, handed_over); }
+
+std::int64_t PaymentTable::in_doubt_since() const {
+    std::int64_t since = 0;
+    for (const Slot slot : open_slots())
+        if (const std::int64_t hlc = get(slot)->in_doubt_hlc; hlc != 0 && (since == 0 || hlc < since)) since = hlc;
+    return since;
+}
+
+}  // namespace indoubt::view
