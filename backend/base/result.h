@@ -35,6 +35,7 @@ struct Error {
     ErrorCode code = ErrorCode::internal;
     std::string message;
     ReasonCode reason{};  // for programs, which never parse `message`; general by default
+    bool provisional = false;  // a retry may get a different answer, so this one must not be cached; it does not cross the wire
     friend bool operator==(const Error&, const Error&) = default;
 };
 

@@ -5,11 +5,12 @@
 #include <thread>
 
 #include "service/fake_host.h"
-#include "service/fake_action_context.h"
-#include "service/host/once.h"
+#include "net/transport/status.h"
+#include "service/actions/once.h"
 #include "support/test_main.h"
 
 using namespace indoubt;
+using base::ErrorCode;
 using base::NodeId;
 using grpc::Status;
 using grpc::StatusCode;
@@ -17,6 +18,14 @@ using operators::OnceTable;
 using tests::FakeHost;
 
 namespace {
+
+Status status_of(const base::Result<>& result) { return result ? Status::OK : transport::to_status(result.error()); }
+
+Status order_as_owner(FakeHost& host, const v1::OrderRequest& request, v1::OrderReply& reply) {
+    const operators::Users users("sandbox");
+    operators::ActionPipeline pipeline(host, users);
+    return status_of(operators::order(host, pipeline, operators::Users::owner(), request, reply));
+}
 
 v1::OrderRequest retry_of(std::uint64_t number) {
     v1::OrderRequest request;
@@ -69,7 +78,10 @@ class ForgetfulHost : public FakeHost {
     }
 };
 
-OnceTable::Answer answer(StatusCode code, const std::string& text = {}) { return {Status(code, text), text}; }
+base::Result<std::string> answer(ErrorCode code, const std::string& text = {}) {
+    if (code == ErrorCode::ok) return text;
+    return base::Error{code, text};
+}
 
 }  // namespace
 
@@ -82,16 +94,16 @@ class ActsTest : public QObject {
         auto request = retry_of(7);
         request.mutable_xid()->set_cluster(base::cluster_tag(4711));
         v1::OrderReply reply;
-        Status status = tests::order(host, request, reply);
+        Status status = order_as_owner(host, request, reply);
         QCOMPARE(status.error_code(), StatusCode::INVALID_ARGUMENT);
         QVERIFY2(status.error_message().starts_with("this XID belongs to another cluster"), status.error_message().c_str());
         request.set_action(v1::ORDER_ACTION_CLAIM);
-        status = tests::order(host, request, reply);
+        status = order_as_owner(host, request, reply);
         QVERIFY2(status.error_message().starts_with("this XID belongs to another cluster"), status.error_message().c_str());
         QCOMPARE(host.orders_sent.load(), 0);
         request.mutable_xid()->set_cluster(0);
         request.set_action(v1::ORDER_ACTION_RETRY);
-        QVERIFY(tests::order(host, request, reply).ok());
+        QVERIFY(order_as_owner(host, request, reply).ok());
     }
     // Whatever is taken is written down for ever, and read by viewers who take it as strangers' bytes. So nothing is cut, and what a
     // viewer would not take is refused, with its field.
@@ -131,7 +143,7 @@ class ActsTest : public QObject {
                 request.set_node("A");
                 request.set_action(v1::NODE_ACTION_PAUSE);
                 request.set_reason(field == "reason" ? text : "because");
-                return operators::control_node(host, request, reply);
+                return status_of(operators::control_node(host, request, reply));
             }
             if (act == "open") {
                 v1::OpenAccountsRequest request;
@@ -142,7 +154,7 @@ class ActsTest : public QObject {
                 line->set_account(field.endsWith("account") ? text : "A-2");
                 line->set_holder(field.endsWith("holder") ? text : "Mara");
                 line->set_currency("EUR");
-                return operators::open_accounts(host, request, reply);
+                return status_of(operators::open_accounts(host, request, reply));
             }
             if (act == "set") {
                 v1::SetAccountRequest request;
@@ -152,20 +164,20 @@ class ActsTest : public QObject {
                 request.set_alone(true);
                 request.set_reason(field == "reason" ? text : "because");
                 request.set_ticket(field == "ticket" ? text : "CASE-1");
-                return operators::set_account(host, request, reply);
+                return status_of(operators::set_account(host, request, reply));
             }
             if (act == "fault") {
                 v1::AddFaultRequest request;
                 v1::AddFaultReply reply;
                 fill(request);
                 request.set_rule(field == "rule" ? text : "drop YES");
-                return operators::add_fault(host, request, reply);
+                return status_of(operators::add_fault(host, request, reply));
             }
             if (act == "clear") {
                 v1::ClearFaultsRequest request;
                 v1::ClearFaultsReply reply;
                 fill(request);
-                return operators::clear_faults(host, request, reply);
+                return status_of(operators::clear_faults(host, request, reply));
             }
             v1::OrderReply reply;
             auto request = retry_of(7);
@@ -173,7 +185,7 @@ class ActsTest : public QObject {
             request.set_action(act == "note" ? v1::ORDER_ACTION_NOTE : act == "claim" ? v1::ORDER_ACTION_CLAIM : act == "unmask" ? v1::ORDER_ACTION_UNMASK : v1::ORDER_ACTION_RETRY);
             request.set_reason(field == "reason" ? text : "because");
             request.set_ticket(field == "ticket" ? text : "CASE-1");
-            return tests::order(host, request, reply);
+            return order_as_owner(host, request, reply);
         };
         // In the middle of a character, and one byte too many; the longest possible text comes through to the host.
         const std::string e_acute = "\xc3\xa9";
@@ -197,7 +209,7 @@ class ActsTest : public QObject {
             request.set_account(account);
             request.set_node(node);
             request.set_alone(true);
-            return operators::set_account(host, request, reply);
+            return status_of(operators::set_account(host, request, reply));
         };
         QVERIFY(set("ONE", "").ok());
         QCOMPARE(reply.account().node(), std::string("A"));
@@ -209,7 +221,7 @@ class ActsTest : public QObject {
         v1::SetAccountRequest nothing;
         nothing.set_actor("Ana");
         nothing.set_account("ONE");
-        QCOMPARE(operators::set_account(host, nothing, reply).error_code(), StatusCode::INVALID_ARGUMENT);
+        QCOMPARE(status_of(operators::set_account(host, nothing, reply)).error_code(), StatusCode::INVALID_ARGUMENT);
     }
 
     void an_iban_is_opened_at_one_participant_only() {
@@ -225,7 +237,7 @@ class ActsTest : public QObject {
                 request.add_lines()->set_account(account);
                 request.mutable_lines()->rbegin()->set_currency("EUR");
             }
-            return operators::open_accounts(host, request, reply);
+            return status_of(operators::open_accounts(host, request, reply));
         };
         const Status second = open("B", {"4711", iban});
         QCOMPARE(static_cast<int>(second.error_code()), static_cast<int>(StatusCode::FAILED_PRECONDITION));  // importers leave it out then
@@ -245,7 +257,7 @@ class ActsTest : public QObject {
         host.feed(tests::in_doubt(7, "INV-7"));
         host.cannot_send[NodeId::of("B")] = base::unavailable("node B went away");
         v1::OrderReply reply;
-        const Status status = tests::order(host, retry_of(7), reply);
+        const Status status = order_as_owner(host, retry_of(7), reply);
         QVERIFY2(status.ok(), status.error_message().c_str());
         QCOMPARE(host.orders_sent.load(), 1);
         QVERIFY2(reply.text().find("at A; B: node B went away") != std::string::npos, reply.text().c_str());
@@ -257,7 +269,7 @@ class ActsTest : public QObject {
         host.feed(tests::in_doubt(7, "INV-7"));
         host.node_facts[2].state = "down";
         v1::OrderReply reply;
-        QVERIFY(tests::order(host, retry_of(7), reply).ok());
+        QVERIFY(order_as_owner(host, retry_of(7), reply).ok());
         QCOMPARE(nodes_of(reply.coverage()), std::string("A+B-"));
         QCOMPARE(reply.coverage(0).as_of_ns(), host.now_ns());
         const auto last = host.hub().with_view([](const view::View& view) { return view.node(NodeId::of("B"))->last_hlc; });
@@ -271,7 +283,7 @@ class ActsTest : public QObject {
         host.refuses[NodeId::of("A")] = base::failed_precondition("A says no");
         host.cannot_send[NodeId::of("B")] = base::unavailable("B went away");
         v1::OrderReply reply;
-        const Status status = tests::order(host, retry_of(7), reply);
+        const Status status = order_as_owner(host, retry_of(7), reply);
         QCOMPARE(static_cast<int>(status.error_code()), static_cast<int>(StatusCode::UNAVAILABLE));
         QVERIFY2(status.error_message().find("A says no") != std::string::npos && status.error_message().find("B went away") != std::string::npos,
                  status.error_message().c_str());
@@ -288,19 +300,19 @@ class ActsTest : public QObject {
         coordinator.incarnation = 1;
         coordinator.synced_lsn = 8;
         v1::OrderReply reply;
-        Status status = tests::order(host, request, reply);
+        Status status = order_as_owner(host, request, reply);
         QCOMPARE(status.error_code(), StatusCode::DEADLINE_EXCEEDED);
         QVERIFY2(status.error_message().starts_with("node T has not written it down yet"), status.error_message().c_str());
         coordinator.synced_lsn = 9;
-        status = tests::order(host, request, reply);
+        status = order_as_owner(host, request, reply);
         QVERIFY2(status.ok(), status.error_message().c_str());
         QCOMPARE(reply.text(), std::string("done: written down at T"));
         QCOMPARE(host.acts, 0);
         coordinator.incarnation = 2;  // only its log knows whether the note has outlived the crash
-        QVERIFY(tests::order(host, request, reply).ok());
+        QVERIFY(order_as_owner(host, request, reply).ok());
         QCOMPARE(host.acts, 1);
         host.past[event.xid] = {event};
-        QVERIFY(tests::order(host, request, reply).ok());
+        QVERIFY(order_as_owner(host, request, reply).ok());
         QCOMPARE(host.acts, 1);
     }
     // It was told of a node that has begun anew since, and is down, suspended, or behind with its indexes.
@@ -314,12 +326,12 @@ class ActsTest : public QObject {
         v1::OrderReply reply;
         for (const char* state : {"down", "suspended", "up"}) {
             coordinator.state = state;
-            QVERIFY(tests::order(host, same_note(7), reply).ok());
+            QVERIFY(order_as_owner(host, same_note(7), reply).ok());
             QCOMPARE(reply.text(), std::string("done: written down at T"));
             QCOMPARE(host.acts, 0);
         }
         host.unasked = {NodeId::of("A")};  // T's was asked, and has lost it
-        QVERIFY(tests::order(host, same_note(7), reply).ok());
+        QVERIFY(order_as_owner(host, same_note(7), reply).ok());
         QCOMPARE(host.acts, 1);
     }
     // What was on its way to the disk when a node went down may have come there.
@@ -332,52 +344,52 @@ class ActsTest : public QObject {
         coordinator.synced_lsn = 8;
         coordinator.state = "down";
         v1::OrderReply reply;
-        const Status status = tests::order(host, same_note(7), reply);
+        const Status status = order_as_owner(host, same_note(7), reply);
         QCOMPARE(status.error_code(), StatusCode::DEADLINE_EXCEEDED);  // a batch does not call that refused
         QVERIFY2(status.error_message().starts_with("node T went down"), status.error_message().c_str());
         QCOMPARE(host.acts, 0);
         coordinator.incarnation = 0;  // it is still ending, and its facts are those of a life before
         coordinator.synced_lsn = 100;
-        const Status ending = tests::order(host, same_note(7), reply);
+        const Status ending = order_as_owner(host, same_note(7), reply);
         QCOMPARE(ending.error_code(), StatusCode::DEADLINE_EXCEEDED);
         QCOMPARE(ending.error_message(), status.error_message());
         QCOMPARE(host.acts, 0);
         coordinator.state = "up";
         coordinator.incarnation = 2;
         host.past[base::Xid{NodeId::of("T"), 1, 7}] = {note_at_the_coordinator(7)};
-        QVERIFY(tests::order(host, same_note(7), reply).ok());
+        QVERIFY(order_as_owner(host, same_note(7), reply).ok());
         QCOMPARE(host.acts, 0);
     }
 
     void a_key_keeps_what_is_final_and_nothing_else() {
-        for (const auto& [code, kept] : {std::pair{StatusCode::OK, true}, {StatusCode::FAILED_PRECONDITION, true}, {StatusCode::PERMISSION_DENIED, true},
-                                         {StatusCode::DEADLINE_EXCEEDED, false}, {StatusCode::UNAVAILABLE, false}, {StatusCode::NOT_FOUND, false},
-                                         {StatusCode::RESOURCE_EXHAUSTED, false}, {StatusCode::INTERNAL, false}}) {
+        for (const auto& [code, kept] : {std::pair{ErrorCode::ok, true}, {ErrorCode::failed_precondition, true}, {ErrorCode::permission_denied, true},
+                                         {ErrorCode::deadline_exceeded, false}, {ErrorCode::unavailable, false}, {ErrorCode::not_found, false},
+                                         {ErrorCode::resource_exhausted, false}, {ErrorCode::internal, false}}) {
             OnceTable table;
             table.run("key", "request", [code = code] { return answer(code, "first"); });
             bool again = false;
-            const auto second = table.run("key", "request", [&] { return again = true, answer(StatusCode::OK, "second"); });
+            const auto second = table.run("key", "request", [&] { return again = true, answer(ErrorCode::ok, "second"); });
             QCOMPARE(again, !kept);
-            QCOMPARE(second.reply, std::string(kept ? "first" : "second"));
+            QCOMPARE(second.reply ? *second.reply : second.reply.error().message, std::string(kept ? "first" : "second"));
         }
     }
 
     void a_refusal_for_now_is_not_kept_and_tells_nobody_so() {
         OnceTable table;
-        const auto first = table.run("key", "request", [] { return OnceTable::Answer{OnceTable::for_now({StatusCode::FAILED_PRECONDITION, "wait"}), {}}; });
-        QCOMPARE(first.status.error_message(), std::string("wait"));
-        QVERIFY(first.status.error_details().empty());
-        QCOMPARE(table.run("key", "request", [] { return answer(StatusCode::OK, "second"); }).reply, std::string("second"));
+        const auto first = table.run("key", "request", [] { return base::Error{.code = ErrorCode::failed_precondition, .message = "wait", .provisional = true}; });
+        QCOMPARE(first.reply.error().message, std::string("wait"));
+        QVERIFY(!first.refused);
+        QCOMPARE(table.run("key", "request", [] { return answer(ErrorCode::ok, "second"); }).reply.value(), std::string("second"));
     }
 
     void the_key_of_another_request_is_refused() {
         OnceTable table;
-        table.run("key", "abort payment 7", [] { return answer(StatusCode::OK); });
+        table.run("key", "abort payment 7", [] { return answer(ErrorCode::ok); });
         bool ran = false;
-        const auto other = table.run("key", "abort payment 8", [&] { return ran = true, answer(StatusCode::OK); });
+        const auto other = table.run("key", "abort payment 8", [&] { return ran = true, answer(ErrorCode::ok); });
         QVERIFY(!ran);
-        QCOMPARE(static_cast<int>(other.status.error_code()), static_cast<int>(StatusCode::INVALID_ARGUMENT));
-        QVERIFY(other.status.error_message().find("idempotency_key") == 0);
+        QCOMPARE(static_cast<int>(other.reply.error().code), static_cast<int>(ErrorCode::invalid_argument));
+        QVERIFY(other.reply.error().message.find("idempotency_key") == 0);
     }
 
     void a_second_call_with_a_key_waits_for_the_first_and_gets_its_answer() {
@@ -387,12 +399,12 @@ class ActsTest : public QObject {
             table.run("key", "request", [&] {
                 at_work = true;
                 while (!go_on) std::this_thread::yield();
-                return answer(StatusCode::OK, "first");
+                return answer(ErrorCode::ok, "first");
             });
         });
         while (!at_work) std::this_thread::yield();
         std::string got;
-        std::thread second([&] { got = table.run("key", "request", [] { return answer(StatusCode::OK, "second"); }).reply; });
+        std::thread second([&] { got = table.run("key", "request", [] { return answer(ErrorCode::ok, "second"); }).reply.value(); });
         QTest::qWait(20);
         go_on = true;
         first.join();

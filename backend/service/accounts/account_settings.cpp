@@ -50,29 +50,25 @@ Result<> names_no_card(const std::string& aliases) {
 
 }  // namespace
 
-Result<events::AccountSettings> settings_from(const v1::SetAccountRequest& request) {
-    events::AccountSettings settings;
-    if (request.has_alone()) settings.alone = request.alone();
-    if (request.has_bank()) {
-        if (!base::looks_like_bank(request.bank()))
-            return base::invalid_argument("bank: \"" + request.bank().substr(0, 40) +
-                                          "\" does not have the form of a BIC (8 or 11 characters)");
-        settings.bank = base::bank_code(request.bank());
+Result<view::AccountRow> account_named(const view::View& view, const std::string& account, const std::string& node) {
+    std::vector<view::AccountRow> found;
+    for (const auto& known : view.nodes())
+        if (node.empty() || known.node.name() == node)
+            if (auto row = view.account(known.node, account)) found.push_back(std::move(*row));
+    if (found.empty()) {  // its number, perhaps with the bank that it was given since
+        const auto [number, bank] = base::parts_of(base::account_number(account));
+        auto rows = view::accounts_of(view, {}, number);
+        std::erase_if(rows, [&](const view::AccountRow& row) { return !node.empty() && row.node.name() != node; });
+        auto chosen = view::choose_account(rows, bank);
+        if (!chosen.unclear.empty())
+            return base::invalid_argument("account: " + chosen.unclear + ", as in " + view::full_name(rows.front()));
+        if (chosen.row && (bank.empty() || !view::banks_of(*chosen.row).empty())) return std::move(*chosen.row);
     }
-    if (request.has_state()) {
-        if (!v1::AccountState_IsValid(request.state()))
-            return base::invalid_argument("state: one of open, no payments out, frozen, closing, closed");
-        settings.state = static_cast<events::AccountState>(request.state());
-    }
-    if (request.has_floor_minor()) settings.floor_minor = request.floor_minor();
-    if (request.has_ceiling_minor()) settings.ceiling_minor = request.ceiling_minor();
-    if (request.has_day_limit_minor()) settings.day_limit_minor = request.day_limit_minor();
-    if (request.has_aliases()) settings.aliases = request.aliases();
-    if (settings == events::AccountSettings{})
-        return base::invalid_argument("alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, aliases: name what to set");
-    if (settings.needs_reason() && request.reason().empty())
-        return base::invalid_argument("reason: say why; whoever asks about this account later is told");
-    return settings;
+    if (found.empty()) return base::not_found("no account '" + account + "' is known here");
+    if (found.size() > 1)
+        return base::invalid_argument("node: '" + account + "' exists at " + found.front().node.name() + " and " +
+                                      found.back().node.name() + "; name one");
+    return std::move(found.front());
 }
 
 std::string action_of(const events::AccountSettings& settings) {

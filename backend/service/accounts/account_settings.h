@@ -2,12 +2,12 @@
 // Settings of accounts as requests name them: what is wrong with them is said here, before a node hears of it. Internal to operator.
 #pragma once
 #include "events/account_settings.h"
-#include "indoubt/v1/operator.pb.h"
 #include "service/host/host.h"
 
 namespace indoubt::operators {
 
-Result<events::AccountSettings> settings_from(const v1::SetAccountRequest& request);
+// The one account with this name or number. If `node` is empty, all participants are searched.
+Result<view::AccountRow> account_named(const view::View& view, const std::string& account, const std::string& node);
 // What the audit calls that: "freeze account".
 std::string action_of(const events::AccountSettings& settings);
 // The bounds of a line that is to be opened, or of an account as it would be afterwards. Errors begin with the field's name.

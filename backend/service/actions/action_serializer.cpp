@@ -6,8 +6,21 @@
 
 namespace indoubt::operators {
 
-view::TransactionPtr ActionSerializer::as_written(Host& host, view::TransactionPtr seen) const {
-    if (!seen) return seen;
+ActionSerializer::Lock::Lock(ActionSerializer& serializer, const Xid& xid, std::chrono::milliseconds timeout)
+    : m_serializer(serializer), m_xid(xid) {
+    std::unique_lock lock(m_serializer.m_mutex);
+    m_serializer.m_unlocked.wait_for(lock, timeout, [&] { return !m_serializer.m_locked.contains(m_xid); });
+    m_acquired = m_serializer.m_locked.insert(m_xid).second;
+}
+
+ActionSerializer::Lock::~Lock() {
+    if (!m_acquired) return;
+    const std::lock_guard lock(m_serializer.m_mutex);
+    m_serializer.m_locked.erase(m_xid);
+    m_serializer.m_unlocked.notify_all();
+}
+
+view::TransactionPtr ActionSerializer::with_recent_writes(Host& host, view::TransactionPtr seen) const {
     Last last;
     {
         const std::lock_guard lock(m_mutex);
@@ -18,12 +31,12 @@ view::TransactionPtr ActionSerializer::as_written(Host& host, view::TransactionP
     auto now = std::make_shared<view::Transaction>(*seen);
     if (last.claimed_by) now->claimed_by = *last.claimed_by;
     if (last.request) {
-        // People name a request by the time of its record, which the view knows as soon as it has heard of it.
+        // A request is identified by the time of its record, which only the view knows.
         const bool heard = seen->request && seen->request->asked_hlc > last.asked_after_hlc;
         auto request = std::make_shared<view::ForceRequest>(*last.request);
         if (heard) {
             request->asked_hlc = seen->request->asked_hlc;
-            request->changed = seen->request->changed;  // a lapse is final, and only the view has seen it
+            request->changed = seen->request->changed;  // expiry is final, and only the view sees it
             request->changed_hlc = seen->request->changed_hlc;
             if (request->end == view::ForceRequest::End::none) request->ended_hlc = seen->request->ended_hlc;
         }
@@ -34,7 +47,7 @@ view::TransactionPtr ActionSerializer::as_written(Host& host, view::TransactionP
     return now;
 }
 
-void ActionSerializer::wrote(Host& host, const view::Transaction& seen, const events::OperatorNote& note) {
+void ActionSerializer::record_note(Host& host, const view::Transaction& seen, const events::OperatorNote& note) {
     const std::int64_t now = host.now_ns();
     view::Transaction after = seen;
     const bool claims = note.action == events::word(events::OrderKind::claim);  // a release is the claim of nobody
@@ -52,15 +65,15 @@ void ActionSerializer::wrote(Host& host, const view::Transaction& seen, const ev
     for (; m_order.size() > kept_max; m_order.pop_front()) m_last.erase(m_order.front());
 }
 
-void ActionSerializer::acted(const Xid& xid, Act act) {
+void ActionSerializer::record_action(const Xid& xid, ExecutedAction action) {
     const std::lock_guard lock(m_mutex);
-    if (const auto known = m_last.find(xid); known != m_last.end()) known->second.act = std::move(act);
+    if (const auto known = m_last.find(xid); known != m_last.end()) known->second.action = std::move(action);
 }
 
-std::optional<ActionSerializer::Act> ActionSerializer::last_act(const Xid& xid) const {
+std::optional<ExecutedAction> ActionSerializer::last_action(const Xid& xid) const {
     const std::lock_guard lock(m_mutex);
     const auto known = m_last.find(xid);
-    return known == m_last.end() ? std::nullopt : known->second.act;
+    return known == m_last.end() ? std::nullopt : known->second.action;
 }
 
 std::int64_t ActionSerializer::claimed_ns(const Xid& xid) const {

@@ -1,46 +1,49 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A forced outcome above a set amount is not carried out but written down as a request, and somebody else approves or declines it. What it
-// rests on is read again then (view/fold/force_request.h). Every refusal is written down, too. Internal to operator.
+// Four-eyes approval. A forced outcome above a threshold is logged as a request, which another user approves or declines. The request
+// expires when one of the facts that it rests on changes (view/fold/force_request.h).
 #pragma once
-#include <grpcpp/support/status.h>
-
 #include "events/approval.h"
-#include "indoubt/v1/operator.pb.h"
-#include "service/actions/action_context.h"
+#include "service/access/users.h"
+#include "service/actions/action_serializer.h"
+#include "service/actions/execution.h"
 
 namespace indoubt::operators {
 
-// In the turn of an order for this payment; all that is named here outlives it.
+// Serves one action on one payment. Everything that it refers to must outlive it.
 class Approvals {
   public:
-    // `note`: who orders now, and why.
-    Approvals(const ActionContext& action_context, const Caller& caller, const view::Transaction& payment, const events::OperatorNote& note)
-        : m_action_context(action_context), m_caller(caller), m_payment(payment), m_note(note) {}
+    // `note` says who acts now, and why.
+    Approvals(Host& host, const Users& users, ActionSerializer& serializer, const Caller& caller, const view::Transaction& payment,
+              const events::OperatorNote& note)
+        : m_host(host), m_users(users), m_serializer(serializer), m_caller(caller), m_payment(payment), m_note(note) {}
 
-    // Never OK: nothing was forced, and whoever asked is told who may approve it. `above`: the amount from which on that is so.
-    grpc::Status ask(const events::Asked& asked, const events::Amount& above) const;
-    // `asked_hlc`: when the request was made that was read. Another one that stands by now is neither carried out nor declined. 0: any.
-    grpc::Status approve(std::int64_t asked_hlc, v1::OrderReply& reply) const;  // and carries it out
-    grpc::Status decline(std::int64_t asked_hlc, v1::OrderReply& reply) const;  // or withdraws it
-    // What became of the request since: for whoever repeats the call that made it.
-    grpc::Status repeated(const events::Asked& asked, v1::OrderReply& reply) const;
+    // Logs the request. The answer is always an error, because nothing was forced; it names the users who may approve.
+    base::Error request(const events::Asked& asked, const events::Amount& above) const;
+    // Answers a retry of the call that made a request with what has become of the request.
+    Result<ActionReply> replay_request(const events::Asked& asked) const;
+
+    // The payment must have a request. `asked_hlc` identifies the one that the caller saw, so that a newer one is not answered by mistake;
+    // 0 means any.
+    Result<ActionReply> approve(std::int64_t asked_hlc) const;  // also executes the forced outcome
+    Result<ActionReply> decline(std::int64_t asked_hlc) const;  // withdraws the request if it is the caller's own
+    // Answers a retry of an approve() or decline() that was logged.
+    Result<ActionReply> replay_answer(Action answer, std::int64_t asked_hlc) const;
 
   private:
-    struct Beginning {
-        grpc::Status status = {};  // not OK: there is nothing to answer, or somebody has
-        bool repeated = false;     // this very call did, and its answer was lost
-    };
-    Beginning begin_answer(const std::string& action, std::int64_t asked_hlc) const;
-    bool is_another(std::int64_t asked_hlc) const;
-    base::Error another() const;
-    grpc::Status as_it_stands(v1::OrderReply& reply) const;
-    grpc::Status write(std::string action, const std::string& evidence, v1::OrderReply* reply) const;
-    bool asked_myself() const;
-    std::string evidence() const;  // what a request rests on now
-    std::string who_else() const;
+    Result<> check_open(std::int64_t asked_hlc) const;
+    Result<> check_same_request(std::int64_t asked_hlc) const;
+    Result<ActionReply> current_state() const;
+    ActionReply cluster_wide_reply(std::string text) const;
+    std::string declined_text() const;
+    Result<NodeId> write(events::OperatorNote note, const std::string& evidence) const;
+    bool is_own_request() const;
+    std::string evidence() const;  // the facts that a request would rest on now
+    std::string approvers() const;
     std::string how_to_approve() const;
 
-    const ActionContext& m_action_context;
+    Host& m_host;
+    const Users& m_users;
+    ActionSerializer& m_serializer;
     const Caller& m_caller;
     const view::Transaction& m_payment;
     const events::OperatorNote& m_note;

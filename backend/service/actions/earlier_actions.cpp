@@ -2,6 +2,7 @@
 #include "service/actions/earlier_actions.h"
 
 #include <algorithm>
+#include <functional>
 
 #include "events/hand_over.h"
 #include "events/withdrawal.h"
@@ -22,15 +23,15 @@ base::Error perhaps_written(NodeId node) {
             "node " + node.name() + " went down while it wrote this down, and may have it; start it, then repeat this"};
 }
 
-// Records with that key, as far as they are on disk. Of a payment that began in an earlier life of its coordinator the logs may know more
-// than was told here; and what a node wrote just before it went down its log may have lost. A log that cannot be asked is not taken to have
-// lost anything: an order given once too seldom can be repeated. Error: nobody knows yet whether one is on disk.
-Result<std::vector<events::Event>> orders_of(Host& host, const Xid& xid, const std::string& key) {
+// The durable records with this key. The logs are searched if the payment predates the coordinator's incarnation, since they may hold more
+// than the hub, and if a record comes from an earlier incarnation, since a crash may have lost it. A record counts as durable while its log
+// cannot be read: an action that was skipped can be requested again, but one that ran twice cannot be undone.
+Result<std::vector<events::Event>> records_with_key(Host& host, const Xid& xid, const std::string& key) {
     std::vector<events::Event> found;
     if (key.empty()) return found;
     std::vector<events::Event> of_earlier_incarnations;
     const auto delivered = host.hub().events_of(xid);
-    // Read the nodes after the events: an event of a life that they do not show yet counts as one that may be lost.
+    // Read the nodes after the events, so that an event from an incarnation that they do not show yet counts as possibly lost.
     const auto nodes = host.nodes();
     for (const auto& event : delivered) {
         if (!is_order(event, key)) continue;
@@ -70,7 +71,7 @@ base::Error another_order(const events::OperatorNote& known) {
                                   known.actor + "; choose a new one per intent");
 }
 
-// Of the steps that this order may have been, the one whose record says `words`.
+// The kind of step of `action` that is logged as `words`.
 std::optional<events::OrderKind> step_of(Action action, std::string_view words) {
     using events::OrderKind;
     for (const auto kind : {action, OrderKind::deliver_commit, OrderKind::deliver_abort})
@@ -78,7 +79,7 @@ std::optional<events::OrderKind> step_of(Action action, std::string_view words) 
     return std::nullopt;
 }
 
-// The order comes to the disk before what it causes, and a crash may have come between the two.
+// A step is logged before its effect, and the node may have crashed between the two.
 bool took_effect(const OrderStep& step, const view::Transaction& transaction) {
     using events::OrderKind;
     const view::Branch* branch = transaction.branch(step.node);
@@ -106,41 +107,81 @@ bool took_effect(const OrderStep& step, const view::Transaction& transaction) {
         case OrderKind::release_claim:
         case OrderKind::approve_request:
         case OrderKind::decline_request:
-            break;  // no step of a plan
+            break;  // never a step of a plan
     }
     return false;
 }
 
+// Appends who acted first, and how much earlier, to `text`.
+std::string with_first(const std::string& text, const ExecutedAction& first, std::int64_t received_ns) {
+    constexpr std::int64_t tenth_ns = 100'000'000;
+    const std::int64_t tenths = std::max(received_ns - first.received_ns, std::int64_t{0}) / tenth_ns;
+    const std::string time = std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " s";
+    switch (first.action) {
+        case Action::abort:
+            return text + "; somebody was first: " + first.by + " aborted it " + time + " before you";
+        case Action::force_commit:
+            return text + "; somebody was first: " + first.by + " resolved it to COMMIT " + time + " before you";
+        case Action::force_rollback:
+            return text + "; somebody was first: " + first.by + " resolved it to ROLLBACK " + time + " before you";
+        case Action::forget:
+            return text + "; somebody was first: " + first.by + " had it forgotten " + time + " before you";
+        case Action::retry:
+            return text + "; somebody was first: " + first.by + " had it sent again " + time + " before you";
+        case Action::refuse:
+            return text + "; somebody was first: " + first.by + " had it refused " + time + " before you";
+        case Action::compensate:
+            return text + "; somebody was first: " + first.by + " compensated it " + time + " before you";
+        default:
+            return text + "; somebody was first: " + first.by + " delivered it " + time + " before you";
+    }
+}
+
+// After `done`, nothing is left for `wanted` to do if it is the same action, or if both force an outcome.
+bool preempts(Action done, Action wanted) { return done == wanted || (forces_outcome(done) && forces_outcome(wanted)); }
+
+// Whether `first` has a step at the node of each step of the plan that `matches` it.
+template <class Matches>
+bool covers_plan(const ExecutedAction& first, const OrderPlan& plan, Matches matches) {
+    return std::all_of(plan.steps.begin(), plan.steps.end(), [&](const OrderStep& step) {
+        return std::any_of(first.steps.begin(), first.steps.end(),
+                           [&](const OrderStep& one) { return one.node == step.node && matches(one.kind, step.kind); });
+    });
+}
+
 }  // namespace
 
-Result<std::optional<Answered>> answered_before(Host& host, const events::OperatorNote& note, Action action, std::optional<NodeId> branch,
-                                                const view::Transaction& transaction) {
-    Answered answer;
+Result<EarlierAttempts> EarlierAttempts::find(Host& host, const Xid& xid, const events::OperatorNote& note) {
+    auto records = records_with_key(host, xid, note.idempotency_key);
+    if (!records) return records.error();
+    return EarlierAttempts(note, std::move(records).value());
+}
+
+Result<OrderPlan> EarlierAttempts::executed(Action action, std::optional<NodeId> branch, const view::Transaction& transaction) const {
+    OrderPlan answer;
     std::int64_t ordered_hlc = 0;
-    const auto orders = orders_of(host, transaction.xid, note.idempotency_key);
-    if (!orders) return orders.error();
     const auto reached = [&](NodeId node) {
-        return std::any_of(answer.done.begin(), answer.done.end(), [node](const OrderStep& step) { return step.node == node; });
+        return std::any_of(answer.steps.begin(), answer.steps.end(), [node](const OrderStep& step) { return step.node == node; });
     };
-    for (const auto& event : *orders) {
+    for (const auto& event : m_records) {
         const events::OperatorNote& known = *event.record()->order;
         const auto kind = step_of(action, known.action);
         const bool same =
-            kind && same_words(known, note) && (!branch || event.node == *branch || event.node == transaction.xid.coordinator);
+            kind && same_words(known, m_note) && (!branch || event.node == *branch || event.node == transaction.xid.coordinator);
         if (!same) return another_order(known);
         const OrderStep step{event.node, *kind};
         if (!took_effect(step, transaction) || reached(event.node)) continue;
-        answer.done.push_back(step);
+        answer.steps.push_back(step);
         ordered_hlc = std::max(ordered_hlc, event.hlc);
     }
-    if (answer.done.empty()) return std::optional<Answered>();
-    // As it was told: the coordinator, then the branches as they stand.
+    if (answer.steps.empty()) return answer;
+    // Restore the order of the first reply: the coordinator, then the branches.
     const auto place = [&](const OrderStep& step) {
         const auto found = std::find_if(transaction.branches.begin(), transaction.branches.end(),
                                         [&](const view::Branch& part) { return part.node == step.node; });
         return found == transaction.branches.end() ? -1 : found - transaction.branches.begin();
     };
-    std::sort(answer.done.begin(), answer.done.end(), [&](const OrderStep& a, const OrderStep& b) { return place(a) < place(b); });
+    std::sort(answer.steps.begin(), answer.steps.end(), [&](const OrderStep& a, const OrderStep& b) { return place(a) < place(b); });
     const auto was_in_doubt = [&](const view::Branch& part) {
         return part.heuristic == events::Heuristic::none && part.prepared_hlc != 0 && part.prepared_hlc < ordered_hlc &&
                (part.decided_hlc == 0 || part.decided_hlc > ordered_hlc);
@@ -148,35 +189,64 @@ Result<std::optional<Answered>> answered_before(Host& host, const events::Operat
     if (!branch && (action == Action::deliver || action == Action::retry))
         for (const auto& part : transaction.branches)
             if (was_in_doubt(part) && !reached(part.node)) answer.missed.push_back(part.node);
-    return std::optional(std::move(answer));
+    return answer;
 }
 
-Result<bool> asked_before(Host& host, const events::OperatorNote& note, const events::Asked& asked, const Xid& xid) {
-    const auto orders = orders_of(host, xid, note.idempotency_key);
-    if (!orders) return orders.error();
-    for (const auto& event : *orders) {
+Result<bool> EarlierAttempts::requested(const events::Asked& asked) const {
+    for (const auto& event : m_records) {
         const events::OperatorNote& known = *event.record()->order;
         const auto before = events::asked_of(known.action);
-        if (!before) continue;  // it needed nobody then
-        if (*before == asked && same_words(known, note)) return true;
+        if (!before) continue;  // that attempt needed no approval
+        if (*before == asked && same_words(known, m_note)) return true;
         return another_order(known);
     }
     return false;
 }
 
-Result<std::optional<NodeId>> written_before(Host& host, const events::OperatorNote& note, const Xid& xid) {
-    const auto orders = orders_of(host, xid, note.idempotency_key);
-    if (!orders) return orders.error();
-    for (const auto& event : *orders) {
+Result<std::optional<NodeId>> EarlierAttempts::written_at() const {
+    for (const auto& event : m_records) {
         events::OperatorNote known = events::as_given(*event.record()->order);
         if (known.action == events::withdraws_request)
             known.action = events::word(events::OrderKind::decline_request);  // as it was ordered
-        if (known.reason != note.reason) known.reason = events::take_over_of(known.reason).why;
-        if (known.action != note.action || !same_words(known, note) || known.look_again_ns != note.look_again_ns)
+        if (known.reason != m_note.reason) known.reason = events::take_over_of(known.reason).why;
+        if (known.action != m_note.action || !same_words(known, m_note) || known.look_again_ns != m_note.look_again_ns)
             return another_order(known);
         return std::optional(event.node);
     }
     return std::optional<NodeId>();
+}
+
+CompetingAction::CompetingAction(std::optional<ExecutedAction> last, const view::Transaction& payment, const std::string& actor,
+                                 std::int64_t received_ns)
+    : m_first(last && last->by != actor ? std::move(last) : std::nullopt), m_payment(payment), m_actor(actor), m_received_ns(received_ns) {}
+
+Result<> CompetingAction::reject_duplicate(const OrderPlan& plan) const {
+    constexpr std::int64_t simultaneous_ns = 2'000'000'000;
+    if (!m_first || m_received_ns - m_first->ended_ns > simultaneous_ns || !covers_plan(*m_first, plan, std::equal_to<>()))
+        return base::Ok{};
+    const std::string done_already("it is done already");
+    return base::failed_precondition(with_first(done_already, *m_first, m_received_ns));
+}
+
+base::Error CompetingAction::explain(const base::Error& error, Action action, std::optional<NodeId> branch) const {
+    const auto at_branch = [&](const OrderStep& step) { return step.node == *branch; };
+    return with_cause(error, m_first && preempts(m_first->action, action) &&
+                                 (!branch || std::any_of(m_first->steps.begin(), m_first->steps.end(), at_branch)));
+}
+
+base::Error CompetingAction::explain(const base::Error& error, const OrderPlan& plan) const {
+    return with_cause(error, m_first && covers_plan(*m_first, plan, preempts));
+}
+
+base::Error CompetingAction::with_cause(const base::Error& error, bool preempted) const {
+    constexpr std::int64_t recent_ns = 60'000'000'000;
+    if (error.code != base::ErrorCode::failed_precondition) return error;
+    if (preempted && m_received_ns - m_first->ended_ns < recent_ns)
+        return {error.code, with_first(error.message, *m_first, m_received_ns), error.reason};
+    const auto& last = m_payment.order;
+    if (!last || last->actor.empty() || last->actor == m_actor) return error;
+    if (last->action.empty() || last->action == events::word(Action::note) || last->action == events::word(Action::claim)) return error;
+    return {error.code, error.message + "; the last order for it was \"" + last->action + "\" by " + last->actor, error.reason};
 }
 
 }  // namespace indoubt::operators

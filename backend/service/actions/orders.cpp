@@ -125,8 +125,7 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
         return base::invalid_argument("branch: " + branch->name() + " has no part in payment " + transaction.xid.short_text());
     if (action == Action::abort) return abort_plan(transaction, nodes);
 
-    const bool forces = action == Action::force_commit || action == Action::force_rollback;
-    if (branch && action != Action::retry && !(forces && reason.empty()) && transaction.branch(*branch)->updater)
+    if (branch && action != Action::retry && !(forces_outcome(action) && reason.empty()) && transaction.branch(*branch)->updater)
         if (auto ended = over(action, transaction, *transaction.branch(*branch))) return *ended;
 
     if (action == Action::compensate) return compensation_plan(branch ? transaction.branch(*branch) : nullptr, reason, nodes);
@@ -202,7 +201,7 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
 std::string done_text(Action action, const std::vector<OrderStep>& steps) {
     std::string where;
     for (std::size_t i = 0; i < steps.size(); ++i) where += (i == 0 ? "" : i + 1 == steps.size() ? " and " : ", ") + steps[i].node.name();
-    const bool ruled = !steps.empty() && (action == Action::force_commit || action == Action::force_rollback) && steps.front().proof_lsn > 0;
+    const bool ruled = !steps.empty() && forces_outcome(action) && steps.front().proof_lsn > 0;
     if (ruled) return "done: " + std::string(action == Action::force_commit ? "COMMIT" : "ROLLBACK") + " stands. What " + where + " did is damage now, and can be compensated";
     switch (action) {
         case Action::abort: return "done: " + where + " aborts it";

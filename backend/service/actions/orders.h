@@ -13,6 +13,8 @@ namespace indoubt::operators {
 
 using Action = events::OrderKind;
 
+constexpr bool forces_outcome(Action action) { return action == Action::force_commit || action == Action::force_rollback; }
+
 struct OrderStep {
     NodeId node;
     Action kind = Action::retry;

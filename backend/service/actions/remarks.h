@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What people say to each other about a payment: notes, claims, and who looked closely. Internal to operator.
+// The rules for notes, reminders, claims and releases, which are only written to a log.
 #pragma once
-#include <grpcpp/support/status.h>
-
-#include "indoubt/v1/operator.pb.h"
-#include "service/actions/action_context.h"
+#include "service/actions/action_serializer.h"
 
 namespace indoubt::operators {
 
-// Written down under the name in `by`, and nothing else happens.
-grpc::Status remark(const ActionContext& action_context, const v1::OrderRequest& request, const events::OperatorNote& by,
-                    v1::OrderReply& reply);
+// Checks the remark against the state of the payment, and returns it in the form in which it is logged.
+Result<events::OperatorNote> prepare_remark(Host& host, const ActionSerializer& serializer, const view::Transaction& transaction,
+                                            Action action, events::OperatorNote note);
 
 }  // namespace indoubt::operators

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The mutating calls of OperatorService but payments and orders about them (order_call.h). On a worker: they wait for nodes and disks. Each fills its coverage with
-// the nodes it concerned. Internal to operator.
+// The RPCs for operator actions. Each converts its request, calls service/actions, and fills in its reply with the coverage of the nodes
+// concerned. They block, so they run on a worker.
 #pragma once
-#include <grpcpp/support/status.h>
-
 #include "indoubt/v1/operator.pb.h"
-#include "service/host/host.h"
+#include "indoubt/v1/people.pb.h"
+#include "service/actions/action_pipeline.h"
 
 namespace indoubt::operators {
 
-grpc::Status open_accounts(Host& host, const v1::OpenAccountsRequest& request, v1::OpenAccountsReply& reply);
+Result<> order(Host& host, ActionPipeline& pipeline, const Caller& caller, const v1::OrderRequest& request, v1::OrderReply& reply);
+Result<> open_accounts(Host& host, const v1::OpenAccountsRequest& request, v1::OpenAccountsReply& reply);
 // `from_ns`: when this process began.
-grpc::Status set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAccountReply& reply, std::int64_t from_ns = 0);
-grpc::Status control_node(Host& host, const v1::ControlNodeRequest& request, v1::ControlNodeReply& reply);
-grpc::Status add_fault(Host& host, const v1::AddFaultRequest& request, v1::AddFaultReply& reply);
-grpc::Status clear_faults(Host& host, const v1::ClearFaultsRequest& request, v1::ClearFaultsReply& reply);
+Result<> set_account(Host& host, const v1::SetAccountRequest& request, v1::SetAccountReply& reply, std::int64_t from_ns = 0);
+Result<> control_node(Host& host, const v1::ControlNodeRequest& request, v1::ControlNodeReply& reply);
+Result<> add_fault(Host& host, const v1::AddFaultRequest& request, v1::AddFaultReply& reply);
+Result<> clear_faults(Host& host, const v1::ClearFaultsRequest& request, v1::ClearFaultsReply& reply);
+Result<> change_users(Host& host, Users& users, const v1::ChangePeopleRequest& request, v1::ChangePeopleReply& reply);
 
 }  // namespace indoubt::operators

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/account_number.h"
+#include "service/accounts/account_settings.h"
 #include "service/convert/convert.h"
 #include "service/grpc/older_bookings.h"
 #include "service/host/page_token.h"
@@ -274,24 +275,6 @@ Status list_accounts(Host& host, const v1::ListAccountsRequest& request, v1::Lis
     });
     reply.set_matched(all ? view.account_count() : matched);
     return Status::OK;
-}
-
-Result<view::AccountRow> account_named(const view::View& view, const std::string& account, const std::string& node) {
-    std::vector<view::AccountRow> found;
-    for (const auto& known : view.nodes())
-        if (node.empty() || known.node.name() == node)
-            if (auto row = view.account(known.node, account)) found.push_back(std::move(*row));
-    if (found.empty()) {  // its number, perhaps with the bank that it was given since
-        const auto [number, bank] = base::parts_of(base::account_number(account));
-        auto rows = view::accounts_of(view, {}, number);
-        std::erase_if(rows, [&](const view::AccountRow& row) { return !node.empty() && row.node.name() != node; });
-        auto chosen = view::choose_account(rows, bank);
-        if (!chosen.unclear.empty()) return base::invalid_argument("account: " + chosen.unclear + ", as in " + view::full_name(rows.front()));
-        if (chosen.row && (bank.empty() || !view::banks_of(*chosen.row).empty())) return std::move(*chosen.row);
-    }
-    if (found.empty()) return base::not_found("no account '" + account + "' is known here");
-    if (found.size() > 1) return base::invalid_argument("node: '" + account + "' exists at " + found.front().node.name() + " and " + found.back().node.name() + "; name one");
-    return std::move(found.front());
 }
 
 Status get_account_history(Host& host, const v1::GetAccountHistoryRequest& request, v1::GetAccountHistoryReply& reply) {

@@ -9,8 +9,6 @@
 
 namespace indoubt::operators {
 
-// Where `node` is empty, an account that exists at several participants is INVALID_ARGUMENT.
-Result<view::AccountRow> account_named(const view::View& view, const std::string& account, const std::string& node);
 grpc::Status list_transactions(Host& host, const v1::ListTransactionsRequest& request, v1::ListTransactionsReply& reply,
                                const GivenUp& given_up = {});
 grpc::Status resolve_reference(Host& host, const v1::ResolveReferenceRequest& request, v1::ResolveReferenceReply& reply,

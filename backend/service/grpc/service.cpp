@@ -17,10 +17,8 @@
 #include "service/history/keyframes.h"
 #include "service/history/last_fold.h"
 #include "service/alerts/metrics.h"
-#include "service/host/once.h"
-#include "service/actions/order_call.h"
+#include "service/actions/once.h"
 #include "service/grpc/scheduled.h"
-#include "service/grpc/user_calls.h"
 #include "service/grpc/queries.h"
 #include "service/grpc/reactors.h"
 #include "service/grpc/rule_calls.h"
@@ -44,6 +42,9 @@ std::string history_path(const Host& host) {
     const std::string& directory = host.facts().data_directory;
     return directory.empty() ? directory : directory + "/" + storage::history_file;
 }
+
+Result<> as_result(Result<> result) { return result; }
+Result<> as_result(const Status& status) { return status.ok() ? Result<>(base::Ok{}) : to_error(status); }
 
 // A call whose work is done on a worker: gRPC's threads never wait.
 class WorkerCall : public ServerUnaryReactor {
@@ -242,36 +243,39 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         return once(m_rule_calls, "way", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return test_channel(host, m_rules, asked, answer); });
     }
     ServerUnaryReactor* OpenAccounts(CallbackServerContext* context, const v1::OpenAccountsRequest* request, v1::OpenAccountsReply* reply) override {
-        return once(m_accounts, "accounts", context, request, reply, open_accounts);
+        return once(m_accounts, "accounts", context, request, reply, [](Host& host, const auto& asked, auto& answer) { return open_accounts(host, asked, answer); });
     }
     ServerUnaryReactor* SetAccount(CallbackServerContext* context, const v1::SetAccountRequest* request, v1::SetAccountReply* reply) override {
         return once(m_orders, "account", context, request, reply, [this](Host& host, const auto& asked, auto& answer) { return set_account(host, asked, answer, m_admission.types().started_ns()); });
     }
     ServerUnaryReactor* Order(CallbackServerContext* context, const v1::OrderRequest* request, v1::OrderReply* reply) override {
-        return once(m_orders, "order", context, request, reply, order);
+        return once(m_orders, "order", context, request, reply, [this](Host& host, const auto& asked, auto& answer, const Caller& caller) { return order(host, m_actions, caller, asked, answer); });
     }
     ServerUnaryReactor* WithdrawParked(CallbackServerContext* context, const v1::WithdrawParkedRequest* request, v1::WithdrawParkedReply* reply) override {
-        return once(m_orders, "withdraw", context, request, reply, withdraw_scheduled);
+        return once(m_orders, "withdraw", context, request, reply, [](Host& host, const auto& asked, auto& answer) { return withdraw_scheduled(host, asked, answer); });
     }
     ServerUnaryReactor* ControlNode(CallbackServerContext* context, const v1::ControlNodeRequest* request, v1::ControlNodeReply* reply) override {
-        return once(m_control, "control", context, request, reply, control_node);
+        return once(m_control, "control", context, request, reply, [](Host& host, const auto& asked, auto& answer) { return control_node(host, asked, answer); });
     }
     ServerUnaryReactor* AddFault(CallbackServerContext* context, const v1::AddFaultRequest* request, v1::AddFaultReply* reply) override {
-        return once(m_control, "fault", context, request, reply, add_fault);
+        return once(m_control, "fault", context, request, reply, [](Host& host, const auto& asked, auto& answer) { return add_fault(host, asked, answer); });
     }
     ServerUnaryReactor* ClearFaults(CallbackServerContext* context, const v1::ClearFaultsRequest* request, v1::ClearFaultsReply* reply) override {
-        return once(m_control, "clear", context, request, reply, clear_faults);
+        return once(m_control, "clear", context, request, reply, [](Host& host, const auto& asked, auto& answer) { return clear_faults(host, asked, answer); });
     }
 
     // ---- people ----
     ServerUnaryReactor* ListPeople(CallbackServerContext* context, const v1::ListPeopleRequest* request, v1::ListPeopleReply* reply) override {
-        return on(m_queries, context, request, [this, reply](const Caller& caller) { return list_users(m_action_context, caller, *reply); });
+        return on(m_queries, context, request, [this, reply](const Caller& caller) {
+            to_message(m_users.seen_by(caller), *reply);
+            return Status::OK;
+        });
     }
     ServerUnaryReactor* ChangePeople(CallbackServerContext* context, const v1::ChangePeopleRequest* request, v1::ChangePeopleReply* reply) override {
-        return once(m_orders, "people", context, request, reply, [this](const ActionContext& action_context, const Caller& caller, const v1::ChangePeopleRequest& asked, v1::ChangePeopleReply& answer) {
-            const Status status = change_users(action_context, caller, asked, answer);
+        return once(m_orders, "people", context, request, reply, [this](Host& host, const auto& asked, auto& answer) {
+            auto changed = change_users(host, m_users, asked, answer);
             m_lasting.end_of_who_is_gone();
-            return status;
+            return changed;
         });
     }
 
@@ -307,17 +311,18 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     ServerUnaryReactor* once(Worker& worker, const char* method, CallbackServerContext* context, const Request* request, Reply* reply, Act act) {
         return on(worker, context, request, [this, method, request, reply, act](const Caller& caller) {
             Request signed_by = *request;
-            if (!caller.owner) signed_by.set_actor(caller.person.name);
+            signed_by.set_actor(acting_name(caller, request->actor()));
             const std::string key = request->idempotency_key().empty() ? std::string() : std::string(method) + "/" + request->idempotency_key();
-            const auto answer = m_once.run(key, key.empty() ? std::string() : signed_by.SerializeAsString(), [&] {
-                Status status;
-                if constexpr (std::is_invocable_v<Act, const ActionContext&, const Caller&, const Request&, Reply&>) status = act(m_action_context, caller, signed_by, *reply);
-                else status = act(m_host, signed_by, *reply);
-                return OnceTable::Answer{status, status.ok() ? reply->SerializeAsString() : std::string()};
+            const auto answer = m_once.run(key, key.empty() ? std::string() : signed_by.SerializeAsString(), [&]() -> Result<std::string> {
+                Result<> done = base::Ok{};
+                if constexpr (std::is_invocable_v<Act, Host&, const Request&, Reply&, const Caller&>) done = act(m_host, signed_by, *reply, caller);
+                else done = as_result(act(m_host, signed_by, *reply));
+                if (!done) return done.error();
+                return reply->SerializeAsString();
             });
-            reply->ParseFromString(answer.reply);
-            if (answer.refused) m_refusals.write(attempt_of(signed_by), signed_by.actor(), caller.owner, answer.status.error_message());
-            return answer.status;
+            if (answer.refused) m_refusals.write(attempt_of(signed_by), signed_by.actor(), caller.owner, answer.reply.error().message);
+            reply->ParseFromString(answer.reply ? *answer.reply : std::string());
+            return answer.reply ? Status::OK : to_status(answer.reply.error());
         });
     }
 
@@ -327,8 +332,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     Refusals m_refusals{m_host};
     const Gate m_gate;
     LastingCalls m_lasting{m_users};
-    ActionSerializer m_action_serializer;
-    const ActionContext m_action_context{m_host, m_users, m_action_serializer};
+    ActionPipeline m_actions{m_host, m_users};
     OnceTable m_once;
     Keyframes m_keyframes{m_host, history_path(m_host)};
     LastFold m_last_fold;  // of m_past's thread

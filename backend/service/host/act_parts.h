@@ -85,4 +85,14 @@ inline FirstAnswer first_answer() {
     return made;
 }
 
+// Waits for the answer of a node that has accepted an action.
+inline Result<> await_answer(std::future<runtime::OutAnswer>& future, NodeId node, std::chrono::nanoseconds timeout) {
+    if (future.wait_for(timeout) != std::future_status::ready)
+        return base::Error{base::ErrorCode::deadline_exceeded,
+                           "node " + node.name() + " took the order and has not answered; look again before repeating it"};
+    const auto answer = future.get();
+    if (answer.code != base::ErrorCode::ok) return base::Error{answer.code, answer.text};
+    return base::Ok{};
+}
+
 }  // namespace indoubt::operators

@@ -3,25 +3,22 @@
 // durable log; this table spares a caller that retries after a lost answer. Only what is final is kept: what was done, and what
 // was refused for good. Whoever was told that nothing is known may ask again. Thread-safe. Internal to operator.
 #pragma once
-#include <grpcpp/support/status.h>
-
 #include <condition_variable>
 #include <deque>
 #include <mutex>
 #include <string>
 #include <unordered_map>
 
+#include "base/result.h"
+
 namespace indoubt::operators {
 
 class OnceTable {
   public:
     struct Answer {
-        grpc::Status status;
-        std::string reply;
+        base::Result<std::string> reply = std::string();
         bool refused = false;  // for good, and nobody was told before: not of a call that is repeated
     };
-    // A refusal that may become another answer later, for what was asked waits for somebody: it is not kept. Callers do not see the mark.
-    static grpc::Status for_now(const grpc::Status& status) { return {status.error_code(), status.error_message(), provisional_mark + status.error_details()}; }
 
     // `work` of the first call with this key; every later one gets its answer, or waits for it while it is at work. The key of
     // another request is refused: what was asked for must not be taken for done.
@@ -34,19 +31,19 @@ class OnceTable {
                 const auto [known, fresh] = m_entries.try_emplace(key);
                 if (fresh) break;
                 if (known->second.request != hash(request))
-                    return {{grpc::StatusCode::INVALID_ARGUMENT, "idempotency_key: it belongs to another request; choose a new one per intent"}, {}, true};
+                    return {base::invalid_argument("idempotency_key: it belongs to another request; choose a new one per intent"), true};
                 if (known->second.done) return known->second.answer;
                 m_changed.wait(lock);
             }
             m_entries[key].request = hash(request);
         }
-        Answer answer = work();
+        base::Result<std::string> reply = work();
         {
             std::lock_guard lock(m_mutex);
-            if (is_final(answer.status)) {
+            if (is_final(reply)) {
                 Entry& entry = m_entries[key];
                 entry.done = true;
-                entry.answer = answer;
+                entry.answer = {reply};
                 m_order.push_back(key);
                 if (m_order.size() > keys_max) {
                     m_entries.erase(m_order.front());
@@ -57,11 +54,10 @@ class OnceTable {
             }
         }
         m_changed.notify_all();
-        return first_reply(std::move(answer));
+        return first_reply(std::move(reply));
     }
 
   private:
-    static constexpr char provisional_mark = 0;  // precedes the details; no protobuf message starts with it
     static constexpr std::size_t keys_max = 10000;
     struct Entry {
         std::size_t request = 0;  // hash of the request
@@ -69,25 +65,18 @@ class OnceTable {
         Answer answer;
     };
     static std::size_t hash(const std::string& request) { return std::hash<std::string>()(request); }
-    static Answer first_reply(Answer answer) {
-        answer.refused = is_refusal(answer.status);
-        if (is_provisional(answer.status))
-            answer.status = {answer.status.error_code(), answer.status.error_message(), answer.status.error_details().substr(1)};
-        return answer;
+    static Answer first_reply(base::Result<std::string> reply) {
+        // What may come to be known is not final, and a refusal all the same.
+        const bool refused = !reply && (is_final(reply) || reply.error().code == base::ErrorCode::not_found);
+        return {std::move(reply), refused};
     }
-    // What may come to be known is not final, and a refusal all the same.
-    static bool is_refusal(const grpc::Status& status) {
-        return !status.ok() && (is_final(status) || status.error_code() == grpc::StatusCode::NOT_FOUND);
-    }
-    static bool is_provisional(const grpc::Status& status) { return status.error_details().starts_with(provisional_mark); }
-    static bool is_final(const grpc::Status& status) {
-        if (is_provisional(status)) return false;
-        switch (status.error_code()) {
-            case grpc::StatusCode::OK:
-            case grpc::StatusCode::INVALID_ARGUMENT:
-            case grpc::StatusCode::ALREADY_EXISTS:
-            case grpc::StatusCode::PERMISSION_DENIED:
-            case grpc::StatusCode::FAILED_PRECONDITION: return true;
+    static bool is_final(const base::Result<std::string>& reply) {
+        if (reply) return true;
+        switch (reply.error().code) {
+            case base::ErrorCode::invalid_argument:
+            case base::ErrorCode::already_exists:
+            case base::ErrorCode::permission_denied:
+            case base::ErrorCode::failed_precondition: return !reply.error().provisional;
             default: return false;
         }
     }

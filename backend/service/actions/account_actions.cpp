@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/actions/account_actions.h"
+
+#include <chrono>
+#include <cstdlib>
+
+#include "base/account_number.h"
+#include "service/accounts/account_settings.h"
+#include "service/accounts/aliases.h"
+#include "service/payments/account_resolver.h"
+#include "view/fold/account_choice.h"
+#include "view/fold/account_line.h"
+
+namespace indoubt::operators {
+namespace {
+
+constexpr auto open_accounts_timeout = std::chrono::seconds(60);
+
+// An IBAN identifies one account. A second one at another participant would receive money that is meant for the first.
+Result<> is_nowhere_else(const view::View& view, NodeId node, const std::string& iban) {
+    if (view.account(node, iban)) return base::Ok{};  // it exists and is left unchanged
+    for (const auto& other : view.nodes())
+        if (other.node != node && view.account(other.node, iban))
+            return base::failed_precondition("the account " + iban + " is at " + other.node.name() +
+                                             " already, and an IBAN is one account; pay it there");
+    return base::Ok{};
+}
+
+// Normalises the lines, and rejects mistyped numbers and names that are already in use. Existing accounts pass.
+Result<> fit_to_open(Host& host, NodeId node, std::vector<events::AccountLine>& lines) {
+    host.hub().catch_up();
+    const view::View view = host.hub().with_view([](const view::View& now) { return now; });
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        events::AccountLine& line = lines[i];
+        if (view::is_other_spelling(view, node, line.account)) line.account = base::account_number(line.account);
+        if (base::is_iban(line.account)) {
+            line.bank.clear();  // an IBAN contains its bank
+            if (auto one = is_nowhere_else(view, node, line.account); !one)
+                return base::Error{one.error().code, "lines[" + std::to_string(i) + "].account: " + one.error().message};
+        }
+        if (auto fits = fits_its_kind(node, line); !fits)
+            return base::Error{fits.error().code, "lines[" + std::to_string(i) + "]." + fits.error().message};
+        if (auto free = are_free(view, node, line.name(), line.aliases); !free)
+            return base::Error{free.error().code, "lines[" + std::to_string(i) + "]." + free.error().message};
+        const std::string fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : "";
+        // On FAILED_PRECONDITION, importers of every version skip the account and pay the rest of their file.
+        if (!fault.empty() && !view.account(node, line.account))
+            return base::failed_precondition("lines[" + std::to_string(i) + "].account: " + line.account.substr(0, 40) +
+                                             " cannot be opened: " + fault);
+        const auto alone = line.bank.empty() ? std::nullopt : view.account(node, line.account);
+        if (!alone || !view::banks_of(*alone).empty() || view.account(node, line.name())) continue;
+        if (auto settled = settle_bank(host, *alone, line.bank); !settled) return settled;
+    }
+    return check_new_names(view, node, lines);
+}
+
+// A bank can be assigned only to an account that is named by its number alone, and only if the bank has no account with that number.
+Result<> may_be_at(const view::View& view, const view::AccountRow& row, const std::string& bank) {
+    const auto [number, in_name] = base::parts_of(row.account);
+    if (in_name == bank) return base::Ok{};
+    if (base::looks_like_iban(row.account))
+        return base::failed_precondition("bank: account " + row.account + " is an IBAN, which says its bank itself");
+    if (!in_name.empty())
+        return base::failed_precondition("bank: account " + row.account + " is at " + in_name + " for good; open one with the number " +
+                                         number + " for " + bank);
+    if (view.account(row.node, events::account_name(number, bank)))
+        return base::failed_precondition("bank: " + bank + " has another account with the number " + number + " at " + row.node.name() +
+                                         " already, " + events::account_name(number, bank));
+    return base::Ok{};
+}
+
+Result<> check_new_identity(const view::View& view, const view::AccountRow& row, const events::AccountSettings& settings) {
+    if (settings.aliases) {
+        if (auto free = are_free(view, row.node, row.account, *settings.aliases); !free) return free;
+        if (auto free = check_new_aliases(view, row.node, row.account, *settings.aliases); !free) return free;
+    }
+    return settings.bank ? may_be_at(view, row, *settings.bank) : base::Ok{};
+}
+
+}  // namespace
+
+Result<std::uint64_t> open_accounts(Host& host, const events::OperatorNote& note, NodeId node, std::vector<events::AccountLine> lines) {
+    if (auto fits = fit_to_open(host, node, lines); !fits) return fits.error();
+    auto first = first_answer();
+    if (auto sent = host.open_accounts(node, std::move(lines), note, std::move(first.callback)); !sent) return sent.error();
+    if (first.future.wait_for(open_accounts_timeout) != std::future_status::ready)
+        return base::Error{base::ErrorCode::deadline_exceeded,
+                           "node " + node.name() + " has not answered; the same call again opens only what is missing"};
+    const auto answer = first.future.get();
+    if (answer.code != base::ErrorCode::ok) return base::Error{answer.code, answer.text};
+    host.hub().catch_up();
+    return std::uint64_t{std::strtoull(answer.text.c_str(), nullptr, 10)};
+}
+
+Result<view::AccountRow> set_account(Host& host, const Requester& by, const std::string& account, const std::string& node,
+                                     const events::AccountSettings& settings, std::int64_t from_ns) {
+    if (settings == events::AccountSettings{})
+        return base::invalid_argument("alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, aliases: name what to set");
+    if (settings.needs_reason() && by.reason.empty())
+        return base::invalid_argument("reason: say why; whoever asks about this account later is told");
+    const auto note = signed_note_of(by, action_of(settings));
+    if (!note) return note.error();
+    const auto current = [&](const std::string& name, const std::string& at) {
+        host.hub().catch_up();
+        return host.hub().with_view([&](const view::View& view) { return account_named(view, name, at); });
+    };
+    const auto row = current(account, node);
+    if (!row) return row.error();
+    if (auto fits = fit_together(events::with_settings(view::line_of(*row), settings)); !fits) return fits.error();
+    if (auto fits = fits_its_kind(*row, settings); !fits) return fits.error();
+    if (closes(settings))
+        if (auto none = has_nothing_authorised(host, *row, from_ns); !none) return none.error();
+    if (auto free = host.hub().with_view([&](const view::View& view) { return check_new_identity(view, *row, settings); }); !free)
+        return free.error();
+    auto first = first_answer();
+    if (auto sent = host.set_account(row->node, row->account, settings, *note, std::move(first.callback)); !sent) return sent.error();
+    if (auto done = await_answer(first.future, row->node, order_answer_most); !done) return done.error();
+    return current(row->account, row->node.name());  // the request may have used an alias that no longer exists
+}
+
+}  // namespace indoubt::operators

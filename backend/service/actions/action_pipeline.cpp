@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/actions/action_pipeline.h"
+
+#include <algorithm>
+#include <optional>
+
+#include "service/access/permissions.h"
+#include "service/actions/approvals.h"
+#include "service/actions/earlier_actions.h"
+#include "service/actions/remarks.h"
+#include "service/history/past.h"
+#include "service/host/operator_notes.h"
+
+namespace indoubt::operators {
+
+// One request on its way through the stages.
+class ActionPipeline::Job {
+  public:
+    Job(ActionPipeline& pipeline, const Caller& caller, const ActionRequest& request)
+        : m_host(pipeline.m_host),
+          m_users(pipeline.m_users),
+          m_serializer(pipeline.m_serializer),
+          m_caller(caller),
+          m_request(request),
+          m_action(request.action) {}
+
+    Result<ActionReply> run() {
+        if (auto allowed = authorise(m_users, m_caller, {.operation = Operation::payment_action, .action = m_action}); !allowed)
+            return allowed.error();
+        if (auto valid = validate(); !valid) return valid.error();
+        if (!concerns_payment()) return write_remark();
+        if (auto loaded = serialise(); !loaded) return loaded.error();
+        if (auto earlier = replay()) return std::move(*earlier);
+        if (events::is_remark(m_action)) return write_remark();
+        if (m_action == Action::approve_request) return approvals().approve(m_request.asked_hlc);
+        if (m_action == Action::decline_request) return approvals().decline(m_request.asked_hlc);
+
+        const CompetingAction competitor(m_serializer.last_action(m_xid), *m_payment, m_note.actor, m_received_ns);
+        const auto plan = plan_order(m_action, m_branch, m_request.by.reason, *m_payment, m_host.nodes());
+        if (!plan) return competitor.explain(plan.error(), m_action, m_branch);
+        if (auto fresh = competitor.reject_duplicate(*plan); !fresh) return fresh.error();
+        if (forces_outcome(m_action))
+            if (const auto threshold = m_users.second_above(*m_payment)) return approvals().request(forced_outcome(), *threshold);
+        auto reply = execute_plan(m_host, m_action, m_note, *m_payment, *plan);
+        if (!reply) return competitor.explain(reply.error(), *plan);
+        record(plan->steps, reply->missed);
+        return reply;
+    }
+
+  private:
+    bool imports_file() const { return m_action == Action::note && m_request.pays_file; }
+    bool concerns_payment() const { return m_action != Action::unmask && !imports_file(); }
+    bool answers_request() const { return m_action == Action::approve_request || m_action == Action::decline_request; }
+    events::Asked forced_outcome() const { return {m_action, m_branch.value_or(NodeId())}; }
+    Approvals approvals() const { return {m_host, m_users, m_serializer, m_caller, *m_payment, m_note}; }
+
+    Result<> validate() {
+        if (m_action == Action{}) return base::invalid_argument("action: name what to do");
+        Requester by = m_request.by;
+        by.actor = acting_name(m_caller, m_request.by.actor);
+        auto note = signed_note_of(by, imports_file() ? "pay file" : std::string(events::word(m_action)));
+        if (!note) return note.error();
+        m_note = std::move(note).value();
+        const std::int64_t reminder_ns = m_note.look_again_ns = m_request.look_again_ns;
+        if (reminder_ns != 0 && !events::is_remark(m_action))
+            return base::invalid_argument("look_again_ns: goes with a note, a claim or a release");
+        if (reminder_ns != 0 && (!concerns_payment() || reminder_ns < events::OperatorNote::look_no_more))
+            return base::invalid_argument("look_again_ns: a time at which somebody should look at a payment again");
+        if (m_action == Action::note && m_request.by.reason.empty() && reminder_ns == 0)
+            return base::invalid_argument("reason: a note needs words");
+        if (!concerns_payment()) return base::Ok{};
+        if (!m_request.xid) return m_request.xid.error();
+        m_xid = *m_request.xid;
+        if (m_xid.cluster != m_host.facts().shape.tag()) return of_another_cluster(m_xid, m_host.facts().shape);
+        if (m_request.branch.empty() || events::is_remark(m_action)) return base::Ok{};
+        const auto branch = node_named(m_request.branch, "branch");
+        if (!branch) return branch.error();
+        m_branch = *branch;
+        return base::Ok{};
+    }
+
+    // If the payment's lock times out, an action proceeds without it, because the nodes check each step themselves. No node checks an
+    // approval, so that needs both the lock and an up-to-date view.
+    Result<> serialise() {
+        m_received_ns = m_host.now_ns();
+        if (m_action != Action::note) m_lock.emplace(m_serializer, m_xid, order_answer_most);
+        if (m_action == Action::approve_request && !m_host.hub().catch_up())
+            return base::unavailable("the cluster is busy, and what is known of the payment is seconds old; repeat it in a moment");
+        if (auto loaded = load_payment(); !loaded) return loaded;
+        if (const Action meant = meant_by(m_action, m_branch, *m_payment); meant != m_action) {
+            m_action = meant;
+            m_note.action = events::word(meant);
+        }
+        if (!answers_request()) return base::Ok{};
+        if (!m_lock->acquired()) return base::unavailable("somebody else is at work on this payment; look again, and repeat it then");
+        if (!m_payment->request)
+            return base::failed_precondition("nobody has asked for a forced outcome of this payment that needs a second person");
+        return base::Ok{};
+    }
+
+    // A payment that finished before the last start is only in the logs. It can still get a note, and other actions report its outcome.
+    Result<> load_payment() {
+        m_host.hub().catch_up();
+        auto payment = m_host.hub().with_view([&](const view::View& view) { return view.find(m_xid); });
+        if (!payment) {
+            auto past = past_transaction(m_host, m_xid);
+            if (!past.transaction)
+                return past.complete ? base::not_found("no payment " + m_xid.short_text() + " is known here") : not_all_asked(m_host);
+            payment = std::move(past.transaction);
+        }
+        m_payment = m_serializer.with_recent_writes(m_host, std::move(payment));
+        return base::Ok{};
+    }
+
+    // Returns nothing if this is the first attempt with the idempotency key, or if no earlier attempt had an effect.
+    std::optional<Result<ActionReply>> replay() const {
+        const auto earlier = EarlierAttempts::find(m_host, m_xid, m_note);
+        if (!earlier) return earlier.error();
+        if (events::is_remark(m_action) || answers_request()) {
+            const auto node = earlier->written_at();
+            if (!node) return node.error();
+            if (!*node) return std::nullopt;
+            if (answers_request()) return approvals().replay_answer(m_action, m_request.asked_hlc);
+            return written_reply(**node);
+        }
+        if (forces_outcome(m_action)) {
+            const auto requested = earlier->requested(forced_outcome());
+            if (!requested) return requested.error();
+            if (*requested) return approvals().replay_request(forced_outcome());
+        }
+        const auto executed = earlier->executed(m_action, m_branch, *m_payment);
+        if (!executed) return executed.error();
+        if (executed->steps.empty()) return std::nullopt;
+        return executed_reply(m_action, executed->steps, executed->missed);
+    }
+
+    static ActionReply written_reply(NodeId node) { return {"done: written down at " + node.name(), {node}}; }
+
+    Result<ActionReply> write_remark() {
+        auto note = m_payment ? prepare_remark(m_host, m_serializer, *m_payment, m_action, m_note) : m_note;
+        if (!note) return note.error();
+        const auto node = write_down(m_host, m_xid, m_payment.get(), *note);
+        if (!node) return node.error();
+        if (m_lock) m_serializer.record_note(m_host, *m_payment, *note);
+        m_host.hub().catch_up();
+        return written_reply(*node);
+    }
+
+    void record(std::vector<OrderStep> steps, const std::vector<NodeId>& missed) {
+        std::erase_if(steps, [&](const OrderStep& step) { return std::find(missed.begin(), missed.end(), step.node) != missed.end(); });
+        m_serializer.record_note(m_host, *m_payment, m_note);
+        m_serializer.record_action(m_xid, {m_note.actor, m_action, std::move(steps), m_received_ns, m_host.now_ns()});
+    }
+
+    Host& m_host;
+    const Users& m_users;
+    ActionSerializer& m_serializer;
+    const Caller& m_caller;
+    const ActionRequest& m_request;
+
+    // Set by validate().
+    Action m_action;
+    events::OperatorNote m_note;
+    Xid m_xid;
+    std::optional<NodeId> m_branch;
+    // Set by serialise().
+    std::int64_t m_received_ns = 0;  // before the wait for the lock
+    std::optional<ActionSerializer::Lock> m_lock;
+    view::TransactionPtr m_payment;
+};
+
+Result<ActionReply> ActionPipeline::run(const Caller& caller, const ActionRequest& request) { return Job(*this, caller, request).run(); }
+
+}  // namespace indoubt::operators

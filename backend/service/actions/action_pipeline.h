@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The pipeline that every operator action on a payment passes through:
+//
+//   authorise   the caller must have the permission (service/access/permissions.h)
+//   validate    the fields must be well formed and fit the action
+//   serialise   wait for other actions on the payment, then load its current state (action_serializer.h)
+//   replay      a retry receives the answer of the first attempt, and nothing is done twice (earlier_actions.h)
+//   plan        decide which node receives which step, or why the action is rejected (orders.h)
+//   approve     a large forced outcome becomes a request that another user must approve (approvals.h)
+//   execute     send the steps and wait for the answers (execution.h)
+//   record      remember the action for the next one on this payment
+//
+// Notes and claims involve no state machine: after the replay stage they are checked (remarks.h) and written to a log.
+#pragma once
+#include <cstdint>
+#include <string>
+
+#include "service/access/users.h"
+#include "service/actions/action_serializer.h"
+#include "service/actions/execution.h"
+#include "service/host/act_parts.h"
+
+namespace indoubt::operators {
+
+struct ActionRequest {
+    Action action{};
+    Result<Xid> xid = Xid();  // an error if it is malformed, which matters only if the action concerns a payment
+    Requester by = {};
+    std::string branch = {};         // empty means every branch to which the action applies
+    std::int64_t asked_hlc = 0;      // the approval request that the caller answers; 0 means the open one
+    std::int64_t look_again_ns = 0;  // the reminder to set with a note, claim or release (events::OperatorNote)
+    bool pays_file = false;          // the note concerns no payment: it records the import of the file named in the reason
+};
+
+class ActionPipeline {
+  public:
+    ActionPipeline(Host& host, const Users& users) : m_host(host), m_users(users) {}
+
+    // Thread-safe. It blocks while it waits for nodes and disks.
+    Result<ActionReply> run(const Caller& caller, const ActionRequest& request);
+
+  private:
+    class Job;
+
+    Host& m_host;
+    const Users& m_users;
+    ActionSerializer m_serializer;
+};
+
+}  // namespace indoubt::operators

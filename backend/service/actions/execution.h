@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Sends the steps of an operator action to the nodes and combines their answers.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "service/actions/orders.h"
+
+namespace indoubt::operators {
+
+struct ActionReply {
+    std::string text;
+    std::vector<NodeId> nodes = {};   // the nodes that the reply concerns
+    std::vector<NodeId> missed = {};  // those of them that did not execute their step
+};
+
+// Succeeds if at least one node executed its step. Otherwise it prefers the status of a failure after which a retry may succeed.
+Result<ActionReply> execute_plan(Host& host, Action action, const events::OperatorNote& note, const view::Transaction& transaction,
+                                 const OrderPlan& plan);
+ActionReply executed_reply(Action action, const std::vector<OrderStep>& done, const std::vector<NodeId>& missed);
+
+}  // namespace indoubt::operators

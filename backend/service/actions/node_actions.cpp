@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "service/actions/node_actions.h"
+
+#include "engine/runtime/faults.h"
+
+namespace indoubt::operators {
+namespace {
+
+base::Error no_faults(const Host& host) {
+    return {base::ErrorCode::permission_denied,
+            "faults cannot be injected in the environment '" + host.facts().shape.environment + "'; they need a sandbox or a drill"};
+}
+
+}  // namespace
+
+Result<NodeFacts> control_node(Host& host, const Requester& by, const std::string& name, NodeAction action,
+                               std::optional<base::Incarnation> seen) {
+    if (action == NodeAction{}) return base::invalid_argument("action: one of start, stop, crash, restart, pause, resume");
+    const auto node = node_named(name, "node");
+    if (!node) return node.error();
+    const auto note = note_of(by, word_of(action));
+    if (!note) return note.error();
+    if (action == NodeAction::accept_loss && note->reason.empty())
+        return base::invalid_argument("reason: records of " + node->name() +
+                                      " that are gone cannot be had back afterwards; say why it goes on without them");
+    const bool injects_fault = action == NodeAction::crash || action == NodeAction::pause;
+    if (injects_fault && !host.facts().faults_allowed) return no_faults(host);
+    auto facts = host.control(*node, action, *note, seen);
+    if (facts) host.hub().catch_up();
+    return facts;
+}
+
+Result<FaultFacts> add_fault(Host& host, const Requester& by, const std::string& rule) {
+    if (!host.facts().faults_allowed) return no_faults(host);
+    const auto note = note_of(by, "add fault");
+    if (!note) return note.error();
+    if (auto valid = fits("rule", rule, runtime::fault_rule_bytes_max); !valid) return valid.error();
+    return host.add_fault(rule, *note);
+}
+
+Result<std::size_t> clear_faults(Host& host, const Requester& by, std::optional<std::uint64_t> id) {
+    if (!host.facts().faults_allowed) return no_faults(host);
+    const auto note = note_of(by, "clear faults");
+    if (!note) return note.error();
+    return host.clear_faults(id, *note);
+}
+
+}  // namespace indoubt::operators
