@@ -2,7 +2,7 @@
 // Codes: ISO 20022 external code sets, payment transaction status and status reason.
 #include "events/iso_status.h"
 
-#include <algorithm>
+#include "events/refusal_details.h"
 
 namespace indoubt::events {
 
@@ -39,14 +39,10 @@ std::string_view iso_reason(Refusal refusal) {
 }
 
 std::string_view iso_reason(Refusal refusal, std::string_view text, const Payment& payment) {
-    if (refusal == Refusal::asked_to_refuse && text.find("asked to refuse by ") != text.npos) return iso_reason(Refusal::operator_order);  // as branches say it
-    constexpr std::string_view before = "no vote from ", after = " within ", between = ", ";  // as coordinators of every protocol say it
-    if (refusal != Refusal::timeout || !text.starts_with(before)) return iso_reason(refusal);
-    text.remove_prefix(before.size());
-    text = text.substr(0, text.find(after));
-    while (!text.empty()) {
-        const std::string_view name = text.substr(0, text.find(between));
-        text.remove_prefix(std::min(name.size() + between.size(), text.size()));
+    if (refused_for_operator(refusal, text)) return iso_reason(Refusal::operator_order);
+    const auto late = missing_voters(refusal, text);
+    if (late.empty()) return iso_reason(refusal);
+    for (const std::string_view name : late) {
         bool credits = false;
         for (const Leg& leg : payment.legs) {
             if (leg.node.name() != name) continue;

@@ -65,6 +65,7 @@ class Play {
 
     World& world() { return m_world; }
     std::vector<std::string> remarks;
+    std::string failed_move;
     std::map<std::string, Xid> payments;                  // reference -> the XID of its last submit
     std::map<std::string, std::string> orders_refused;    // reference -> the last answer that turned one away
 
@@ -75,7 +76,9 @@ class Play {
         for (const PlannedStep& step : m_plan.steps) take(step);
         for (const PlannedMove& move : m_plan.moves) {
             if (!m_world.run_until(m_world.now_ns() + ms)) return base::data_loss(m_world.problem());
-            if (!take(move)) remark("move " + std::to_string(&move - m_plan.moves.data() + 1) + " cannot be made: " + move.node.name() + " is not in that state");
+            if (take(move)) continue;
+            remark("move " + std::to_string(&move - m_plan.moves.data() + 1) + " cannot be made: " + move.node.name() + " is not in that state");
+            failed_move = remarks.back();
         }
         if (!m_world.run_until(m_world.now_ns() + ms)) return base::data_loss(m_world.problem());
         m_last_step_ns = m_world.now_ns();
@@ -203,6 +206,7 @@ base::Result<ScenarioResult> run_scenario(std::string_view textproto, const std:
     result.protocol = plan->setup.protocol.name;
     result.seed = plan->setup.seed;
     result.remarks = play.remarks;
+    result.failed_move = play.failed_move;
     result.trace_hash = trace_hash(play.world().trace());
     checks::CheckContext context = play.context();
     context.trace_hashes = {result.trace_hash, trace_hash(again.world().trace())};

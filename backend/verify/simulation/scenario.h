@@ -52,6 +52,7 @@ struct ScenarioResult {
     std::vector<ExpectationResult> expectations;
     std::uint64_t trace_hash = 0;
     std::vector<std::string> remarks;             // a step that found its node down, an order turned away
+    std::string failed_move;                      // the remark about the last move that could not be made; empty: all were made
     std::vector<std::string> fallen;              // what every protocol, or this one, takes for granted and was not so here
     std::vector<events::Event> trace;             // in the one order
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/money.h"
+#include "events/refusal_details.h"
 #include "view/fold/cause_text.h"
 #include "view/fold/damage.h"
 #include "view/fold/forced_outcomes.h"
@@ -94,12 +95,9 @@ bool blocked(const Transaction& tx, const Branch& branch) {
 }
 
 std::string why_aborted(const Transaction& tx) {
-    constexpr std::string_view before = "no vote from ", after = " within ";  // as coordinators of every protocol say it
-    const std::size_t end = tx.reason.find(after);
-    if (tx.refusal != Refusal::timeout || !tx.reason.starts_with(before) || end == std::string::npos) return tx.reason;
-    const std::string names = ", " + tx.reason.substr(before.size(), end - before.size()) + ", ";
+    const auto late = events::missing_voters(tx.refusal, tx.reason);
     const bool voted = std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) {
-        return branch.vote != Vote::none && names.find(", " + branch.node.name() + ", ") != std::string::npos;
+        return branch.vote != Vote::none && std::find(late.begin(), late.end(), branch.node.name()) != late.end();
     });
     return voted ? tx.xid.coordinator.name() + " heard " + tx.reason : tx.reason;  // it was cast, and came too late or never
 }

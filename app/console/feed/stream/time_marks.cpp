@@ -2,6 +2,7 @@
 #include "feed/stream/time_marks.h"
 
 #include "feed/text/wording.h"
+#include "view/fold/obstacles.h"
 
 namespace indoubt::console::feed {
 
@@ -19,7 +20,7 @@ std::optional<TimeBarMark> markOf(const events::Event& event, std::vector<base::
         case events::EventKind::suspend:
             return mark(Kind::Suspend, Feed::tr("%1 suspended").arg(id));
         case events::EventKind::fault_on:
-            if (const auto* note = event.note()) return mark(note->text.rfind("cut ", 0) == 0 ? Kind::Cut : Kind::Fault, qs(note->text));
+            if (const auto* note = event.note()) return mark(view::cut_of(note->text) ? Kind::Cut : Kind::Fault, qs(note->text));
             return std::nullopt;
         default:
             return std::nullopt;

@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "events/alert.h"
 #include "events/test_alert.h"
+#include "view/fold/obstacles.h"
 #include "view/queries/waited.h"
 
 namespace indoubt::console::shell {
@@ -50,7 +51,7 @@ std::vector<Trouble> troublesOf(std::vector<Event> marks, const view::View& newe
     for (auto mark = marks.begin(); mark != marks.end(); ++mark) {
         const bool fault = mark->kind == EventKind::fault_on && mark->note();
         if (!fault && mark->kind != EventKind::crash && mark->kind != EventKind::suspend) continue;
-        if (fault && !mark->note()->text.starts_with("cut ")) {
+        if (fault && !view::cut_of(mark->note()->text)) {
             troubles.push_back({mark->hlc, mark->hlc, false});
             continue;
         }

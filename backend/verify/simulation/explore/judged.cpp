@@ -12,8 +12,7 @@ Judged judge(ClusterModel& model, const std::vector<std::vector<std::uint32_t>>&
         ++out.walks;
         std::string broken = played.ok() ? "" : "Replay", why = played.ok() ? "" : played.error().message;
         if (played.ok()) {
-            for (const auto& remark : played->remarks)
-                if (remark.find("cannot be made") != std::string::npos) broken = "Replay", why = remark;  // the simulation and the search disagree
+            if (!played->failed_move.empty()) broken = "Replay", why = played->failed_move;  // the simulation and the search disagree
             for (const auto& check : played->invariants)
                 if (broken.empty() && check.checked > 0 && !check.holds) broken = check.name, why = check.why;
         }
