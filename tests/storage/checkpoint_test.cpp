@@ -2,9 +2,12 @@
 // Which thread folds the write-ahead log into the database, and which one waits for the disk to keep that.
 #include <QTemporaryDir>
 #include <atomic>
+#include <mutex>
 #include <thread>
 
 #include "storage/disk/vfs_shim.h"
+#include "storage/log/checkpointer.h"
+#include "storage/log/write_connection.h"
 #include "storage/log_support.h"
 #include "support/test_main.h"
 
@@ -69,12 +72,96 @@ struct WatchedLog {
     std::uint64_t last = 0;
 };
 
+using CheckpointStep = storage::Checkpointer::Step;
+
+// A real database whose writer thread is the test. It counts the pages that each thread copies, and can hold the background thread.
+struct SteppedDatabase : storage::DiskRecorder {
+    SteppedDatabase() = default;
+    SteppedDatabase(const SteppedDatabase&) = delete;
+    SteppedDatabase& operator=(const SteppedDatabase&) = delete;
+    ~SteppedDatabase() override {
+        checkpointer.stop();
+        disk.record(nullptr);
+    }
+    bool open() {
+        const std::string path = directory.filePath("node.db").toStdString();
+        auto opened = storage::Connection::open(path, storage::Connection::Mode::create, disk.name());
+        if (!opened.ok()) return false;
+        writer = std::move(*opened);
+        if (!storage::configure_for_writing(writer, true).ok() || !writer.execute("CREATE TABLE data(bytes)").ok()) return false;
+        if (!checkpointer.open(path, disk.name(), true).ok()) return false;
+        checkpointer.start(writer, {"checkpoint", pages_of_a_round, [](const base::Error& error) { qFatal("%s", error.message.c_str()); }});
+        disk.record(this);
+        return true;
+    }
+    bool commit_pages(std::int64_t pages) {
+        return writer.execute(("INSERT INTO data VALUES(randomblob(" + std::to_string(pages * 4096) + "))").c_str()).ok();
+    }
+    CheckpointStep step() { return *checkpointer.after_commit(); }
+    CheckpointStep step_after_background() {
+        for (;; std::this_thread::yield())
+            if (const CheckpointStep next = step(); next != CheckpointStep::background_running) return next;
+    }
+
+    void wrote(const std::string& file, std::int64_t, std::string_view) override {
+        if (!file.ends_with(".db")) return;
+        if (std::this_thread::get_id() == writer_thread) {
+            ++copied_by_writer;
+            return;
+        }
+        const std::lock_guard pass(background_gate);
+        ++copied_in_background;
+    }
+    void synced(const std::string&) override {}
+    void truncated(const std::string&, std::int64_t) override {}
+    void removed(const std::string&) override {}
+
+    const std::thread::id writer_thread = std::this_thread::get_id();
+    std::mutex background_gate;
+    std::atomic<int> copied_by_writer{0}, copied_in_background{0};
+    QTemporaryDir directory;
+    storage::VfsShim disk;
+    storage::Connection writer;
+    storage::Checkpointer checkpointer;
+};
+
 }  // namespace
 
 class CheckpointTest : public QObject {
     Q_OBJECT
 
   private slots:
+    // The next two tests hold the order that avoids SQLite's WAL-reset bug; see Checkpointer::after_commit().
+    void a_background_checkpoint_never_starts_on_a_fully_checkpointed_log() {
+        SteppedDatabase database;
+        QVERIFY(database.open());
+        for (int round = 0; round < 3; ++round) {
+            QVERIFY(database.commit_pages(1));
+            QCOMPARE(database.step(), CheckpointStep::not_due);
+            QVERIFY(database.commit_pages(pages_of_a_round));
+            QCOMPARE(database.step(), CheckpointStep::background_started);
+            // No commit follows, so the background thread copies everything. The next checkpoint must be the writer's, and the last.
+            QCOMPARE(database.step_after_background(), CheckpointStep::remainder_copied);
+            QCOMPARE(database.step(), CheckpointStep::not_due);
+            QVERIFY(database.copied_in_background.exchange(0) >= pages_of_a_round);
+            QCOMPARE(database.copied_by_writer.load(), 0);
+        }
+    }
+
+    void the_writer_does_not_checkpoint_while_the_background_checkpoint_is_pending() {
+        SteppedDatabase database;
+        QVERIFY(database.open());
+        QVERIFY(database.commit_pages(pages_of_a_round));
+        {
+            const std::lock_guard held(database.background_gate);
+            QCOMPARE(database.step(), CheckpointStep::background_started);
+            QCOMPARE(database.step(), CheckpointStep::background_running);
+            QCOMPARE(database.step(), CheckpointStep::background_running);
+        }
+        QCOMPARE(database.step_after_background(), CheckpointStep::remainder_copied);
+        QCOMPARE(database.copied_by_writer.load(), 0);
+    }
+
     void commits_do_not_wait_for_the_sync_of_what_the_checkpoint_thread_wrote() {
         WatchedLog node;
         while (node.folds.folded_beside < 500 && node.last < 200'000) QVERIFY(node.commit_more());

@@ -22,12 +22,6 @@ namespace indoubt::storage {
 
 namespace {
 
-constexpr std::size_t snapshot_part_bytes = 128 * 1024;
-
-void name_thread(const std::string& node, const char* what) {
-    pthread_setname_np(pthread_self(), (node + "-" + what).substr(0, 15).c_str());  // the kernel keeps 15 characters
-}
-
 base::Error records_lost(const std::string& what, const std::string& path) { return base::data_loss(what + "; " + put_back(path)); }
 
 // SQLite makes files as the umask says, and its write-ahead log with the rights of the database: so the database is made here
@@ -44,7 +38,8 @@ void keep_private(const std::string& path) {
 }  // namespace
 
 SqliteLog::Writer::Writer(std::string path, LogOptions options, LogCallbacks callbacks)
-    : m_path(std::move(path)), m_options(std::move(options)), m_callbacks(std::move(callbacks)), m_vfs(m_options.vfs ? m_options.vfs : std::make_shared<VfsShim>()) {}
+    : m_path(std::move(path)), m_options(std::move(options)), m_callbacks(std::move(callbacks)), m_vfs(m_options.vfs ? m_options.vfs : std::make_shared<VfsShim>()),
+      m_reader(m_path, m_vfs->name()) {}
 
 base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOptions options, LogCallbacks callbacks) {
     std::unique_ptr<Writer> writer(new Writer(path, std::move(options), std::move(callbacks)));
@@ -73,7 +68,7 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
 
     auto connection = Connection::open(path, Connection::Mode::create, writer->m_vfs->name());
     if (!connection.ok()) return connection.error();
-    writer->m_connection = std::move(*connection);
+    writer->m_connection.adopt(std::move(*connection));
     auto schema = prepare_schema(writer->m_connection);
     if (!schema.ok()) return schema.error();
     opened.remarks = std::move(schema->remarks);
@@ -90,10 +85,8 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
     if (opened.copied) opened.last_incarnation = copied_life(static_cast<base::Incarnation>(opened.last_incarnation), writer->m_lock.place());
     writer->m_stats.appended_lsn = writer->m_stats.synced_lsn = opened.recovered.last_lsn;
     writer->m_stats.snapshot_lsn = opened.recovered.snapshot_lsn;
-    auto indexed = ArchiveWriter::indexed_lsn(writer->m_connection);
-    if (!indexed.ok()) return indexed.error();
-    writer->m_stats.indexed_lsn = *indexed;
-    writer->m_stats.findable_lsn = writer->m_archive.known_lsn();
+    if (auto read = writer->m_indexer.read_position(writer->m_connection); !read.ok()) return read.error();
+    writer->publish_maintenance();
     const auto unread = writer->start_paid();
     if (!unread.ok()) return unread.error();
     opened.paid_unread = *unread;
@@ -103,46 +96,17 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
 }
 
 base::Result<> SqliteLog::Writer::prepare() {
-    auto checkpoint = Connection::open(m_path, Connection::Mode::existing, m_vfs->name());
-    if (!checkpoint.ok()) return checkpoint.error();
-    m_checkpoint_connection = std::move(*checkpoint);
-    const std::string settings = std::string("PRAGMA journal_mode=WAL;PRAGMA synchronous=") + (m_options.synchronous_full ? "FULL" : "OFF") +
-                                 ";PRAGMA wal_autocheckpoint=0;PRAGMA cell_size_check=ON;PRAGMA trusted_schema=OFF";
-    for (Connection* connection : {&m_connection, &m_checkpoint_connection})
-        if (auto done = connection->execute(settings.c_str()); !done.ok()) return done;
-    const struct {
-        Statement* statement;
-        const char* sql;
-    } all[] = {
-        {&m_statements.begin, "BEGIN IMMEDIATE"},
-        {&m_statements.commit, "COMMIT"},
-        {&m_statements.rollback, "ROLLBACK"},
-        {&m_statements.insert, "INSERT INTO records(lsn, kind, xid, event, checksum) VALUES(?1, ?2, ?3, ?4, ?5)"},
-        {&m_statements.part, "INSERT OR REPLACE INTO snapshot_part(lsn, part, bytes) VALUES(?1, ?2, ?3)"},
-        {&m_statements.done, "INSERT OR REPLACE INTO snapshot(lsn, parts, bytes, checksum) VALUES(?1, ?2, ?3, ?4)"},
-        {&m_statements.drop_part, "DELETE FROM snapshot_part WHERE rowid IN (SELECT rowid FROM snapshot_part WHERE lsn < ?1 LIMIT 4)"},
-        {&m_statements.drop_snapshots, "DELETE FROM snapshot WHERE lsn < ?1"},
-    };
-    for (const auto& [statement, sql] : all) {
-        auto prepared = Statement::prepare(m_connection, sql);
-        if (!prepared.ok()) return prepared.error();
-        *statement = std::move(*prepared);
-    }
-    auto archive = ArchiveWriter::prepare(m_connection, m_options.accept_loss);
-    if (!archive.ok()) return archive.error();
-    m_archive = std::move(*archive);
-    if (m_archive.late().unread()) m_late = Late::unread;
-    auto references = OldReferences::prepare(m_connection);
-    if (!references.ok()) return references.error();
-    m_old_references = std::move(*references);
-    m_forgets = !m_old_references.gone();
+    if (auto done = m_connection.prepare(m_options.synchronous_full); !done.ok()) return done;
+    if (auto done = m_checkpointer.open(m_path, m_vfs->name(), m_options.synchronous_full); !done.ok()) return done;
+    const char* const insert_sql = "INSERT INTO records(lsn, kind, xid, event, checksum) VALUES(?1, ?2, ?3, ?4, ?5)";
+    if (auto done = prepare_all(m_connection, {{&m_insert, insert_sql}}); !done.ok()) return done;
+    if (auto done = m_snapshots.prepare(m_connection); !done.ok()) return done;
+    if (auto done = m_indexer.prepare(m_connection, m_options); !done.ok()) return done;
+    if (auto done = m_cleaner.prepare(m_connection); !done.ok()) return done;
     auto paid = PaidWriter::prepare(m_connection);
     if (!paid.ok()) return paid.error();
     m_paid_writer = std::move(*paid);
-    auto packing = Packing::prepare(m_connection, m_options.block_records);
-    if (!packing.ok()) return packing.error();
-    m_packing = std::move(*packing);
-    m_stats.packed_lsn = m_packing.packed_lsn();
+    if (auto done = m_packer.prepare(m_connection, m_options); !done.ok()) return done;
     m_counts_at_open = m_vfs->counts();
     return base::Ok{};
 }
@@ -171,21 +135,11 @@ base::Result<> SqliteLog::Writer::read_folded(Examined& examined) {
 }
 
 void SqliteLog::Writer::start() {
-    m_index_from = Clock::now() + std::chrono::milliseconds(m_options.settle_ms);
-    sqlite3_wal_hook(
-        m_connection.get(),
-        [](void* self, sqlite3*, const char*, int pages) {
-            static_cast<Writer*>(self)->m_wal_pages = pages;
-            return SQLITE_OK;
-        },
-        this);
+    m_settled_at = Clock::now() + std::chrono::milliseconds(m_options.settle_ms);
+    m_checkpointer.start(m_connection, {m_options.node + "-checkpoint", m_options.checkpoint_pages, [this](base::Error error) { fail(std::move(error)); }});
     m_thread = std::thread([this] {
-        name_thread(m_options.node, "log");
+        pthread_setname_np(pthread_self(), (m_options.node + "-log").substr(0, 15).c_str());  // the kernel keeps 15 characters
         run();
-    });
-    m_checkpoint_thread = std::thread([this] {
-        name_thread(m_options.node, "checkpoint");
-        run_checkpoints();
     });
 }
 
@@ -206,74 +160,116 @@ void SqliteLog::Writer::snapshot(std::uint64_t lsn, std::vector<events::RecordPt
     std::lock_guard lock(m_mutex);
     if (m_stop != Stop::none || m_stats.failed) return;
     INDOUBT_CHECK(lsn <= m_stats.appended_lsn, "a snapshot is of records that exist");
-    m_new_snapshot = SnapshotJob{};
-    m_new_snapshot->lsn = lsn;
-    m_new_snapshot->records = std::move(records);
-    m_new_snapshot->lists = m_lists_given;
+    m_new_snapshot = NewSnapshot{lsn, std::move(records), m_lists_given};
     m_paid.hurry();
     m_wake.notify_one();
+}
+
+LogActivity SqliteLog::Writer::activity() const {
+    const auto quiet_at = m_oldest_queued + std::chrono::milliseconds(m_options.index_quiet_ms);
+    return {m_stats.synced_lsn, m_queue.empty(), m_settled_at, quiet_at, m_index_wanted, m_late_wanted};
+}
+
+SqliteLog::Writer::Due SqliteLog::Writer::maintenance_due() const {
+    if (m_stop != Stop::none) return {};
+    const LogActivity log = activity();
+    const auto now = Clock::now(), late_at = m_indexer.late_due_at(log);
+    // The old index of references answers for earlier payments until PaidIndex has read them all.
+    const auto clean_at = m_paid.knows_all() ? m_cleaner.due_at(log) : LogActivity::never;
+    const auto pack_at = m_indexer.awaited(log) ? LogActivity::never : m_packer.due_at(log);
+    return {m_indexer.due(log, now), now >= late_at, now >= clean_at, now >= pack_at, std::min({m_indexer.due_at(log), late_at, clean_at, pack_at})};
 }
 
 void SqliteLog::Writer::run() {
     std::vector<ports::AppendPtr> group;
     const auto flush = std::chrono::milliseconds(m_options.flush_ms);
+    const auto current_activity = [this] {
+        std::lock_guard lock(m_mutex);
+        return activity();
+    };
     for (;;) {
-        bool index = false, late = false, forget = false, pack = false;
+        Due due;
         {
             std::unique_lock lock(m_mutex);
             for (;;) {
                 if (m_stop == Stop::abandon || m_stats.failed || (m_stop == Stop::close && m_queue.empty())) return;
-                if (m_stop == Stop::close || m_forced_queued || snapshot_due() || m_snapshot || m_drop_snapshots || !m_new_paid.empty() || m_paid_writer.busy()) break;
-                if (index_due(Clock::now()) || Clock::now() >= std::min({late_at(), forget_at(), pack_at()})) break;
+                if (m_stop == Stop::close || m_forced_queued || snapshot_due() || m_snapshots.busy() || !m_new_paid.empty() || m_paid_writer.busy()) break;
+                due = maintenance_due();
+                if (due.index || due.late || due.clean || due.pack) break;
                 if (m_queue.empty()) {
-                    const auto next = std::min({index_at(), late_at(), forget_at(), pack_at()});
-                    if (next == Clock::time_point::max()) m_wake.wait(lock);
-                    else m_wake.wait_until(lock, next);
+                    if (due.next == LogActivity::never) m_wake.wait(lock);
+                    else m_wake.wait_until(lock, due.next);
                 } else if (m_wake.wait_until(lock, m_oldest_queued + flush) == std::cv_status::timeout) {
                     break;
                 }
             }
-            index = index_due(Clock::now());
-            late = Clock::now() >= late_at();
-            forget = Clock::now() >= forget_at();
-            pack = Clock::now() >= pack_at();
+            due = maintenance_due();
             group.clear();
             group.swap(m_queue);
             m_forced_queued = false;
             // One under way is finished first: under a load that asks for the next too soon, none would ever be.
-            if (snapshot_due() && !m_snapshot && m_new_snapshot->lsn <= m_stats.synced_lsn + group.size()) {
-                m_snapshot = std::move(m_new_snapshot);
+            if (snapshot_due() && !m_snapshots.writing() && m_new_snapshot->lsn <= m_stats.synced_lsn + group.size()) {
+                m_snapshots.begin(m_new_snapshot->lsn, std::move(m_new_snapshot->records));
                 m_new_snapshot.reset();
             }
             for (PaidJob& job : std::exchange(m_new_paid, {})) m_paid_writer.add(std::move(job));
         }
-        const bool snapshot_work = m_snapshot.has_value() || m_drop_snapshots || m_paid_writer.busy();
+        const bool snapshot_work = m_snapshots.busy() || m_paid_writer.busy();
         if (!group.empty() || snapshot_work) {
             if (!write_group(group, snapshot_work) || !after_commit()) return;
         }
-        if (index && (!index_step() || !after_commit())) return;
-        if (late && (!late_step() || !after_commit())) return;
-        if (forget && (!forget_step() || !after_commit())) return;
-        if (pack && (!pack_step() || !after_commit())) return;
+        if (due.index && !after_step(m_indexer.step(m_connection, current_activity()))) return;
+        if (due.late && !after_step(m_indexer.late_step(m_connection))) return;
+        if (due.clean && !after_step(m_cleaner.step(m_connection))) return;
+        if (due.pack && !after_step(m_packer.step(m_connection, current_activity()))) return;
     }
+}
+
+// Checkpoints are started only from here, between the transactions of this thread; Checkpointer::after_commit() explains why.
+bool SqliteLog::Writer::after_commit() {
+    const auto step = m_checkpointer.after_commit();
+    if (!step.ok()) fail(step.error());
+    return step.ok();
+}
+
+bool SqliteLog::Writer::after_step(const base::Result<>& result) {
+    if (!result.ok()) {
+        fail(result.error());
+        (void)m_connection.rollback();
+        return false;
+    }
+    publish_maintenance();
+    return after_commit();
+}
+
+void SqliteLog::Writer::publish_maintenance() {
+    std::lock_guard lock(m_mutex);
+    m_indexer.report(m_stats);
+    m_stats.packed_lsn = m_packer.packed_lsn();
+    m_late = m_indexer.late();
+    m_index_changed.notify_all();
 }
 
 bool SqliteLog::Writer::write_group(const std::vector<ports::AppendPtr>& group, bool with_snapshot) {
     // A transaction of a snapshot part alone makes no record durable: its sync is counted with the checkpoints'.
     std::optional<VfsShim::CheckpointScope> scope;
     if (group.empty()) scope.emplace();
-    if (!m_statements.begin.run()) return fail("writing to"), false;
+    if (!m_connection.begin()) return fail("writing to"), false;
     std::uint64_t forced = 0;
     for (std::size_t i = 0; i < group.size(); ++i) {
         events::fetch_ahead(group, i);
         if (!insert(*group[i])) return fail("writing to"), false;
         forced += group[i]->durable ? 1 : 0;
     }
-    if (with_snapshot && !(m_paid_writer.busy() ? m_paid_writer.step(m_connection) : snapshot_step())) return fail("writing a snapshot to"), false;
+    if (with_snapshot) {
+        if (!(m_paid_writer.busy() ? m_paid_writer.step(m_connection) : m_snapshots.step(m_connection))) return fail("writing a snapshot to"), false;
+        std::lock_guard lock(m_mutex);
+        if (m_snapshots.last_lsn() != 0) m_stats.snapshot_lsn = m_snapshots.last_lsn();
+    }
     const auto began = Clock::now();
     std::optional<VfsShim::GatherScope> gathers;
     if (m_options.synchronous_full) gathers.emplace();
-    const bool committed = m_statements.commit.run();
+    const bool committed = m_connection.commit();
     gathers.reset();
     if (!committed) return fail("syncing"), false;
     report_paid();
@@ -299,60 +295,18 @@ bool SqliteLog::Writer::insert(const events::Event& event) {
     m_buffer.clear();
     wire::append_event(m_buffer, event);
     const std::string xid = event.xid.empty() ? std::string() : xid_key(event.xid);
-    Statement& insert = m_statements.insert;
-    insert.bind(1, static_cast<std::int64_t>(event.lsn));
-    insert.bind(2, static_cast<std::int64_t>(event.record()->kind));
-    if (event.xid.empty()) insert.bind_null(3);
-    else insert.bind(3, xid);
-    insert.bind(4, m_buffer);
-    insert.bind(5, static_cast<std::int64_t>(record_checksum(event.lsn, m_buffer)));
-    return insert.run();
-}
-
-bool SqliteLog::Writer::snapshot_step() {
-    if (m_snapshot) {
-        SnapshotJob& job = *m_snapshot;
-        while (job.pending.size() < snapshot_part_bytes && job.next_record < job.records.size()) {
-            const std::size_t before = job.pending.size();
-            wire::add_record_to_batch(job.pending, *job.records[job.next_record]);
-            job.records[job.next_record++].reset();
-            job.checksum = wire::crc32c(std::string_view(job.pending).substr(before), job.checksum);
-        }
-        const std::string_view part = std::string_view(job.pending).substr(0, snapshot_part_bytes);
-        if (!part.empty()) {
-            m_statements.part.bind(1, static_cast<std::int64_t>(job.lsn));
-            m_statements.part.bind(2, job.parts++);
-            m_statements.part.bind(3, part);
-            if (!m_statements.part.run()) return false;
-            job.bytes += static_cast<std::int64_t>(part.size());
-            job.pending.erase(0, part.size());
-        }
-        if (!job.pending.empty() || job.next_record < job.records.size()) return true;
-        m_statements.done.bind(1, static_cast<std::int64_t>(job.lsn));
-        m_statements.done.bind(2, job.parts);
-        m_statements.done.bind(3, job.bytes);
-        m_statements.done.bind(4, static_cast<std::int64_t>(job.checksum));
-        if (!m_statements.done.run()) return false;
-        {
-            std::lock_guard lock(m_mutex);
-            m_stats.snapshot_lsn = job.lsn;
-        }
-        m_snapshot.reset();
-        m_drop_snapshots = true;
-        return true;
-    }
-    // Older snapshots go a few parts at a time, for the same reason as they came.
-    const auto keep = static_cast<std::int64_t>(stats().snapshot_lsn);
-    m_statements.drop_snapshots.bind(1, keep);
-    m_statements.drop_part.bind(1, keep);
-    if (!m_statements.drop_snapshots.run() || !m_statements.drop_part.run()) return false;
-    m_drop_snapshots = sqlite3_changes(m_connection.get()) > 0;
-    return true;
+    m_insert.bind(1, static_cast<std::int64_t>(event.lsn));
+    m_insert.bind(2, static_cast<std::int64_t>(event.record()->kind));
+    if (event.xid.empty()) m_insert.bind_null(3);
+    else m_insert.bind(3, xid);
+    m_insert.bind(4, m_buffer);
+    m_insert.bind(5, static_cast<std::int64_t>(record_checksum(event.lsn, m_buffer)));
+    return m_insert.run();
 }
 
 void SqliteLog::Writer::fail(std::string_view doing) {
     fail(m_connection.error(doing));
-    (void)m_statements.rollback.run();
+    (void)m_connection.rollback();
 }
 
 void SqliteLog::Writer::fail(base::Error error) {
@@ -369,63 +323,6 @@ void SqliteLog::Writer::fail(base::Error error) {
     if (m_callbacks.failed) m_callbacks.failed(error);
 }
 
-bool SqliteLog::Writer::fold(Connection& connection, bool& all) {
-    const VfsShim::CheckpointScope scope;
-    int pages = 0, folded = 0;
-    const int result = sqlite3_wal_checkpoint_v2(connection.get(), "main", SQLITE_CHECKPOINT_PASSIVE, &pages, &folded);
-    all = result == SQLITE_OK && pages == folded;
-    // Busy: the write-ahead log just grows until the next try; records are safe in it.
-    if (result == SQLITE_OK || (result & 0xff) == SQLITE_BUSY || (result & 0xff) == SQLITE_LOCKED) return true;
-    fail(connection.error("folding the write-ahead log into"));
-    return false;
-}
-
-// The checkpoint thread folds the bulk. The write-ahead log starts over only when all of it is folded, so this thread folds what came meanwhile.
-bool SqliteLog::Writer::after_commit() {
-    if (m_wal_pages < static_cast<int>(m_options.checkpoint_pages)) {
-        m_bulk_asked = false;
-        return true;
-    }
-    {
-        std::lock_guard lock(m_fold_mutex);
-        if (m_folding) return true;
-        if (!m_bulk_asked) {
-            m_bulk_asked = m_folding = true;
-            m_fold_wake.notify_one();
-            return true;
-        }
-    }
-    m_bulk_asked = false;
-    bool all = false;
-    if (!fold(m_connection, all)) return false;
-    if (all) m_wal_pages = 0;
-    return true;
-}
-
-// SQLite syncs the database only in a checkpoint that no commit has overtaken. Under load that is the commit thread's, which would then wait
-// for all these pages too.
-bool SqliteLog::Writer::fold_bulk() {
-    bool all = false;
-    if (!fold(m_checkpoint_connection, all)) return false;
-    if (!m_options.synchronous_full) return true;
-    const VfsShim::CheckpointScope scope;
-    const auto synced = m_checkpoint_connection.sync_file("folding the write-ahead log into");
-    if (!synced.ok()) fail(synced.error());
-    return synced.ok();
-}
-
-void SqliteLog::Writer::run_checkpoints() {
-    std::unique_lock lock(m_fold_mutex);
-    for (;;) {
-        m_fold_wake.wait(lock, [&] { return m_fold_stop || m_folding; });
-        if (m_fold_stop) return;
-        lock.unlock();
-        if (!fold_bulk()) return;
-        lock.lock();
-        m_folding = false;
-    }
-}
-
 void SqliteLog::Writer::stop(Stop how) {
     {
         std::lock_guard lock(m_mutex);
@@ -436,55 +333,96 @@ void SqliteLog::Writer::stop(Stop how) {
         m_index_changed.notify_all();
     }
     if (m_thread.joinable()) m_thread.join();
-    {
-        std::lock_guard lock(m_fold_mutex);
-        m_fold_stop = true;
-        m_fold_wake.notify_one();
-    }
-    if (m_checkpoint_thread.joinable()) m_checkpoint_thread.join();
-    {
-        std::lock_guard lock(m_read_mutex);
-        m_reader.close(false);
-        m_closed = true;
-    }
+    m_checkpointer.stop();
+    m_reader.close();
     m_paid.stop();
     m_search.stop(how == Stop::close);
-    m_statements = Statements{};
-    m_archive = ArchiveWriter{};
-    m_old_references = OldReferences{};
-    m_packing = Packing{};
+    m_insert.finalize();
+    m_snapshots = SnapshotWriter{};
+    m_indexer = ArchiveIndexer{};
+    m_cleaner = ReferenceCleaner{};
+    m_packer = RecordPacker{};
     m_paid_writer = PaidWriter{};
     const bool orderly = how == Stop::close && !stats().failed;
     const VfsShim::CheckpointScope scope;
-    m_checkpoint_connection.close(false);
     m_connection.close(orderly);  // after a crash nothing more is written: recovery reads the write-ahead log as it is
     m_lock = FileLock{};
-}
-
-base::Result<> SqliteLog::Writer::open_reader() {
-    if (m_closed) return base::unavailable("the log " + m_path + " is closed; its node is down");
-    if (m_reader.is_open()) return base::Ok{};
-    auto connection = Connection::open(m_path, Connection::Mode::read_only, m_vfs->name());
-    if (!connection.ok()) return connection.error();
-    m_reader = std::move(*connection);
-    return base::Ok{};
-}
-
-base::Result<std::vector<events::Event>> SqliteLog::Writer::read(std::uint64_t from_lsn, std::size_t most) {
-    std::lock_guard lock(m_read_mutex);
-    if (auto open = open_reader(); !open.ok()) return open.error();
-    return read_records(m_reader, std::max<std::uint64_t>(from_lsn, 1), most);
 }
 
 LogStats SqliteLog::Writer::stats() const {
     const VfsShim::Counts now = m_vfs->counts();
     std::lock_guard lock(m_mutex);
     LogStats stats = m_stats;
-    stats.index_broken = m_index_broken;
     stats.commit_syncs = now.commit_syncs - m_counts_at_open.commit_syncs;
     stats.checkpoint_syncs =
         now.checkpoint_syncs + now.reset_syncs - m_counts_at_open.checkpoint_syncs - m_counts_at_open.reset_syncs;
     return stats;
+}
+
+base::Result<std::uint64_t> SqliteLog::Writer::start_paid() {
+    auto unread = m_connection.number("SELECT lsn FROM paid_unread");
+    if (!unread.ok()) return unread.error();
+    auto searchable = m_connection.number("SELECT searchable FROM paid_unread");
+    if (!searchable.ok()) return searchable.error();
+    PaidIndex::Settings settings;
+    settings.path = m_path;
+    settings.vfs = m_vfs->name();
+    settings.thread = m_options.node + "-paid";
+    settings.reader = m_options.paid_reader;
+    settings.accept_loss = m_options.accept_loss;
+    settings.searchable = m_options.begins_are_here && *searchable >= *unread;
+    settings.answered = [this](const ports::PaidAnswer& answer) {
+        if (m_callbacks.answered) m_callbacks.answered(answer);
+    };
+    settings.write = [this](PaidJob&& job) {
+        std::lock_guard lock(m_mutex);
+        m_new_paid.push_back(std::move(job));
+        m_wake.notify_one();
+    };
+    settings.failed = [this](base::Error error) { fail(std::move(error)); };
+    m_paid.start(std::move(settings), static_cast<std::uint64_t>(*unread));
+    return static_cast<std::uint64_t>(*unread);
+}
+
+void SqliteLog::Writer::keep(ports::PaidList list) {
+    {
+        std::lock_guard lock(m_mutex);
+        if (m_stop != Stop::none || m_stats.failed) return;
+        ++m_lists_given;
+    }
+    m_paid.keep(std::move(list));
+}
+
+// The core drops a list once it is reported, so this must follow the commit.
+void SqliteLog::Writer::report_paid() {
+    for (const PaidJob& job : m_paid_writer.take_done()) {
+        {
+            std::lock_guard lock(m_mutex);
+            m_lists_written += job.lists.size();
+        }
+        m_paid.written(job);
+        if (m_callbacks.kept)
+            for (const auto& list : job.lists) m_callbacks.kept(list);
+    }
+}
+
+bool SqliteLog::Writer::knows_late(std::int64_t most_ms) {
+    std::unique_lock lock(m_mutex);
+    m_late_wanted = m_late == Late::unread;
+    if (m_late_wanted) m_wake.notify_one();
+    m_index_changed.wait_for(lock, std::chrono::milliseconds(most_ms),
+                             [&] { return m_late != Late::unread || m_stop != Stop::none || m_stats.failed; });
+    return m_late == Late::known;
+}
+
+bool SqliteLog::Writer::catch_up(std::int64_t most_ms) {
+    std::unique_lock lock(m_mutex);
+    const std::uint64_t wanted = m_stats.synced_lsn;
+    m_index_wanted = std::max(m_index_wanted, wanted);
+    m_wake.notify_one();
+    m_index_changed.wait_for(lock, std::chrono::milliseconds(most_ms),
+                             [&] { return m_stats.indexed_lsn >= wanted || m_stats.index_broken || m_stop != Stop::none || m_stats.failed; });
+    return m_stats.indexed_lsn >= wanted;
 }
 
 }  // namespace indoubt::storage

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "storage/log/sqlite_log.h"
 
+#include <algorithm>
+
 #include "storage/log/log_writer.h"
 #include "storage/search/lost_begins.h"
 #include "storage/tables/recovery.h"
@@ -49,7 +51,9 @@ bool SqliteLog::knows_all() const { return m_writer->paid().knows_all(); }
 base::Result<> SqliteLog::begin_incarnation(std::uint64_t number) { return m_writer->begin_incarnation(number); }
 void SqliteLog::close() { m_writer->stop(Writer::Stop::close); }
 void SqliteLog::abandon() { m_writer->stop(Writer::Stop::abandon); }
-base::Result<std::vector<events::Event>> SqliteLog::read(std::uint64_t from_lsn, std::size_t most) const { return m_writer->read(from_lsn, most); }
+base::Result<std::vector<events::Event>> SqliteLog::read(std::uint64_t from_lsn, std::size_t most) const {
+    return m_writer->reader().ask<std::vector<events::Event>>([&](Connection& reader) { return read_records(reader, std::max<std::uint64_t>(from_lsn, 1), most); });
+}
 bool SqliteLog::catch_up(std::int64_t most_ms) const { return m_writer->catch_up(most_ms); }
 void SqliteLog::index_payments() { m_writer->index_payments(); }
 base::Result<FoundPayments> SqliteLog::search(const events::SearchTerms& terms, const base::Xid& before, std::size_t most, const std::function<bool()>& stop) const {
@@ -59,25 +63,25 @@ bool SqliteLog::catch_up_search(std::int64_t most_ms) const { return m_writer->s
 std::optional<std::vector<base::Xid>> SqliteLog::last_begun() const { return m_writer->search().last_begun(); }
 base::Result<std::vector<base::Xid>> SqliteLog::named_behind(base::NodeId manager, base::Incarnation life,
                                                              std::span<const base::Xid> last_begun, std::size_t most) const {
-    return m_writer->ask<std::vector<base::Xid>>(
+    return m_writer->reader().ask<std::vector<base::Xid>>(
         [&](Connection& reader) { return storage::named_behind(reader, manager, life, last_begun, most); });
 }
 base::Result<FoundRecords> SqliteLog::payment(const base::Xid& xid) const {
-    return m_writer->ask<FoundRecords>([&](Connection& reader) { return records_of_payment(reader, xid); });
+    return m_writer->reader().ask<FoundRecords>([&](Connection& reader) { return records_of_payment(reader, xid); });
 }
 base::Result<std::vector<FoundRecords>> SqliteLog::payments(std::span<const base::Xid> xids) const {
-    return m_writer->ask<std::vector<FoundRecords>>([&](Connection& reader) { return records_of_payments(reader, xids); });
+    return m_writer->reader().ask<std::vector<FoundRecords>>([&](Connection& reader) { return records_of_payments(reader, xids); });
 }
 base::Result<FoundRecords> SqliteLog::account(std::string_view account, std::size_t most, std::uint64_t below) const {
     constexpr std::int64_t wait_ms = 3000;
     if (!m_writer->knows_late(wait_ms)) return base::unavailable("the late bookings of " + path() + " are not indexed yet");
-    return m_writer->ask<FoundRecords>([&](Connection& reader) { return records_of_account(reader, account, most, below); });
+    return m_writer->reader().ask<FoundRecords>([&](Connection& reader) { return records_of_account(reader, account, most, below); });
 }
 base::Result<NamedBanks> SqliteLog::banks_named(std::string_view account, std::uint64_t after_lsn, std::size_t most, std::string_view own) const {
-    return m_writer->ask<NamedBanks>([&](Connection& reader) { return storage::banks_named(reader, account, after_lsn, most, own); });
+    return m_writer->reader().ask<NamedBanks>([&](Connection& reader) { return storage::banks_named(reader, account, after_lsn, most, own); });
 }
 base::Result<std::vector<events::EarlierPayment>> SqliteLog::paid_like(std::span<const events::Likeness> rows, events::Day today) const {
-    return m_writer->ask<std::vector<events::EarlierPayment>>([&](Connection& reader) { return payments_like(reader, rows, today); });
+    return m_writer->reader().ask<std::vector<events::EarlierPayment>>([&](Connection& reader) { return payments_like(reader, rows, today); });
 }
 LogStats SqliteLog::stats() const { return m_writer->stats(); }
 const std::string& SqliteLog::path() const { return m_writer->path(); }

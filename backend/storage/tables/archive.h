@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The indexes over a node's log: which records concern a payment or an account. They hold positions only; an answer is the records
 // themselves. They lag behind the log and never hold up a commit: the writer brings them
-// up in quiet moments, when somebody asks, or when they fall far behind (log_writer.h). Internal to storage/.
+// up in quiet moments, when somebody asks, or when they fall far behind (maintenance.h). Internal to storage/.
 //
 // Each call in one thread with the connection it is given.
 #pragma once
