@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "shell/startup/gui_stats.h"
 
-#include <pthread.h>
-
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -34,43 +32,36 @@ GuiStats::GuiStats(QObject* parent) : QObject(parent) {
 }
 
 GuiStats::~GuiStats() {
-    m_stop = true;
-    if (m_thread.joinable()) m_thread.join();
+    if (m_task) m_task->stop();
     if (wanted()) print();
 }
 
 void GuiStats::start() {
-    if (m_thread.joinable()) return;
-    m_thread = std::thread([this] {
-        pthread_setname_np(pthread_self(), "gui-stats");
-        run();
-    });
+    if (m_task) return;
+    m_printed = Clock::now();
+    m_task.emplace(base::real_clock(), "gui-stats", knock_every, [this] { run(); }).start();
 }
 
 void GuiStats::run() {
-    auto printed = Clock::now();
-    while (!m_stop) {
-        std::this_thread::sleep_for(knock_every);
-        if (wanted() && Clock::now() - printed > std::chrono::seconds(10)) {
-            print();
-            printed = Clock::now();
-        }
-        if (!m_open.exchange(false)) continue;
-        const auto knocked = Clock::now();
-        QMetaObject::invokeMethod(this, [this, knocked] {
-            const float ms = std::chrono::duration<float, std::milli>(Clock::now() - knocked).count();
-            {
-                const std::lock_guard lock(m_mutex);
-                const std::int64_t cpu = threadCpuNs();
-                if (m_ms.size() < kept_max) {
-                    m_ms.push_back(ms);
-                    m_cpuMs.push_back(m_cpuNs ? static_cast<float>(cpu - m_cpuNs) / 1e6F : 0.0F);
-                }
-                m_cpuNs = cpu;
-            }
-            m_open = true;
-        }, Qt::QueuedConnection);
+    if (wanted() && Clock::now() - m_printed > std::chrono::seconds(10)) {
+        print();
+        m_printed = Clock::now();
     }
+    if (!m_open.exchange(false)) return;
+    const auto knocked = Clock::now();
+    QMetaObject::invokeMethod(this, [this, knocked] {
+        const float ms = std::chrono::duration<float, std::milli>(Clock::now() - knocked).count();
+        {
+            const std::lock_guard lock(m_mutex);
+            const std::int64_t cpu = threadCpuNs();
+            if (m_ms.size() < kept_max) {
+                m_ms.push_back(ms);
+                m_cpuMs.push_back(m_cpuNs ? static_cast<float>(cpu - m_cpuNs) / 1e6F : 0.0F);
+            }
+            m_cpuNs = cpu;
+        }
+        m_open = true;
+    }, Qt::QueuedConnection);
 }
 
 void GuiStats::clear() {

@@ -5,8 +5,10 @@
 #include <QObject>
 #include <atomic>
 #include <mutex>
-#include <thread>
+#include <optional>
 #include <vector>
+
+#include "base/periodic_task.h"
 
 namespace indoubt::console::shell {
 
@@ -28,11 +30,12 @@ class GuiStats : public QObject {
   private:
     void run();
     void print() const;
-    std::thread m_thread;
-    std::atomic<bool> m_stop = false, m_open = true;   // open: the last knock was answered
+    base::Clock::Time m_printed;
+    std::atomic<bool> m_open = true;                   // open: the last knock was answered
     mutable std::mutex m_mutex;
     std::vector<float> m_ms, m_cpuMs;
     std::int64_t m_cpuNs = 0;                          // GUI thread only
+    std::optional<base::PeriodicTask> m_task;
 };
 
 }  // namespace indoubt::console::shell
