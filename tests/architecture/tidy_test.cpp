@@ -71,6 +71,20 @@ QStringList package_violations(const QVector<SourceFile>& tree) {
     return wrong;
 }
 
+// The service's business logic takes time and timers from its host, so that tests can control them. The event hub, the readers of the
+// logs and the gRPC layer only limit or measure their own work, in real time.
+QStringList clock_violations(const QVector<SourceFile>& tree) {
+    static const QRegularExpression logic("^backend/service/(?!hub/|history/|grpc/)");
+    static const QRegularExpression real_time(R"(\b(steady|system|high_resolution)_clock\b|\bthis_thread::sleep_|[.>]wait_until\()");
+    QStringList wrong;
+    for (const SourceFile& file : tree) {
+        if (!logic.match(file.path).hasMatch()) continue;
+        for (int i = 0; i < file.lines.size(); ++i)
+            if (real_time.match(file.lines[i]).hasMatch()) wrong << QString("%1:%2 bypasses Host::clock()").arg(file.path).arg(i + 1);
+    }
+    return wrong;
+}
+
 QString listed(const QStringList& wrong) { return '\n' + wrong.join('\n'); }
 
 }  // namespace
@@ -108,6 +122,11 @@ class TidyTest : public QObject {
         QVERIFY2(wrong.isEmpty(), qPrintable(listed(wrong)));
     }
 
+    void business_logic_uses_the_clock_of_its_host() {
+        const QStringList wrong = clock_violations(m_tree);
+        QVERIFY2(wrong.isEmpty(), qPrintable(listed(wrong)));
+    }
+
     void the_top_level_is_fixed() {
         const QStringList allowed{"CMakeLists.txt", "CMakePresets.json", "README.md", "app",       "backend",
                                   "build",          "packaging",         "proto",     "resources", "tests"};
@@ -121,6 +140,8 @@ class TidyTest : public QObject {
             banned_violations({{"x.cpp", {QString("// TO") + "DO later", QString("open(\"/wo") + "rk/x\")", "todos los dias"}}}).size(), 2);
         QCOMPARE(name_violations({{"app/watch/WatchPage.h", {}}}).size(), 1);
         QCOMPARE(namespace_violations({{"backend/base/x.h", {"#pragma once", "namespace other {"}}}, read_graph(m_tree)).size(), 1);
+        const QStringList timed{"std::chrono::steady_clock::now()", "std::this_thread::sleep_for(1s)", "host.clock().sleep_for(1s)"};
+        QCOMPARE(clock_violations({{"backend/service/payments/x.cpp", timed}, {"backend/service/hub/x.cpp", timed}}).size(), 2);
         QCOMPARE(package_violations({{"proto/indoubt/v1/x.proto", {"syntax = \"proto3\";", "option go_package = \"x\";"}}}).size(), 2);
     }
 
