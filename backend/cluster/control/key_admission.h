@@ -97,6 +97,7 @@ class KeyAdmission {
     std::deque<Request> m_queue;
     bool m_checking = false, m_loading = false;
 
+    // Separate threads, because loading reads every key of a node and payments must be checked meanwhile.
     operators::Worker m_checker{"key-admission"}, m_loader{"key-loader"};
 };
 

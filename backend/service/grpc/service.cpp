@@ -336,23 +336,24 @@ class OperatorService final : public v1::OperatorService::CallbackService {
     OnceTable m_once;
     Keyframes m_keyframes{m_host, history_path(m_host)};
     LastFold m_last_fold;  // of m_past's thread
-    // By what they wait for: a slow disk or a large account file holds up no order, and no order another one.
     PaymentAdmission m_admission{m_host};
     SettlementScheduler m_settlement{m_host, m_admission};
-    Worker m_clock{"operator-clock"};
-    Worker m_queries{"operator-query"};
-    Worker m_payments{"operator-payment", payment_threads};
-    Worker m_searches{"operator-search", search_threads};
-    Worker m_records{"operator-log"};
-    Worker m_past{"operator-past"};
-    Worker m_causes{"operator-why"};      // waits for what is told late, and looks for evidence in all that is in memory
-    Worker m_trials{"operator-trial"};    // of a rule on the past: perhaps minutes
-    Worker m_rule_calls{"operator-rule"};  // a webhook may take its time to answer a test
-    Worker m_settling{"operator-settle"};  // waits for payments
-    Worker m_audit{"operator-audit"};
-    Worker m_accounts{"operator-open"};
-    Worker m_orders{"operator-order", order_threads};
-    Worker m_control{"operator-node"};
+    // These pools are separate because each waits for something else. In a shared pool, a blocked node or a long scan would delay
+    // unrelated calls.
+    Worker m_clock{"operator-clock"};                  // never queues behind another kind of call
+    Worker m_queries{"operator-query"};                // answers from memory
+    Worker m_payments{"operator-payment", payment_threads};// waits for the indexes of the logs
+    Worker m_searches{"operator-search", search_threads};// scans the logs for seconds
+    Worker m_records{"operator-log"};                  // waits for every node's disk to cut the logs
+    Worker m_past{"operator-past"};                    // replays the logs; one thread, which owns m_last_fold
+    Worker m_causes{"operator-why"};                   // waits for late events, and scans the whole view
+    Worker m_trials{"operator-trial"};                 // replays the logs, perhaps for minutes
+    Worker m_rule_calls{"operator-rule"};              // waits for a webhook; one thread orders the changes
+    Worker m_settling{"operator-settle"};              // waits for payments to be decided
+    Worker m_audit{"operator-audit"};                  // waits for the index of operator actions
+    Worker m_accounts{"operator-open"};                // waits for a node to open a whole file of accounts
+    Worker m_orders{"operator-order", order_threads};  // waits for the answers of nodes
+    Worker m_control{"operator-node"};                 // restarts the nodes that the others may be waiting for
     AlertEvaluator m_rules{m_host};
     std::unique_ptr<channels::MetricsServer> m_metrics;
 };

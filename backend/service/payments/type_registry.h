@@ -53,6 +53,7 @@ class TypeRegistry {
     std::optional<types::Book> m_loaded;  // m_mutex; nothing: not read yet, or it could not be
     // By the key that they continue: follow-ups that the coordinator had not yet accepted when the wait ended. Only m_follow_ups uses it.
     std::map<std::string, std::future<void>> m_unaccepted;
+    // Follow-ups run one at a time and search the logs. They have their own thread so that they delay no new payment.
     Worker m_worker{"operator-type"};
     Worker m_follow_ups{"operator-after"};
     AuthorisationExpiry m_expiry{m_host, [this](const ChainLink& authorisation) { release_expired(authorisation); }};
