@@ -22,6 +22,10 @@ base::Error wrong(const QString& text) { return base::invalid_argument(text.toSt
 
 QString defaultDataDirectory() { return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/indoubt/sandbox"); }
 
+QString nameOf(theme::ThemeChoice choice) {
+    return QLatin1String(choice == theme::ThemeChoice::Light ? "light" : choice == theme::ThemeChoice::Dark ? "dark" : "system");
+}
+
 theme::Environment environmentOf(const std::string& name) {
     if (name == "sandbox") return theme::Environment::Sandbox;
     if (name == "drill") return theme::Environment::Drill;

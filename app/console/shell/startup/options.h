@@ -39,5 +39,6 @@ struct Options {
 base::Result<Options> parseOptions(const QStringList& arguments);
 QString defaultDataDirectory();
 theme::Environment environmentOf(const std::string& name);  // unknown: the one with the most care
+QString nameOf(theme::ThemeChoice choice);                  // "system", "light", "dark"
 
 }  // namespace indoubt::console::shell

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/dialogs/close_guard.h"
+
+#include <algorithm>
+
+#include "feed/text/wording.h"
+#include "ui/widgets/dialog_frame.h"
+#include "ui/widgets/labels.h"
+
+namespace indoubt::console::shell {
+
+CloseGuard::CloseGuard(Parts& parts, const ClusterConnection& cluster, QWidget* window)
+    : QObject(window), m_parts(parts), m_cluster(cluster), m_window(window) {}
+
+bool CloseGuard::mayClose() {
+    if (m_confirmed) return true;
+    if (m_parts.file.busy())
+        askAboutFile();
+    else if (m_parts.executor.ordersToGo() > 0)
+        askAboutBulkAction();
+    else if (const auto payments = leftInDoubt(); payments > 0)
+        askAboutInDoubt(payments);
+    else
+        return true;
+    return false;
+}
+
+void CloseGuard::closeWithoutAsking() {
+    m_confirmed = true;
+    m_window->close();
+}
+
+// A bundled cluster stops with its window, and its payments in doubt cannot be resolved until it starts again.
+std::uint64_t CloseGuard::leftInDoubt() const {
+    if (!m_cluster.live() || !m_cluster.bundled() || m_cluster.options().databases || m_parts.feed.outOfTouch()) return 0;
+    const auto counters = m_parts.feed.newest().counters(m_parts.feed.liveHlc());
+    return std::max({counters.stuck, counters.blocked, counters.not_delivered});
+}
+
+// Returns null if that dialog is open already.
+widgets::DialogFrame* CloseGuard::newDialog(const char* name, const QString& title, const QString& safe, const QString& act) {
+    if (m_window->findChild<QDialog*>(QLatin1String(name))) return nullptr;
+    auto* dialog = new widgets::DialogFrame(m_parts.session.environment(), m_parts.session.cluster(), title, m_window);
+    dialog->setObjectName(QLatin1String(name));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setSafeButton(safe);
+    dialog->setActButton(act, false);
+    return dialog;
+}
+
+void CloseGuard::askAboutFile() {
+    auto& file = m_parts.file;
+    auto* dialog = newDialog("leaveFileDialog", tr("Stop paying %1?").arg(file.name()), tr("Go on paying"), tr("Stop and close"));
+    if (!dialog) return;
+    dialog->addWords(
+        tr("%1 of %2 payments are done. What has begun ends; the rest is not begun. Open the file again to pay it: nothing is paid twice.")
+            .arg(feed::countText(file.done()), feed::countText(file.toDo())));
+    connect(&file, &imports::FileRun::finished, dialog, &QDialog::reject);
+    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, &file] {
+        disconnect(&file, nullptr, dialog, nullptr);
+        dialog->setBusy(true, tr("What has begun ends."));
+        connect(&file, &imports::FileRun::changed, dialog, [this, dialog, &file] {
+            if (file.busy()) return;
+            dialog->accept();
+            m_window->close();
+        });
+        file.stop();
+    });
+    dialog->open();
+}
+
+void CloseGuard::askAboutBulkAction() {
+    auto& executor = m_parts.executor;
+    auto* dialog = newDialog("leaveOrdersDialog", tr("Stop in the middle?"), tr("Go on"), tr("Stop and close"));
+    if (!dialog) return;
+    const auto words = [&executor] {
+        return tr("%1 are getting their orders. What is under way is carried out; the others get none.")
+            .arg(feed::counted(executor.ordersToGo(), tr("1 payment"), tr("%1 payments")));
+    };
+    auto* label = dialog->addWords(words());
+    connect(&executor, &feed::Executor::ordersChanged, dialog, [&executor, dialog, label, words] {
+        if (executor.ordersToGo() == 0) return dialog->reject();
+        label->setMarkup(words());
+    });
+    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog, &executor] {
+        disconnect(&executor, nullptr, dialog, nullptr);
+        dialog->setBusy(true, tr("What has begun ends."));
+        const auto leave = [this, dialog, &executor] {
+            if (executor.ordersToGo() > 0 || !dialog->isVisible()) return;
+            dialog->accept();
+            m_window->close();  // this asks any remaining question
+        };
+        // The connection is queued so that the bulk action reports its result first.
+        connect(&executor, &feed::Executor::ordersChanged, dialog, leave, Qt::QueuedConnection);
+        executor.stopOrders();
+    });
+    dialog->open();
+}
+
+void CloseGuard::askAboutInDoubt(std::uint64_t payments) {
+    auto* dialog = newDialog("closeDialog", tr("Stop the cluster?"), tr("Keep the cluster running"), tr("Stop the cluster"));
+    if (!dialog) return;
+    dialog->addWords(tr("It runs in this window and ends with it. %1, with what is on hold and locked, until it is started again. Whoever "
+                        "else is connected to it loses it.")
+                         .arg(feed::counted(payments, tr("1 payment stays in doubt"), tr("%1 payments stay in doubt"))));
+    connect(dialog, &widgets::DialogFrame::acted, this, [this, dialog] {
+        dialog->accept();
+        closeWithoutAsking();
+    });
+    dialog->open();
+}
+
+}  // namespace indoubt::console::shell

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Asks before the window closes while that would interrupt a payment file or a bulk action, or leave payments in doubt.
+#pragma once
+#include "shell/startup/cluster_connection.h"
+
+namespace indoubt::console::widgets {
+class DialogFrame;
+}
+
+namespace indoubt::console::shell {
+
+class CloseGuard : public QObject {
+    Q_OBJECT
+  public:
+    CloseGuard(Parts& parts, const ClusterConnection& cluster, QWidget* window);
+    bool mayClose();  // if not, a dialog is open that closes the window when the user confirms
+    void closeWithoutAsking();
+
+  private:
+    std::uint64_t leftInDoubt() const;
+    widgets::DialogFrame* newDialog(const char* name, const QString& title, const QString& safe, const QString& act);
+    void askAboutFile();
+    void askAboutBulkAction();
+    void askAboutInDoubt(std::uint64_t payments);
+
+    Parts& m_parts;
+    const ClusterConnection& m_cluster;
+    QWidget* m_window;
+    bool m_confirmed = false;
+};
+
+}  // namespace indoubt::console::shell

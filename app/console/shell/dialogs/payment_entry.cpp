@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/dialogs/payment_entry.h"
+
+#include <QTimer>
+
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "shell/frame/action_notice.h"
+#include "shell/frame/place_stack.h"
+#include "view/fold/why.h"
+
+namespace indoubt::console::shell {
+
+PaymentEntry::PaymentEntry(const feed::Context& context, ActionNotice* notice, const PlaceStack* places, NewPaymentDialog::Accounts last,
+                           QObject* parent)
+    : QObject(parent), m_context(context), m_notice(notice), m_places(places), m_last(std::move(last)) {}
+
+void PaymentEntry::open(const events::ProtocolChoice& usual) {
+    auto* dialog = new NewPaymentDialog(m_context, usual, m_notice->window(), m_last);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &NewPaymentDialog::submitted, this, &PaymentEntry::reportOutcome);
+    connect(dialog, &QDialog::accepted, this, [this, dialog] { m_last = dialog->accounts(); });
+    connect(dialog, &NewPaymentDialog::fileWanted, this, &PaymentEntry::fileWanted);
+    connect(dialog, &NewPaymentDialog::scheduled, this, [this](const QString& reference, const QString& day) {
+        m_notice->offer(tr("%1 is kept, and paid on %2.").arg(reference, day), theme::Glyph::Clock, tr("Show it"),
+                        [this] { m_context.navigator->run(QStringLiteral("money.parked")); });
+    });
+    dialog->open();
+}
+
+void PaymentEntry::reportOutcome(const base::Xid& xid) {
+    auto* waiting = new QObject(this);
+    const auto openIn = [this, xid](const char* place) {
+        return [this, xid, place] { m_context.navigator->openPayment(QLatin1String(place), xid); };
+    };
+    const auto report = [this, show = openIn("timeline")](const QString& text, theme::Glyph glyph) {
+        m_notice->offer(text, glyph, tr("Show it"), show);
+    };
+    const auto check = [this, xid, waiting, openIn, report] {
+        const auto t = m_context.feed->newest().find(xid);
+        // A commit decision is not final news, because the coordinator may crash before it delivers it. Nor is a participant's inquiry,
+        // because another node may be about to answer it.
+        const bool stuck = t && t->state == view::PaymentState::blocked && t->stuck(m_context.feed->liveHlc());
+        if (!t || (t->open() && t->decision != events::Outcome::abort && !stuck)) return;
+        disconnect(m_context.feed, nullptr, waiting, nullptr);
+        waiting->deleteLater();
+        const QString reference = feed::referenceText(*t), why = feed::said(view::why_aborted(*t));
+        if (t->decision == events::Outcome::abort || t->state == view::PaymentState::aborted)
+            report(why.isEmpty() ? tr("%1 was aborted.").arg(reference) : tr("%1 was aborted: %2.").arg(reference, why),
+                   theme::Glyph::Aborted);
+        else if (t->state == view::PaymentState::blocked)
+            m_notice->offer(tr("%1 is stuck.").arg(reference), theme::Glyph::Blocked, tr("Settle it"), openIn("desk"));
+        else if (m_places->current() != QLatin1String("timeline"))  // the timeline shows it already
+            report(tr("%1 has committed.").arg(reference), theme::Glyph::Check);
+    };
+    constexpr int timeout_ms = 10'000;
+    QTimer::singleShot(timeout_ms, waiting, [this, xid, waiting, report] {
+        waiting->deleteLater();
+        const auto t = m_context.feed->newest().find(xid);
+        if (t && t->open() && t->decision == events::Outcome::commit)
+            report(tr("%1 is decided: COMMIT. Not every branch has confirmed it yet.").arg(feed::referenceText(*t)),
+                   theme::Glyph::Committing);
+    });
+    connect(m_context.feed, &feed::Feed::advanced, waiting, check);
+    connect(m_context.feed, &feed::Feed::secondPassed, waiting, check);
+    check();
+}
+
+}  // namespace indoubt::console::shell

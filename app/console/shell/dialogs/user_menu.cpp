@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/dialogs/user_menu.h"
+
+#include <QActionGroup>
+#include <QInputDialog>
+#include <algorithm>
+
+#include "shell/dialogs/users_dialog.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::shell {
+
+UserMenu::UserMenu(const feed::Context& context, const ClusterConnection& cluster, Language language, QWidget* window)
+    : QMenu(window), m_context(context) {
+    auto* session = context.session;
+    auto* users = new QActionGroup(this);
+    users->setObjectName(QStringLiteral("people"));
+    const auto onlyOwner = [session] { return session->personCanBeChosen() ? QString() : tr("only in the sandbox, by its owner"); };
+    const auto addUser = [&](const QString& id, const QString& name, feed::Role role) {
+        const auto change = [session, name, role] { session->setPerson(name, role); };
+        auto* action = users->addAction(addAction(widgets::buttonText(name), this, change));
+        action->setCheckable(true);
+        action->setChecked(name == session->person());
+        context.commands->add(this, {id,
+                                     tr("Change the person to %1").arg(name),
+                                     tr("orders are written down under that name"),
+                                     {},
+                                     theme::Glyph::None,
+                                     change,
+                                     [session, onlyOwner, name] { return session->person() == name ? tr("that is you") : onlyOwner(); }});
+    };
+    addUser(QStringLiteral("person.ana"), QStringLiteral("Ana Ruiz"), feed::Role::Owner);
+    addUser(QStringLiteral("person.ben"), QStringLiteral("Ben Roth"), feed::Role::Operator);
+    auto* other = users->addAction(addAction(tr("Somebody else..."), this, &UserMenu::askForName));
+    other->setCheckable(true);
+    context.commands->add(this, {QStringLiteral("person.other"),
+                                 tr("Change the person to somebody else..."),
+                                 {},
+                                 {},
+                                 theme::Glyph::None,
+                                 [this] { askForName(); },
+                                 onlyOwner});
+    context.commands->add(this, {QStringLiteral("people.rights"),
+                                 tr("People and rights"),
+                                 tr("and above which amount a forced outcome takes two"),
+                                 {},
+                                 theme::Glyph::None,
+                                 [context, window] { (new UsersDialog(context, window))->open(); },
+                                 [&cluster] { return cluster.live() ? QString() : tr("no cluster"); }});
+    const auto showUsers = [session, users] { users->setVisible(session->personCanBeChosen()); };
+    connect(session, &feed::Session::clusterChanged, users, showUsers);
+    showUsers();
+    addCommandEntries({"people.rights", "report.shift"});
+    addCommandEntries({"theme.system", "theme.light", "theme.dark"});
+    addCommandEntries({"language.system", "language.en", "language.zh_CN"});
+    addCommandEntries({"zone.local", "zone.utc", "story.begin", "help.keys"});
+    // The check marks are set when the menu opens, because a shortcut or the palette may have changed a setting.
+    connect(this, &QMenu::aboutToShow, this, [this, session, users, other, language] {
+        const auto known = users->actions();
+        const auto current = std::ranges::find(known, session->person(), &QAction::text);
+        (current == known.end() ? other : *current)->setChecked(true);
+        checkPreferences(language);
+    });
+}
+
+void UserMenu::askForName() {
+    constexpr int max_name_length = 60;
+    auto* dialog = new QInputDialog(parentWidget());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setObjectName(QStringLiteral("personDialog"));
+    dialog->setWindowTitle(tr("Who are you?"));
+    dialog->setLabelText(tr("Orders in this sandbox are written down under this name:"));
+    dialog->setTextValue(m_context.session->person());
+    connect(dialog, &QInputDialog::textValueSelected, this, [this](const QString& text) {
+        if (const QString name = text.simplified().left(max_name_length); !name.isEmpty())
+            m_context.session->setPerson(name, feed::Role::Owner);
+    });
+    dialog->open();
+}
+
+void UserMenu::addCommandEntries(std::initializer_list<const char*> ids) {
+    addSeparator();  // hidden if nothing is above it
+    for (const QString id : ids)
+        if (const auto command = m_context.commands->find(id))
+            addAction(widgets::buttonText(command->text), this, [this, id] { m_context.navigator->run(id); })->setData(id);
+}
+
+void UserMenu::checkPreferences(Language language) {
+    const QStringList current{QStringLiteral("theme.") + nameOf(theme::Theme::installed()->choice()),
+                              QStringLiteral("language.") + nameOf(language),
+                              m_context.session->zone() == feed::Zone::Utc ? QStringLiteral("zone.utc") : QStringLiteral("zone.local")};
+    for (auto* action : actions()) {
+        const QString id = action->data().toString();
+        if (!id.startsWith(QLatin1String("theme.")) && !id.startsWith(QLatin1String("zone.")) && !id.startsWith(QLatin1String("language.")))
+            continue;
+        action->setCheckable(true);
+        action->setChecked(current.contains(id));
+    }
+}
+
+}  // namespace indoubt::console::shell

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The menu under the user's name in the band, and the commands that change the user. The owner of a sandbox can act under another name to
+// practise four-eyes approval.
+#pragma once
+#include <QMenu>
+
+#include "shell/startup/cluster_connection.h"
+
+namespace indoubt::console::shell {
+
+class UserMenu : public QMenu {
+    Q_OBJECT
+  public:
+    // The menu lists other commands as well, which must be registered already.
+    UserMenu(const feed::Context& context, const ClusterConnection& cluster, Language language, QWidget* window);
+
+  private:
+    void askForName();
+    void addCommandEntries(std::initializer_list<const char*> ids);
+    void checkPreferences(Language language);
+
+    feed::Context m_context;
+};
+
+}  // namespace indoubt::console::shell

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/frame/cluster_status.h"
+
+#include <algorithm>
+
+#include "feed/stream/nodes_shown.h"
+#include "feed/text/cause_words.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "shell/frame/place_stack.h"
+#include "ui/widgets/alert_bar.h"
+#include "ui/widgets/environment_band.h"
+#include "ui/widgets/rail.h"
+#include "ui/widgets/typed_text.h"
+
+namespace indoubt::console::shell {
+
+using feed::qs;
+
+ClusterStatus::ClusterStatus(const feed::Context& context, const ClusterConnection& cluster, widgets::EnvironmentBand* band,
+                             widgets::AlertBar* noContact, widgets::Rail* rail, PlaceStack* places, QObject* parent)
+    : QObject(parent),
+      m_feed(*context.feed),
+      m_session(*context.session),
+      m_cluster(cluster),
+      m_band(band),
+      m_noContact(noContact),
+      m_rail(rail),
+      m_places(places) {
+    connect(context.feed, &feed::Feed::secondPassed, this, &ClusterStatus::showHealth);
+    connect(context.feed, &feed::Feed::counted, this, &ClusterStatus::showHealth);
+    connect(context.feed, &feed::Feed::timeChanged, this, &ClusterStatus::showHealth);
+    connect(context.feed, &feed::Feed::connectionChanged, this, &ClusterStatus::showHealth);
+    connect(context.session, &feed::Session::personChanged, this, &ClusterStatus::showEnvironment);
+    connect(context.session, &feed::Session::clusterChanged, this, &ClusterStatus::showEnvironment);
+}
+
+void ClusterStatus::showEnvironment() {
+    m_band->setEnvironment(m_session.environment());
+    if (m_cluster.choosing() || (!m_cluster.live() && !m_cluster.bundled())) {
+        // The environment and the user are unknown until a cluster answers.
+        const QString& target = m_cluster.options().connectTarget;
+        m_band->setUnknown(tr("NOT CONNECTED"));
+        m_band->setCluster(target, {});
+        m_band->setPerson({}, {});
+        m_band->window()->setWindowTitle(m_cluster.choosing() ? tr("no cluster chosen yet")
+                                                              : widgets::titleText(tr("not connected to %1").arg(target)));
+        return;
+    }
+    QString detail;
+    if (m_cluster.live()) {
+        const auto& info = m_cluster.host()->info();
+        const QString protocol = info.shape.protocol.name == "2pc-pa" ? tr("presumed abort") : qs(info.shape.protocol.name);
+        detail = feed::counted(info.nodes.size(), tr("1 node"), tr("%1 nodes")) + QStringLiteral(" · ") + protocol;
+        if (m_session.databases())
+            detail = feed::counted(info.nodes.size() - 1, tr("1 server"), tr("%1 servers"));
+        else if (!m_session.faultsAllowed())
+            detail += QStringLiteral(" · ") + tr("no fault injection");
+    }
+    m_band->setCluster(m_session.cluster(), detail);
+    m_band->setPerson(m_session.person(), m_session.roleWord());
+    showHealth();
+}
+
+void ClusterStatus::nameWindows() {
+    QString tail = QStringLiteral("%1 %2").arg(widgets::EnvironmentBand::environmentWord(m_session.environment()), m_session.cluster());
+    if (m_feed.isPast()) tail = tr("%1, as of %2").arg(tail, feed::timeText(m_feed.nowHlc(), m_session.zone(), feed::Precision::Seconds));
+    m_band->window()->setWindowTitle(widgets::titleText(tail));
+    m_places->setTitleTail(tail);
+}
+
+// "all 4 nodes answer", or for a time in the past "12:04:31: A did not answer".
+QString ClusterStatus::answersText() const {
+    const auto nodes = feed::nodesShown(m_feed);
+    const bool live = m_cluster.live(), past = m_feed.isPast();
+    if (live && m_feed.partly()) return tr("still reading");
+    if (!live || nodes.empty()) return {};
+    if (!past && !m_feed.connected()) return tr("no contact");
+    if (!past && m_feed.behind()) return tr("this view is %1 s behind the cluster").arg(m_feed.lagNs() / 1'000'000'000);
+    QStringList silent;
+    for (const auto node : feed::silentNodes(m_feed)) silent << qs(node.name());
+    const QString names = silent.join(QStringLiteral(", "));
+    if (!past) {
+        if (silent.isEmpty() && m_session.databases()) return tr("every server answers");
+        if (silent.isEmpty()) return nodes.size() == 1 ? tr("the node answers") : tr("all %1 nodes answer").arg(nodes.size());
+        return silent.size() == 1 ? tr("%1 does not answer").arg(names) : tr("%1 do not answer").arg(names);
+    }
+    const QString at = feed::timeText(m_feed.nowHlc(), m_session.zone(), feed::Precision::Seconds);
+    const bool reported = std::any_of(nodes.begin(), nodes.end(), [](const auto& node) { return node.state != view::NodeState::unknown; });
+    if (!reported) return tr("%1: known from the logs").arg(at);
+    if (silent.isEmpty())
+        return nodes.size() == 1 ? tr("%1: the node answered").arg(at) : tr("%1: all %2 nodes answered").arg(at).arg(nodes.size());
+    return tr("%1: %2 did not answer", "a time, then nodes").arg(at, names);
+}
+
+void ClusterStatus::showHealth() {
+    m_band->setNotice(answersText());
+    const bool live = m_cluster.live(), attached = live && !m_cluster.closing();
+    if (attached) nameWindows();
+    const bool lost = attached && m_feed.outOfTouch();
+    const auto nodes = feed::nodesShown(m_feed);
+    const auto silent = feed::silentNodes(m_feed);
+    const auto isKnown = [](const view::NodeRow& node) { return node.state != view::NodeState::unknown; };
+    const auto answers = [&](const view::NodeRow& node) {
+        return isKnown(node) && !std::binary_search(silent.begin(), silent.end(), node.node);
+    };
+    const auto all = std::ssize(nodes), up = std::count_if(nodes.begin(), nodes.end(), answers);
+    const bool unknown = (lost && !m_feed.isPast()) || m_feed.partly() || std::none_of(nodes.begin(), nodes.end(), isKnown);
+    // Without contact the number of running nodes is shown as unknown, not as its last value.
+    m_rail->setFooter(!live                         ? QString()
+                      : lost || !m_feed.connected() ? tr("no contact")
+                      : m_feed.isPast()             ? tr("paused")
+                      : m_feed.reading()            ? tr("reading")
+                                                    : tr("live"),
+                      !live || all == 0 ? QString()
+                      : unknown         ? tr("? of %1").arg(all)
+                                        : tr("%1 of %2").arg(up).arg(all));
+    if (lost) {
+        const QString at = feed::timeText(m_feed.liveHlc(), m_session.zone(), feed::Precision::Seconds);
+        if (m_feed.rejectedCount())
+            m_noContact->setText(tr("The cluster no longer lets you in."), feed::said(m_feed.connection()));
+        else
+            m_noContact->setText(tr("No contact with the cluster."),
+                                 m_feed.newest().last_hlc() == 0
+                                     ? tr("Nothing has been read yet.")
+                                     : tr("As of %1: what has happened since is not known, and nothing here can be acted on.").arg(at),
+                                 tr("tries again by itself"));
+    }
+    m_noContact->setVisible(lost);
+    // The badge counts each payment that needs an operator once, in whichever queue it is.
+    m_rail->setBadge(QStringLiteral("desk"), static_cast<qint64>(feed::heldUp(m_feed.causes())));
+}
+
+}  // namespace indoubt::console::shell

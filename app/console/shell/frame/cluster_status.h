@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Shows the cluster's environment and health in the band, the window titles and the rail, as of the point in time that the feed shows.
+#pragma once
+#include "shell/startup/cluster_connection.h"
+#include "ui/widgets/fwd.h"
+
+namespace indoubt::console::shell {
+
+class PlaceStack;
+
+class ClusterStatus : public QObject {
+    Q_OBJECT
+  public:
+    ClusterStatus(const feed::Context& context, const ClusterConnection& cluster, widgets::EnvironmentBand* band,
+                  widgets::AlertBar* noContact, widgets::Rail* rail, PlaceStack* places, QObject* parent);
+    void showEnvironment();
+    void showHealth();
+
+  private:
+    void nameWindows();
+    QString answersText() const;
+
+    const feed::Feed& m_feed;
+    const feed::Session& m_session;
+    const ClusterConnection& m_cluster;
+    widgets::EnvironmentBand* m_band;
+    widgets::AlertBar* m_noContact;
+    widgets::Rail* m_rail;
+    PlaceStack* m_places;
+};
+
+}  // namespace indoubt::console::shell

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "shell/startup/cluster_connection.h"
+
+#include <QCoreApplication>
+#include <QFileDialog>
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "feed/queries/vote_time.h"
+#include "feed/text/said.h"
+#include "feed/text/wording.h"
+#include "shell/startup/start_page.h"
+#include "view/fold/foreign.h"
+
+namespace indoubt::console::shell {
+
+ClusterConnection::ClusterConnection(Options options, Parts& parts, std::function<bool(Options&)> chooseServers, QObject* parent)
+    : QObject(parent),
+      m_options(std::move(options)),
+      m_parts(parts),
+      m_chooseServers(std::move(chooseServers)),
+      m_host(new ClusterHost(this)) {
+    const auto environment = environmentOf(m_options.environment.toStdString());
+    parts.session.setCluster(environment, m_options.clusterName.isEmpty() ? tr("Local sandbox") : m_options.clusterName,
+                             environment == theme::Environment::Sandbox || environment == theme::Environment::Drill);
+    connect(m_host, &ClusterHost::started, this, &ClusterConnection::attach);
+    connect(m_host, &ClusterHost::failed, this, [this](const base::Error& error) {
+        m_failure = error;
+        showProgress();
+    });
+    // quit() would ask the window again, which refuses while it is closing.
+    connect(m_host, &ClusterHost::stopped, this, [this] { m_closing ? QCoreApplication::exit(0) : start(); });
+}
+
+void ClusterConnection::setStartPage(StartPage* page) {
+    m_page = page;
+    connect(page, &StartPage::retryRequested, this, &ClusterConnection::start);
+    connect(page, &StartPage::elsewhereRequested, this, &ClusterConnection::openElsewhere);
+    connect(page, &StartPage::oneMoreRequested, this, &ClusterConnection::start);
+    connect(page, &StartPage::chosen, this, &ClusterConnection::connectTo);
+    connect(page, &StartPage::watchRequested, this, [this] {
+        if (const auto running = m_host->heldBy()) connectTo(*running);
+    });
+}
+
+// Running clusters are offered first, because a second one would hide them from tools that look for the only cluster.
+void ClusterConnection::offerOrStart() {
+    m_failure.reset();
+    if (bundled() && !m_options.ownCluster) m_running = client::running();
+    m_running.empty() ? start() : showProgress();
+}
+
+void ClusterConnection::start() {
+    if (m_options.databases && bundled() && !m_chooseServers(m_options)) return;
+    m_failure.reset();
+    m_running.clear();
+    showProgress();
+    m_host->start(m_options);
+}
+
+void ClusterConnection::connectTo(const client::Connection& running) {
+    m_options.connectTarget = feed::exact(running.target);
+    m_options.tokenFile = feed::exact(running.token_file);
+    start();
+}
+
+void ClusterConnection::openElsewhere() {
+    if (!bundled()) {
+        m_options.connectTarget.clear();
+        m_options.tokenFile.clear();
+        return offerOrStart();
+    }
+    const QString directory =
+        QFileDialog::getExistingDirectory(m_page->window(), tr("A directory for the cluster's data"), m_host->dataDirectory());
+    if (directory.isEmpty()) return;
+    m_options.dataDirectory = directory;
+    start();
+}
+
+void ClusterConnection::showProgress() {
+    const auto usesOurData = [](const client::Running& cluster) {
+        std::error_code error;
+        return std::filesystem::equivalent(cluster.data_directory, defaultDataDirectory().toStdString(), error) && !error;
+    };
+    const QString& target = m_options.connectTarget;
+    if (m_failure)
+        m_page->showFailure(*m_failure, target, m_host->dataDirectory(), m_host->heldBy().has_value());
+    else if (choosing())
+        m_page->showRunning(m_running, std::ranges::any_of(m_running, usesOurData));
+    else if (m_closing && bundled())
+        m_page->showStarting(tr("Stopping the cluster"), tr("The nodes end in order; everything acknowledged is on disk."));
+    else if (m_closing)
+        m_page->showStarting(tr("Closing"), tr("The cluster at %1 runs on.").arg(target));
+    else if (bundled())
+        m_page->showStarting(tr("Starting the cluster"), tr("The coordinator and its participants read their logs."));
+    else
+        m_page->showStarting(tr("Connecting to %1").arg(target), tr("Its environment and its nodes are known when it answers."));
+    emit progressShown();
+}
+
+void ClusterConnection::nameCluster() {
+    const auto& info = m_host->info();
+    m_parts.session.setEndsWithWindow(bundled());
+    feed::setVoteTime(m_parts.session, info.prepare_timeout_ms);
+    m_parts.session.setCluster(environmentOf(info.shape.environment), feed::said(info.shape.name), info.faults_allowed);
+}
+
+void ClusterConnection::attach() {
+    nameCluster();
+    const bool databases = view::has_databases(m_host->info().shape);
+    m_parts.session.setDatabases(databases);
+    if (std::exchange(m_options.databases, databases) != databases) emit kindChanged();
+    m_parts.executor.setClient(m_host->client());
+    m_parts.feed.attach(m_host->client());
+    emit clientChanged(m_host->client());
+    m_parts.people.read();
+    m_parts.file.ask();  // another cluster may know other payments of the open file
+    m_live = true;
+    emit started();
+}
+
+void ClusterConnection::detach() {
+    m_failure.reset();
+    showProgress();
+    emit clientChanged(nullptr);
+    m_parts.feed.detach();
+    m_parts.executor.setClient(nullptr);
+}
+
+void ClusterConnection::restart() {
+    m_live = false;
+    detach();
+    m_host->stop();
+}
+
+void ClusterConnection::shutDown() {
+    m_closing = true;
+    detach();
+    if (!m_host->busy()) return m_host->stop();
+    // The cluster is still starting, and can only be stopped afterwards.
+    connect(m_host, &ClusterHost::started, m_host, &ClusterHost::stop);
+    connect(m_host, &ClusterHost::failed, this, [] { QCoreApplication::exit(0); });
+}
+
+}  // namespace indoubt::console::shell

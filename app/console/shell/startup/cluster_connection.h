@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The life cycle of the window's cluster: choosing one, starting or connecting to it, attaching the feed and the executor, and stopping it.
+// It reports its progress on the start page and outlives a change of language.
+#pragma once
+#include <functional>
+
+#include "client/api/running.h"
+#include "shell/startup/cluster_host.h"
+#include "shell/startup/parts.h"
+
+namespace indoubt::console::shell {
+
+class StartPage;
+
+class ClusterConnection : public QObject {
+    Q_OBJECT
+  public:
+    // `chooseServers` completes the options before a bundled cluster for databases starts. It returns false to cancel the start.
+    ClusterConnection(Options options, Parts& parts, std::function<bool(Options&)> chooseServers, QObject* parent);
+    void setStartPage(StartPage* page);
+
+    ClusterHost* host() const { return m_host; }
+    const Options& options() const { return m_options; }
+    bool bundled() const { return m_options.connectTarget.isEmpty(); }  // the cluster runs in this process
+    bool choosing() const { return !m_running.empty() && !m_closing; }  // the start page lists running clusters
+    bool live() const { return m_live; }
+    bool closing() const { return m_closing; }
+
+    void offerOrStart();
+    void restart();
+    void shutDown();  // exits the application once the cluster has stopped
+    void showProgress();
+    void nameCluster();  // in the session, in the current language
+
+  signals:
+    void progressShown();  // the start page belongs in front
+    void clientChanged(const std::shared_ptr<indoubt::client::OperatorClient>& client);
+    void kindChanged();  // the cluster has databases where payments were assumed, or the reverse
+    void started();
+
+  private:
+    void start();
+    void connectTo(const client::Connection& running);
+    void openElsewhere();
+    void attach();
+    void detach();
+
+    Options m_options;
+    Parts& m_parts;
+    std::function<bool(Options&)> m_chooseServers;
+    ClusterHost* m_host;
+    StartPage* m_page = nullptr;
+    std::optional<base::Error> m_failure;
+    std::vector<client::Running> m_running;
+    bool m_live = false, m_closing = false;
+};
+
+}  // namespace indoubt::console::shell

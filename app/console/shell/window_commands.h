@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The commands and keyboard shortcuts that belong to the window as a whole and not to one place.
+#pragma once
+#include "shell/workspace.h"
+
+namespace indoubt::console::shell {
+
+class DatabaseCommands;
+class FileImport;
+class PaymentEntry;
+
+class WindowCommands : public QObject {
+    Q_OBJECT
+  public:
+    WindowCommands(const feed::Context& context, const ClusterConnection& cluster, Workspace& workspace);  // a child of the workspace
+    void addCommands(PaymentEntry* payments, FileImport* files, DatabaseCommands* databases);
+    void addShortcuts();
+
+  signals:
+    void languageChosen(indoubt::console::shell::Language language);
+
+  private:
+    void copyTicket();
+    void zoom(int direction);
+    void fillScreen();
+
+    feed::Context m_context;
+    const ClusterConnection& m_cluster;
+    Workspace& m_workspace;
+};
+
+}  // namespace indoubt::console::shell
