@@ -2028,30 +2028,6 @@
     </message>
 </context>
 <context>
-    <name>Scheduled</name>
-    <message>
-        <source>waits</source>
-        <translation>等待中</translation>
-    </message>
-    <message>
-        <source>begun</source>
-        <comment>a payment that has waited for its day</comment>
-        <translation>已开始</translation>
-    </message>
-    <message>
-        <source>refused</source>
-        <translation>已拒绝</translation>
-    </message>
-    <message>
-        <source>withdrawn</source>
-        <translation>已撤回</translation>
-    </message>
-    <message>
-        <source>expired</source>
-        <translation>已过期</translation>
-    </message>
-</context>
-<context>
     <name>PaymentFile</name>
     <message>
         <source>refused</source>
@@ -2399,6 +2375,30 @@
     <message>
         <source> (record %1)</source>
         <translation>（记录 %1）</translation>
+    </message>
+</context>
+<context>
+    <name>Scheduled</name>
+    <message>
+        <source>waits</source>
+        <translation>等待中</translation>
+    </message>
+    <message>
+        <source>begun</source>
+        <comment>a payment that has waited for its day</comment>
+        <translation>已开始</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>已拒绝</translation>
+    </message>
+    <message>
+        <source>withdrawn</source>
+        <translation>已撤回</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>已过期</translation>
     </message>
 </context>
 <context>
@@ -5067,6 +5067,49 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::desk::InformedBox</name>
+    <message>
+        <source>I told the customer this</source>
+        <translation>我已将此告知客户</translation>
+    </message>
+    <message>
+        <source>writes down what the Desk says to tell them</source>
+        <translation>记下处置台建议告知客户的话</translation>
+    </message>
+    <message>
+        <source>no payment is selected</source>
+        <translation>未选择支付</translation>
+    </message>
+    <message>
+        <source>Writes these words into the log, with your name and the time</source>
+        <translation>把这些话连同您的姓名和时间写入日志</translation>
+    </message>
+    <message>
+        <source>%1 told them this at %2.</source>
+        <translation>%1 已于 %2 将此告知客户。</translation>
+    </message>
+    <message>
+        <source>%1 told them at %2: &quot;%3&quot;</source>
+        <translation>%1 于 %2 告知客户：“%3”</translation>
+    </message>
+    <message>
+        <source>Writing it down...</source>
+        <translation>正在记录...</translation>
+    </message>
+    <message>
+        <source>write down what the customer was told</source>
+        <translation>记下告知客户的话</translation>
+    </message>
+    <message>
+        <source>Written down: others see what the customer was told.</source>
+        <translation>已记录：其他人能看到客户得知了什么。</translation>
+    </message>
+    <message>
+        <source>Not written down. %1</source>
+        <translation>未记录。%1</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::desk::ManyPane</name>
     <message>
         <source>%1 without %2 older</source>
@@ -5848,49 +5891,6 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::desk::InformedBox</name>
-    <message>
-        <source>I told the customer this</source>
-        <translation>我已将此告知客户</translation>
-    </message>
-    <message>
-        <source>writes down what the Desk says to tell them</source>
-        <translation>记下处置台建议告知客户的话</translation>
-    </message>
-    <message>
-        <source>no payment is selected</source>
-        <translation>未选择支付</translation>
-    </message>
-    <message>
-        <source>Writes these words into the log, with your name and the time</source>
-        <translation>把这些话连同您的姓名和时间写入日志</translation>
-    </message>
-    <message>
-        <source>%1 told them this at %2.</source>
-        <translation>%1 已于 %2 将此告知客户。</translation>
-    </message>
-    <message>
-        <source>%1 told them at %2: &quot;%3&quot;</source>
-        <translation>%1 于 %2 告知客户：“%3”</translation>
-    </message>
-    <message>
-        <source>Writing it down...</source>
-        <translation>正在记录...</translation>
-    </message>
-    <message>
-        <source>write down what the customer was told</source>
-        <translation>记下告知客户的话</translation>
-    </message>
-    <message>
-        <source>Written down: others see what the customer was told.</source>
-        <translation>已记录：其他人能看到客户得知了什么。</translation>
-    </message>
-    <message>
-        <source>Not written down. %1</source>
-        <translation>未记录。%1</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::desk::WaitingPane</name>
     <message>
         <source>Waiting behind it</source>
@@ -6234,6 +6234,387 @@ The history goes back to %1.</source>
     <message>
         <source>may look</source>
         <translation>可查看</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::imports::FilePage</name>
+    <message>
+        <source>The status report is in %1.</source>
+        <translation>状态报告已存入 %1。</translation>
+    </message>
+    <message>
+        <source>The status report could not be saved: %1</source>
+        <translation>状态报告未能保存：%1</translation>
+    </message>
+    <message>
+        <source>Payment file</source>
+        <translation>支付文件</translation>
+    </message>
+    <message>
+        <source>Another file...</source>
+        <translation>另一个文件...</translation>
+    </message>
+    <message>
+        <source>Close this file</source>
+        <translation>关闭此文件</translation>
+    </message>
+    <message>
+        <source>Payments of the file</source>
+        <translation>文件中的支付</translation>
+    </message>
+    <message>
+        <source>Payments done</source>
+        <translation>已完成的支付</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>What has begun ends; the rest is not begun</source>
+        <translation>已开始的会完成；其余不再开始</translation>
+    </message>
+    <message>
+        <source>Save the status report...</source>
+        <translation>保存状态报告...</translation>
+    </message>
+    <message>
+        <source>Pay the open payment file</source>
+        <translation>支付已打开的支付文件</translation>
+    </message>
+    <message>
+        <source>as its button says</source>
+        <translation>如其按钮所示</translation>
+    </message>
+    <message>
+        <source>no payment file is ready</source>
+        <translation>没有就绪的支付文件</translation>
+    </message>
+    <message>
+        <source>Stop paying the file</source>
+        <translation>停止支付该文件</translation>
+    </message>
+    <message>
+        <source>what has begun ends</source>
+        <translation>已开始的会完成</translation>
+    </message>
+    <message>
+        <source>no file is being paid</source>
+        <translation>没有正在支付的文件</translation>
+    </message>
+    <message>
+        <source>Save the status report of the payment file</source>
+        <translation>保存支付文件的状态报告</translation>
+    </message>
+    <message>
+        <source>there is none yet</source>
+        <translation>还没有</translation>
+    </message>
+    <message>
+        <source>Close the payment file</source>
+        <translation>关闭支付文件</translation>
+    </message>
+    <message>
+        <source>no payment file is open</source>
+        <translation>没有打开的支付文件</translation>
+    </message>
+    <message>
+        <source>it is being paid</source>
+        <translation>正在支付</translation>
+    </message>
+    <message>
+        <source>nothing of it is left to pay</source>
+        <translation>其中没有还需支付的</translation>
+    </message>
+    <message>
+        <source>1 payment</source>
+        <translation>1 笔支付</translation>
+    </message>
+    <message>
+        <source>%1 payments</source>
+        <translation>%1 笔支付</translation>
+    </message>
+    <message>
+        <source>1 more file waits</source>
+        <translation>还有 1 个文件等待</translation>
+    </message>
+    <message>
+        <source>%1 more files wait</source>
+        <translation>还有 %1 个文件等待</translation>
+    </message>
+    <message>
+        <source>No payment file is open.</source>
+        <translation>没有打开的支付文件。</translation>
+    </message>
+    <message>
+        <source>Reading %1</source>
+        <translation>正在读取 %1</translation>
+    </message>
+    <message>
+        <source>Looking up what was paid before</source>
+        <translation>正在查找此前已支付的内容</translation>
+    </message>
+    <message>
+        <source>Nothing is paid by this.</source>
+        <translation>此操作不会支付任何款项。</translation>
+    </message>
+    <message>
+        <source>Choose another file...</source>
+        <translation>选择另一个文件...</translation>
+    </message>
+    <message>
+        <source>Nothing is paid: what was paid before is not known.</source>
+        <translation>没有支付任何款项：此前支付过什么尚不清楚。</translation>
+    </message>
+    <message>
+        <source>Ask again</source>
+        <translation>再次询问</translation>
+    </message>
+    <message>
+        <source>%1 has %2, and this file takes %3 from it: what the money does not reach for will be refused.</source>
+        <translation>%1 有 %2，而此文件要从中支出 %3：资金不足的部分将被拒绝。</translation>
+    </message>
+    <message>
+        <source>So it is with 1 more account.</source>
+        <translation>另有 1 个账户也是如此。</translation>
+    </message>
+    <message>
+        <source>So it is with %1 more accounts.</source>
+        <translation>另有 %1 个账户也是如此。</translation>
+    </message>
+    <message>
+        <source>Pay the suspected duplicate, too</source>
+        <translation>疑似重复的也支付</translation>
+    </message>
+    <message>
+        <source>Pay all %1 suspected duplicates, too</source>
+        <translation>%1 笔疑似重复的也全部支付</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>%1; what has begun ends</source>
+        <translation>%1；已开始的会完成</translation>
+    </message>
+    <message>
+        <source>Earlier payment: %1.</source>
+        <translation>此前的支付：%1。</translation>
+    </message>
+    <message>
+        <source>Earlier payment: %1, from %2.</source>
+        <translation>此前的支付：%1，来自 %2。</translation>
+    </message>
+    <message>
+        <source>Save the status report</source>
+        <translation>保存状态报告</translation>
+    </message>
+    <message>
+        <source>Status report, pain.002</source>
+        <translation>状态报告，pain.002</translation>
+    </message>
+    <message>
+        <source>And %1 more remarks.</source>
+        <translation>另有 %1 条说明。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; cannot be paid. Nothing has moved.</source>
+        <translation>“%1”无法支付。资金没有动。</translation>
+    </message>
+    <message>
+        <source>Done: every row has its result.</source>
+        <translation>完成：每一行都有结果。</translation>
+    </message>
+    <message>
+        <source>Compared once more with what was paid meanwhile</source>
+        <translation>正在与期间已支付的内容再次比较</translation>
+    </message>
+    <message>
+        <source>Choose a row to read all of it.</source>
+        <translation>选择一行以阅读全部内容。</translation>
+    </message>
+    <message>
+        <source>.</source>
+        <comment>ends a sentence</comment>
+        <translation>。</translation>
+    </message>
+    <message>
+        <source>Look at what is left</source>
+        <translation>查看剩余部分</translation>
+    </message>
+    <message>
+        <source>Asks anew what would become of each row; nothing is paid twice</source>
+        <translation>重新询问每一行会如何处理；不会重复支付</translation>
+    </message>
+    <message>
+        <source>Next file</source>
+        <translation>下一个文件</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::imports::FileQuestion</name>
+    <message>
+        <source>This account pays</source>
+        <translation>由此账户付款</translation>
+    </message>
+    <message>
+        <source>The account that pays</source>
+        <translation>付款账户</translation>
+    </message>
+    <message>
+        <source>Who pays?</source>
+        <translation>由谁付款？</translation>
+    </message>
+    <message>
+        <source>The file does not say it. Choose the account, or type its number.</source>
+        <translation>文件中没有说明。请选择账户，或输入账号。</translation>
+    </message>
+    <message>
+        <source>Which day is %1?</source>
+        <translation>%1 是哪一天？</translation>
+    </message>
+    <message>
+        <source>How much is %1?</source>
+        <translation>%1 是多少？</translation>
+    </message>
+    <message>
+        <source>Column &quot;%1&quot;. </source>
+        <translation>“%1”列。</translation>
+    </message>
+    <message>
+        <source>Both are days, and no other row of the file tells which is meant. The answer holds for all of them.</source>
+        <translation>两种读法都成立，文件中的其他行也无法说明是哪一种。您的回答适用于所有行。</translation>
+    </message>
+    <message>
+        <source>Both are amounts, and no other row of the file tells which is meant. The answer holds for all of them.</source>
+        <translation>两种金额都成立，文件中的其他行也无法说明是哪一种。您的回答适用于所有行。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::imports::FileRows</name>
+    <message>
+        <source>what happens</source>
+        <translation>处理方式</translation>
+    </message>
+    <message>
+        <source>in the file</source>
+        <translation>文件位置</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>debtor → creditor</source>
+        <translation>付款方 → 收款方</translation>
+    </message>
+    <message>
+        <source>creditor&apos;s account</source>
+        <translation>收款方账户</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>day</source>
+        <translation>日期</translation>
+    </message>
+    <message>
+        <source>why, remark</source>
+        <translation>原因、说明</translation>
+    </message>
+    <message>
+        <source>earlier payment</source>
+        <translation>此前的支付</translation>
+    </message>
+    <message>
+        <source>%1, waits for %2</source>
+        <translation>%1，等待 %2</translation>
+    </message>
+    <message>
+        <source>%1, withdrawn %2</source>
+        <translation>%1，已于 %2 撤回</translation>
+    </message>
+    <message>
+        <source>withdrawn by %1: %2</source>
+        <translation>由 %1 撤回：%2</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::imports::FileRun</name>
+    <message>
+        <source>read %1</source>
+        <translation>读取 %1</translation>
+    </message>
+    <message>
+        <source>look at %1</source>
+        <translation>查看 %1</translation>
+    </message>
+    <message>
+        <source>pay %1</source>
+        <translation>支付 %1</translation>
+    </message>
+    <message>
+        <source>save the status report</source>
+        <translation>保存状态报告</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::imports::NewPayeesBar</name>
+    <message>
+        <source>Open accounts for new payees of the payment file</source>
+        <translation>为支付文件中的新收款方开立账户</translation>
+    </message>
+    <message>
+        <source>when it is paid</source>
+        <translation>在支付该文件时</translation>
+    </message>
+    <message>
+        <source>no payee is without an account</source>
+        <translation>没有缺少账户的收款方</translation>
+    </message>
+    <message>
+        <source>Nothing is opened before you pay</source>
+        <translation>支付之前不会开立任何账户</translation>
+    </message>
+    <message>
+        <source>%1 at %2</source>
+        <comment>2 accounts at Banque du Lac</comment>
+        <translation>%2 %1 个</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <comment>2 at Banque du Lac, 1 at Kestrel Pay</comment>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>Accounts that are opened when you pay, with nothing on them: %1.</source>
+        <translation>支付时开立的账户（余额为零）：%1。</translation>
+    </message>
+    <message>
+        <source>Do not open them</source>
+        <translation>不开立</translation>
+    </message>
+    <message>
+        <source>Payees without an account: %1. Payments to them are refused.</source>
+        <translation>没有账户的收款方：%1。付给他们的支付会被拒绝。</translation>
+    </message>
+    <message>
+        <source>Open 1 account</source>
+        <translation>开立 1 个账户</translation>
+    </message>
+    <message>
+        <source>Open %1 accounts</source>
+        <translation>开立 %1 个账户</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::imports::StandingTiles</name>
+    <message>
+        <source>paid on %1</source>
+        <translation>%1 支付</translation>
     </message>
 </context>
 <context>
@@ -7359,6 +7740,184 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::log::LogActions</name>
+    <message>
+        <source>This event belongs to no payment: there is no timeline to open.</source>
+        <translation>此事件不属于任何支付：没有可打开的时间线。</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Follow the newest event</source>
+        <translation>跟随最新事件</translation>
+    </message>
+    <message>
+        <source>Stand still, in causal order</source>
+        <translation>静止，按因果顺序</translation>
+    </message>
+    <message>
+        <source>Only the chosen payment&apos;s events</source>
+        <translation>只显示所选支付的事件</translation>
+    </message>
+    <message>
+        <source>no payment is chosen</source>
+        <translation>未选择支付</translation>
+    </message>
+    <message>
+        <source>Next trouble in the log</source>
+        <translation>日志中的下一处异常</translation>
+    </message>
+    <message>
+        <source>Previous trouble in the log</source>
+        <translation>日志中的上一处异常</translation>
+    </message>
+    <message>
+        <source>Copy this event with its detail</source>
+        <translation>复制该事件及其详情</translation>
+    </message>
+    <message>
+        <source>no event is chosen</source>
+        <translation>未选择事件</translation>
+    </message>
+    <message>
+        <source>Export the events that match</source>
+        <translation>导出匹配的事件</translation>
+    </message>
+    <message>
+        <source>Export events</source>
+        <translation>导出事件</translation>
+    </message>
+    <message>
+        <source>events</source>
+        <comment>a file&apos;s name</comment>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Clear the log&apos;s filter</source>
+        <translation>清空日志的筛选</translation>
+    </message>
+    <message>
+        <source>it has none</source>
+        <translation>没有过滤条件</translation>
+    </message>
+    <message>
+        <source>This event was not traced.</source>
+        <translation>该事件未被跟踪。</translation>
+    </message>
+    <message>
+        <source>The filter hides this event; shown without it.</source>
+        <translation>筛选隐藏了该事件；此处不经筛选显示。</translation>
+    </message>
+    <message>
+        <source>Apply as filter: %1</source>
+        <translation>用作筛选：%1</translation>
+    </message>
+    <message>
+        <source>Leave out: not %1</source>
+        <translation>排除：not %1</translation>
+    </message>
+    <message>
+        <source>Show the payment&apos;s timeline</source>
+        <translation>显示该支付的时间线</translation>
+    </message>
+    <message>
+        <source>Only this payment</source>
+        <translation>仅此支付</translation>
+    </message>
+    <message>
+        <source>Set the time bar to just after this event</source>
+        <translation>把时间条设到该事件之后</translation>
+    </message>
+    <message>
+        <source>Copy this event</source>
+        <translation>复制该事件</translation>
+    </message>
+    <message>
+        <source>Copy &quot;%1&quot;</source>
+        <translation>复制“%1”</translation>
+    </message>
+    <message>
+        <source>Copied the first %1 of %2 events as CSV</source>
+        <translation>已将 %2 个事件中的前 %1 个以 CSV 复制</translation>
+    </message>
+    <message>
+        <source>Copied 1 event as CSV</source>
+        <translation>已将 1 个事件以 CSV 复制</translation>
+    </message>
+    <message>
+        <source>Copied %1 events as CSV</source>
+        <translation>已将 %1 个事件以 CSV 复制</translation>
+    </message>
+    <message>
+        <source>Choose an event first.</source>
+        <translation>请先选择一个事件。</translation>
+    </message>
+    <message>
+        <source>Event copied</source>
+        <translation>已复制事件</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::log::LogFilterBar</name>
+    <message>
+        <source>Filter of the log</source>
+        <translation>日志的筛选</translation>
+    </message>
+    <message>
+        <source>kind: node: ref: xid: vote: reason: since: amount:</source>
+        <translation>kind: node: ref: xid: vote: reason: since: amount:</translation>
+    </message>
+    <message>
+        <source>Name and pin</source>
+        <translation>命名并固定</translation>
+    </message>
+    <message>
+        <source>Keep this filter under a name</source>
+        <translation>以一个名称保留此筛选</translation>
+    </message>
+    <message>
+        <source>Clear</source>
+        <translation>清除</translation>
+    </message>
+    <message>
+        <source>Clear the filter</source>
+        <translation>清除筛选条件</translation>
+    </message>
+    <message>
+        <source>not filtered: all events</source>
+        <translation>未筛选：所有事件</translation>
+    </message>
+    <message>
+        <source>still of %1</source>
+        <translation>仍取自 %1</translation>
+    </message>
+    <message>
+        <source>Name for &quot;%1&quot;</source>
+        <translation>“%1”的名称</translation>
+    </message>
+    <message>
+        <source>Pinned filter %1: %2</source>
+        <translation>已固定的筛选 %1：%2</translation>
+    </message>
+    <message>
+        <source>Unpin %1</source>
+        <translation>取消固定 %1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::log::LogHistory</name>
+    <message>
+        <source>, reading from disk</source>
+        <translation>，正在从磁盘读取</translation>
+    </message>
+    <message>
+        <source>, %1 to %2 of %3</source>
+        <translation>，%1 至 %2，历史共 %3</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::log::LogModel</name>
     <message>
         <source>forced, %1</source>
@@ -7452,10 +8011,6 @@ The history goes back to %1.</source>
         <translation>在独立窗口中打开</translation>
     </message>
     <message>
-        <source>Events</source>
-        <translation>事件</translation>
-    </message>
-    <message>
         <source>Detail</source>
         <translation>详情</translation>
     </message>
@@ -7466,38 +8021,6 @@ The history goes back to %1.</source>
     <message>
         <source>Filter by the chosen detail</source>
         <translation>以所选详情筛选</translation>
-    </message>
-    <message>
-        <source>Filter of the log</source>
-        <translation>日志的筛选</translation>
-    </message>
-    <message>
-        <source>kind: node: ref: xid: vote: reason: since: amount:</source>
-        <translation>kind: node: ref: xid: vote: reason: since: amount:</translation>
-    </message>
-    <message>
-        <source>Name and pin</source>
-        <translation>命名并固定</translation>
-    </message>
-    <message>
-        <source>Keep this filter under a name</source>
-        <translation>以一个名称保留此筛选</translation>
-    </message>
-    <message>
-        <source>Clear</source>
-        <translation>清除</translation>
-    </message>
-    <message>
-        <source>Clear the filter</source>
-        <translation>清除筛选条件</translation>
-    </message>
-    <message>
-        <source>not filtered: all events</source>
-        <translation>未筛选：所有事件</translation>
-    </message>
-    <message>
-        <source>still of %1</source>
-        <translation>仍取自 %1</translation>
     </message>
     <message>
         <source>%1 events</source>
@@ -7544,122 +8067,6 @@ The history goes back to %1.</source>
         <translation>%1 个事件中有 0 个匹配。</translation>
     </message>
     <message>
-        <source>This event was not traced.</source>
-        <translation>该事件未被跟踪。</translation>
-    </message>
-    <message>
-        <source>The filter hides this event; shown without it.</source>
-        <translation>筛选隐藏了该事件；此处不经筛选显示。</translation>
-    </message>
-    <message>
-        <source>Follow the newest event</source>
-        <translation>跟随最新事件</translation>
-    </message>
-    <message>
-        <source>Stand still, in causal order</source>
-        <translation>静止，按因果顺序</translation>
-    </message>
-    <message>
-        <source>Only the chosen payment&apos;s events</source>
-        <translation>只显示所选支付的事件</translation>
-    </message>
-    <message>
-        <source>Next trouble in the log</source>
-        <translation>日志中的下一处异常</translation>
-    </message>
-    <message>
-        <source>Previous trouble in the log</source>
-        <translation>日志中的上一处异常</translation>
-    </message>
-    <message>
-        <source>Copy this event with its detail</source>
-        <translation>复制该事件及其详情</translation>
-    </message>
-    <message>
-        <source>Clear the log&apos;s filter</source>
-        <translation>清空日志的筛选</translation>
-    </message>
-    <message>
-        <source>Name for &quot;%1&quot;</source>
-        <translation>“%1”的名称</translation>
-    </message>
-    <message>
-        <source>Pinned filter %1: %2</source>
-        <translation>已固定的筛选 %1：%2</translation>
-    </message>
-    <message>
-        <source>Unpin %1</source>
-        <translation>取消固定 %1</translation>
-    </message>
-    <message>
-        <source>No trouble further on.</source>
-        <translation>后面没有异常。</translation>
-    </message>
-    <message>
-        <source>No trouble before this.</source>
-        <translation>此事件之前没有异常。</translation>
-    </message>
-    <message>
-        <source>Apply as filter: %1</source>
-        <translation>用作筛选：%1</translation>
-    </message>
-    <message>
-        <source>Leave out: not %1</source>
-        <translation>排除：not %1</translation>
-    </message>
-    <message>
-        <source>Show the payment&apos;s timeline</source>
-        <translation>显示该支付的时间线</translation>
-    </message>
-    <message>
-        <source>Only this payment</source>
-        <translation>仅此支付</translation>
-    </message>
-    <message>
-        <source>Set the time bar to just after this event</source>
-        <translation>把时间条设到该事件之后</translation>
-    </message>
-    <message>
-        <source>Copy &quot;%1&quot;</source>
-        <translation>复制“%1”</translation>
-    </message>
-    <message>
-        <source>Copied the first %1 of %2 events as CSV</source>
-        <translation>已将 %2 个事件中的前 %1 个以 CSV 复制</translation>
-    </message>
-    <message>
-        <source>Copied %1 events as CSV</source>
-        <translation>已将 %1 个事件以 CSV 复制</translation>
-    </message>
-    <message>
-        <source>Copied 1 event as CSV</source>
-        <translation>已将 1 个事件以 CSV 复制</translation>
-    </message>
-    <message>
-        <source>Event copied</source>
-        <translation>已复制事件</translation>
-    </message>
-    <message>
-        <source>This event belongs to no payment: there is no timeline to open.</source>
-        <translation>此事件不属于任何支付：没有可打开的时间线。</translation>
-    </message>
-    <message>
-        <source>no payment is chosen</source>
-        <translation>未选择支付</translation>
-    </message>
-    <message>
-        <source>no event is chosen</source>
-        <translation>未选择事件</translation>
-    </message>
-    <message>
-        <source>it has none</source>
-        <translation>没有过滤条件</translation>
-    </message>
-    <message>
-        <source>Choose an event first.</source>
-        <translation>请先选择一个事件。</translation>
-    </message>
-    <message>
         <source>Older events</source>
         <translation>更早的事件</translation>
     </message>
@@ -7672,29 +8079,8 @@ The history goes back to %1.</source>
         <translation>转到某一时刻</translation>
     </message>
     <message>
-        <source>, %1 to %2 of %3</source>
-        <translation>，%1 至 %2，历史共 %3</translation>
-    </message>
-    <message>
-        <source>, reading from disk</source>
-        <translation>，正在从磁盘读取</translation>
-    </message>
-    <message>
         <source>Export all listed events...</source>
         <translation>导出所有列出的事件...</translation>
-    </message>
-    <message>
-        <source>Export events</source>
-        <translation>导出事件</translation>
-    </message>
-    <message>
-        <source>events</source>
-        <comment>a file&apos;s name</comment>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>Export the events that match</source>
-        <translation>导出匹配的事件</translation>
     </message>
     <message>
         <source>%1 event matches</source>
@@ -7742,6 +8128,21 @@ The history goes back to %1.</source>
     <message>
         <source>Page of the Log</source>
         <translation>日志的页面</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::log::LogTable</name>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>No trouble further on.</source>
+        <translation>后面没有异常。</translation>
+    </message>
+    <message>
+        <source>No trouble before this.</source>
+        <translation>此事件之前没有异常。</translation>
     </message>
 </context>
 <context>
@@ -8471,157 +8872,6 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::money::ScheduledPage</name>
-    <message>
-        <source>Parked</source>
-        <translation>待付</translation>
-    </message>
-    <message>
-        <source>payments that wait for their day</source>
-        <translation>等待到期日的支付</translation>
-    </message>
-    <message>
-        <source>Withdraw...</source>
-        <translation>撤回...</translation>
-    </message>
-    <message>
-        <source>Withdraw the chosen payment before its day</source>
-        <translation>在到期日前撤回所选支付</translation>
-    </message>
-    <message>
-        <source>Filter parked payments</source>
-        <translation>筛选待付支付</translation>
-    </message>
-    <message>
-        <source>Parked payments</source>
-        <translation>待付支付</translation>
-    </message>
-    <message>
-        <source>1 waits</source>
-        <translation>1 笔等待</translation>
-    </message>
-    <message>
-        <source>%1 wait</source>
-        <translation>%1 笔等待</translation>
-    </message>
-    <message>
-        <source>This filter cannot be read.</source>
-        <translation>无法理解此筛选条件。</translation>
-    </message>
-    <message>
-        <source>0 match.</source>
-        <translation>0 条匹配。</translation>
-    </message>
-    <message>
-        <source>Nothing waits for its day.</source>
-        <translation>没有等待到期日的支付。</translation>
-    </message>
-    <message>
-        <source>A payment with a day ahead is kept here, paid on that day, and can be withdrawn before: choose the day when you pay, or open a file whose payments name it.</source>
-        <translation>日期在将来的支付保留在这里，到那天支付，此前可以撤回：在付款时选择日期，或打开写明日期的支付文件。</translation>
-    </message>
-    <message>
-        <source>New payment</source>
-        <translation>新建支付</translation>
-    </message>
-    <message>
-        <source>Withdraw %1</source>
-        <translation>撤回 %1</translation>
-    </message>
-    <message>
-        <source>%1 from %2 to %3 would be paid on %4. Withdrawn, it is not. Nothing is on hold for it.</source>
-        <translation>%2 付给 %3 的 %1 将在 %4 支付。撤回后就不再支付。没有为它冻结资金。</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Ticket</source>
-        <translation>工单</translation>
-    </message>
-    <message>
-        <source>Let it wait</source>
-        <translation>让它继续等待</translation>
-    </message>
-    <message>
-        <source>Withdraw</source>
-        <translation>撤回</translation>
-    </message>
-    <message>
-        <source>withdraw the payment</source>
-        <translation>撤回支付</translation>
-    </message>
-    <message>
-        <source>It was not withdrawn. %1</source>
-        <translation>未能撤回。%1</translation>
-    </message>
-    <message>
-        <source>%1 is withdrawn: it will not be paid.</source>
-        <translation>%1 已撤回：不会支付。</translation>
-    </message>
-    <message>
-        <source>None that waits is chosen</source>
-        <translation>没有选中等待中的支付</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::money::ScheduledRows</name>
-    <message>
-        <source>state</source>
-        <translation>状态</translation>
-    </message>
-    <message>
-        <source>reference</source>
-        <translation>参考号</translation>
-    </message>
-    <message>
-        <source>debtor → creditor</source>
-        <translation>付款方 → 收款方</translation>
-    </message>
-    <message>
-        <source>creditor&apos;s account</source>
-        <translation>收款方账户</translation>
-    </message>
-    <message>
-        <source>amount</source>
-        <translation>金额</translation>
-    </message>
-    <message>
-        <source>taken</source>
-        <translation>受理时间</translation>
-    </message>
-    <message>
-        <source>remark</source>
-        <translation>说明</translation>
-    </message>
-    <message>
-        <source>day</source>
-        <translation>日期</translation>
-    </message>
-    <message>
-        <source>begun on %1</source>
-        <translation>于 %1 开始</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>a person, and their reason</comment>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Waits no more</source>
-        <translation>不再等待</translation>
-    </message>
-    <message>
-        <source>1 payment</source>
-        <translation>1 笔支付</translation>
-    </message>
-    <message>
-        <source>%1 payments</source>
-        <translation>%1 笔支付</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::money::PositionBarDelegate</name>
     <message>
         <source>cap</source>
@@ -8844,6 +9094,157 @@ The history goes back to %1.</source>
     <message>
         <source>No bank fits this filter</source>
         <translation>没有符合此筛选条件的银行</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::ScheduledPage</name>
+    <message>
+        <source>Parked</source>
+        <translation>待付</translation>
+    </message>
+    <message>
+        <source>payments that wait for their day</source>
+        <translation>等待到期日的支付</translation>
+    </message>
+    <message>
+        <source>Withdraw...</source>
+        <translation>撤回...</translation>
+    </message>
+    <message>
+        <source>Withdraw the chosen payment before its day</source>
+        <translation>在到期日前撤回所选支付</translation>
+    </message>
+    <message>
+        <source>Filter parked payments</source>
+        <translation>筛选待付支付</translation>
+    </message>
+    <message>
+        <source>Parked payments</source>
+        <translation>待付支付</translation>
+    </message>
+    <message>
+        <source>1 waits</source>
+        <translation>1 笔等待</translation>
+    </message>
+    <message>
+        <source>%1 wait</source>
+        <translation>%1 笔等待</translation>
+    </message>
+    <message>
+        <source>This filter cannot be read.</source>
+        <translation>无法理解此筛选条件。</translation>
+    </message>
+    <message>
+        <source>0 match.</source>
+        <translation>0 条匹配。</translation>
+    </message>
+    <message>
+        <source>Nothing waits for its day.</source>
+        <translation>没有等待到期日的支付。</translation>
+    </message>
+    <message>
+        <source>A payment with a day ahead is kept here, paid on that day, and can be withdrawn before: choose the day when you pay, or open a file whose payments name it.</source>
+        <translation>日期在将来的支付保留在这里，到那天支付，此前可以撤回：在付款时选择日期，或打开写明日期的支付文件。</translation>
+    </message>
+    <message>
+        <source>New payment</source>
+        <translation>新建支付</translation>
+    </message>
+    <message>
+        <source>Withdraw %1</source>
+        <translation>撤回 %1</translation>
+    </message>
+    <message>
+        <source>%1 from %2 to %3 would be paid on %4. Withdrawn, it is not. Nothing is on hold for it.</source>
+        <translation>%2 付给 %3 的 %1 将在 %4 支付。撤回后就不再支付。没有为它冻结资金。</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Ticket</source>
+        <translation>工单</translation>
+    </message>
+    <message>
+        <source>Let it wait</source>
+        <translation>让它继续等待</translation>
+    </message>
+    <message>
+        <source>Withdraw</source>
+        <translation>撤回</translation>
+    </message>
+    <message>
+        <source>withdraw the payment</source>
+        <translation>撤回支付</translation>
+    </message>
+    <message>
+        <source>It was not withdrawn. %1</source>
+        <translation>未能撤回。%1</translation>
+    </message>
+    <message>
+        <source>%1 is withdrawn: it will not be paid.</source>
+        <translation>%1 已撤回：不会支付。</translation>
+    </message>
+    <message>
+        <source>None that waits is chosen</source>
+        <translation>没有选中等待中的支付</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::money::ScheduledRows</name>
+    <message>
+        <source>state</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>reference</source>
+        <translation>参考号</translation>
+    </message>
+    <message>
+        <source>debtor → creditor</source>
+        <translation>付款方 → 收款方</translation>
+    </message>
+    <message>
+        <source>creditor&apos;s account</source>
+        <translation>收款方账户</translation>
+    </message>
+    <message>
+        <source>amount</source>
+        <translation>金额</translation>
+    </message>
+    <message>
+        <source>taken</source>
+        <translation>受理时间</translation>
+    </message>
+    <message>
+        <source>remark</source>
+        <translation>说明</translation>
+    </message>
+    <message>
+        <source>day</source>
+        <translation>日期</translation>
+    </message>
+    <message>
+        <source>begun on %1</source>
+        <translation>于 %1 开始</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a person, and their reason</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Waits no more</source>
+        <translation>不再等待</translation>
+    </message>
+    <message>
+        <source>1 payment</source>
+        <translation>1 笔支付</translation>
+    </message>
+    <message>
+        <source>%1 payments</source>
+        <translation>%1 笔支付</translation>
     </message>
 </context>
 <context>
@@ -9265,387 +9666,6 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::imports::FilePage</name>
-    <message>
-        <source>The status report is in %1.</source>
-        <translation>状态报告已存入 %1。</translation>
-    </message>
-    <message>
-        <source>The status report could not be saved: %1</source>
-        <translation>状态报告未能保存：%1</translation>
-    </message>
-    <message>
-        <source>Payment file</source>
-        <translation>支付文件</translation>
-    </message>
-    <message>
-        <source>Another file...</source>
-        <translation>另一个文件...</translation>
-    </message>
-    <message>
-        <source>Close this file</source>
-        <translation>关闭此文件</translation>
-    </message>
-    <message>
-        <source>Payments of the file</source>
-        <translation>文件中的支付</translation>
-    </message>
-    <message>
-        <source>Payments done</source>
-        <translation>已完成的支付</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>What has begun ends; the rest is not begun</source>
-        <translation>已开始的会完成；其余不再开始</translation>
-    </message>
-    <message>
-        <source>Save the status report...</source>
-        <translation>保存状态报告...</translation>
-    </message>
-    <message>
-        <source>Pay the open payment file</source>
-        <translation>支付已打开的支付文件</translation>
-    </message>
-    <message>
-        <source>as its button says</source>
-        <translation>如其按钮所示</translation>
-    </message>
-    <message>
-        <source>no payment file is ready</source>
-        <translation>没有就绪的支付文件</translation>
-    </message>
-    <message>
-        <source>Stop paying the file</source>
-        <translation>停止支付该文件</translation>
-    </message>
-    <message>
-        <source>what has begun ends</source>
-        <translation>已开始的会完成</translation>
-    </message>
-    <message>
-        <source>no file is being paid</source>
-        <translation>没有正在支付的文件</translation>
-    </message>
-    <message>
-        <source>Save the status report of the payment file</source>
-        <translation>保存支付文件的状态报告</translation>
-    </message>
-    <message>
-        <source>there is none yet</source>
-        <translation>还没有</translation>
-    </message>
-    <message>
-        <source>Close the payment file</source>
-        <translation>关闭支付文件</translation>
-    </message>
-    <message>
-        <source>no payment file is open</source>
-        <translation>没有打开的支付文件</translation>
-    </message>
-    <message>
-        <source>it is being paid</source>
-        <translation>正在支付</translation>
-    </message>
-    <message>
-        <source>nothing of it is left to pay</source>
-        <translation>其中没有还需支付的</translation>
-    </message>
-    <message>
-        <source>1 payment</source>
-        <translation>1 笔支付</translation>
-    </message>
-    <message>
-        <source>%1 payments</source>
-        <translation>%1 笔支付</translation>
-    </message>
-    <message>
-        <source>1 more file waits</source>
-        <translation>还有 1 个文件等待</translation>
-    </message>
-    <message>
-        <source>%1 more files wait</source>
-        <translation>还有 %1 个文件等待</translation>
-    </message>
-    <message>
-        <source>No payment file is open.</source>
-        <translation>没有打开的支付文件。</translation>
-    </message>
-    <message>
-        <source>Reading %1</source>
-        <translation>正在读取 %1</translation>
-    </message>
-    <message>
-        <source>Looking up what was paid before</source>
-        <translation>正在查找此前已支付的内容</translation>
-    </message>
-    <message>
-        <source>Nothing is paid by this.</source>
-        <translation>此操作不会支付任何款项。</translation>
-    </message>
-    <message>
-        <source>Choose another file...</source>
-        <translation>选择另一个文件...</translation>
-    </message>
-    <message>
-        <source>Nothing is paid: what was paid before is not known.</source>
-        <translation>没有支付任何款项：此前支付过什么尚不清楚。</translation>
-    </message>
-    <message>
-        <source>Ask again</source>
-        <translation>再次询问</translation>
-    </message>
-    <message>
-        <source>%1 has %2, and this file takes %3 from it: what the money does not reach for will be refused.</source>
-        <translation>%1 有 %2，而此文件要从中支出 %3：资金不足的部分将被拒绝。</translation>
-    </message>
-    <message>
-        <source>So it is with 1 more account.</source>
-        <translation>另有 1 个账户也是如此。</translation>
-    </message>
-    <message>
-        <source>So it is with %1 more accounts.</source>
-        <translation>另有 %1 个账户也是如此。</translation>
-    </message>
-    <message>
-        <source>Pay the suspected duplicate, too</source>
-        <translation>疑似重复的也支付</translation>
-    </message>
-    <message>
-        <source>Pay all %1 suspected duplicates, too</source>
-        <translation>%1 笔疑似重复的也全部支付</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>%1; what has begun ends</source>
-        <translation>%1；已开始的会完成</translation>
-    </message>
-    <message>
-        <source>Earlier payment: %1.</source>
-        <translation>此前的支付：%1。</translation>
-    </message>
-    <message>
-        <source>Earlier payment: %1, from %2.</source>
-        <translation>此前的支付：%1，来自 %2。</translation>
-    </message>
-    <message>
-        <source>Save the status report</source>
-        <translation>保存状态报告</translation>
-    </message>
-    <message>
-        <source>Status report, pain.002</source>
-        <translation>状态报告，pain.002</translation>
-    </message>
-    <message>
-        <source>And %1 more remarks.</source>
-        <translation>另有 %1 条说明。</translation>
-    </message>
-    <message>
-        <source>&quot;%1&quot; cannot be paid. Nothing has moved.</source>
-        <translation>“%1”无法支付。资金没有动。</translation>
-    </message>
-    <message>
-        <source>Done: every row has its result.</source>
-        <translation>完成：每一行都有结果。</translation>
-    </message>
-    <message>
-        <source>Compared once more with what was paid meanwhile</source>
-        <translation>正在与期间已支付的内容再次比较</translation>
-    </message>
-    <message>
-        <source>Choose a row to read all of it.</source>
-        <translation>选择一行以阅读全部内容。</translation>
-    </message>
-    <message>
-        <source>.</source>
-        <comment>ends a sentence</comment>
-        <translation>。</translation>
-    </message>
-    <message>
-        <source>Look at what is left</source>
-        <translation>查看剩余部分</translation>
-    </message>
-    <message>
-        <source>Asks anew what would become of each row; nothing is paid twice</source>
-        <translation>重新询问每一行会如何处理；不会重复支付</translation>
-    </message>
-    <message>
-        <source>Next file</source>
-        <translation>下一个文件</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::imports::FileQuestion</name>
-    <message>
-        <source>This account pays</source>
-        <translation>由此账户付款</translation>
-    </message>
-    <message>
-        <source>The account that pays</source>
-        <translation>付款账户</translation>
-    </message>
-    <message>
-        <source>Who pays?</source>
-        <translation>由谁付款？</translation>
-    </message>
-    <message>
-        <source>The file does not say it. Choose the account, or type its number.</source>
-        <translation>文件中没有说明。请选择账户，或输入账号。</translation>
-    </message>
-    <message>
-        <source>Which day is %1?</source>
-        <translation>%1 是哪一天？</translation>
-    </message>
-    <message>
-        <source>How much is %1?</source>
-        <translation>%1 是多少？</translation>
-    </message>
-    <message>
-        <source>Column &quot;%1&quot;. </source>
-        <translation>“%1”列。</translation>
-    </message>
-    <message>
-        <source>Both are days, and no other row of the file tells which is meant. The answer holds for all of them.</source>
-        <translation>两种读法都成立，文件中的其他行也无法说明是哪一种。您的回答适用于所有行。</translation>
-    </message>
-    <message>
-        <source>Both are amounts, and no other row of the file tells which is meant. The answer holds for all of them.</source>
-        <translation>两种金额都成立，文件中的其他行也无法说明是哪一种。您的回答适用于所有行。</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::imports::FileRows</name>
-    <message>
-        <source>what happens</source>
-        <translation>处理方式</translation>
-    </message>
-    <message>
-        <source>in the file</source>
-        <translation>文件位置</translation>
-    </message>
-    <message>
-        <source>reference</source>
-        <translation>参考号</translation>
-    </message>
-    <message>
-        <source>debtor → creditor</source>
-        <translation>付款方 → 收款方</translation>
-    </message>
-    <message>
-        <source>creditor&apos;s account</source>
-        <translation>收款方账户</translation>
-    </message>
-    <message>
-        <source>amount</source>
-        <translation>金额</translation>
-    </message>
-    <message>
-        <source>day</source>
-        <translation>日期</translation>
-    </message>
-    <message>
-        <source>why, remark</source>
-        <translation>原因、说明</translation>
-    </message>
-    <message>
-        <source>earlier payment</source>
-        <translation>此前的支付</translation>
-    </message>
-    <message>
-        <source>%1, waits for %2</source>
-        <translation>%1，等待 %2</translation>
-    </message>
-    <message>
-        <source>%1, withdrawn %2</source>
-        <translation>%1，已于 %2 撤回</translation>
-    </message>
-    <message>
-        <source>withdrawn by %1: %2</source>
-        <translation>由 %1 撤回：%2</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::imports::FileRun</name>
-    <message>
-        <source>read %1</source>
-        <translation>读取 %1</translation>
-    </message>
-    <message>
-        <source>look at %1</source>
-        <translation>查看 %1</translation>
-    </message>
-    <message>
-        <source>pay %1</source>
-        <translation>支付 %1</translation>
-    </message>
-    <message>
-        <source>save the status report</source>
-        <translation>保存状态报告</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::imports::NewPayeesBar</name>
-    <message>
-        <source>Open accounts for new payees of the payment file</source>
-        <translation>为支付文件中的新收款方开立账户</translation>
-    </message>
-    <message>
-        <source>when it is paid</source>
-        <translation>在支付该文件时</translation>
-    </message>
-    <message>
-        <source>no payee is without an account</source>
-        <translation>没有缺少账户的收款方</translation>
-    </message>
-    <message>
-        <source>Nothing is opened before you pay</source>
-        <translation>支付之前不会开立任何账户</translation>
-    </message>
-    <message>
-        <source>%1 at %2</source>
-        <comment>2 accounts at Banque du Lac</comment>
-        <translation>%2 %1 个</translation>
-    </message>
-    <message>
-        <source>, </source>
-        <comment>2 at Banque du Lac, 1 at Kestrel Pay</comment>
-        <translation>、</translation>
-    </message>
-    <message>
-        <source>Accounts that are opened when you pay, with nothing on them: %1.</source>
-        <translation>支付时开立的账户（余额为零）：%1。</translation>
-    </message>
-    <message>
-        <source>Do not open them</source>
-        <translation>不开立</translation>
-    </message>
-    <message>
-        <source>Payees without an account: %1. Payments to them are refused.</source>
-        <translation>没有账户的收款方：%1。付给他们的支付会被拒绝。</translation>
-    </message>
-    <message>
-        <source>Open 1 account</source>
-        <translation>开立 1 个账户</translation>
-    </message>
-    <message>
-        <source>Open %1 accounts</source>
-        <translation>开立 %1 个账户</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::imports::StandingTiles</name>
-    <message>
-        <source>paid on %1</source>
-        <translation>%1 支付</translation>
-    </message>
-</context>
-<context>
     <name>indoubt::console::plots::TimeSeriesPlot</name>
     <message>
         <source>now</source>
@@ -9667,6 +9687,29 @@ The history goes back to %1.</source>
     <message>
         <source>nothing measured</source>
         <translation>没有测量</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::ApprovalNotifier</name>
+    <message>
+        <source>%1 asks you to approve: %2, for %3. Why: %4</source>
+        <translation>%1 请您批准：%2（%3）。理由：%4</translation>
+    </message>
+    <message>
+        <source>%1 has approved what you asked for, for %2.</source>
+        <translation>%1 批准了您对 %2 的请求。</translation>
+    </message>
+    <message>
+        <source>%1 has approved what you asked for, for %2: %3</source>
+        <translation>%1 批准了您对 %2 的请求：%3</translation>
+    </message>
+    <message>
+        <source>%1 has declined what you asked for, for %2: %3</source>
+        <translation>%1 拒绝了您对 %2 的请求：%3</translation>
+    </message>
+    <message>
+        <source>Your request to %1, for %2, has lapsed. Since then: %3</source>
+        <translation>您的请求已失效：%1（%2）。此后：%3</translation>
     </message>
 </context>
 <context>
@@ -9806,6 +9849,73 @@ The history goes back to %1.</source>
     <message>
         <source>It does not answer: %1</source>
         <translation>它没有应答：%1</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::CloseGuard</name>
+    <message>
+        <source>Stop paying %1?</source>
+        <translation>停止支付 %1？</translation>
+    </message>
+    <message>
+        <source>Go on paying</source>
+        <translation>继续支付</translation>
+    </message>
+    <message>
+        <source>Stop and close</source>
+        <translation>停止并关闭</translation>
+    </message>
+    <message>
+        <source>%1 of %2 payments are done. What has begun ends; the rest is not begun. Open the file again to pay it: nothing is paid twice.</source>
+        <translation>%2 笔支付中已完成 %1 笔。已开始的会完成；其余不再开始。重新打开文件即可支付其余部分：不会重复支付。</translation>
+    </message>
+    <message>
+        <source>What has begun ends.</source>
+        <translation>已开始的会完成。</translation>
+    </message>
+    <message>
+        <source>Stop in the middle?</source>
+        <translation>中途停止？</translation>
+    </message>
+    <message>
+        <source>Go on</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>%1 are getting their orders. What is under way is carried out; the others get none.</source>
+        <translation>%1正在逐笔收到指令。进行中的会执行完；其余的不会收到。</translation>
+    </message>
+    <message>
+        <source>1 payment</source>
+        <translation>1 笔支付</translation>
+    </message>
+    <message>
+        <source>%1 payments</source>
+        <translation>%1 笔支付</translation>
+    </message>
+    <message>
+        <source>Stop the cluster?</source>
+        <translation>停止集群？</translation>
+    </message>
+    <message>
+        <source>Keep the cluster running</source>
+        <translation>让集群继续运行</translation>
+    </message>
+    <message>
+        <source>Stop the cluster</source>
+        <translation>停止集群</translation>
+    </message>
+    <message>
+        <source>It runs in this window and ends with it. %1, with what is on hold and locked, until it is started again. Whoever else is connected to it loses it.</source>
+        <translation>它在此窗口中运行，并随窗口一起结束。%1，连同被冻结和加锁的款项，直到它再次启动。连接到它的其他人也会失去它。</translation>
+    </message>
+    <message>
+        <source>1 payment stays in doubt</source>
+        <translation>1 笔支付仍然存疑</translation>
+    </message>
+    <message>
+        <source>%1 payments stay in doubt</source>
+        <translation>%1 笔支付仍然存疑</translation>
     </message>
 </context>
 <context>
@@ -9968,6 +10078,264 @@ The history goes back to %1.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::ClusterConnection</name>
+    <message>
+        <source>Local sandbox</source>
+        <translation>本地沙箱</translation>
+    </message>
+    <message>
+        <source>A directory for the cluster&apos;s data</source>
+        <translation>集群数据的目录</translation>
+    </message>
+    <message>
+        <source>Stopping the cluster</source>
+        <translation>正在停止集群</translation>
+    </message>
+    <message>
+        <source>The nodes end in order; everything acknowledged is on disk.</source>
+        <translation>各节点依次结束；所有已确认的内容都已落盘。</translation>
+    </message>
+    <message>
+        <source>Closing</source>
+        <translation>正在关闭</translation>
+    </message>
+    <message>
+        <source>The cluster at %1 runs on.</source>
+        <translation>%1 处的集群继续运行。</translation>
+    </message>
+    <message>
+        <source>Starting the cluster</source>
+        <translation>正在启动集群</translation>
+    </message>
+    <message>
+        <source>The coordinator and its participants read their logs.</source>
+        <translation>协调者及其参与者正在读取各自的日志。</translation>
+    </message>
+    <message>
+        <source>Connecting to %1</source>
+        <translation>正在连接 %1</translation>
+    </message>
+    <message>
+        <source>Its environment and its nodes are known when it answers.</source>
+        <translation>待其应答，即可知道它的环境和节点。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::ClusterStatus</name>
+    <message>
+        <source>NOT CONNECTED</source>
+        <translation>未连接</translation>
+    </message>
+    <message>
+        <source>no cluster chosen yet</source>
+        <translation>尚未选择集群</translation>
+    </message>
+    <message>
+        <source>not connected to %1</source>
+        <translation>未连接到 %1</translation>
+    </message>
+    <message>
+        <source>presumed abort</source>
+        <translation>推定中止</translation>
+    </message>
+    <message>
+        <source>1 node</source>
+        <translation>1 个节点</translation>
+    </message>
+    <message>
+        <source>%1 nodes</source>
+        <translation>%1 个节点</translation>
+    </message>
+    <message>
+        <source>1 server</source>
+        <translation>1 台服务器</translation>
+    </message>
+    <message>
+        <source>%1 servers</source>
+        <translation>%1 台服务器</translation>
+    </message>
+    <message>
+        <source>no fault injection</source>
+        <translation>不注入故障</translation>
+    </message>
+    <message>
+        <source>%1, as of %2</source>
+        <translation>%1，截至 %2</translation>
+    </message>
+    <message>
+        <source>still reading</source>
+        <translation>仍在读取</translation>
+    </message>
+    <message>
+        <source>no contact</source>
+        <translation>没有联系</translation>
+    </message>
+    <message>
+        <source>this view is %1 s behind the cluster</source>
+        <translation>此视图比集群落后 %1 秒</translation>
+    </message>
+    <message>
+        <source>every server answers</source>
+        <translation>所有服务器都有应答</translation>
+    </message>
+    <message>
+        <source>the node answers</source>
+        <translation>该节点应答</translation>
+    </message>
+    <message>
+        <source>all %1 nodes answer</source>
+        <translation>%1 个节点全部应答</translation>
+    </message>
+    <message>
+        <source>%1 does not answer</source>
+        <translation>%1 没有应答</translation>
+    </message>
+    <message>
+        <source>%1 do not answer</source>
+        <translation>%1 没有应答</translation>
+    </message>
+    <message>
+        <source>%1: known from the logs</source>
+        <translation>%1：仅有日志记录</translation>
+    </message>
+    <message>
+        <source>%1: the node answered</source>
+        <translation>%1：节点有应答</translation>
+    </message>
+    <message>
+        <source>%1: all %2 nodes answered</source>
+        <translation>%1：全部 %2 个节点有应答</translation>
+    </message>
+    <message>
+        <source>%1: %2 did not answer</source>
+        <comment>a time, then nodes</comment>
+        <translation>%1：%2 没有应答</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>reading</source>
+        <translation>读取中</translation>
+    </message>
+    <message>
+        <source>live</source>
+        <translation>实时</translation>
+    </message>
+    <message>
+        <source>? of %1</source>
+        <translation>? / %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>The cluster no longer lets you in.</source>
+        <translation>集群不再允许您进入。</translation>
+    </message>
+    <message>
+        <source>No contact with the cluster.</source>
+        <translation>与集群没有联系。</translation>
+    </message>
+    <message>
+        <source>Nothing has been read yet.</source>
+        <translation>尚未读到任何内容。</translation>
+    </message>
+    <message>
+        <source>As of %1: what has happened since is not known, and nothing here can be acted on.</source>
+        <translation>截至 %1：此后发生了什么尚不可知，在这里不能执行任何操作。</translation>
+    </message>
+    <message>
+        <source>tries again by itself</source>
+        <translation>会自行重试</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::DatabaseCommands</name>
+    <message>
+        <source>Other database servers are attached now.</source>
+        <translation>现在连接了其他数据库服务器。</translation>
+    </message>
+    <message>
+        <source>Show them</source>
+        <translation>显示它们</translation>
+    </message>
+    <message>
+        <source>That server belongs to another environment, which has a window of its own.</source>
+        <translation>该服务器属于另一个环境，那个环境有自己的窗口。</translation>
+    </message>
+    <message>
+        <source>Open it</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>%1 cannot be looked at without its password.</source>
+        <translation>没有密码就无法查看 %1。</translation>
+    </message>
+    <message>
+        <source>Type it</source>
+        <translation>输入密码</translation>
+    </message>
+    <message>
+        <source>only in the window of your databases</source>
+        <translation>仅在数据库窗口中可用</translation>
+    </message>
+    <message>
+        <source>Look at my databases</source>
+        <translation>查看我的数据库</translation>
+    </message>
+    <message>
+        <source>what is stuck in PostgreSQL and MariaDB, in a window of its own</source>
+        <translation>PostgreSQL 和 MariaDB 中滞留的内容，在单独的窗口中</translation>
+    </message>
+    <message>
+        <source>Read the decisions of a transaction manager</source>
+        <translation>读取事务管理器的决定</translation>
+    </message>
+    <message>
+        <source>Narayana&apos;s object store, Atomikos&apos; tmlog*.log</source>
+        <translation>Narayana 的对象存储，Atomikos 的 tmlog*.log</translation>
+    </message>
+    <message>
+        <source>Attach a database server</source>
+        <translation>连接数据库服务器</translation>
+    </message>
+    <message>
+        <source>Detach a database server</source>
+        <translation>断开数据库服务器</translation>
+    </message>
+    <message>
+        <source>nothing changes there</source>
+        <translation>那里不会有任何变化</translation>
+    </message>
+    <message>
+        <source>Show the database servers that are attached now</source>
+        <translation>显示现在已连接的数据库服务器</translation>
+    </message>
+    <message>
+        <source>this window shows them all</source>
+        <translation>本窗口已全部显示</translation>
+    </message>
+    <message>
+        <source>Type the password of a database server</source>
+        <translation>输入数据库服务器的密码</translation>
+    </message>
+    <message>
+        <source>no server waits for one</source>
+        <translation>没有服务器在等待密码</translation>
+    </message>
+    <message>
+        <source>Not now: transactions are getting their orders, and would go without.</source>
+        <translation>现在不行：事务正在接收指令，否则会收不到。</translation>
+    </message>
+    <message>
+        <source>Try again</source>
+        <translation>重试</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::DatabasesWindow</name>
     <message>
         <source>%1 wants a password</source>
@@ -10048,6 +10416,37 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>Not now: %1.</source>
         <translation>现在不行：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::FileImport</name>
+    <message>
+        <source>no cluster</source>
+        <translation>没有集群</translation>
+    </message>
+    <message>
+        <source>%1 is being paid; what you have opened waits until then.</source>
+        <translation>正在支付 %1；您打开的文件会等到它完成。</translation>
+    </message>
+    <message>
+        <source>%1 is done: %2 of %3 taken.</source>
+        <translation>%1 已完成：%3 笔中受理了 %2 笔。</translation>
+    </message>
+    <message>
+        <source>Show it</source>
+        <translation>查看</translation>
+    </message>
+    <message>
+        <source>Open a payment file</source>
+        <translation>打开支付文件</translation>
+    </message>
+    <message>
+        <source>Payment files, pain.001 and CSV (*.xml *.csv *.txt *.tsv)</source>
+        <translation>支付文件，pain.001 和 CSV (*.xml *.csv *.txt *.tsv)</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>所有文件 (*)</translation>
     </message>
 </context>
 <context>
@@ -10370,585 +10769,8 @@ It is kept in the memory of this window alone.</source>
 <context>
     <name>indoubt::console::shell::MainWindow</name>
     <message>
-        <source>%1 is decided: COMMIT. Not every branch has confirmed it yet.</source>
-        <translation>%1 已决定：COMMIT。尚有分支未确认。</translation>
-    </message>
-    <message>
-        <source>Replay this payment slowly</source>
-        <translation>慢速重放此支付</translation>
-    </message>
-    <message>
-        <source>event by event, in every place</source>
-        <translation>逐个事件，在所有页面中</translation>
-    </message>
-    <message>
-        <source>no payment is chosen</source>
-        <translation>未选择支付</translation>
-    </message>
-    <message>
-        <source>Somebody else...</source>
-        <translation>其他人...</translation>
-    </message>
-    <message>
-        <source>Who are you?</source>
-        <translation>您是谁？</translation>
-    </message>
-    <message>
-        <source>Orders in this sandbox are written down under this name:</source>
-        <translation>此沙箱中的指令将以此姓名记录：</translation>
-    </message>
-    <message>
-        <source>Local sandbox</source>
-        <translation>本地沙箱</translation>
-    </message>
-    <message>
-        <source>Not now: %1.</source>
-        <translation>现在不行：%1。</translation>
-    </message>
-    <message>
-        <source>Starting the cluster</source>
-        <translation>正在启动集群</translation>
-    </message>
-    <message>
-        <source>The coordinator and its participants read their logs.</source>
-        <translation>协调者及其参与者正在读取各自的日志。</translation>
-    </message>
-    <message>
-        <source>Connecting to %1</source>
-        <translation>正在连接 %1</translation>
-    </message>
-    <message>
-        <source>Its environment and its nodes are known when it answers.</source>
-        <translation>待其应答，即可知道它的环境和节点。</translation>
-    </message>
-    <message>
-        <source>A directory for the cluster&apos;s data</source>
-        <translation>集群数据的目录</translation>
-    </message>
-    <message>
-        <source>NOT CONNECTED</source>
-        <translation>未连接</translation>
-    </message>
-    <message>
-        <source>not connected to %1</source>
-        <translation>未连接到 %1</translation>
-    </message>
-    <message>
-        <source>presumed abort</source>
-        <translation>推定中止</translation>
-    </message>
-    <message>
-        <source>1 node</source>
-        <translation>1 个节点</translation>
-    </message>
-    <message>
-        <source>%1 nodes</source>
-        <translation>%1 个节点</translation>
-    </message>
-    <message>
-        <source>no fault injection</source>
-        <translation>不注入故障</translation>
-    </message>
-    <message>
-        <source>no contact</source>
-        <translation>没有联系</translation>
-    </message>
-    <message>
-        <source>this view is %1 s behind the cluster</source>
-        <translation>此视图比集群落后 %1 秒</translation>
-    </message>
-    <message>
-        <source>the node answers</source>
-        <translation>该节点应答</translation>
-    </message>
-    <message>
-        <source>all %1 nodes answer</source>
-        <translation>%1 个节点全部应答</translation>
-    </message>
-    <message>
-        <source>%1 does not answer</source>
-        <translation>%1 没有应答</translation>
-    </message>
-    <message>
-        <source>%1 do not answer</source>
-        <translation>%1 没有应答</translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>已暂停</translation>
-    </message>
-    <message>
-        <source>live</source>
-        <translation>实时</translation>
-    </message>
-    <message>
-        <source>? of %1</source>
-        <translation>? / %1</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>No contact with the cluster.</source>
-        <translation>与集群没有联系。</translation>
-    </message>
-    <message>
-        <source>Nothing has been read yet.</source>
-        <translation>尚未读到任何内容。</translation>
-    </message>
-    <message>
-        <source>As of %1: what has happened since is not known, and nothing here can be acted on.</source>
-        <translation>截至 %1：此后发生了什么尚不可知，在这里不能执行任何操作。</translation>
-    </message>
-    <message>
-        <source>tries again by itself</source>
-        <translation>会自行重试</translation>
-    </message>
-    <message>
-        <source>The cluster no longer lets you in.</source>
-        <translation>集群不再允许您进入。</translation>
-    </message>
-    <message>
-        <source>The ticket text of %1 is on the clipboard.</source>
-        <translation>%1 的工单文本已在剪贴板中。</translation>
-    </message>
-    <message>
-        <source>Stop the cluster?</source>
-        <translation>停止集群？</translation>
-    </message>
-    <message>
-        <source>It runs in this window and ends with it. %1, with what is on hold and locked, until it is started again. Whoever else is connected to it loses it.</source>
-        <translation>它在此窗口中运行，并随窗口一起结束。%1，连同被冻结和加锁的款项，直到它再次启动。连接到它的其他人也会失去它。</translation>
-    </message>
-    <message>
-        <source>1 payment stays in doubt</source>
-        <translation>1 笔支付仍然存疑</translation>
-    </message>
-    <message>
-        <source>%1 payments stay in doubt</source>
-        <translation>%1 笔支付仍然存疑</translation>
-    </message>
-    <message>
-        <source>Stop the cluster</source>
-        <translation>停止集群</translation>
-    </message>
-    <message>
-        <source>Stopping the cluster</source>
-        <translation>正在停止集群</translation>
-    </message>
-    <message>
-        <source>The nodes end in order; everything acknowledged is on disk.</source>
-        <translation>各节点依次结束；所有已确认的内容都已落盘。</translation>
-    </message>
-    <message>
-        <source>Closing</source>
-        <translation>正在关闭</translation>
-    </message>
-    <message>
-        <source>The cluster at %1 runs on.</source>
-        <translation>%1 处的集群继续运行。</translation>
-    </message>
-    <message>
-        <source>no cluster</source>
-        <translation>没有集群</translation>
-    </message>
-    <message>
-        <source>Open %1</source>
-        <translation>打开%1</translation>
-    </message>
-    <message>
-        <source>New payment</source>
-        <translation>新建支付</translation>
-    </message>
-    <message>
-        <source>Pause the view, or go on</source>
-        <translation>暂停视图，或继续</translation>
-    </message>
-    <message>
-        <source>the cluster runs on</source>
-        <translation>集群继续运行</translation>
-    </message>
-    <message>
-        <source>Back to live</source>
-        <translation>回到实时</translation>
-    </message>
-    <message>
-        <source>One event back</source>
-        <translation>后退一个事件</translation>
-    </message>
-    <message>
-        <source>One event on</source>
-        <translation>前进一个事件</translation>
-    </message>
-    <message>
-        <source>Copy ticket text</source>
-        <translation>复制工单文本</translation>
-    </message>
-    <message>
-        <source>reference, parties, amount, state, evidence</source>
-        <translation>参考号、双方、金额、状态、证据</translation>
-    </message>
-    <message>
-        <source>no payment is selected</source>
-        <translation>未选择支付</translation>
-    </message>
-    <message>
-        <source>Open this place in its own window</source>
-        <translation>在独立窗口中打开此处</translation>
-    </message>
-    <message>
-        <source>All keys</source>
-        <translation>所有快捷键</translation>
-    </message>
-    <message>
-        <source>Your first payment: show the story</source>
-        <translation>您的第一笔支付：显示引导故事</translation>
-    </message>
-    <message>
-        <source>only in the sandbox</source>
-        <translation>仅在沙箱中</translation>
-    </message>
-    <message>
-        <source>Colours: as the system</source>
-        <translation>颜色：跟随系统</translation>
-    </message>
-    <message>
-        <source>Colours: light</source>
-        <translation>颜色：浅色</translation>
-    </message>
-    <message>
-        <source>Colours: dark</source>
-        <translation>颜色：深色</translation>
-    </message>
-    <message>
-        <source>Language: as the system</source>
-        <translation>语言：跟随系统</translation>
-    </message>
-    <message>
-        <source>Language</source>
-        <translation>语言</translation>
-    </message>
-    <message>
-        <source>Times: local</source>
-        <translation>时间：本地</translation>
-    </message>
-    <message>
-        <source>Times: UTC</source>
-        <translation>时间：UTC</translation>
-    </message>
-    <message>
-        <source>%1 was aborted.</source>
-        <translation>%1 已中止。</translation>
-    </message>
-    <message>
-        <source>%1 was aborted: %2.</source>
-        <translation>%1 已中止：%2。</translation>
-    </message>
-    <message>
-        <source>Show it</source>
-        <translation>查看</translation>
-    </message>
-    <message>
-        <source>%1 is stuck.</source>
-        <translation>%1 已滞留。</translation>
-    </message>
-    <message>
-        <source>Settle it</source>
-        <translation>去处理</translation>
-    </message>
-    <message>
-        <source>%1 has committed.</source>
-        <translation>%1 已提交。</translation>
-    </message>
-    <message>
-        <source>Pay a file</source>
-        <translation>支付文件</translation>
-    </message>
-    <message>
-        <source>pain.001 or CSV; it is shown before it pays</source>
-        <translation>pain.001 或 CSV；支付前先显示内容</translation>
-    </message>
-    <message>
-        <source>Show the open payment file</source>
-        <translation>显示已打开的支付文件</translation>
-    </message>
-    <message>
-        <source>none is open</source>
-        <translation>没有打开的文件</translation>
-    </message>
-    <message>
-        <source>%1 is being paid; what you have opened waits until then.</source>
-        <translation>正在支付 %1；您打开的文件会等到它完成。</translation>
-    </message>
-    <message>
-        <source>%1 is done: %2 of %3 taken.</source>
-        <translation>%1 已完成：%3 笔中受理了 %2 笔。</translation>
-    </message>
-    <message>
-        <source>Open a payment file</source>
-        <translation>打开支付文件</translation>
-    </message>
-    <message>
-        <source>Payment files, pain.001 and CSV (*.xml *.csv *.txt *.tsv)</source>
-        <translation>支付文件，pain.001 和 CSV (*.xml *.csv *.txt *.tsv)</translation>
-    </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>所有文件 (*)</translation>
-    </message>
-    <message>
-        <source>Stop paying %1?</source>
-        <translation>停止支付 %1？</translation>
-    </message>
-    <message>
-        <source>%1 of %2 payments are done. What has begun ends; the rest is not begun. Open the file again to pay it: nothing is paid twice.</source>
-        <translation>%2 笔支付中已完成 %1 笔。已开始的会完成；其余不再开始。重新打开文件即可支付其余部分：不会重复支付。</translation>
-    </message>
-    <message>
-        <source>Go on paying</source>
-        <translation>继续支付</translation>
-    </message>
-    <message>
-        <source>Stop and close</source>
-        <translation>停止并关闭</translation>
-    </message>
-    <message>
-        <source>What has begun ends.</source>
-        <translation>已开始的会完成。</translation>
-    </message>
-    <message>
-        <source>%1 is kept, and paid on %2.</source>
-        <translation>%1 已保留，将在 %2 支付。</translation>
-    </message>
-    <message>
-        <source>no cluster chosen yet</source>
-        <translation>尚未选择集群</translation>
-    </message>
-    <message>
-        <source>%1, as of %2</source>
-        <translation>%1，截至 %2</translation>
-    </message>
-    <message>
-        <source>%1: the node answered</source>
-        <translation>%1：节点有应答</translation>
-    </message>
-    <message>
-        <source>%1: all %2 nodes answered</source>
-        <translation>%1：全部 %2 个节点有应答</translation>
-    </message>
-    <message>
-        <source>%1: %2 did not answer</source>
-        <comment>a time, then nodes</comment>
-        <translation>%1：%2 没有应答</translation>
-    </message>
-    <message>
-        <source>Everything larger</source>
-        <translation>全部放大</translation>
-    </message>
-    <message>
-        <source>Everything smaller</source>
-        <translation>全部缩小</translation>
-    </message>
-    <message>
-        <source>Everything in its usual size</source>
-        <translation>恢复通常大小</translation>
-    </message>
-    <message>
-        <source>Fill the screen, or leave it again</source>
-        <translation>全屏，或退出全屏</translation>
-    </message>
-    <message>
-        <source>Everything is drawn at %1 %.</source>
-        <translation>现以 %1% 的大小显示。</translation>
-    </message>
-    <message>
-        <source>%1 % is the limit.</source>
-        <translation>%1% 已是极限。</translation>
-    </message>
-    <message>
-        <source>this is the newest</source>
-        <translation>这已是最新的</translation>
-    </message>
-    <message>
-        <source>%1: known from the logs</source>
-        <translation>%1：仅有日志记录</translation>
-    </message>
-    <message>
-        <source>Go to a time</source>
-        <translation>转到某一时刻</translation>
-    </message>
-    <message>
-        <source>any, back to the first record</source>
-        <translation>任意时刻，直到第一条记录</translation>
-    </message>
-    <message>
-        <source>To the first event</source>
-        <translation>到第一个事件</translation>
-    </message>
-    <message>
-        <source>still reading</source>
-        <translation>仍在读取</translation>
-    </message>
-    <message>
-        <source>reading</source>
-        <translation>读取中</translation>
-    </message>
-    <message>
-        <source>Your first payment waits where you left it.</source>
-        <translation>您的第一笔支付停在您离开的地方。</translation>
-    </message>
-    <message>
-        <source>Back to the story</source>
-        <translation>回到引导故事</translation>
-    </message>
-    <message>
         <source>Not now: payments are getting their orders, and would go without.</source>
         <translation>现在不行：支付正在逐笔收到指令，其余的会收不到。</translation>
-    </message>
-    <message>
-        <source>Stop in the middle?</source>
-        <translation>中途停止？</translation>
-    </message>
-    <message>
-        <source>%1 are getting their orders. What is under way is carried out; the others get none.</source>
-        <translation>%1正在逐笔收到指令。进行中的会执行完；其余的不会收到。</translation>
-    </message>
-    <message>
-        <source>1 payment</source>
-        <translation>1 笔支付</translation>
-    </message>
-    <message>
-        <source>%1 payments</source>
-        <translation>%1 笔支付</translation>
-    </message>
-    <message>
-        <source>Go on</source>
-        <translation>继续</translation>
-    </message>
-    <message>
-        <source>Keep the cluster running</source>
-        <translation>让集群继续运行</translation>
-    </message>
-    <message>
-        <source>only in the sandbox, by its owner</source>
-        <translation>仅限沙箱，由其所有者进行</translation>
-    </message>
-    <message>
-        <source>Change the person to %1</source>
-        <translation>更换人员为 %1</translation>
-    </message>
-    <message>
-        <source>orders are written down under that name</source>
-        <translation>指令以该姓名记录</translation>
-    </message>
-    <message>
-        <source>that is you</source>
-        <translation>就是您本人</translation>
-    </message>
-    <message>
-        <source>Change the person to somebody else...</source>
-        <translation>更换人员为其他人...</translation>
-    </message>
-    <message>
-        <source>People and rights</source>
-        <translation>人员与权限</translation>
-    </message>
-    <message>
-        <source>and above which amount a forced outcome takes two</source>
-        <translation>以及强制结果超过多少金额需要两人</translation>
-    </message>
-    <message>
-        <source>1 server</source>
-        <translation>1 台服务器</translation>
-    </message>
-    <message>
-        <source>%1 servers</source>
-        <translation>%1 台服务器</translation>
-    </message>
-    <message>
-        <source>Look at my databases</source>
-        <translation>查看我的数据库</translation>
-    </message>
-    <message>
-        <source>what is stuck in PostgreSQL and MariaDB, in a window of its own</source>
-        <translation>PostgreSQL 和 MariaDB 中滞留的内容，在单独的窗口中</translation>
-    </message>
-    <message>
-        <source>Read the decisions of a transaction manager</source>
-        <translation>读取事务管理器的决定</translation>
-    </message>
-    <message>
-        <source>Narayana&apos;s object store, Atomikos&apos; tmlog*.log</source>
-        <translation>Narayana 的对象存储，Atomikos 的 tmlog*.log</translation>
-    </message>
-    <message>
-        <source>only in the window of your databases</source>
-        <translation>仅在数据库窗口中可用</translation>
-    </message>
-    <message>
-        <source>Attach a database server</source>
-        <translation>连接数据库服务器</translation>
-    </message>
-    <message>
-        <source>every server answers</source>
-        <translation>所有服务器都有应答</translation>
-    </message>
-    <message>
-        <source>Detach a database server</source>
-        <translation>断开数据库服务器</translation>
-    </message>
-    <message>
-        <source>nothing changes there</source>
-        <translation>那里不会有任何变化</translation>
-    </message>
-    <message>
-        <source>Show the database servers that are attached now</source>
-        <translation>显示现在已连接的数据库服务器</translation>
-    </message>
-    <message>
-        <source>this window shows them all</source>
-        <translation>本窗口已全部显示</translation>
-    </message>
-    <message>
-        <source>Type the password of a database server</source>
-        <translation>输入数据库服务器的密码</translation>
-    </message>
-    <message>
-        <source>no server waits for one</source>
-        <translation>没有服务器在等待密码</translation>
-    </message>
-    <message>
-        <source>Other database servers are attached now.</source>
-        <translation>现在连接了其他数据库服务器。</translation>
-    </message>
-    <message>
-        <source>Show them</source>
-        <translation>显示它们</translation>
-    </message>
-    <message>
-        <source>That server belongs to another environment, which has a window of its own.</source>
-        <translation>该服务器属于另一个环境，那个环境有自己的窗口。</translation>
-    </message>
-    <message>
-        <source>Open it</source>
-        <translation>打开</translation>
-    </message>
-    <message>
-        <source>%1 cannot be looked at without its password.</source>
-        <translation>没有密码就无法查看 %1。</translation>
-    </message>
-    <message>
-        <source>Type it</source>
-        <translation>输入密码</translation>
-    </message>
-    <message>
-        <source>Not now: transactions are getting their orders, and would go without.</source>
-        <translation>现在不行：事务正在接收指令，否则会收不到。</translation>
-    </message>
-    <message>
-        <source>Try again</source>
-        <translation>重试</translation>
     </message>
 </context>
 <context>
@@ -11139,6 +10961,21 @@ It is kept in the memory of this window alone.</source>
     </message>
 </context>
 <context>
+    <name>indoubt::console::shell::NotificationList</name>
+    <message>
+        <source>News for you</source>
+        <translation>给你的消息</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Show it</source>
+        <translation>查看</translation>
+    </message>
+</context>
+<context>
     <name>indoubt::console::shell::Notifications</name>
     <message>
         <source>Open the payment that the news is about</source>
@@ -11178,113 +11015,38 @@ It is kept in the memory of this window alone.</source>
     </message>
 </context>
 <context>
-    <name>indoubt::console::shell::NotificationList</name>
+    <name>indoubt::console::shell::PaymentEntry</name>
     <message>
-        <source>News for you</source>
-        <translation>给你的消息</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
+        <source>%1 is kept, and paid on %2.</source>
+        <translation>%1 已保留，将在 %2 支付。</translation>
     </message>
     <message>
         <source>Show it</source>
         <translation>查看</translation>
     </message>
-</context>
-<context>
-    <name>indoubt::console::shell::UsersDialog</name>
     <message>
-        <source>act</source>
-        <translation>操作</translation>
+        <source>%1 was aborted.</source>
+        <translation>%1 已中止。</translation>
     </message>
     <message>
-        <source>approve</source>
-        <translation>批准</translation>
+        <source>%1 was aborted: %2.</source>
+        <translation>%1 已中止：%2。</translation>
     </message>
     <message>
-        <source>administer</source>
-        <translation>管理</translation>
+        <source>%1 is stuck.</source>
+        <translation>%1 已滞留。</translation>
     </message>
     <message>
-        <source>look</source>
-        <translation>查看</translation>
+        <source>Settle it</source>
+        <translation>去处理</translation>
     </message>
     <message>
-        <source>People and rights</source>
-        <translation>人员与权限</translation>
+        <source>%1 has committed.</source>
+        <translation>%1 已提交。</translation>
     </message>
     <message>
-        <source>person</source>
-        <translation>人员</translation>
-    </message>
-    <message>
-        <source>may</source>
-        <translation>权限</translation>
-    </message>
-    <message>
-        <source>People and what they may do</source>
-        <translation>人员及其权限</translation>
-    </message>
-    <message>
-        <source>Everybody may look. In a terminal, &lt;b&gt;%1&lt;/b&gt; gives somebody a token of their own, and rights.</source>
-        <translation>人人都可查看。在终端中，&lt;b&gt;%1&lt;/b&gt; 为某人签发其自己的令牌并授予权限。</translation>
-    </message>
-    <message>
-        <source>Two people above</source>
-        <translation>超过此金额需两人</translation>
-    </message>
-    <message>
-        <source>no amount: one is enough</source>
-        <translation>留空：一人即可</translation>
-    </message>
-    <message>
-        <source>Currency</source>
-        <translation>货币</translation>
-    </message>
-    <message>
-        <source>Reason</source>
-        <translation>理由</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Set the amount</source>
-        <translation>设定金额</translation>
-    </message>
-    <message>
-        <source>the owner of the cluster</source>
-        <translation>集群的所有者</translation>
-    </message>
-    <message>
-        <source>everything</source>
-        <translation>全部</translation>
-    </message>
-    <message>
-        <source>No forced outcome needs a second person now: whoever may act forces any amount alone.</source>
-        <translation>目前强制结果都不需要第二人：有操作权限的人可独自强制任何金额。</translation>
-    </message>
-    <message>
-        <source>Now a forced outcome needs a second person above %1. In any other currency none does.</source>
-        <translation>目前强制结果超过 %1 时需要第二人。其他货币则不需要。</translation>
-    </message>
-    <message>
-        <source>That is how it is now.</source>
-        <translation>目前就是如此。</translation>
-    </message>
-    <message>
-        <source>Setting it...</source>
-        <translation>正在设定……</translation>
-    </message>
-    <message>
-        <source>A forced outcome in %1 needs no second person any more.</source>
-        <translation>以 %1 计的强制结果不再需要第二人。</translation>
-    </message>
-    <message>
-        <source>A forced outcome of more than %1 needs a second person now.</source>
-        <translation>强制结果超过 %1 时现在需要第二人。</translation>
+        <source>%1 is decided: COMMIT. Not every branch has confirmed it yet.</source>
+        <translation>%1 已决定：COMMIT。尚有分支未确认。</translation>
     </message>
 </context>
 <context>
@@ -11440,29 +11202,6 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>Read it all</source>
         <translation>全部读取</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::shell::ApprovalNotifier</name>
-    <message>
-        <source>%1 asks you to approve: %2, for %3. Why: %4</source>
-        <translation>%1 请您批准：%2（%3）。理由：%4</translation>
-    </message>
-    <message>
-        <source>%1 has approved what you asked for, for %2.</source>
-        <translation>%1 批准了您对 %2 的请求。</translation>
-    </message>
-    <message>
-        <source>%1 has approved what you asked for, for %2: %3</source>
-        <translation>%1 批准了您对 %2 的请求：%3</translation>
-    </message>
-    <message>
-        <source>%1 has declined what you asked for, for %2: %3</source>
-        <translation>%1 拒绝了您对 %2 的请求：%3</translation>
-    </message>
-    <message>
-        <source>Your request to %1, for %2, has lapsed. Since then: %3</source>
-        <translation>您的请求已失效：%1（%2）。此后：%3</translation>
     </message>
 </context>
 <context>
@@ -11981,6 +11720,326 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>Traffic: %1. Watch says what keeps them.</source>
         <translation>流量：%1。监控会说明是什么让它们滞留。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::UserMenu</name>
+    <message>
+        <source>only in the sandbox, by its owner</source>
+        <translation>仅限沙箱，由其所有者进行</translation>
+    </message>
+    <message>
+        <source>Change the person to %1</source>
+        <translation>更换人员为 %1</translation>
+    </message>
+    <message>
+        <source>orders are written down under that name</source>
+        <translation>指令以该姓名记录</translation>
+    </message>
+    <message>
+        <source>that is you</source>
+        <translation>就是您本人</translation>
+    </message>
+    <message>
+        <source>Somebody else...</source>
+        <translation>其他人...</translation>
+    </message>
+    <message>
+        <source>Change the person to somebody else...</source>
+        <translation>更换人员为其他人...</translation>
+    </message>
+    <message>
+        <source>People and rights</source>
+        <translation>人员与权限</translation>
+    </message>
+    <message>
+        <source>and above which amount a forced outcome takes two</source>
+        <translation>以及强制结果超过多少金额需要两人</translation>
+    </message>
+    <message>
+        <source>no cluster</source>
+        <translation>没有集群</translation>
+    </message>
+    <message>
+        <source>Who are you?</source>
+        <translation>您是谁？</translation>
+    </message>
+    <message>
+        <source>Orders in this sandbox are written down under this name:</source>
+        <translation>此沙箱中的指令将以此姓名记录：</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::UsersDialog</name>
+    <message>
+        <source>act</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>approve</source>
+        <translation>批准</translation>
+    </message>
+    <message>
+        <source>administer</source>
+        <translation>管理</translation>
+    </message>
+    <message>
+        <source>look</source>
+        <translation>查看</translation>
+    </message>
+    <message>
+        <source>People and rights</source>
+        <translation>人员与权限</translation>
+    </message>
+    <message>
+        <source>person</source>
+        <translation>人员</translation>
+    </message>
+    <message>
+        <source>may</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>People and what they may do</source>
+        <translation>人员及其权限</translation>
+    </message>
+    <message>
+        <source>Everybody may look. In a terminal, &lt;b&gt;%1&lt;/b&gt; gives somebody a token of their own, and rights.</source>
+        <translation>人人都可查看。在终端中，&lt;b&gt;%1&lt;/b&gt; 为某人签发其自己的令牌并授予权限。</translation>
+    </message>
+    <message>
+        <source>Two people above</source>
+        <translation>超过此金额需两人</translation>
+    </message>
+    <message>
+        <source>no amount: one is enough</source>
+        <translation>留空：一人即可</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>货币</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>理由</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Set the amount</source>
+        <translation>设定金额</translation>
+    </message>
+    <message>
+        <source>the owner of the cluster</source>
+        <translation>集群的所有者</translation>
+    </message>
+    <message>
+        <source>everything</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>No forced outcome needs a second person now: whoever may act forces any amount alone.</source>
+        <translation>目前强制结果都不需要第二人：有操作权限的人可独自强制任何金额。</translation>
+    </message>
+    <message>
+        <source>Now a forced outcome needs a second person above %1. In any other currency none does.</source>
+        <translation>目前强制结果超过 %1 时需要第二人。其他货币则不需要。</translation>
+    </message>
+    <message>
+        <source>That is how it is now.</source>
+        <translation>目前就是如此。</translation>
+    </message>
+    <message>
+        <source>Setting it...</source>
+        <translation>正在设定……</translation>
+    </message>
+    <message>
+        <source>A forced outcome in %1 needs no second person any more.</source>
+        <translation>以 %1 计的强制结果不再需要第二人。</translation>
+    </message>
+    <message>
+        <source>A forced outcome of more than %1 needs a second person now.</source>
+        <translation>强制结果超过 %1 时现在需要第二人。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::WindowCommands</name>
+    <message>
+        <source>no cluster</source>
+        <translation>没有集群</translation>
+    </message>
+    <message>
+        <source>Open %1</source>
+        <translation>打开%1</translation>
+    </message>
+    <message>
+        <source>New payment</source>
+        <translation>新建支付</translation>
+    </message>
+    <message>
+        <source>Pay a file</source>
+        <translation>支付文件</translation>
+    </message>
+    <message>
+        <source>pain.001 or CSV; it is shown before it pays</source>
+        <translation>pain.001 或 CSV；支付前先显示内容</translation>
+    </message>
+    <message>
+        <source>Show the open payment file</source>
+        <translation>显示已打开的支付文件</translation>
+    </message>
+    <message>
+        <source>none is open</source>
+        <translation>没有打开的文件</translation>
+    </message>
+    <message>
+        <source>Pause the view, or go on</source>
+        <translation>暂停视图，或继续</translation>
+    </message>
+    <message>
+        <source>the cluster runs on</source>
+        <translation>集群继续运行</translation>
+    </message>
+    <message>
+        <source>Back to live</source>
+        <translation>回到实时</translation>
+    </message>
+    <message>
+        <source>Go to a time</source>
+        <translation>转到某一时刻</translation>
+    </message>
+    <message>
+        <source>any, back to the first record</source>
+        <translation>任意时刻，直到第一条记录</translation>
+    </message>
+    <message>
+        <source>To the first event</source>
+        <translation>到第一个事件</translation>
+    </message>
+    <message>
+        <source>Replay this payment slowly</source>
+        <translation>慢速重放此支付</translation>
+    </message>
+    <message>
+        <source>event by event, in every place</source>
+        <translation>逐个事件，在所有页面中</translation>
+    </message>
+    <message>
+        <source>no payment is chosen</source>
+        <translation>未选择支付</translation>
+    </message>
+    <message>
+        <source>One event back</source>
+        <translation>后退一个事件</translation>
+    </message>
+    <message>
+        <source>One event on</source>
+        <translation>前进一个事件</translation>
+    </message>
+    <message>
+        <source>this is the newest</source>
+        <translation>这已是最新的</translation>
+    </message>
+    <message>
+        <source>Copy ticket text</source>
+        <translation>复制工单文本</translation>
+    </message>
+    <message>
+        <source>reference, parties, amount, state, evidence</source>
+        <translation>参考号、双方、金额、状态、证据</translation>
+    </message>
+    <message>
+        <source>no payment is selected</source>
+        <translation>未选择支付</translation>
+    </message>
+    <message>
+        <source>Open this place in its own window</source>
+        <translation>在独立窗口中打开此处</translation>
+    </message>
+    <message>
+        <source>All keys</source>
+        <translation>所有快捷键</translation>
+    </message>
+    <message>
+        <source>Your first payment: show the story</source>
+        <translation>您的第一笔支付：显示引导故事</translation>
+    </message>
+    <message>
+        <source>only in the sandbox</source>
+        <translation>仅在沙箱中</translation>
+    </message>
+    <message>
+        <source>Colours: as the system</source>
+        <translation>颜色：跟随系统</translation>
+    </message>
+    <message>
+        <source>Colours: light</source>
+        <translation>颜色：浅色</translation>
+    </message>
+    <message>
+        <source>Colours: dark</source>
+        <translation>颜色：深色</translation>
+    </message>
+    <message>
+        <source>Everything larger</source>
+        <translation>全部放大</translation>
+    </message>
+    <message>
+        <source>Everything smaller</source>
+        <translation>全部缩小</translation>
+    </message>
+    <message>
+        <source>Everything in its usual size</source>
+        <translation>恢复通常大小</translation>
+    </message>
+    <message>
+        <source>Fill the screen, or leave it again</source>
+        <translation>全屏，或退出全屏</translation>
+    </message>
+    <message>
+        <source>Language: as the system</source>
+        <translation>语言：跟随系统</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>语言</translation>
+    </message>
+    <message>
+        <source>Times: local</source>
+        <translation>时间：本地</translation>
+    </message>
+    <message>
+        <source>Times: UTC</source>
+        <translation>时间：UTC</translation>
+    </message>
+    <message>
+        <source>Everything is drawn at %1 %.</source>
+        <translation>现以 %1% 的大小显示。</translation>
+    </message>
+    <message>
+        <source>%1 % is the limit.</source>
+        <translation>%1% 已是极限。</translation>
+    </message>
+    <message>
+        <source>The ticket text of %1 is on the clipboard.</source>
+        <translation>%1 的工单文本已在剪贴板中。</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::shell::Workspace</name>
+    <message>
+        <source>Not now: %1.</source>
+        <translation>现在不行：%1。</translation>
+    </message>
+    <message>
+        <source>Your first payment waits where you left it.</source>
+        <translation>您的第一笔支付停在您离开的地方。</translation>
+    </message>
+    <message>
+        <source>Back to the story</source>
+        <translation>回到引导故事</translation>
     </message>
 </context>
 <context>
@@ -12726,6 +12785,114 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>%1 more causes</source>
         <translation>另有 %1 个原因</translation>
+    </message>
+</context>
+<context>
+    <name>indoubt::console::watch::ChannelsPane</name>
+    <message>
+        <source>Where alerts go</source>
+        <translation>告警发往何处</translation>
+    </message>
+    <message>
+        <source>a rule chooses among these</source>
+        <translation>规则从中选择</translation>
+    </message>
+    <message>
+        <source>every window, always</source>
+        <translation>每个窗口，始终</translation>
+    </message>
+    <message>
+        <source>where the cluster runs</source>
+        <translation>集群所在的电脑</translation>
+    </message>
+    <message>
+        <source>Who gets a mail</source>
+        <translation>谁收到邮件</translation>
+    </message>
+    <message>
+        <source>Address of the webhook</source>
+        <translation>Webhook 的地址</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Keep: %1</source>
+        <translation>保存：%1</translation>
+    </message>
+    <message>
+        <source>Send a test</source>
+        <translation>发送测试</translation>
+    </message>
+    <message>
+        <source>Send a test: %1</source>
+        <translation>发送测试：%1</translation>
+    </message>
+    <message>
+        <source>The last alert did not reach everybody. %1</source>
+        <translation>上一次告警没有送达所有人。%1</translation>
+    </message>
+    <message>
+        <source>This is what is kept</source>
+        <translation>保存的就是这个</translation>
+    </message>
+    <message>
+        <source>It is on its way</source>
+        <translation>正在发送</translation>
+    </message>
+    <message>
+        <source>Keep the address first</source>
+        <translation>请先保存地址</translation>
+    </message>
+    <message>
+        <source>There is no address yet</source>
+        <translation>还没有地址</translation>
+    </message>
+    <message>
+        <source>keep where alerts go</source>
+        <translation>保存告警发往何处</translation>
+    </message>
+    <message>
+        <source>Nobody is told on this way.</source>
+        <translation>不经此途径通知任何人。</translation>
+    </message>
+    <message>
+        <source>Kept. A test shows whether it arrives.</source>
+        <translation>已保存。发一次测试，就知道能否送达。</translation>
+    </message>
+    <message>
+        <source>On its way ...</source>
+        <translation>正在发送……</translation>
+    </message>
+    <message>
+        <source>send a test</source>
+        <translation>发送测试</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>when a test was sent, and what came of it</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1: it did not arrive. %2</source>
+        <translation>%1：没有送达。%2</translation>
+    </message>
+    <message>
+        <source>This cluster was restored from a backup, and the original may run on: alerts stay in the windows until you let them out.</source>
+        <translation>该集群由备份恢复而来，原集群可能仍在运行：告警只留在窗口中，直到您让它们发出。</translation>
+    </message>
+    <message>
+        <source>Let alerts out</source>
+        <translation>让告警发出</translation>
+    </message>
+    <message>
+        <source>Let alerts out first</source>
+        <translation>请先让告警发出</translation>
+    </message>
+    <message>
+        <source>let alerts out</source>
+        <translation>让告警发出</translation>
     </message>
 </context>
 <context>
@@ -13876,114 +14043,6 @@ It is kept in the memory of this window alone.</source>
     <message>
         <source>New rule: tell me when something is too much</source>
         <translation>新规则：有什么过多时告诉我</translation>
-    </message>
-</context>
-<context>
-    <name>indoubt::console::watch::ChannelsPane</name>
-    <message>
-        <source>Where alerts go</source>
-        <translation>告警发往何处</translation>
-    </message>
-    <message>
-        <source>a rule chooses among these</source>
-        <translation>规则从中选择</translation>
-    </message>
-    <message>
-        <source>every window, always</source>
-        <translation>每个窗口，始终</translation>
-    </message>
-    <message>
-        <source>where the cluster runs</source>
-        <translation>集群所在的电脑</translation>
-    </message>
-    <message>
-        <source>Who gets a mail</source>
-        <translation>谁收到邮件</translation>
-    </message>
-    <message>
-        <source>Address of the webhook</source>
-        <translation>Webhook 的地址</translation>
-    </message>
-    <message>
-        <source>Keep</source>
-        <translation>保存</translation>
-    </message>
-    <message>
-        <source>Keep: %1</source>
-        <translation>保存：%1</translation>
-    </message>
-    <message>
-        <source>Send a test</source>
-        <translation>发送测试</translation>
-    </message>
-    <message>
-        <source>Send a test: %1</source>
-        <translation>发送测试：%1</translation>
-    </message>
-    <message>
-        <source>The last alert did not reach everybody. %1</source>
-        <translation>上一次告警没有送达所有人。%1</translation>
-    </message>
-    <message>
-        <source>This is what is kept</source>
-        <translation>保存的就是这个</translation>
-    </message>
-    <message>
-        <source>It is on its way</source>
-        <translation>正在发送</translation>
-    </message>
-    <message>
-        <source>Keep the address first</source>
-        <translation>请先保存地址</translation>
-    </message>
-    <message>
-        <source>There is no address yet</source>
-        <translation>还没有地址</translation>
-    </message>
-    <message>
-        <source>keep where alerts go</source>
-        <translation>保存告警发往何处</translation>
-    </message>
-    <message>
-        <source>Nobody is told on this way.</source>
-        <translation>不经此途径通知任何人。</translation>
-    </message>
-    <message>
-        <source>Kept. A test shows whether it arrives.</source>
-        <translation>已保存。发一次测试，就知道能否送达。</translation>
-    </message>
-    <message>
-        <source>On its way ...</source>
-        <translation>正在发送……</translation>
-    </message>
-    <message>
-        <source>send a test</source>
-        <translation>发送测试</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <comment>when a test was sent, and what came of it</comment>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>%1: it did not arrive. %2</source>
-        <translation>%1：没有送达。%2</translation>
-    </message>
-    <message>
-        <source>This cluster was restored from a backup, and the original may run on: alerts stay in the windows until you let them out.</source>
-        <translation>该集群由备份恢复而来，原集群可能仍在运行：告警只留在窗口中，直到您让它们发出。</translation>
-    </message>
-    <message>
-        <source>Let alerts out</source>
-        <translation>让告警发出</translation>
-    </message>
-    <message>
-        <source>Let alerts out first</source>
-        <translation>请先让告警发出</translation>
-    </message>
-    <message>
-        <source>let alerts out</source>
-        <translation>让告警发出</translation>
     </message>
 </context>
 <context>
