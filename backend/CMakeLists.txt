@@ -37,7 +37,7 @@ indoubt_library(storage        LAYERS disk tables search log history ARROWS port
 indoubt_library(storage/backup COMPILE_SOON ARROWS rules storage runtime security)
 
 # The operator API, and the composition root that connects it to nodes, disks and the network.
-indoubt_library(service LAYERS hub host history accounts access convert payments actions settlement alerts grpc
+indoubt_library(service LAYERS hub host history accounts access payments actions settlement alerts convert grpc
                 ARROWS clearing types rules channels view wire rpc transport runtime storage security LIBRARIES gRPC::grpc++_reflection)
 indoubt_library(cluster LAYERS config node repair history control xa ARROWS databases service transport storage runtime)
 

@@ -61,6 +61,8 @@ const Fence kFences[] = {
      "generated code stays behind wire and the services"},
     {"\\.pb\\.h$", "\\.cpp$|^backend/(wire|net/transport|service|client/api)/(?!operator_client\\.h)|^backend/alerts/rules/codec\\.h$|^tests/",
      "a public header shows no generated type"},
+    {"\\.pb\\.h$|^grpc|^google/|^net/transport/|^wire/by_fields\\.h$|^alerts/rules/codec\\.h$", "^(?!backend/service/)|^backend/service/(convert|grpc)/",
+     "the service's logic works on plain values; protobuf and gRPC stay in service/convert and service/grpc"},
     {"^sqlite3\\.h$", "^(backend/storage/|tests/)", "only storage speaks SQLite"},
     {"^zstd\\.h$", "^backend/storage/", "only storage packs what it keeps"},
     {"^utf8proc", "^backend/base/spelling\\.cpp$", "when two texts are the same is said in one place"},
@@ -128,6 +130,12 @@ class ArrowsTest : public QObject {
                 QVERIFY2(!m_graph.reachable(folder).contains(heavy), folder);
     }
 
+    // Together with the fence, this keeps protobuf and gRPC from reaching the logic through another header.
+    void transport_is_the_top_of_the_service() {
+        const QStringList layers = m_graph.libraries["service"].layers;
+        QCOMPARE(layers.mid(layers.size() - 2), QStringList({"convert", "grpc"}));
+    }
+
     void a_wrong_arrow_is_caught() {
         const auto violations = [&](const char* path, const QString& header) {
             return include_violations({{path, {"#include \"" + header + '"'}}}, m_graph).size();
@@ -138,6 +146,7 @@ class ArrowsTest : public QObject {
         QCOMPARE(violations("backend/view/fold/x.cpp", "view/filter/filter.h"), 1);
         QCOMPARE(violations("backend/view/filter/x.cpp", "view/fold/view.h"), 0);
         QCOMPARE(violations("backend/view/filter/x.cpp", "view/advice/evidence.h"), 1);
+        QCOMPARE(violations("backend/service/payments/x.cpp", "service/convert/convert.h"), 1);
         QCOMPARE(violations("backend/cluster/node/x.cpp", "cluster/cluster.h"), 1);
         QCOMPARE(violations("backend/cluster/node/x.cpp", "../cluster.h"), 1);
         QCOMPARE(violations("app/console/ui/theme/x.h", "places/watch/watch_place.h"), 1);
@@ -154,6 +163,8 @@ class ArrowsTest : public QObject {
             {"backend/base/x.h", {"#include <QString>"}},      {"backend/engine/ledger/x.h", {"#include <absl/container/flat_hash_map.h>"}},
             {"backend/engine/runtime/x.h", {"#include <absl/container/btree_map.h>"}}, {"backend/service/x.cpp", {"#include <openssl/rand.h>"}},
             {"backend/view/x.cpp", {"#include <nlohmann/json.hpp>"}}, {"backend/view/x.cpp", {"#include <utf8proc.h>"}},
+            {"backend/service/payments/x.cpp", {"#include \"indoubt/v1/operator.pb.h\""}}, {"backend/service/host/x.h", {"#include <grpcpp/grpcpp.h>"}},
+            {"backend/service/actions/x.cpp", {"#include \"net/transport/status.h\""}},
         };
         for (const SourceFile& file : bad) QVERIFY2(!fence_violations({file}).isEmpty(), qPrintable(file.path));
     }

@@ -6,7 +6,7 @@
 #include "service/actions/node_actions.h"
 #include "service/actions/user_actions.h"
 #include "service/convert/convert.h"
-#include "service/host/coverage.h"
+#include "service/grpc/coverage.h"
 
 namespace indoubt::operators {
 namespace {

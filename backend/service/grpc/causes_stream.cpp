@@ -8,8 +8,8 @@
 #include <unordered_set>
 
 #include "service/convert/convert.h"
-#include "service/host/answer_stream.h"
-#include "service/host/coverage.h"
+#include "service/grpc/answer_stream.h"
+#include "service/grpc/coverage.h"
 #include "service/hub/hub.h"
 #include "view/fold/rejections.h"
 #include "wire/codec.h"

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "service/convert/convert.h"
+#include "service/grpc/answer_stream.h"
+#include "service/grpc/coverage.h"
 #include "service/grpc/reactors.h"
 #include "service/history/point_in_time.h"
-#include "service/host/answer_stream.h"
-#include "service/host/coverage.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {

@@ -9,8 +9,8 @@
 #include "alerts/rules/codec.h"
 #include "service/alerts/rule_trial.h"
 #include "service/convert/convert.h"
+#include "service/grpc/coverage.h"
 #include "service/host/act_parts.h"
-#include "service/host/coverage.h"
 
 namespace indoubt::operators {
 namespace {

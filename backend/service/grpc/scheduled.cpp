@@ -5,8 +5,8 @@
 
 #include "service/actions/scheduled_actions.h"
 #include "service/convert/convert.h"
+#include "service/grpc/coverage.h"
 #include "service/history/past.h"
-#include "service/host/coverage.h"
 #include "view/filter/scheduled_filter.h"
 
 namespace indoubt::operators {

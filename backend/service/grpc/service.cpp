@@ -12,7 +12,7 @@
 #include "service/convert/attempts.h"
 #include "service/convert/convert.h"
 #include "service/convert/users_file.h"
-#include "service/host/coverage.h"
+#include "service/grpc/coverage.h"
 #include "service/grpc/given_orders.h"
 #include "service/history/keyframes.h"
 #include "service/history/last_fold.h"

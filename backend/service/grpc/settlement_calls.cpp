@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/grpc/settlement_calls.h"
 
-#include "payments/clearing/accounts.h"
+#include "events/clearing_leg.h"
 #include "payments/clearing/bank_filter.h"
 #include "service/convert/convert.h"
+#include "service/grpc/coverage.h"
 #include "service/host/act_parts.h"
-#include "service/host/coverage.h"
 
 namespace indoubt::operators {
 namespace {

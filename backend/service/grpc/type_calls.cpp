@@ -3,8 +3,8 @@
 
 #include "payments/types/request_limits.h"
 #include "service/convert/convert.h"
+#include "service/grpc/coverage.h"
 #include "service/host/act_parts.h"
-#include "service/host/coverage.h"
 #include "service/payments/type_checks.h"
 #include "view/filter/row_filter.h"
 #include "wire/codec.h"

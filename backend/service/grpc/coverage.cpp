@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "service/host/coverage.h"
+#include "service/grpc/coverage.h"
 
 #include <algorithm>
 
