@@ -2,15 +2,16 @@
 #include "events/at_server.h"
 
 #include <algorithm>
-#include <charconv>
 #include <initializer_list>
 #include <utility>
+
+#include "events/note_phrases.h"
 
 namespace indoubt::events {
 
 namespace {
 
-constexpr std::string_view lead = "asked the server: ";
+constexpr std::string_view lead = phrase::asked_server;
 constexpr std::string_view forgot = " does not remember how it ended)";
 constexpr std::size_t waiters_most = 20;  // in one event; there may be hundreds
 
@@ -29,34 +30,6 @@ std::string line_of(std::string_view key, std::initializer_list<std::string_view
     return line;
 }
 
-std::string_view cut(std::string_view& rest, char at) {
-    const std::string_view piece = rest.substr(0, rest.find(at));
-    rest.remove_prefix(std::min(rest.size(), piece.size() + 1));
-    return piece;
-}
-
-std::string field_of(std::string_view& line) {
-    const std::string_view written = cut(line, '\t');
-    std::string field;
-    for (std::size_t i = 0; i < written.size(); ++i) {
-        if (written[i] != '\\' || i + 1 == written.size()) {
-            field += written[i];
-            continue;
-        }
-        const char c = written[++i];
-        field += c == 't' ? '\t' : c == 'n' ? '\n' : c;
-    }
-    return field;
-}
-
-template <class Number>
-Number number_of(std::string_view& line) {
-    const std::string field = field_of(line);
-    Number number = 0;
-    std::from_chars(field.data(), field.data() + field.size(), number);
-    return number;
-}
-
 std::string title_of(const std::vector<AtServer>& branches) {
     std::size_t tables = 0, waiters = 0;
     bool looked = true;
@@ -71,41 +44,6 @@ std::string title_of(const std::vector<AtServer>& branches) {
                                              : std::to_string(waiters) + " sessions wait for it";
     if (tables == 0) return std::string(lead) + waits;
     return std::string(lead) + (tables == 1 ? "1 table is locked" : std::to_string(tables) + " tables are locked") + ", " + waits;
-}
-
-void read_line(std::string_view line, std::vector<AtServer>& branches) {
-    const std::string_view key = cut(line, '\t');
-    if (key == "branch") {
-        AtServer& one = branches.emplace_back();
-        one.database = field_of(line);
-        one.owner = field_of(line);
-        return;
-    }
-    if (branches.empty()) return;
-    AtServer& one = branches.back();
-    if (key == "age") one.age_ms = number_of<std::int64_t>(line);
-    if (key == "vacuum") one.dead_rows_of = number_of<std::uint64_t>(line);
-    if (key == "undo") one.keeps_undo = true;
-    if (key == "unknown") one.looked = false;
-    if (key == "locked") {
-        AtServer::Table& table = one.tables.emplace_back(AtServer::Table{field_of(line), {}});
-        if (!line.empty()) table.rows = number_of<std::uint64_t>(line);
-    }
-    if (key == "waits") {
-        AtServer::Waiter& waiter = one.waiters.emplace_back();
-        waiter.session = field_of(line);
-        waiter.user = field_of(line);
-        if (line.starts_with('\t'))
-            cut(line, '\t');
-        else
-            waiter.waits_ms = number_of<std::int64_t>(line);
-        waiter.query = field_of(line);
-    }
-    if (key == "more") one.more_wait = number_of<std::uint64_t>(line);
-    if (key == "connected") one.connected.push_back(field_of(line));
-    if (key == "missing") one.missing.push_back(field_of(line));
-    if (key == "commit") one.commit = field_of(line);
-    if (key == "rollback") one.rollback = field_of(line);
 }
 
 }  // namespace
@@ -140,20 +78,21 @@ std::string text(const std::vector<AtServer>& branches) {
     return all;
 }
 
-std::vector<AtServer> at_server_of(std::string_view text) {
-    std::vector<AtServer> branches;
-    if (!text.starts_with(lead)) return branches;
-    cut(text, '\n');
-    while (!text.empty()) read_line(cut(text, '\n'), branches);
-    return branches;
-}
-
 std::string by_word(const std::string& reason, const std::string& server) { return reason + " (" + server + std::string(forgot); }
 
 ByWord by_word_of(const std::string& reason) {
     const std::size_t open = reason.rfind(" (");
     if (open == std::string::npos || !reason.ends_with(forgot) || open + 2 + forgot.size() > reason.size()) return {reason, {}};
     return {reason.substr(0, open), reason.substr(open + 2, reason.size() - forgot.size() - open - 2)};
+}
+
+ServerReport report_of(std::vector<AtServer> branches) {
+    for (AtServer& one : branches) {
+        if (one.waiters.size() <= waiters_most) continue;
+        one.more_wait += one.waiters.size() - waiters_most;
+        one.waiters.resize(waiters_most);
+    }
+    return {std::move(branches)};
 }
 
 std::string without_ages(const std::vector<AtServer>& branches) {

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a database server tells of another program's transaction that is prepared there, for whoever reads of it: in which database, what it
-// has locked, who waits for it, and the commands that settle it. An event carries it as the text of a note. Its first line is the event's
-// title; then comes a line for each fact.
+// What a database server reports about another program's prepared transaction: its database, its locks, the sessions that wait for it, and
+// the commands that resolve it. An event carries the report in Note::at_server and, for released clients, as text: a title, then a line per
+// fact.
 #pragma once
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace indoubt::events {
@@ -37,8 +36,15 @@ struct AtServer {
     friend bool operator==(const AtServer&, const AtServer&) = default;
 };
 
+struct ServerReport {
+    std::vector<AtServer> branches;
+    bool inferred = false;  // it was read from the text of an older event, and is never encoded
+    friend bool operator==(const ServerReport&, const ServerReport&) = default;
+};
+// Names the first waiting sessions of each branch, and counts the others.
+ServerReport report_of(std::vector<AtServer> branches);
+
 std::string text(const std::vector<AtServer>& branches);
-std::vector<AtServer> at_server_of(std::string_view text);  // empty: the note says something else
 
 // The text without what changes by itself while time passes.
 std::string without_ages(const std::vector<AtServer>& branches);

@@ -54,6 +54,8 @@ enum class EventKind : std::uint8_t {
 inline constexpr int event_kinds = 36;
 std::string_view word(EventKind kind);
 
+struct ServerReport;
+
 struct Note {
     std::string text;
     std::string account;
@@ -73,6 +75,7 @@ struct Note {
     std::vector<Enrolled> enrolled;
     std::shared_ptr<const OperatorNote> order;
     std::vector<Xid> others;           // wait: everybody in the way, `other` the first of them; empty: it alone
+    std::shared_ptr<const ServerReport> at_server;  // note: what a database server reports (events/at_server.h)
     friend bool operator==(const Note& a, const Note& b);
 };
 

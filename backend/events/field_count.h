@@ -39,7 +39,9 @@ constexpr std::size_t listed() {
     visit_fields(members, Somewhere<T>::value);
     return members.count;
 }
-template <class T>
-inline constexpr bool whole = takes<T>(std::make_index_sequence<listed<T>()>()) && !takes<T>(std::make_index_sequence<listed<T>() + 1>());
+// `Unlisted`: the number of members that exist only in memory.
+template <class T, std::size_t Unlisted = 0>
+inline constexpr bool whole = takes<T>(std::make_index_sequence<listed<T>() + Unlisted>()) &&
+                              !takes<T>(std::make_index_sequence<listed<T>() + Unlisted + 1>());
 
 }  // namespace indoubt::events

@@ -16,10 +16,16 @@ static_assert(whole<Message>);
 static_assert(whole<Envelope>);
 static_assert(whole<AccountLine> && whole<ClusterShape::Member> && whole<ClusterShape> && whole<OperatorNote> && whole<Span> &&
               whole<Parking>);
+static_assert(whole<ApprovalRequest> && whole<Expiry> && whole<Rejection> && whole<Alert> && whole<NoteFacts, 1>);
+static_assert(whole<AtServer::Table> && whole<AtServer::Waiter> && whole<AtServer> && whole<ServerReport, 1>);
 static_assert(whole<Record>);
 static_assert(whole<Note>);
 static_assert(whole<Event>);
 
+bool operator==(const NoteFacts& a, const NoteFacts& b) {
+    static const NoteFacts absent;
+    return same(a.inferred ? absent : a, b.inferred ? absent : b);
+}
 bool operator==(const LogEntry& a, const LogEntry& b) { return same(a, b); }
 bool operator==(const Message& a, const Message& b) { return same(a, b); }
 bool operator==(const Record& a, const Record& b) { return same(a, b, a.at_ns); }

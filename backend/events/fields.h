@@ -6,13 +6,15 @@
 //
 // Visitor vocabulary: kind (an enum without a zero), word (an enum whose zero is "none"), number, zigzag, plain (varints),
 // fixed (8 bytes), flag, node, currency, name (<= text_bytes_max), beginning and rest (a name
-// that may be longer: older programs read its beginning, and skip the rest), text (free text), bytes, part (left out when it equals a
-// fresh T), list, shared (left out when null), payload. A function behind a field says when it is written although it could be left out.
+// that may be longer: older programs read its beginning, and skip the rest), text (free text), texts (a list of them), bytes,
+// optional (a varint that may be absent), part (left out when it equals a fresh T), list, shared (left out when null), payload. A function
+// behind a field says when it is written although it could be left out.
 #pragma once
 #include <type_traits>
 
 #include "base/limits.h"
 #include "events/event.h"
+#include "events/legacy_notes.h"
 
 namespace indoubt::base {
 
@@ -219,6 +221,47 @@ constexpr void visit_fields(V& v, In<V, ClusterShape>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, ApprovalRequest>& x) {
+    v.kind(1, "kind", x.kind, static_cast<int>(OrderKind::compensate));
+    v.node(2, "branch", x.branch);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Expiry>& x) {
+    v.fixed(1, "asked_hlc", x.asked_hlc);
+    v.text(2, "changed", x.changed);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Rejection>& x) {
+    v.name(1, "action", x.action);
+    v.number(2, "number", x.number);
+    v.flag(3, "bulk", x.bulk);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, Alert>& x) {
+    v.name(1, "rule", x.rule);
+    v.fixed(2, "since_ns", x.since_ns);
+    v.flag(3, "firing", x.firing);
+    v.text(4, "text", x.text);
+    v.text(5, "filter", x.filter);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, NoteFacts>& x) {
+    v.word(1, "kind", x.kind, 255);  // a newer version may add kinds
+    v.text(2, "comment", x.comment);
+    v.part(3, "request", x.request);
+    v.name(4, "approved_by", x.approved_by);
+    v.name(5, "previous_owner", x.previous_owner);
+    v.texts(6, "informed", x.informed);
+    v.part(7, "expiry", x.expiry);
+    v.part(8, "rejection", x.rejection);
+    v.part(9, "alert", x.alert);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, OperatorNote>& x) {
     v.name(1, "actor", x.actor);
     v.text(2, "reason", x.reason);
@@ -229,6 +272,7 @@ constexpr void visit_fields(V& v, In<V, OperatorNote>& x) {
     v.text(7, "evidence", x.evidence);
     v.flag(8, "owner", x.owner);
     v.fixed(9, "look_again_ns", x.look_again_ns);
+    v.part(10, "facts", x.facts);
 }
 
 template <class V>
@@ -274,6 +318,42 @@ constexpr void visit_fields(V& v, In<V, Record>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, AtServer::Table>& x) {
+    v.text(1, "name", x.name);
+    v.optional(2, "rows", x.rows);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, AtServer::Waiter>& x) {
+    v.text(1, "session", x.session);
+    v.text(2, "user", x.user);
+    v.text(3, "query", x.query);
+    v.optional(4, "waits_ms", x.waits_ms);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, AtServer>& x) {
+    v.text(1, "database", x.database);
+    v.text(2, "owner", x.owner);
+    v.optional(3, "age_ms", x.age_ms);
+    v.number(4, "dead_rows_of", x.dead_rows_of);
+    v.flag(5, "keeps_undo", x.keeps_undo);
+    v.flag(6, "looked", x.looked);
+    v.list(7, "tables", x.tables, entries_most);
+    v.list(8, "waiters", x.waiters, entries_most);
+    v.number(9, "more_wait", x.more_wait);
+    v.texts(10, "connected", x.connected);
+    v.texts(11, "missing", x.missing);
+    v.text(12, "commit", x.commit);
+    v.text(13, "rollback", x.rollback);
+}
+
+template <class V>
+constexpr void visit_fields(V& v, In<V, ServerReport>& x) {
+    v.list(1, "branches", x.branches, entries_most);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, Note>& x) {
     v.text(1, "text", x.text);
     v.name(2, "account", x.account);
@@ -293,6 +373,7 @@ constexpr void visit_fields(V& v, In<V, Note>& x) {
     v.list(16, "enrolled", x.enrolled, nodes_most);
     v.shared(17, "order", x.order);
     v.list(18, "others", x.others, base::limits::lock_waiters_max);
+    v.shared(19, "at_server", x.at_server);
 }
 
 template <class V>
@@ -324,8 +405,18 @@ inline void blank(ClusterShape& x) {
     x.name.clear();
     x.environment.clear();
 }
+inline void blank(Alert& x) { x.firing = false; }
+inline void blank(AtServer& x) { x.looked = false; }
 inline void blank(Record& x) { x.kind = RecordKind{}; }
 inline void blank(Event& x) { x.kind = EventKind{}; }
+
+// Older logs and daemons have only the sentences, so the typed facts are inferred from them.
+inline void after_decoding(OperatorNote& x) {
+    if (x.facts == NoteFacts{}) x.facts = legacy_facts(x);
+}
+inline void after_decoding(Note& x) {
+    if (!x.at_server && !x.text.empty()) x.at_server = legacy_server_report(x.text);
+}
 
 // The first required field that is missing after a decode; null: none.
 inline const char* missing(const EventRef& x) { return x.node.empty() ? "node" : nullptr; }
@@ -356,6 +447,8 @@ struct ByType {
     constexpr void beginning(int number, const char* name, auto& x) { self().field(number, name, x); }
     constexpr void rest(int, const char*, auto&) {}
     constexpr void text(int number, const char* name, auto& x) { self().field(number, name, x); }
+    constexpr void texts(int number, const char* name, auto& x) { self().field(number, name, x); }
+    constexpr void optional(int number, const char* name, auto& x) { self().field(number, name, x); }
     constexpr void bytes(int number, const char* name, auto& x) { self().field(number, name, x); }
     constexpr void part(int number, const char* name, auto& x) { self().field(number, name, x); }
     constexpr void part(int number, const char* name, auto& x, const auto&) { self().field(number, name, x); }

@@ -19,7 +19,7 @@ enum class OrderKind : std::uint8_t {
     claim = 9,             // the actor works on it
     unmask = 10,           // the actor sees names and accounts in full; of no payment
     release_claim = 11,    // the actor no longer works on it
-    approve_request = 12,  // a second person agrees to a forced outcome that somebody has asked for (events/approval.h)
+    approve_request = 12,  // a second person agrees to a forced outcome that somebody has asked for (events/note_facts.h)
     decline_request = 13,  // and here disagrees; or whoever has asked for it withdraws it
     compensate = 14,       // a branch that was forced against the decision books what was decided
     // The service makes one of these of `deliver`: a node is told which decision it is. No client sends them.

@@ -62,7 +62,7 @@ std::vector<NodeId> ClusterShape::managers() const {
 
 std::size_t rough_bytes(const Record& record) {
     std::size_t bytes = 400 + record.text.size() + record.idempotency_key.size();
-    if (record.order) bytes += 200 + record.order->reason.size();
+    if (record.order) bytes += 200 + 2 * record.order->reason.size();
     if (!record.payment) return bytes;
     const Payment& payment = *record.payment;
     for (const ReferenceKind& kind : reference_kinds) bytes += (payment.refs.*kind.text).size();

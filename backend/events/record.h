@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "events/message.h"
+#include "events/note_facts.h"
 #include "events/scheduling.h"
 
 namespace indoubt::events {
@@ -119,6 +120,7 @@ struct OperatorNote {
     std::string evidence = {};  // what was on disk of the payment when a forced outcome was asked for or approved (view/fold/force_request.h)
     bool owner = false;         // asked for or approved with the cluster's own token, whatever name it gave
     std::int64_t look_again_ns = 0;  // a remark: when somebody should look at the payment again; 0: as it was, look_no_more: never
+    NoteFacts facts = {};            // what programs read; the strings above are rendered from it (events/notes.h). Not hashed
     static constexpr std::int64_t look_no_more = -1;
     friend bool operator==(const OperatorNote&, const OperatorNote&) = default;
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One line of words for one event. Accounts are masked here: titles go into logs, exports and presentations.
 #include "events/event.h"
-#include "events/hand_over.h"
+#include "events/notes.h"
 #include "events/lock_blockers.h"
 #include "events/visit_payload.h"
 

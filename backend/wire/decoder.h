@@ -6,6 +6,7 @@
 #pragma once
 #include <algorithm>
 #include <cstring>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -20,9 +21,11 @@ struct Failure {
     void inside(std::size_t index) { path = "[" + std::to_string(index) + "]" + (path.empty() ? "" : "." + path); }
 };
 
-// What an empty message means, and what it must not lack: events/fields.h says it of the structs that need it.
+// What an empty message means, what is derived from it, and what it must not lack: events/fields.h says it of the structs that need it.
 template <class T>
 void blank(T&) {}
+template <class T>
+void after_decoding(T&) {}
 template <class T>
 const char* missing(const T&) { return nullptr; }
 
@@ -47,6 +50,7 @@ class Decoder {
         }
         if (m_field == failed) return false;
         if (const char* name = missing(value)) fail(name, "is missing");
+        after_decoding(value);
         return m_field != failed;
     }
 
@@ -119,6 +123,19 @@ class Decoder {
     }
     void text(std::uint32_t number, const char* name, std::string& value) {
         while (m_field == number) take_text(name, value, free_text_bytes_max);
+    }
+    void texts(std::uint32_t number, const char* name, std::vector<std::string>& values) {
+        while (m_field == number) {
+            if (values.size() >= events::entries_most) return fail(name, "has more than " + std::to_string(events::entries_most) + " entries");
+            take_text(name, values.emplace_back(), free_text_bytes_max);
+        }
+    }
+    template <class T>
+    void optional(std::uint32_t number, const char* name, std::optional<T>& value) {
+        while (m_field == number) {
+            std::uint64_t raw = 0;
+            if (take_varint(name, raw)) value = static_cast<T>(raw);
+        }
     }
     void bytes(std::uint32_t number, const char* name, std::string& value) {
         while (m_field == number) {

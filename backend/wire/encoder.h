@@ -4,6 +4,7 @@
 // Format: https://protobuf.dev/programming-guides/encoding
 #pragma once
 #include <cstring>
+#include <optional>
 #include <string>
 
 #include "base/utf8.h"
@@ -74,6 +75,16 @@ class Encoder {
         string_field(number, std::string_view(value).substr(base::beginning(value, base::limits::text_bytes_max).size()));
     }
     void text(std::uint32_t number, const char*, const std::string& value) { string_field(number, value); }
+    void texts(std::uint32_t number, const char*, const std::vector<std::string>& values) {
+        for (const std::string& value : values) write_string(number, value);
+    }
+    template <class T>
+    void optional(std::uint32_t number, const char*, const std::optional<T>& value) {
+        if (!value) return;
+        room(16);
+        tag(number, 0);
+        varint(static_cast<std::uint64_t>(*value));
+    }
     void bytes(std::uint32_t number, const char*, const std::string& value) { string_field(number, value); }
 
     template <class T>
@@ -90,6 +101,8 @@ class Encoder {
     }
     template <class T>
     void shared(std::uint32_t number, const char*, const std::shared_ptr<const T>& value) {
+        if constexpr (requires { value->inferred; })
+            if (value && value->inferred) return;  // the event keeps the bytes that it was stored with
         if (value) nested(number, *value);
     }
     template <class T>
@@ -128,7 +141,9 @@ class Encoder {
         m_at += 8;
     }
     void string_field(std::uint32_t number, std::string_view value) {
-        if (value.empty()) return;
+        if (!value.empty()) write_string(number, value);
+    }
+    void write_string(std::uint32_t number, std::string_view value) {
         room(16 + value.size());
         tag(number, 2);
         varint(value.size());

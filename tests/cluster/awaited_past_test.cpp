@@ -8,11 +8,11 @@
 #include "cluster/history/given_orders.h"
 #include "cluster/left_log.h"
 #include "cluster/node_files.h"
-#include "events/hand_over.h"
-#include "events/informed_note.h"
+#include "events/notes.h"
 #include "events/order.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 
 using namespace indoubt;
 
@@ -464,10 +464,10 @@ class AwaitedPastTest : public QObject {
             order.actor = "ana";
             order.action = events::word(kind);
             order.reason = text;
-            return order;
+            return tests::typed(order);
         };
         for (std::uint64_t i = 1; i <= 3; ++i) write("T", i, note(events::OrderKind::claim));
-        write("A", 2, events::release_as_written(note(events::OrderKind::release_claim)));  // T was down
+        write("A", 2, note(events::OrderKind::release_claim));  // T was down
         write("T", 3, note(events::OrderKind::note, events::informed_note({"Your payment went through."})));
         auto later = note(events::OrderKind::note, "the bank calls back");
         later.look_again_ns = 1'000'000;
@@ -476,7 +476,7 @@ class AwaitedPastTest : public QObject {
         write("T", 6, later);
         write("T", 6, note(events::OrderKind::release_claim));  // before its time has come: the reminder stays with the payment
         write("T", 7, note(events::OrderKind::claim));
-        write("T", 7, events::release_as_written(note(events::OrderKind::release_claim, "Ben takes it")));
+        write("T", 7, note(events::OrderKind::release_claim, "Ben takes it"));
         std::reverse(orders.begin(), orders.end());
         const std::map<base::Xid, std::int64_t> awaited{{xid(1), 0}, {xid(3), 104}, {xid(4), 0}, {xid(6), 0}, {xid(7), 0}};
         QVERIFY(cluster::awaited_by(orders) == awaited);

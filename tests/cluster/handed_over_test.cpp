@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A claim that goes from one person to another: who may, what the other one reads, and who is told what when two act at once.
-#include "events/hand_over.h"
 #include "events/order.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
@@ -75,8 +74,8 @@ class HandedOverTest : public QObject {
             if (one.action.starts_with("refused: "))
                 ++refused;
             else if (one.action != "pay" && one.action != "open accounts") {
-                reported.push_back(one.actor + " " + one.action + " " + events::take_over_of(one.reason).why);
-                if (reported.size() == 1) taken_from = events::take_over_of(one.reason).from;
+                reported.push_back(one.actor + " " + one.action + " " + one.facts.comment);
+                if (reported.size() == 1) taken_from = one.facts.previous_owner;
             }
         QCOMPARE(reported,
                  (std::vector<std::string>{"ana claim Ben is at lunch", "ben claim ", "ana release claim my shift ends", "ana claim "}));

@@ -8,7 +8,7 @@
 #include "base/reason_code.h"
 #include "cluster/node_files.h"
 #include "engine/runtime/core.h"
-#include "events/approval.h"
+#include "events/notes.h"
 #include "net/security/token.h"
 #include "storage/log/sqlite_log.h"
 #include "support/fake_clock.h"
@@ -201,7 +201,7 @@ class UsersTest : public QObject {
             xid, [](const view::Transaction& t) { return t.branch(NodeId::of("A"))->heuristic == events::Heuristic::rollback; }));
         const auto forced = fixture.live.show(xid);
         QCOMPARE(forced->order->actor, std::string("Ana Ruiz"));
-        QCOMPARE(events::approved_of(forced->order->reason).by, std::string("Ben Roth"));
+        QCOMPARE(forced->order->facts.approved_by, std::string("Ben Roth"));
         QCOMPARE(forced->request->ended_by, std::string("Ben Roth"));
         const auto reported = ana->order(first);  // the very same call once more
         QVERIFY2(reported && reported->text == "done: Ben Roth has approved it", text_of(reported).c_str());

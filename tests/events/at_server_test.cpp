@@ -2,6 +2,7 @@
 #include "events/at_server.h"
 
 #include "events/event.h"
+#include "events/legacy_notes.h"
 #include "support/test_main.h"
 
 using namespace indoubt::events;
@@ -25,8 +26,8 @@ class AtServerTest : public QObject {
         nothing.keeps_undo = true;
         nothing.looked = false;
         const std::vector<AtServer> all{shop, nothing};
-        QVERIFY(at_server_of(text(all)) == all);
-        QVERIFY(at_server_of("a remark of somebody").empty());
+        QVERIFY(legacy_server_report(text(all))->branches == all);
+        QVERIFY(!legacy_server_report("a remark of somebody"));
     }
 
     void who_has_said_how_it_ended_comes_back() {
@@ -63,7 +64,8 @@ class AtServerTest : public QObject {
         for (int i = 0; i < 300; ++i) shop.waiters.push_back({std::to_string(i), "ana", "SELECT 1", i});
         const std::string evidence = text({shop});
         QVERIFY(evidence.starts_with("asked the server: 300 sessions wait for it\n"));
-        const auto known = at_server_of(evidence);
+        const auto known = report_of({shop}).branches;
+        QVERIFY(legacy_server_report(evidence)->branches == known);
         QCOMPARE(known.front().waiters.size() + known.front().more_wait, std::size_t{300});
         QVERIFY(known.front().waiters.size() <= 20);
         QCOMPARE(text(known), evidence);

@@ -8,6 +8,7 @@
 #include "net/transport/status.h"
 #include "service/actions/once.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 
 using namespace indoubt;
 using base::ErrorCode;
@@ -48,7 +49,7 @@ events::Event note_at_the_coordinator(std::uint64_t number) {
     auto record = std::make_shared<events::Record>();
     record->kind = events::RecordKind::order;
     record->xid = {NodeId::of("T"), 1, number};
-    record->order = std::make_shared<const events::OperatorNote>(events::OperatorNote{"Ana", "she calls back", {}, "note", "once"});
+    record->order = std::make_shared<const events::OperatorNote>(tests::typed({"Ana", "she calls back", {}, "note", "once"}));
     events::Event event;
     event.node = NodeId::of("T");
     event.lsn = 9;

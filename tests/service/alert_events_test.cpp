@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // An alert is an order in a log. Whoever folds events knows it, whether they heard it ring or were told the state long after.
-#include "events/alert.h"
+#include "events/legacy_notes.h"
+#include "events/notes.h"
 #include "service/hub/folded.h"
 #include "support/test_main.h"
 #include "view/fold/cause_text.h"
@@ -36,7 +37,7 @@ class AlertEventsTest : public QObject {
         for (const char* filter : {"", "party:\"a; it counts b\"", "account:471108 not state:aborted"})
             for (const bool firing : {true, false}) {
                 const events::Alert alert{"many refusals", 17, firing, "25 % of 40 payments were refused within 5 min", filter};
-                QCOMPARE(events::alert_of(events::note_of(alert)).value(), alert);
+                QCOMPARE(events::legacy_facts(events::note_of(alert)).alert, alert);
             }
         QVERIFY(!events::alert_of({"ana", "the customer called", "", "note", "17", 0}));
         QVERIFY(!events::alert_of({"ana", "", "", "alert", "17", 0}));

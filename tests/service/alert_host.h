@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <set>
 
-#include "events/alert.h"
+#include "events/notes.h"
 #include "service/fake_host.h"
 
 namespace indoubt::tests {

@@ -5,7 +5,7 @@
 #include <map>
 #include <mutex>
 
-#include "events/approval.h"
+#include "events/notes.h"
 #include "service/host/host.h"
 #include "support/fake_clock.h"
 #include "support/transfer.h"

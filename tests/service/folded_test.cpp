@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "support/test_main.h"
+#include "support/typed_note.h"
 #include "view/fold/awaited.h"
 #include "view/fold/retries.h"
 #include "view/script.h"
@@ -119,7 +120,7 @@ class FoldedTest : public QObject {
             record.xid = s.xid(1);
             events::OperatorNote note{"ana", "call her back", "", "note", "", 0};
             note.look_again_ns = look_again_ns;
-            record.order = std::make_shared<events::OperatorNote>(std::move(note));
+            record.order = std::make_shared<events::OperatorNote>(tests::typed(note));
             s.append(s.T, std::move(record));
             s.sync(s.T);
         };
@@ -150,7 +151,7 @@ class FoldedTest : public QObject {
         Script s;
         Folded folded;
         const auto pay = s.payment("INV-1", 1000);
-        const auto claim = std::make_shared<events::OperatorNote>(events::OperatorNote{"ana", "", "", "claim", "", 0});
+        const auto claim = std::make_shared<events::OperatorNote>(tests::typed({"ana", "", "", "claim", "", 0}));
         for (std::uint64_t i = 1; i <= view::awaited_most + 5; ++i) {
             s.begin(s.xid(i), pay);
             events::Record record;

@@ -7,6 +7,7 @@
 #include "storage/log_support.h"
 #include "storage/tables/sqlite.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 
 namespace indoubt {
 
@@ -98,7 +99,7 @@ class OrderIndexTest : public QObject {
             auto record = std::make_shared<events::Record>();
             record->kind = events::RecordKind::order;
             record->xid = event->xid = xid;
-            record->order = std::make_shared<const events::OperatorNote>(events::OperatorNote{"ana", "because", "", action, "", 0});
+            record->order = std::make_shared<const events::OperatorNote>(tests::typed({"ana", "because", "", action, "", 0}));
             event->payload = events::RecordPtr(std::move(record));
             log.log().append(event, true);
         };

@@ -44,6 +44,15 @@ class RandomFields : public events::ByType<RandomFields> {
         x = some_text(maybe() ? base::limits::text_bytes_max : base::limits::reference_bytes_max);
     }
     void text(int, const char*, std::string& x) { x = some_text(base::limits::reason_bytes_max); }
+    void texts(int, const char*, std::vector<std::string>& x) {
+        x.resize(m_random.below(3));
+        for (std::string& one : x) one = some_text(base::limits::text_bytes_max);
+    }
+    template <class T>
+    void optional(int, const char*, std::optional<T>& x) {
+        x.reset();
+        if (maybe()) set(x.emplace());
+    }
     void bytes(int, const char*, std::string& x) {
         x.clear();
         if (maybe())

@@ -2,6 +2,7 @@
 #include "view/audit/bulk_actions.h"
 
 #include "support/test_main.h"
+#include "support/typed_note.h"
 
 using namespace indoubt;
 using view::GivenOrder;
@@ -43,6 +44,7 @@ class BulkActionsTest : public QObject {
             orders.push_back(deliver(payment, "T", "refused/k"));
             orders.back().action = "refused: deliver";
             orders.back().result = "refused";
+            tests::add_facts(orders.back());
         }
         const auto bulk_actions = view::bulk_actions_in(orders);
         QCOMPARE(bulk_actions.size(), std::size_t{2});
@@ -56,6 +58,7 @@ class BulkActionsTest : public QObject {
         for (GivenOrder& order : orders) order.action = "refused: deliver";
         orders[0].reason = "number 300 of one order for many payments, of which not all are written down: it is over";
         orders[1].reason = "number 128 of one order for many payments, of which not all are written down: it is over";
+        for (GivenOrder& order : orders) tests::add_facts(order);
         const auto bulk_actions = view::bulk_actions_in(orders);
         QCOMPARE(bulk_actions.size(), std::size_t{1});
         QCOMPARE(bulk_actions[0].all, std::size_t{300});
@@ -66,6 +69,7 @@ class BulkActionsTest : public QObject {
         std::vector<GivenOrder> orders{deliver(5, "T", "refused/k")};
         orders[0].action = "refused: deliver";
         orders[0].reason = "number 300 of one order for many payments, of which not all are written down: it is over";
+        tests::add_facts(orders[0]);
         const auto bulk_actions = view::bulk_actions_in(orders);
         QCOMPARE(bulk_actions.size(), std::size_t{1});
         QCOMPARE(view::subject_of(bulk_actions[0]), std::string("300 payments, 1 listed: 120.00 EUR"));
@@ -73,6 +77,7 @@ class BulkActionsTest : public QObject {
     void what_a_person_writes_is_no_count() {
         std::vector<GivenOrder> orders{deliver(1, "B", "k"), deliver(2, "B", "k")};
         for (GivenOrder& order : orders) order.reason = "number 9000 of one order for many payments, of which I know two";
+        for (GivenOrder& order : orders) tests::add_facts(order);
         const auto bulk_actions = view::bulk_actions_in(orders);
         QCOMPARE(bulk_actions.size(), std::size_t{1});
         QCOMPARE(bulk_actions[0].all, std::size_t{2});

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Payments by what they wait for: cause:ID, or how the id begins.
-#include "events/alert.h"
+#include "events/notes.h"
 #include "support/test_main.h"
 #include "view/filter/archive_query.h"
 #include "view/filter/filter.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which cause stands first: what holds up most payments, then rules that ring, then what hurts nobody. And what a cause says of its
 // payments: what else they wait for, how they end, and whether a node is silent.
-#include "events/alert.h"
+#include "events/notes.h"
 #include "support/test_main.h"
 #include "view/fold/cause_text.h"
 #include "view/fold/obstacles.h"

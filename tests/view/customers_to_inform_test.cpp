@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A payment is over for the banks before it is for its customer: whoever has claimed it has it until they have told them.
-#include "events/hand_over.h"
-#include "events/informed_note.h"
+#include "events/notes.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 #include "view/filter/filter.h"
 #include "view/fold/awaited.h"
 #include "view/script.h"
@@ -30,8 +30,7 @@ struct Claimed {
         record.xid = xid;
         events::OperatorNote note{actor, reason, "", action, "", 0};
         note.look_again_ns = look_again_ns;
-        if (note.action == "release claim") note = events::release_as_written(std::move(note));
-        record.order = std::make_shared<events::OperatorNote>(std::move(note));
+        record.order = std::make_shared<events::OperatorNote>(tests::typed(note));
         s.append(s.T, std::move(record));
         s.sync(s.T);
     }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/fold/force_request.h"
 
-#include "events/approval_expiry.h"
+#include "events/notes.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 #include "view/filter/filter.h"
 #include "view/script.h"
 
@@ -25,7 +26,7 @@ struct Asked {
         s.all_yes(xid, pay);
         s.sync(s.T);  // its BEGIN is on disk
         s.crash(s.T);
-        order(s.A, "ana", events::text(events::Asked{OrderKind::force_rollback, s.A}), facts());
+        order(s.A, "ana", "ask to force ROLLBACK at A", facts());
     }
     View view() const { return fold(s.log); }
     std::string facts() const {
@@ -39,7 +40,7 @@ struct Asked {
         record.xid = xid;
         events::OperatorNote note{actor, "the customer waits", "CASE-7", action, "key", 0};
         note.evidence = evidence;
-        record.order = std::make_shared<events::OperatorNote>(std::move(note));
+        record.order = std::make_shared<events::OperatorNote>(tests::typed(note));
         s.append(node, std::move(record));
         s.sync(node);
     }
@@ -77,7 +78,7 @@ class ForceRequestTest : public QObject {
     void notes_claims_and_refused_orders_are_no_facts() {
         Asked asked;
         for (const char* action : {"note", "claim", "retry"}) asked.order(asked.s.B, "ben", action);
-        asked.order(asked.s.B, "ana", events::refused_action("approve"));
+        asked.order(asked.s.B, "ana", "refused: approve");
         QVERIFY(asked.request().stands());
         QCOMPARE(asked.view().find(asked.xid)->order->action, std::string("retry"));
     }
@@ -132,7 +133,7 @@ class ForceRequestTest : public QObject {
         QVERIFY(!invalidated.stands());
         crashes ? asked.s.restart(asked.s.C) : asked.s.resume(asked.s.C);
         QVERIFY(asked.request() == invalidated);
-        asked.order(asked.s.A, "ana", events::text(events::Asked{OrderKind::force_rollback, asked.s.A}), asked.facts());
+        asked.order(asked.s.A, "ana", "ask to force ROLLBACK at A", asked.facts());
         QVERIFY(asked.request().stands());  // who still wants it has asked again
     }
     // After a restart of the whole cluster nobody knows any more that C was down.
@@ -145,14 +146,14 @@ class ForceRequestTest : public QObject {
         QCOMPARE(asked.view().find(asked.xid)->order->actor, std::string("ana"));  // the cluster is nobody who orders
         asked.s.crash(asked.s.B);
         QVERIFY(asked.request() == invalidated);
-        asked.order(asked.s.A, "ana", events::text(events::Asked{OrderKind::force_rollback, asked.s.A}), asked.facts());
+        asked.order(asked.s.A, "ana", "ask to force ROLLBACK at A", asked.facts());
         QVERIFY(asked.request().stands());
         asked.approval_expiry(invalidated.asked_hlc, "C is down");  // told late, of the request before
         QVERIFY(asked.request().stands());
     }
     void a_vote_that_was_not_yet_there_makes_it_lapse() {
         Asked asked;
-        asked.order(asked.s.A, "ana", events::text(events::Asked{OrderKind::force_rollback, {}}), "A prepared, B prepared");
+        asked.order(asked.s.A, "ana", "ask to force ROLLBACK", "A prepared, B prepared");
         QCOMPARE(asked.request().changed, std::string("C prepared"));
     }
     void the_second_persons_word_ends_it() {

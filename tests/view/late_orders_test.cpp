@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Each order about a payment is in the log of one node, and a node that was away tells its own late. What people said last counts.
-#include "events/approval.h"
-#include "events/hand_over.h"
-#include "events/informed_note.h"
+#include "events/notes.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 #include "view/script.h"
 #include "view/store/history.h"
 
@@ -29,8 +28,7 @@ struct DeliveredLate {
         record.xid = xid;
         events::OperatorNote note{actor, reason, "", action, "", 0};
         note.look_again_ns = look_again_ns;
-        if (action == "release claim") note = events::release_as_written(std::move(note));
-        record.order = std::make_shared<events::OperatorNote>(std::move(note));
+        record.order = std::make_shared<events::OperatorNote>(tests::typed(note));
         s.append(node, std::move(record));
         const std::int64_t given = s.log.back().hlc;
         if (node == s.T) {
@@ -60,7 +58,7 @@ class LateOrdersTest : public QObject {
     void who_claimed_it_last_has_it() {
         DeliveredLate at;
         at.order(at.s.T, "ana", "claim");
-        at.order(at.s.A, "ben", "claim", events::text(events::TakeOver{"ana", "she is at lunch"}));
+        at.order(at.s.A, "ben", "claim", "taken over from ana:\u00a0she is at lunch");
         QCOMPARE(at.seen().claimed_by, std::string("ben"));
         QCOMPARE(at.seen().order->actor, std::string("ben"));
         at.order(at.s.A, "ben", "release claim");
@@ -117,11 +115,11 @@ class LateOrdersTest : public QObject {
     }
     void a_request_that_was_declined_does_not_stand_again() {
         DeliveredLate at;
-        at.order(at.s.T, "ana", events::text(events::Asked{events::OrderKind::force_rollback, at.s.A}));
+        at.order(at.s.T, "ana", "ask to force ROLLBACK at A");
         QVERIFY(at.seen().request);
         at.order(at.s.A, "ben", std::string(events::word(events::OrderKind::decline_request)));
         QVERIFY(at.seen().request->end == view::ForceRequest::End::declined);
-        at.order(at.s.A, "ben", events::text(events::Asked{events::OrderKind::force_rollback, at.s.B}));
+        at.order(at.s.A, "ben", "ask to force ROLLBACK at B");
         QVERIFY(at.seen().request->branch == at.s.B);
     }
 };

@@ -2,6 +2,7 @@
 // What a record tells of an order, and the one filter language for orders.
 #include "view/filter/order_filter.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 #include "view/script.h"
 
 using namespace indoubt;
@@ -16,8 +17,7 @@ events::Event record_of(events::RecordKind kind, const char* action, const base:
     record->kind = kind;
     record->forced = true;
     record->xid = xid;
-    record->order =
-        std::make_shared<const events::OperatorNote>(events::OperatorNote{"ana", "the customer called", "CASE-7", action, "", 0});
+    record->order = std::make_shared<const events::OperatorNote>(tests::typed({"ana", "the customer called", "CASE-7", action, "", 0}));
     events::Event event;
     event.node = base::NodeId::of("T");
     event.kind = events::EventKind::append;

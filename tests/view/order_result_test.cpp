@@ -2,8 +2,8 @@
 // What became of an order: that of a payment which was paid may have been refused all the same.
 #include "view/audit/order_result.h"
 
-#include "events/approval.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 #include "view/filter/order_filter.h"
 #include "view/script.h"
 
@@ -32,7 +32,7 @@ struct Ordered {
         events::OperatorNote note{actor, "the customer waits", "", action, "", 0};
         const view::View now = fold(s.log);
         note.evidence = view::evidence_of(*now.find(xid), now.nodes());
-        record.order = std::make_shared<events::OperatorNote>(std::move(note));
+        record.order = std::make_shared<events::OperatorNote>(tests::typed(note));
         s.append(node, std::move(record));
         s.sync(node);
         view::GivenOrder last;
@@ -53,7 +53,7 @@ class OrderResultTest : public QObject {
     Q_OBJECT
   private slots:
     void a_request_says_how_it_was_answered() {
-        const std::string wanted = events::text(events::Asked{OrderKind::force_rollback, base::NodeId::of("A")});
+        const std::string wanted = "ask to force ROLLBACK at A";
         Ordered at;
         const auto first = at.order(at.s.A, "ana", wanted);
         QCOMPARE(at.result(first), QStringLiteral("waits for a second person"));
@@ -70,12 +70,12 @@ class OrderResultTest : public QObject {
         QCOMPARE(at.result(third), QStringLiteral("approved"));
         QCOMPARE(at.result(first), QStringLiteral("declined"));
         QCOMPARE(at.result(second), QStringLiteral("withdrawn"));
-        at.order(at.s.A, "ana", events::text(events::Asked{OrderKind::force_commit, base::NodeId::of("B")}));
+        at.order(at.s.A, "ana", "ask to force COMMIT at B");
         QCOMPARE(at.result(third), QStringLiteral("approved"));
         QCOMPARE(at.result(approval), QStringLiteral("done"));
     }
     void a_request_that_has_lapsed_stays_so_when_the_next_one_is_approved() {
-        const std::string wanted = events::text(events::Asked{OrderKind::force_rollback, base::NodeId::of("A")});
+        const std::string wanted = "ask to force ROLLBACK at A";
         Ordered at;
         const auto first = at.order(at.s.A, "ana", wanted);
         at.s.restart(at.s.T);
@@ -105,20 +105,20 @@ class OrderResultTest : public QObject {
         QCOMPARE(view::result_of(order, nullptr, none), std::string("done"));
         QCOMPARE(view::result_of(order, remarked, none), std::string("done"));
         Ordered at;
-        const auto first = at.order(at.s.A, "ana", events::text(events::Asked{OrderKind::force_commit, {}}));
+        const auto first = at.order(at.s.A, "ana", "ask to force COMMIT");
         at.order(at.s.A, "ben", word_of(OrderKind::decline_request));
-        at.order(at.s.A, "ana", events::text(events::Asked{OrderKind::force_commit, {}}));
+        at.order(at.s.A, "ana", "ask to force COMMIT");
         QCOMPARE(view::result_of(first, fold(at.s.log).find(at.xid), none), std::string("not known"));
     }
     void a_request_whose_facts_have_changed_has_lapsed() {
         Ordered at;
-        const auto asked = at.order(at.s.A, "ana", events::text(events::Asked{OrderKind::force_commit, {}}));
+        const auto asked = at.order(at.s.A, "ana", "ask to force COMMIT");
         at.s.restart(at.s.T);
         QCOMPARE(at.result(asked), QStringLiteral("lapsed"));
     }
     void a_refused_order_is_refused_however_its_payment_ends() {
         Ordered at;
-        QCOMPARE(at.result(at.order(at.s.A, "ana", events::refused_action("abort"))), QStringLiteral("refused"));
+        QCOMPARE(at.result(at.order(at.s.A, "ana", "refused: abort")), QStringLiteral("refused"));
         QCOMPARE(at.result(at.order(at.s.A, "ana", "note")), QStringLiteral("done"));
     }
     void an_abort_that_came_too_late_had_no_effect() {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // When a payment wants a person next: as somebody has said in a note or a claim, else as the payment itself is due.
-#include "events/hand_over.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 #include "view/filter/order_filter.h"
 #include "view/script.h"
 #include "wire/codec.h"
@@ -25,8 +25,7 @@ struct Remarked {
         record.xid = xid;
         events::OperatorNote note{actor, "the bank calls back", "", action, "", 0};
         note.look_again_ns = look_again_ns;
-        if (note.action == "release claim") note = events::release_as_written(std::move(note));
-        record.order = std::make_shared<events::OperatorNote>(std::move(note));
+        record.order = std::make_shared<events::OperatorNote>(tests::typed(note));
         s.append(s.T, std::move(record));
         s.sync(s.T);
     }
@@ -124,7 +123,7 @@ class ReminderTest : public QObject {
         const auto hash_with = [&](std::int64_t look_again_ns) {
             events::OperatorNote note{"ana", "why", "CASE-7", "note", "key", 0};
             note.look_again_ns = look_again_ns;
-            record.order = std::make_shared<events::OperatorNote>(std::move(note));
+            record.order = std::make_shared<events::OperatorNote>(tests::typed(note));
             return events::hash_value(record);
         };
         QCOMPARE(hash_with(0), std::uint64_t{4372378295213503204u});

@@ -60,6 +60,9 @@ struct JsonFields : events::ByType<JsonFields> {
     void field(int, const char* name, const std::string& x) {
         if (all || !x.empty()) json[name] = x;
     }
+    // The JSON output has these as sentences, under the keys that scripts already read.
+    void field(int, const char*, const events::NoteFacts&) {}
+    void field(int, const char*, const std::shared_ptr<const events::ServerReport>&) {}
     void field(int, const char* name, const base::NodeId& x) {
         if (!x.empty()) json[name] = x.name();
     }

@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
+#include "events/notes.h"
 #include "view/advice/evidence.h"
 #include "view/advice/remedy.h"
-#include "view/advice/customer_informed.h"
 #include "cli/tx/advise_foreign.h"
 #include "cli/common/compensation.h"
 #include "client/batch/other_attempts.h"
@@ -102,14 +102,14 @@ std::optional<Known> ask(Context& context, const base::Xid& xid) {
 }  // namespace
 
 std::optional<std::string> informed_reason(Context& context, const std::string& reference, const std::string& words, const std::string& key) {
-    if (!words.empty()) return advice::informed_note({words});
+    if (!words.empty()) return events::informed_note({words});
     auto* client = context.client();
     if (!client) return std::nullopt;
     auto xid = find_payment(context, *client, reference, For::annotating, key);
     if (!context.take(xid)) return std::nullopt;
     const auto asked = ask(context, *xid);
     if (!asked) return std::nullopt;
-    return advice::informed_note(advice::customer_words(asked->view, *asked->payment, asked->attempts));
+    return events::informed_note(advice::customer_words(asked->view, *asked->payment, asked->attempts));
 }
 
 void advise(Context& context, const base::Xid& xid) {

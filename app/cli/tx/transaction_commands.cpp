@@ -15,7 +15,7 @@
 #include "cli/common/consequence.h"
 #include "cli/common/csv_lists.h"
 #include "cli/common/event_queue.h"
-#include "events/hand_over.h"
+#include "events/notes.h"
 #include "events/references.h"
 #include "events/replication.h"
 #include "cli/common/find_payment.h"

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "events/alert.h"
+#include "events/notes.h"
 
 namespace indoubt::channels {
 

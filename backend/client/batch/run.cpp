@@ -7,10 +7,7 @@
 #include <mutex>
 #include <thread>
 
-#include "events/approval.h"
-#include "events/approval_expiry.h"
-#include "events/hand_over.h"
-#include "events/withdrawal.h"
+#include "events/notes.h"
 
 namespace indoubt::batch {
 
@@ -27,11 +24,9 @@ bool aborts(client::Action order) { return order == client::Action::abort || ord
 
 // What ends no payment: words about it, the word of a second person, which stands before the order itself, and that a request has lapsed.
 bool is_remark(const events::OperatorNote& order) {
-    using events::OrderKind;
-    constexpr OrderKind remarks[] = {OrderKind::note,   OrderKind::claim,           OrderKind::release_claim,
-                                     OrderKind::unmask, OrderKind::approve_request, OrderKind::decline_request};
-    return events::asked_of(order.action) || events::expiry_of(order) || order.action == events::withdraws_request ||
-           std::any_of(std::begin(remarks), std::end(remarks), [&](OrderKind kind) { return order.action == events::word(kind); });
+    const events::NoteKind kind = order.facts.kind;
+    return (kind >= events::NoteKind::remark && kind <= events::NoteKind::expiry) ||
+           order.action == events::word(events::OrderKind::unmask);
 }
 
 using OrderPtr = std::shared_ptr<const events::OperatorNote>;

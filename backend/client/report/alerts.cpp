@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "events/alert.h"
+#include "events/notes.h"
 #include "events/test_alert.h"
 #include "view/fold/cause_text.h"
 
@@ -12,18 +12,14 @@ namespace indoubt::report {
 
 namespace {
 
-// An order's record has more than its row: since when the rule rings, which several records may say of one alert.
-std::optional<events::Alert> alert_of(client::OperatorClient& client, const view::GivenOrder& order) {
-    events::OperatorNote note;
-    note.actor = order.actor;
-    note.action = order.action;
-    note.reason = order.reason;
-    note.idempotency_key = std::to_string(order.hlc);
-    auto alert = events::alert_of(note);
-    if (!alert || !alert->firing) return alert;
+// The rows of an older service do not say since when an alert fires, and several records may repeat one alert. Its record has the time.
+events::Alert alert_of(client::OperatorClient& client, const view::GivenOrder& order) {
+    events::Alert alert = order.facts.alert;
+    if (alert.since_ns != 0) return alert;
     const auto records = client.records(order.node, order.lsn, 1);
     const events::Record* record = records && !records->empty() ? records->front().record() : nullptr;
-    if (auto reported = record && record->order ? events::alert_of(*record->order) : std::nullopt) return reported;
+    if (const auto* recorded = record && record->order ? events::alert_of(*record->order) : nullptr) return *recorded;
+    alert.since_ns = order.hlc;
     return alert;
 }
 
@@ -42,15 +38,12 @@ void add_alert(std::vector<PastCause>& all, const events::Alert& alert) {
 
 // `orders`: newest first.
 void end_alerts(std::vector<PastCause>& all, const std::vector<view::GivenOrder>& orders) {
-    for (PastCause& one : all) {
-        events::Alert over;
-        over.rule = one.cause.rule;
-        over.firing = false;
-        const events::OperatorNote said = events::note_of(over);
-        for (std::size_t i = orders.size(); i-- > 0 && one.until_hlc == 0;)
-            if (orders[i].hlc >= one.since_hlc && orders[i].actor == said.actor && orders[i].action == said.action)
-                one.until_hlc = orders[i].hlc;
-    }
+    for (PastCause& one : all)
+        for (std::size_t i = orders.size(); i-- > 0 && one.until_hlc == 0;) {
+            const events::NoteFacts& facts = orders[i].facts;
+            const bool resolves = facts.kind == events::NoteKind::alert && !facts.alert.firing && facts.alert.rule == one.cause.rule;
+            if (resolves && orders[i].hlc >= one.since_hlc) one.until_hlc = orders[i].hlc;
+        }
 }
 
 }  // namespace
@@ -71,7 +64,7 @@ std::vector<PastCause> alerts_in(client::OperatorClient& client, const view::Vie
     for (const view::AlertRow& row : before.alerts())
         if (const auto alert = events::alert_of(*row.record->order)) add_alert(all, *alert);
     for (std::size_t i = orders.size(); i-- > 0;)
-        if (const auto alert = alert_of(client, orders[i]); alert && alert->firing) add_alert(all, *alert);
+        if (orders[i].facts.kind == events::NoteKind::alert && orders[i].facts.alert.firing) add_alert(all, alert_of(client, orders[i]));
     end_alerts(all, orders);
     const bool firing = std::any_of(all.begin(), all.end(), [](const PastCause& one) { return one.until_hlc == 0; });
     if (firing && span.until_hlc < now_hlc) end_alerts(all, alerts_between(span.until_hlc + 1, 0));

@@ -9,7 +9,7 @@
 #include "client/batch/other_attempts.h"
 #include "client/batch/surroundings.h"
 #include "client/report/databases.h"
-#include "events/approval.h"
+#include "events/notes.h"
 #include "events/references.h"
 #include "view/advice/customer_informed.h"
 #include "view/advice/evidence.h"
@@ -135,9 +135,10 @@ std::vector<Fact> facts_of(const KnownPayment& known, const Transaction& t, cons
 }
 
 // Who did it, and why; of an outcome that takes two people, both.
-std::string by_whom(const std::string& actor, const std::string& reason) {  // untranslated: people have typed it
-    const events::Approved approved = events::approved_of(reason);
-    return actor + (approved.by.empty() ? "" : " and " + approved.by) + (approved.why.empty() ? "" : ": " + approved.why);
+std::string by_whom(const auto& order) {  // untranslated: people have typed it
+    const std::string& approver = order.facts.approved_by;
+    const std::string why = approver.empty() ? order.reason : events::requester_words(order.facts);
+    return order.actor + (approver.empty() ? "" : " and " + approver) + (why.empty() ? "" : ": " + why);
 }
 
 // When it was forced, by whom and why: its order in the branch's log tells. What made that good later is a step of its own.
@@ -147,7 +148,7 @@ void add_forced(std::vector<Step>& steps, const Transaction& t, const view::Bran
     const auto order = std::find_if(known.orders.begin(), known.orders.end(),
                                     [&](const view::GivenOrder& one) { return one.node == branch.node && one.action == action; });
     const bool informed = order != known.orders.end();
-    const std::string by = informed ? by_whom(order->actor, order->reason) : "";
+    const std::string by = informed ? by_whom(*order) : "";
     const Step forced{informed ? order->hlc : branch.decided_hlc, branch.node,
                       by.empty() ? "was forced: " + std::string(events::word(branch.heuristic))
                       : commits  ? "was forced to COMMIT by " + by
@@ -155,7 +156,7 @@ void add_forced(std::vector<Step>& steps, const Transaction& t, const view::Bran
                       compensated && informed ? order->lsn : branch.decided_lsn};  // the branch's newest record tells what is now
     if (informed || !compensated) steps.push_back(forced);
     if (!compensated || !branch.closed_by) return;
-    const std::string corrected = by_whom(branch.closed_by->actor, branch.closed_by->reason);
+    const std::string corrected = by_whom(*branch.closed_by);
     steps.push_back({branch.decided_hlc, branch.node, "was compensated by " + corrected, branch.decided_lsn});
 }
 

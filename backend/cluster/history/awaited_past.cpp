@@ -7,8 +7,6 @@
 #include <iterator>
 #include <span>
 
-#include "events/hand_over.h"
-#include "events/informed_note.h"
 #include "events/order.h"
 #include "storage/history/order_index.h"
 #include "view/fold/awaited.h"
@@ -152,14 +150,15 @@ std::map<base::Xid, std::int64_t> awaited_by(std::vector<events::Event> orders) 
     };
     std::map<base::Xid, Said> said;
     for (const auto& event : orders) {
-        const events::OperatorNote order = events::as_given(*event.record()->order);
+        const events::OperatorNote& order = *event.record()->order;
         Said& now = said[event.xid];
-        const bool claims = order.action == events::word(events::OrderKind::claim);
-        const bool releases = order.action == events::word(events::OrderKind::release_claim);
+        const bool claims = order.facts.kind == events::NoteKind::claim;
+        const bool releases = order.facts.kind == events::NoteKind::release;
         if (claims || releases) now.claimed = claims;  // a reminder stays until its time
-        if (claims || releases) now.handed_over = releases && !order.reason.empty() && order.look_again_ns == 0;  // or it was over by then
+        if (claims || releases)
+            now.handed_over = releases && !order.facts.comment.empty() && order.look_again_ns == 0;  // or it was over by then
         if (order.look_again_ns != 0) now.again = order.look_again_ns != events::OperatorNote::look_no_more;
-        if (!events::informed_by(order.action, order.reason).empty()) now.told_hlc = event.hlc;
+        if (!order.facts.informed.empty()) now.told_hlc = event.hlc;
     }
     std::map<base::Xid, std::int64_t> awaited;
     for (const auto& [xid, last] : said)
@@ -230,7 +229,7 @@ LateClaims late_claims(const Members& members, const SaidPlaces& said, const vie
         const auto known = delivered.find(xid);
         if (!known || (!known->open() && !view::waits_for_a_person(*known))) xids.push_back(xid);
         // Try again later: its claim can only be told when the payment has ended.
-        const bool released = known && known->order && known->order->action == events::word(events::OrderKind::release_claim);
+        const bool released = known && known->order && known->order->facts.kind == events::NoteKind::release;
         if (known && known->open() && known->claimed_by.empty() && known->look_again_ns == 0 && known->told_hlc == 0 && !released)
             late.all = false;
     }

@@ -9,7 +9,7 @@
 #include "cluster/history/awaited_past.h"
 #include "cluster/history/open_orders.h"
 #include "cluster/history/recent_history.h"
-#include "events/alert.h"
+#include "events/notes.h"
 
 namespace indoubt::cluster {
 

@@ -9,6 +9,7 @@
 
 #include "cluster/xa/decision_reader.h"
 #include "cluster/xa/server_facts.h"
+#include "events/notes.h"
 #include "view/fold/foreign.h"
 #include "xa/databases/judge.h"
 
@@ -364,10 +365,9 @@ runtime::OutAnswer DatabaseNode::tell(runtime::OperatorOrder order) {
 }
 
 void DatabaseNode::note(const base::Xid& xid, const std::string& text) {
-    auto written = std::make_shared<events::OperatorNote>();
-    written->actor = m_attached.name;
-    written->action = events::word(OrderKind::note);
-    written->reason = text;
+    events::OperatorNote by;
+    by.actor = m_attached.name;
+    auto written = std::make_shared<events::OperatorNote>(events::with_facts(by, {.kind = events::NoteKind::remark, .comment = text}));
     if (const auto life = m_parts.members.reach(m_id))
         static_cast<void>((*life)->audit(
             std::move(written), [](const auto&) {}, xid));
@@ -394,7 +394,7 @@ void DatabaseNode::explain(const base::Xid& xid) {
     if (still == found->second.reported_locks && now - found->second.reported_at < (waits ? waits_delivered_anew : delivered_anew)) return;
     found->second.reported_locks = std::move(still);
     found->second.reported_at = now;
-    (*life)->post(runtime::Seen{xid, events::text(response)});
+    (*life)->post(runtime::Seen{xid, std::make_shared<const events::ServerReport>(events::report_of(std::move(response)))});
 }
 
 // Why this server must not be sent the order now. It is asked before anything is decided, so that a rejected order binds nobody.
@@ -466,7 +466,10 @@ void DatabaseNode::settle(Job job) {
     const bool as_data_say = held.unclear && held.branches.empty();
     const bool delivers = job.order.kind == OrderKind::deliver_commit || job.order.kind == OrderKind::deliver_abort;
     events::OperatorNote says = by;
-    if (as_data_say) says.reason = events::by_word(says.reason, m_attached.name);
+    if (as_data_say) {
+        says.reason = events::by_word(says.reason, m_attached.name);
+        says.facts.comment = events::by_word(says.facts.comment, m_attached.name);
+    }
     const DecidedAt at{as_data_say && !held.known_end ? m_id : base::NodeId{}, m_id, delivers, as_data_say};
     const auto decision = m_parts.transactions.decide(xid, outcome, says, at);
     if (!decision) return fail(decision.error().code, decision.error().message);

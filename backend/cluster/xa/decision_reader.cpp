@@ -6,6 +6,7 @@
 #include <iterator>
 #include <utility>
 
+#include "events/notes.h"
 #include "xa/databases/attached.h"
 #include "xa/databases/judge.h"
 
@@ -79,7 +80,7 @@ events::Outcome DecisionReader::read(const std::vector<base::Xid>& waiting) {
         }
         if (payment->decision != events::Outcome::none) continue;
         if (std::exchange(m_noted[xid], judgement.why) == judgement.why) continue;
-        by.action = events::word(commit::OrderKind::note);
+        by = events::with_facts(by, {.kind = events::NoteKind::remark, .comment = judgement.why});
         if (const auto life = m_members.coordinator().reach())
             static_cast<void>((*life)->audit(
                 std::make_shared<const events::OperatorNote>(by), [](const auto&) {}, xid));

@@ -248,6 +248,7 @@ bool Core::settle_again(const events::RecordPtr& decision, std::vector<ledger::G
     stands->node = {};
     stands->text.clear();
     auto note = std::make_shared<events::OperatorNote>(decision->order ? *decision->order : events::OperatorNote{});
+    note->facts = {};
     note->reason = "its records were lost, and " + why;
     note->action = events::word(commit::OrderKind::force_rollback);
     stands->order = std::move(note);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/overloaded.h"
+#include "events/at_server.h"
 
 namespace indoubt::runtime {
 
@@ -125,7 +126,8 @@ void Driver::tell_of(const Suspension& suspension) {
 
 void Driver::tell_of(const Seen& seen) {
     auto note = std::make_shared<events::Note>();
-    note->text = seen.text;
+    note->text = events::text(seen.report->branches);
+    note->at_server = seen.report;
     Event event = make(EventKind::note, seen.xid, {});
     event.payload = std::shared_ptr<const events::Note>(std::move(note));
     record_event(std::move(event));

@@ -27,7 +27,7 @@ struct Released { events::Envelope envelope; };  // a held message goes on
 struct FaultNotice { bool on = true; std::uint64_t id = 0; std::string text; std::shared_ptr<const events::OperatorNote> order = nullptr; };
 struct Lost { events::Envelope envelope; std::uint64_t fault = 0; };  // a held message whose recipient is gone: the event, nothing else
 struct Suspension { bool on = true; std::string text; };  // the shell suspends this node, or it goes on: the event, nothing else
-struct Seen { Xid xid; std::string text; };  // the shell has looked at something outside, for whoever reads of this payment: the event, nothing else
+struct Seen { Xid xid; std::shared_ptr<const events::ServerReport> report; };  // the shell has looked at something outside, for whoever reads of this payment: the event, nothing else
 struct Kept { ports::PaidList list; };  // the index has it on disk
 struct AskNow { NodeId coordinator; };  // it can be reached again: branches in doubt need not wait for their back-off
 using DriverInput = std::variant<events::Envelope, Submit, OperatorOrder, OpenAccounts, SetAccount, AuditOrder, RepairRecords, PeerUp, PeerDown, ExternalVote, WithdrawParked, Synced, KeepTrace, Released, Lost, FaultNotice, Suspension, Seen, AskNow,

@@ -6,10 +6,10 @@
 #include <chrono>
 
 #include "base/utf8.h"
-#include "events/approval.h"
+#include "events/legacy_notes.h"
+#include "events/notes.h"
 #include "service/history/past.h"
 #include "service/host/operator_notes.h"
-#include "view/audit/bulk_actions.h"
 
 namespace indoubt::operators {
 
@@ -73,12 +73,16 @@ void Refusals::write(const Attempt& attempt, const std::string& actor, bool owne
     note.idempotency_key = rejection_key(attempt.idempotency_key);
     const std::string press = press_of(note, xid);
     if (count == 0 && press.empty()) return;
-    note.action = as_text(events::refused_action(audit_name(attempt)), base::limits::text_bytes_max);
-    note.reason = as_text(why, base::limits::reason_bytes_max);
+    note = events::with_facts(std::move(note), {.kind = events::NoteKind::rejection,
+                                                .comment = as_text(why, base::limits::reason_bytes_max),
+                                                .rejection = {.action = as_text(audit_name(attempt), base::limits::text_bytes_max)}});
+    const auto add_number = [&note](std::uint64_t number, bool bulk) {
+        note.facts.rejection.number = number;
+        note.facts.rejection.bulk = bulk;
+        note = events::with_facts(note, note.facts);
+    };
     if (press.empty()) {
-        if (count > all_up_to)
-            note.reason = as_text("number " + std::to_string(count) + " within an hour, of which not all are written down: " + why,
-                                  base::limits::reason_bytes_max);
+        if (count > all_up_to) add_number(count, false);
         return put(xid, std::move(note));
     }
     std::unique_lock lock(m_mutex);
@@ -88,10 +92,8 @@ void Refusals::write(const Attempt& attempt, const std::string& actor, bool owne
     BulkAction& its = m_bulk_actions[press];
     its.at = now;
     ++its.count;
-    if (count == 0 || count > all_up_to || view::number_in_press(why) != 0)  // what somebody has typed may begin as such a number does
-        note.reason =
-            as_text("number " + std::to_string(its.count) + " of one order for many payments, of which not all are written down: " + why,
-                    base::limits::reason_bytes_max);
+    // A message that begins like such a number gets the true one, because released clients read the number from the text.
+    if (count == 0 || count > all_up_to || events::legacy_facts(note).rejection.bulk) add_number(its.count, true);
     if (count != 0) {
         its.last.reset();
         lock.unlock();

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "events/legacy_notes.h"
 #include "service/access/permissions.h"
 #include "service/actions/approvals.h"
 #include "service/actions/earlier_actions.h"
@@ -51,7 +52,7 @@ class ActionPipeline::Job {
     bool imports_file() const { return m_action == Action::note && m_request.pays_file; }
     bool concerns_payment() const { return m_action != Action::unmask && !imports_file(); }
     bool answers_request() const { return m_action == Action::approve_request || m_action == Action::decline_request; }
-    events::Asked forced_outcome() const { return {m_action, m_branch.value_or(NodeId())}; }
+    events::ApprovalRequest forced_outcome() const { return {m_action, m_branch.value_or(NodeId())}; }
     Approvals approvals() const { return {m_host, m_users, m_serializer, m_caller, *m_payment, m_note}; }
 
     Result<> validate() {
@@ -91,6 +92,7 @@ class ActionPipeline::Job {
             m_action = meant;
             m_note.action = events::word(meant);
         }
+        m_note.facts = events::facts_of_request(m_action, m_note.reason);
         if (!answers_request()) return base::Ok{};
         if (!m_lock->acquired()) return base::unavailable("somebody else is at work on this payment; look again, and repeat it then");
         if (!m_payment->request)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/actions/action_serializer.h"
 
-#include "events/hand_over.h"
+#include "events/notes.h"
 #include "view/fold/force_request.h"
 
 namespace indoubt::operators {
@@ -50,7 +50,8 @@ view::TransactionPtr ActionSerializer::with_recent_writes(Host& host, view::Tran
 void ActionSerializer::record_note(Host& host, const view::Transaction& seen, const events::OperatorNote& note) {
     const std::int64_t now = host.now_ns();
     view::Transaction after = seen;
-    const bool claims = note.action == events::word(events::OrderKind::claim);  // a release is the claim of nobody
+    const bool claims =
+        note.facts.kind == events::NoteKind::claim || note.facts.kind == events::NoteKind::release;  // a release has no actor
     const bool asks = view::take_request(after, note, now);
     const std::lock_guard lock(m_mutex);
     const auto [at, fresh] = m_last.try_emplace(seen.xid);
@@ -60,7 +61,7 @@ void ActionSerializer::record_note(Host& host, const view::Transaction& seen, co
         at->second.claimed_ns = now;
     }
     if (asks) at->second.request = after.request;
-    if (events::asked_of(note.action)) at->second.asked_after_hlc = seen.request ? seen.request->asked_hlc : 0;
+    if (note.facts.kind == events::NoteKind::request) at->second.asked_after_hlc = seen.request ? seen.request->asked_hlc : 0;
     at->second.order = events::as_given(std::make_shared<const events::OperatorNote>(note));
     for (; m_order.size() > kept_max; m_order.pop_front()) m_last.erase(m_order.front());
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/actions/approval_expirer.h"
 
-#include "events/approval_expiry.h"
+#include "events/notes.h"
 #include "service/host/operator_notes.h"
 
 namespace indoubt::operators {

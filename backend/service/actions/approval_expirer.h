@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Writes down which requests for a second person have lapsed, and why (events/approval_expiry.h). Internal to operator.
+// Writes down which requests for a second person have lapsed, and why (events/note_facts.h). Internal to operator.
 #pragma once
 #include <map>
 #include <vector>

@@ -4,7 +4,8 @@
 #include <algorithm>
 
 #include "base/reason_code.h"
-#include "events/withdrawal.h"
+#include "events/legacy_notes.h"
+#include "events/notes.h"
 #include "service/host/operator_notes.h"
 #include "view/audit/past_requests.h"
 #include "view/fold/written_time.h"
@@ -26,7 +27,7 @@ std::string wanted(const view::ForceRequest& request) {
 }
 
 // Whether a branch that the request concerns was forced to that outcome, or has since learned the decision.
-bool is_forced(const view::Transaction& payment, const events::Asked& asked) {
+bool is_forced(const view::Transaction& payment, const events::ApprovalRequest& asked) {
     const auto outcome = asked.kind == Action::force_commit ? events::Heuristic::commit : events::Heuristic::rollback;
     return std::any_of(payment.branches.begin(), payment.branches.end(), [&](const view::Branch& branch) {
         return (asked.branch.empty() || branch.node == asked.branch) && (branch.heuristic == outcome || branch.heard);
@@ -44,9 +45,11 @@ std::string Approvals::evidence() const {
     return m_host.hub().with_view([&](const view::View& view) { return view::evidence_of(m_payment, view.nodes()); });
 }
 
-Result<NodeId> Approvals::write(events::OperatorNote note, const std::string& evidence) const {
+Result<NodeId> Approvals::write(events::NoteFacts facts, const std::string& evidence) const {
+    events::OperatorNote note = m_note;
     note.owner = m_caller.owner;
     note.evidence = evidence;
+    note = events::with_facts(std::move(note), std::move(facts));
     auto node = write_down(m_host, m_payment.xid, &m_payment, note);
     if (!node) return node;
     m_serializer.record_note(m_host, m_payment, note);
@@ -84,7 +87,7 @@ ActionReply Approvals::cluster_wide_reply(std::string text) const {
     return reply;
 }
 
-base::Error Approvals::request(const events::Asked& asked, const events::Amount& above) const {
+base::Error Approvals::request(const events::ApprovalRequest& asked, const events::Amount& above) const {
     if (const auto& open = m_payment.request; open && open->stands()) {
         const std::string since = time_of(open->asked_hlc);
         if (same_person(open->asked_by, m_note.actor) && open->kind() == asked.kind && open->branch == asked.branch)
@@ -93,9 +96,9 @@ base::Error Approvals::request(const events::Asked& asked, const events::Amount&
                                          "; that has to be approved or declined first");
     }
     const std::string facts = evidence();  // read once, so that the answer names the facts that were logged even if a node changes
-    events::OperatorNote note = m_note;
-    note.action = events::text(asked);
-    if (const auto written = write(std::move(note), facts); !written) return written.error();
+    const events::NoteFacts content{
+        .kind = events::NoteKind::request, .comment = m_note.facts.comment, .request = asked, .informed = m_note.facts.informed};
+    if (const auto written = write(content, facts); !written) return written.error();
     const auto updated = m_serializer.with_recent_writes(m_host, std::make_shared<view::Transaction>(m_payment));
     const Approvals now(m_host, m_users, m_serializer, m_caller, *updated, m_note);
     return provisional(base::failed_precondition("the request is made: a forced outcome of more than " + base::text(above, true) +
@@ -104,7 +107,7 @@ base::Error Approvals::request(const events::Asked& asked, const events::Amount&
                                                  ReasonCode::approval_pending));
 }
 
-Result<ActionReply> Approvals::replay_request(const events::Asked& asked) const {
+Result<ActionReply> Approvals::replay_request(const events::ApprovalRequest& asked) const {
     const auto& request = m_payment.request;
     const bool newest = !request || (request->asked_by == m_note.actor && request->reason == m_note.reason &&
                                      request->kind() == asked.kind && request->branch == asked.branch);
@@ -173,9 +176,10 @@ Result<ActionReply> Approvals::approve(std::int64_t asked_hlc) const {
     const std::optional<NodeId> branch = request->branch.empty() ? std::nullopt : std::optional(request->branch);
     const auto plan = plan_order(request->kind(), branch, request->reason, m_payment, m_host.nodes());
     if (!plan) return plan.error();
-    if (const auto written = write(m_note, evidence()); !written) return written.error();
-    events::OperatorNote order{
-        request->asked_by, events::text(events::Approved{m_note.actor, request->reason}), request->ticket, {}, {}, 0};
+    if (const auto written = write(m_note.facts, evidence()); !written) return written.error();
+    events::NoteFacts facts = events::facts_of_request(request->kind(), request->reason);
+    facts.approved_by = m_note.actor;
+    const events::OperatorNote order = events::with_facts({request->asked_by, {}, request->ticket, {}, {}}, std::move(facts));
     auto reply = execute_plan(m_host, request->kind(), order, m_payment, *plan);
     if (!reply)
         return base::Error{
@@ -194,7 +198,7 @@ Result<ActionReply> Approvals::decline(std::int64_t asked_hlc) const {
         return base::Error{base::ErrorCode::permission_denied,
                            "only who may approve can decline what " + request->asked_by + " has asked for: " + approvers()};
     if (!own && m_note.reason.empty()) return base::invalid_argument("reason: " + request->asked_by + " will ask; say why it is declined");
-    const auto node = write(m_note, own ? std::string(events::withdrawal_mark) : evidence());
+    const auto node = own ? write({.kind = events::NoteKind::withdrawal, .comment = m_note.reason}, {}) : write(m_note.facts, evidence());
     if (!node) return node.error();
     return ActionReply{declined_text(), {*node}};
 }

@@ -2,7 +2,7 @@
 // Four-eyes approval. A forced outcome above a threshold is logged as a request, which another user approves or declines. The request
 // expires when one of the facts that it rests on changes (view/fold/force_request.h).
 #pragma once
-#include "events/approval.h"
+#include "events/notes.h"
 #include "service/access/users.h"
 #include "service/actions/action_serializer.h"
 #include "service/actions/execution.h"
@@ -18,9 +18,9 @@ class Approvals {
         : m_host(host), m_users(users), m_serializer(serializer), m_caller(caller), m_payment(payment), m_note(note) {}
 
     // Logs the request. The answer is always an error, because nothing was forced; it names the users who may approve.
-    base::Error request(const events::Asked& asked, const events::Amount& above) const;
+    base::Error request(const events::ApprovalRequest& asked, const events::Amount& above) const;
     // Answers a retry of the call that made a request with what has become of the request.
-    Result<ActionReply> replay_request(const events::Asked& asked) const;
+    Result<ActionReply> replay_request(const events::ApprovalRequest& asked) const;
 
     // The payment must have a request. `asked_hlc` identifies the one that the caller saw, so that a newer one is not answered by mistake;
     // 0 means any.
@@ -35,7 +35,7 @@ class Approvals {
     Result<ActionReply> current_state() const;
     ActionReply cluster_wide_reply(std::string text) const;
     std::string declined_text() const;
-    Result<NodeId> write(events::OperatorNote note, const std::string& evidence) const;
+    Result<NodeId> write(events::NoteFacts facts, const std::string& evidence) const;
     bool is_own_request() const;
     std::string evidence() const;  // the facts that a request would rest on now
     std::string approvers() const;

@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <functional>
 
-#include "events/hand_over.h"
-#include "events/withdrawal.h"
+#include "events/notes.h"
 #include "service/host/operator_notes.h"
 #include "view/fold/damage.h"
 
@@ -192,12 +191,11 @@ Result<OrderPlan> EarlierAttempts::executed(Action action, std::optional<NodeId>
     return answer;
 }
 
-Result<bool> EarlierAttempts::requested(const events::Asked& asked) const {
+Result<bool> EarlierAttempts::requested(const events::ApprovalRequest& asked) const {
     for (const auto& event : m_records) {
         const events::OperatorNote& known = *event.record()->order;
-        const auto before = events::asked_of(known.action);
-        if (!before) continue;  // that attempt needed no approval
-        if (*before == asked && same_words(known, m_note)) return true;
+        if (known.facts.kind != events::NoteKind::request) continue;  // that attempt needed no approval
+        if (known.facts.request == asked && same_words(known, m_note)) return true;
         return another_order(known);
     }
     return false;
@@ -206,9 +204,9 @@ Result<bool> EarlierAttempts::requested(const events::Asked& asked) const {
 Result<std::optional<NodeId>> EarlierAttempts::written_at() const {
     for (const auto& event : m_records) {
         events::OperatorNote known = events::as_given(*event.record()->order);
-        if (known.action == events::withdraws_request)
+        if (known.facts.kind == events::NoteKind::withdrawal)
             known.action = events::word(events::OrderKind::decline_request);  // as it was ordered
-        if (known.reason != m_note.reason) known.reason = events::take_over_of(known.reason).why;
+        if (known.facts.kind == events::NoteKind::claim) known.reason = known.facts.comment;
         if (known.action != m_note.action || !same_words(known, m_note) || known.look_again_ns != m_note.look_again_ns)
             return another_order(known);
         return std::optional(event.node);
@@ -245,7 +243,7 @@ base::Error CompetingAction::with_cause(const base::Error& error, bool preempted
         return {error.code, with_first(error.message, *m_first, m_received_ns), error.reason};
     const auto& last = m_payment.order;
     if (!last || last->actor.empty() || last->actor == m_actor) return error;
-    if (last->action.empty() || last->action == events::word(Action::note) || last->action == events::word(Action::claim)) return error;
+    if (last->action.empty() || last->facts.kind == events::NoteKind::remark || last->facts.kind == events::NoteKind::claim) return error;
     return {error.code, error.message + "; the last order for it was \"" + last->action + "\" by " + last->actor, error.reason};
 }
 

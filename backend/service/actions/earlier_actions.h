@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "events/approval.h"
+#include "events/notes.h"
 #include "service/actions/action_serializer.h"
 
 namespace indoubt::operators {
@@ -22,7 +22,7 @@ class EarlierAttempts {
     // The node that logged this note, claim, release or answer to an approval request.
     Result<std::optional<NodeId>> written_at() const;
     // Whether an earlier attempt became a request for the approval of this forced outcome.
-    Result<bool> requested(const events::Asked& asked) const;
+    Result<bool> requested(const events::ApprovalRequest& asked) const;
     // The steps that took effect, if any, and the branches that were in doubt at the time but did not receive one.
     Result<OrderPlan> executed(Action action, std::optional<NodeId> branch, const view::Transaction& transaction) const;
 

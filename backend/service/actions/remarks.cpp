@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "events/hand_over.h"
+#include "events/notes.h"
 #include "view/fold/awaited.h"
 
 namespace indoubt::operators {
@@ -18,7 +18,8 @@ std::optional<base::Error> claimed_just_now(Host& host, const ActionSerializer& 
     std::int64_t since_hlc = serializer.claimed_ns(transaction.xid);
     for (const auto& event : host.hub().events_of(transaction.xid)) {
         const auto* record = event.record();
-        if (record && record->kind == events::RecordKind::order && record->order && record->order->action == events::word(Action::claim))
+        if (!record || record->kind != events::RecordKind::order || !record->order) continue;
+        if (const auto kind = record->order->facts.kind; kind == events::NoteKind::claim || kind == events::NoteKind::release)
             since_hlc = std::max(since_hlc, event.hlc);
     }
     if (host.now_ns() - since_hlc > just_now_ns) return std::nullopt;
@@ -44,11 +45,12 @@ Result<events::OperatorNote> prepare_remark(Host& host, const ActionSerializer& 
     if (action == Action::note) return note;
     if (action == Action::release_claim) {
         if (auto may = may_release(transaction, note.actor); !may) return may.error();
-        return events::release_as_written(std::move(note));
+        note.facts.previous_owner = note.actor;
+    } else {
+        if (const auto taken = claimed_just_now(host, serializer, transaction, note.actor)) return *taken;
+        if (transaction.claimed_by != note.actor) note.facts.previous_owner = transaction.claimed_by;
     }
-    if (const auto taken = claimed_just_now(host, serializer, transaction, note.actor)) return *taken;
-    if (transaction.claimed_by != note.actor) note.reason = events::text(events::TakeOver{transaction.claimed_by, note.reason});
-    return note;
+    return events::with_facts(note, note.facts);
 }
 
 }  // namespace indoubt::operators

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Stores the cluster's alert rules and evaluates them in a periodic task that follows the hub. Alerts are written to a node's log
-// (events/alert.h) and sent to the channels that their rule names. Calls that change something wait for a disk, so make them on a worker.
+// (events/notes.h) and sent to the channels that their rule names. Calls that change something wait for a disk, so make them on a worker.
 #pragma once
 #include <deque>
 #include <map>

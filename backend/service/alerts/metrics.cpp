@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "events/alert.h"
+#include "events/notes.h"
 
 namespace indoubt::operators {  // untranslated: Prometheus reads this
 namespace {

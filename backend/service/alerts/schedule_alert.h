@@ -7,7 +7,7 @@
 #include <string>
 
 #include "base/clock.h"
-#include "events/alert.h"
+#include "events/notes.h"
 #include "view/fold/view.h"
 
 namespace indoubt::operators {

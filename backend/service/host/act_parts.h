@@ -10,8 +10,7 @@
 
 #include "base/spelling.h"
 #include "base/utf8.h"
-#include "events/approval.h"
-#include "events/hand_over.h"
+#include "events/legacy_notes.h"
 #include "service/host/host.h"
 
 namespace indoubt::operators {
@@ -32,12 +31,11 @@ inline Result<NodeId> node_named(const std::string& name, const char* field) {
     return *node;
 }
 
-// The program itself begins reasons with "approved by" or "taken over from" and a name. Typed words that read like these are marked, so
-// that nobody takes them for an approval.
+// Released clients would take a reason that begins with "approved by" or "taken over from" for an approval or a take-over, and so might a
+// reader. Such a reason is marked.
 inline std::string as_typed(const std::string& reason) {
-    const std::string read = base::spelled(reason);
-    const bool like_ours = !events::approved_of(read).by.empty() || !events::take_over_of(read).from.empty();
-    return like_ours ? "typed: " + reason : reason;
+    const events::NoteFacts read = events::legacy_facts_of_reason(base::spelled(reason));
+    return read.approved_by.empty() && read.previous_owner.empty() ? reason : "typed: " + reason;
 }
 
 // Who requests an operator action and why, as the caller typed it.
@@ -57,6 +55,7 @@ inline Result<events::OperatorNote> note_of(const Requester& by, std::string act
     note.ticket = by.ticket;
     note.action = std::move(action);
     note.idempotency_key = by.idempotency_key;
+    note.facts.kind = events::NoteKind::action;
     return note;
 }
 

@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 
+#include "events/notes.h"
 #include "storage/backup/replay_check.h"
 
 namespace indoubt::backup {  // untranslated: the command line says this
@@ -114,7 +115,8 @@ class Stream {
         if (record.order->previous != m_last_order)
             m_verdict.problems.push_back("the chain of orders is broken at record " + std::to_string(event.lsn) +
                                          ": an order before it was changed, or is missing");
-        m_last_order = events::hash_value(record);
+        // The hash omits the typed facts. If they contradict the sentences, the next link must not match either.
+        m_last_order = events::facts_match_sentences(*record.order) ? events::hash_value(record) : ~events::hash_value(record);
     }
 
     std::optional<std::int64_t> m_until;

@@ -7,8 +7,6 @@
 #include <limits>
 #include <utility>
 
-#include "events/hand_over.h"
-#include "events/informed_note.h"
 #include "events/order.h"
 #include "events/order_record.h"
 #include "storage/tables/sqlite.h"
@@ -43,11 +41,11 @@ enum SaidKind : std::uint8_t { said_claim, said_release, said_again, said_inform
 std::array<bool, said_end> said_by(const events::Record& record) {
     std::array<bool, said_end> says{};
     if (record.kind != events::RecordKind::order || !record.order || record.xid.empty()) return says;
-    const events::OperatorNote order = events::as_given(*record.order);
-    says[said_claim] = order.action == events::word(events::OrderKind::claim);
-    says[said_release] = order.action == events::word(events::OrderKind::release_claim);
+    const events::OperatorNote& order = *record.order;
+    says[said_claim] = order.facts.kind == events::NoteKind::claim;
+    says[said_release] = order.facts.kind == events::NoteKind::release;
     says[said_again] = order.look_again_ns != 0;
-    says[said_informed] = !events::informed_by(order.action, order.reason).empty();
+    says[said_informed] = !order.facts.informed.empty();
     return says;
 }
 

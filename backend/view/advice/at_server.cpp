@@ -36,8 +36,8 @@ std::string waiter_text(const events::AtServer::Waiter& waiter) {
 std::vector<ServerEvidence> evidence_at_servers(const std::vector<events::Event>& events) {
     std::vector<ServerEvidence> evidence;
     for (const events::Event& event : events) {
-        if (event.kind != events::EventKind::note || !event.note()) continue;
-        auto branches = events::at_server_of(event.note()->text);
+        if (event.kind != events::EventKind::note || !event.note() || !event.note()->at_server) continue;
+        auto branches = event.note()->at_server->branches;
         if (branches.empty()) continue;
         std::erase_if(evidence, [&](const ServerEvidence& before) { return before.node == event.node; });
         evidence.push_back({event.node, event.hlc, std::move(branches)});

@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a customer was told of a payment last, for whoever takes it over or answers the next call (events/informed_note.h).
+// What a customer was told of a payment last, for whoever takes it over or answers the next call.
 #pragma once
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "events/informed_note.h"
 #include "view/fold/given_order.h"
 
 namespace indoubt::advice {
-
-using events::forced_and_informed;
-using events::informed_in;
-using events::informed_note;
 
 struct CustomerInformed {
     std::string by;

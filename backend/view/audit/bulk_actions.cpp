@@ -2,7 +2,6 @@
 #include "view/audit/bulk_actions.h"
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <set>
 
@@ -17,8 +16,8 @@ namespace {
 
 std::string counted(std::size_t count) { return base::decimal_text(static_cast<std::int64_t>(count), 0, true); }
 
-// Anybody may have typed such words as the reason of an order that was carried out.
-std::size_t refused_until(const GivenOrder& order) { return is_refused(order) ? number_in_press(order.reason) : 0; }
+// How many payments of its bulk action had been rejected by then; 0: it does not say.
+std::size_t refused_until(const GivenOrder& order) { return order.facts.rejection.bulk ? order.facts.rejection.number : 0; }
 
 void count_in(BulkAction& press, const std::vector<GivenOrder>& orders) {
     std::set<base::Xid> payments;
@@ -39,16 +38,6 @@ void count_in(BulkAction& press, const std::vector<GivenOrder>& orders) {
 }
 
 }  // namespace
-
-std::size_t number_in_press(std::string_view reason) {
-    constexpr std::string_view begin = "number ", end = " of one order for many payments, ";
-    std::size_t number = 0;
-    if (!reason.starts_with(begin)) return 0;
-    reason.remove_prefix(begin.size());
-    const auto read = std::from_chars(reason.data(), reason.data() + reason.size(), number);
-    reason.remove_prefix(static_cast<std::size_t>(read.ptr - reason.data()));
-    return reason.starts_with(end) ? number : 0;
-}
 
 std::vector<BulkAction> bulk_actions_in(const std::vector<GivenOrder>& orders) {
     std::map<std::pair<std::string, std::string>, std::set<base::Xid>> payments;

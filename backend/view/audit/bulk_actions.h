@@ -21,9 +21,6 @@ struct BulkAction {
     std::vector<std::pair<std::string, std::size_t>> results;  // "done" of 4,990 payments, "without effect" of 10; the most first
 };
 
-// "number 300 of one order for many payments, ...", as service/access/refusals.cpp writes why the last one was refused; 0: it says no
-// number.
-std::size_t number_in_press(std::string_view reason);
 // Every order is in one of them. They stand where their first order stood.
 std::vector<BulkAction> bulk_actions_in(const std::vector<GivenOrder>& orders);
 // "4,990 payments, 120.00 EUR and 30 JPY"; "300 payments, 103 listed: 120.00 EUR"

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include "events/approval.h"
+#include "events/order.h"
 #include "view/audit/past_requests.h"
 #include "view/filter/order_filter.h"
 #include "view/fold/text_match.h"
@@ -131,7 +131,7 @@ Became machine_result(const GivenOrder& order, const Transaction& payment) {
 bool needs_payment(const GivenOrder& order) {
     constexpr OrderKind reported_by_payment[] = {OrderKind::abort, OrderKind::force_commit, OrderKind::force_rollback, OrderKind::refuse,
                                                  OrderKind::approve_request};
-    return order.action == "pay" || events::asked_of(order.action) ||
+    return order.action == "pay" || order.facts.kind == events::NoteKind::request ||
            std::any_of(std::begin(reported_by_payment), std::end(reported_by_payment),
                        [&](OrderKind kind) { return order.action == events::word(kind); });
 }
@@ -151,8 +151,8 @@ std::string result_of(const GivenOrder& order, const TransactionPtr& payment, co
     if (!payment) return order.outcome.empty() ? word(Became::done) : order.outcome;  // what was set, or until when it is kept
     if (order.action == "pay") return word(paid_result(*payment));
     const auto requests = [&] { return requests_in(events()); };
-    if (events::asked_of(order.action)) return word(asked_result(order, *payment, requests));
-    if (order.action == events::word(OrderKind::approve_request)) return word(approval_result(order, *payment, requests));
+    if (order.facts.kind == events::NoteKind::request) return word(asked_result(order, *payment, requests));
+    if (order.facts.kind == events::NoteKind::approval) return word(approval_result(order, *payment, requests));
     return word(machine_result(order, *payment));
 }
 

@@ -259,6 +259,12 @@ constexpr void visit_fields(V& v, In<V, GivenOrder>& x) {
     v.text(13, "result", x.result);
     v.text(14, "press", x.press);
     v.part(15, "amount", x.amount);
+    v.part(16, "facts", x.facts);
+}
+
+// An older service sends only the sentences. A row lacks the key, so the start of an alert and the request of an expiry are unknown (0).
+inline void after_decoding(GivenOrder& x) {
+    if (x.facts == events::NoteFacts{}) x.facts = events::legacy_facts({x.actor, x.reason, x.ticket, x.action, "0"});
 }
 
 // As in events/fields.h: an absent field is zero, however the struct is born.

@@ -2,7 +2,7 @@
 // A parsed filter against rows of the event store: raw fields first, the payment's verdict remembered, text decoded last.
 #include <algorithm>
 
-#include "events/hand_over.h"
+#include "events/notes.h"
 #include "view/filter/filter_node.h"
 
 namespace indoubt::view {

@@ -3,8 +3,7 @@
 
 #include <algorithm>
 
-#include "events/approval.h"
-#include "events/hand_over.h"
+#include "events/notes.h"
 #include "events/order_record.h"
 #include "view/filter/filter_node.h"
 #include "view/fold/account_line.h"
@@ -123,6 +122,8 @@ std::optional<GivenOrder> given_order(const events::Event& event) {
     GivenOrder order{event.node,  event.lsn, event.hlc, note.action, note.actor, note.reason,
                      note.ticket, event.xid, {},        {},          {},         note.look_again_ns};
     order.press = press_of(note, event.xid);
+    order.facts = note.facts;
+    order.facts.inferred = false;  // a row is sent with its facts, because it lacks some of the strings that they were inferred from
     switch (record->kind) {
         case events::RecordKind::account:
             if (order.action.empty()) order.action = "open accounts";
@@ -148,7 +149,7 @@ std::optional<GivenOrder> given_order(const events::Event& event) {
     return order;
 }
 
-bool is_refused(const GivenOrder& order) { return order.action.starts_with(events::refused_action({})); }
+bool is_refused(const GivenOrder& order) { return order.facts.kind == events::NoteKind::rejection; }
 
 NodeId node_of(const GivenOrder& order) {
     const bool own = !order.xid.empty() || !order.payment.empty() || !order.account.empty() || !order.outcome.empty();

@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
-#include "events/alert.h"
+#include "events/notes.h"
 
 namespace indoubt::view {
 
 // The rule and the start time identify an alert. It may be recorded again after a restart, or by another node while one disk is stalled.
 void AlertTable::take(NodeId id, const events::RecordPtr& record, std::int64_t hlc) {
-    const auto alert = record->order ? events::alert_of(*record->order) : std::nullopt;
+    const auto alert = record->order ? events::alert_of(*record->order) : nullptr;
     if (!alert) return;
     const auto known = std::find_if(m_firing.begin(), m_firing.end(),
                                     [&](const AlertRow& row) { return events::alert_of(*row.record->order)->rule == alert->rule; });

@@ -5,7 +5,7 @@
 #include <limits>
 #include <tuple>
 
-#include "events/alert.h"
+#include "events/notes.h"
 #include "view/fold/cause_text.h"
 #include "view/fold/causes.h"
 #include "view/fold/damage.h"

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "events/approval.h"
+#include "events/notes.h"
 #include "view/fold/folds.h"
 #include "view/fold/flow_summary.h"
 #include "view/fold/rejections.h"

@@ -6,9 +6,7 @@
 #include <iterator>
 #include <utility>
 
-#include "events/approval_expiry.h"
-#include "events/hand_over.h"
-#include "events/informed_note.h"
+#include "events/notes.h"
 #include "events/order.h"
 #include "view/fold/folds.h"
 
@@ -16,13 +14,9 @@ namespace indoubt::view {
 
 namespace {
 
-bool is_action(const events::OperatorNote& order, events::OrderKind kind) { return order.action == events::word(kind); }
-
-bool tells_customer(const events::OperatorNote& order) { return !events::informed_by(order.action, order.reason).empty(); }
-
 // Of several such notes in a row the last one says it all: a program may write thousands.
 bool is_plain_note(const events::OperatorNote& order) {
-    return is_action(order, events::OrderKind::note) && order.look_again_ns == 0 && !tells_customer(order);
+    return order.facts.kind == events::NoteKind::remark && order.look_again_ns == 0 && order.facts.informed.empty();
 }
 
 // Who has the payment, when somebody should look at it again, and when its customer was told. True: it was released with a remark for
@@ -36,21 +30,22 @@ bool follow(Transaction& tx, const std::vector<Said>& all) {
         handed_over = false;
     };
     for (const Said& said : all) {
-        const events::OperatorNote& written = *said.order;
-        if (events::expiry_of(written)) continue;  // nobody has ordered it
+        const events::OperatorNote& order = *said.order;
+        const events::NoteKind kind = order.facts.kind;
+        if (kind == events::NoteKind::expiry) continue;  // nobody has ordered it
         const bool in_time = tx.open() || said.hlc < tx.ended_hlc;
         if (!in_time) end();
-        const events::OperatorNote order = events::as_given(written);
-        const bool releases = is_action(order, events::OrderKind::release_claim);
-        if (is_action(written, events::OrderKind::claim)) tx.claimed_by = written.actor;  // a release: nobody
-        // Whoever releases it after its end has done with it.
-        if (releases || is_action(order, events::OrderKind::claim))
-            handed_over = releases && in_time && !order.reason.empty() && order.look_again_ns == 0;
+        const bool releases = kind == events::NoteKind::release;
+        if (releases || kind == events::NoteKind::claim) {
+            tx.claimed_by = releases ? std::string() : order.actor;
+            // A release after the payment's end leaves nothing to hand over.
+            handed_over = releases && in_time && !order.facts.comment.empty() && order.look_again_ns == 0;
+        }
         if (order.look_again_ns != 0)
             tx.look_again_ns = order.look_again_ns == events::OperatorNote::look_no_more ? 0 : order.look_again_ns;
-        else if (said.hlc >= tx.look_again_ns && (releases || is_action(order, events::OrderKind::note)))
+        else if (said.hlc >= tx.look_again_ns && (releases || kind == events::NoteKind::remark))
             tx.look_again_ns = 0;  // the time had come, and somebody has looked
-        if (tells_customer(written)) tx.told_hlc = said.hlc;
+        if (!order.facts.informed.empty()) tx.told_hlc = said.hlc;
     }
     if (!tx.open()) end();
     return handed_over;
@@ -82,7 +77,7 @@ void take_order(PaymentTable& payments, const NodeTable& nodes, Slot slot, const
         tx.request = nullptr;
         for (const Said& one : said) take_request(tx, *one.order, one.hlc);
     }
-    if (!events::expiry_of(*written)) {
+    if (written->facts.kind != events::NoteKind::expiry) {
         order_given(tx, events::as_given(written), hlc);
         if (tx.order_hlc == hlc) tx.last_event = tx.order->actor + ": " + tx.order->action;
     }

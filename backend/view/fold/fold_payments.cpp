@@ -2,9 +2,7 @@
 // Events of one payment. Trace fills in votes, counts and words; what changes state or money is left to the records.
 #include <algorithm>
 
-#include "events/hand_over.h"
-#include "events/approval_expiry.h"
-#include "events/approval.h"
+#include "events/notes.h"
 #include "view/fold/causes.h"
 #include "view/fold/folds.h"
 #include "view/fold/retries.h"
@@ -216,7 +214,7 @@ void TraceFold::fold_note(const Event& event, Transaction& tx, Slot slot) {
         }
         case EventKind::order:
         case EventKind::approval:
-            if (!note || !note->order || events::is_refused(*note->order) || events::expiry_of(*note->order)) return;
+            if (!note || !note->order || events::is_refused(*note->order) || note->order->facts.kind == events::NoteKind::expiry) return;
             order_given(tx, events::as_given(note->order), event.hlc);
             tx.last_event = tx.order->actor + ": " + tx.order->action;
             return;

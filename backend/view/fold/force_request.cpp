@@ -7,7 +7,6 @@
 #include <optional>
 #include <utility>
 
-#include "events/approval_expiry.h"
 #include "view/fold/view.h"
 
 namespace indoubt::view {
@@ -136,10 +135,11 @@ std::string changed_since(std::string_view then, const Transaction& tx, const st
 }
 
 bool take_request(Transaction& tx, const events::OperatorNote& order, std::int64_t hlc) {
-    if (const auto asked = events::asked_of(order.action)) {
+    const events::NoteFacts& facts = order.facts;
+    if (facts.kind == events::NoteKind::request) {
         auto request = std::make_shared<ForceRequest>();
-        request->commit = asked->kind == events::OrderKind::force_commit;
-        request->branch = asked->branch;
+        request->commit = facts.request.kind == events::OrderKind::force_commit;
+        request->branch = facts.request.branch;
         request->asked_by = order.actor;
         request->reason = order.reason;
         request->ticket = order.ticket;
@@ -149,17 +149,17 @@ bool take_request(Transaction& tx, const events::OperatorNote& order, std::int64
         tx.request = std::move(request);
         return true;
     }
-    if (const auto approval_expiry = events::expiry_of(order)) {
-        if (!tx.request || tx.request->end != ForceRequest::End::none || tx.request->asked_hlc != approval_expiry->asked_hlc) return true;
+    if (facts.kind == events::NoteKind::expiry) {
+        if (!tx.request || tx.request->end != ForceRequest::End::none || tx.request->asked_hlc != facts.expiry.asked_hlc) return true;
         auto invalidated = std::make_shared<ForceRequest>(*tx.request);
         if (invalidated->changed.empty()) invalidated->changed_hlc = hlc;
-        invalidated->changed = as_it_happened(approval_expiry->changed);
+        invalidated->changed = as_it_happened(facts.expiry.changed);
         invalidated->ended_hlc = hlc;
         tx.request = std::move(invalidated);
         return true;
     }
-    const bool approves = order.action == events::word(events::OrderKind::approve_request);
-    if (!approves && order.action != events::word(events::OrderKind::decline_request)) return false;
+    const bool approves = facts.kind == events::NoteKind::approval;
+    if (!approves && facts.kind != events::NoteKind::decline && facts.kind != events::NoteKind::withdrawal) return false;
     if (!tx.request || tx.request->end != ForceRequest::End::none) return true;
     auto ended = std::make_shared<ForceRequest>(*tx.request);
     ended->end = approves ? ForceRequest::End::approved : ForceRequest::End::declined;

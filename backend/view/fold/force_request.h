@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A forced outcome for which somebody asked a second person, as the orders about its payment tell (events/approval.h).
+// A forced outcome for which somebody asked a second person, as the orders about its payment tell (events/note_facts.h).
 //
 // It rests on the durable facts of the payment: votes, decisions, what was forced; and on who was out of reach, for an answer from there is
 // better than force. The order that asks holds these facts in words. While they are as they were, the request stands. Notes and claims are
-// no such facts. One that has lapsed stays so: the service writes that down (events/approval_expiry.h), for after a restart all may be as
+// no such facts. One that has lapsed stays so: the service writes that down, for after a restart all may be as
 // it was. Then `ended_hlc` is set, and `end` is none.
 #pragma once
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "events/approval.h"
+#include "events/record.h"
 
 namespace indoubt::view {
 

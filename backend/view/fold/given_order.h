@@ -7,6 +7,7 @@
 
 #include "base/ids.h"
 #include "base/money.h"
+#include "events/note_facts.h"
 
 namespace indoubt::view {
 
@@ -24,6 +25,7 @@ struct GivenOrder {
     std::string result = {};         // what became of the order itself (view/audit/order_result.h); empty: an older service has not said
     std::string press = {};    // the same for all payments that one press was for (view/audit/bulk_actions.h); empty: it was for this alone
     base::Amount amount = {};  // of the payment, where it is known
+    events::NoteFacts facts = {};
     friend bool operator==(const GivenOrder&, const GivenOrder&) = default;
 };
 

@@ -109,7 +109,7 @@ struct Transaction {
     std::int64_t order_hlc = 0;              // when that was given; 0: there is none, or an older service does not tell
     std::string claimed_by;                  // who works on it; empty: nobody has said so
     std::int64_t look_again_ns = 0;          // when somebody should look at it again, as a person has said; 0: nobody has, or somebody has looked since
-    std::int64_t told_hlc = 0;               // when the customer was last told how it stands (events/informed_note.h); 0: nobody has written that down
+    std::int64_t told_hlc = 0;               // when the customer was last told how it stands; 0: nobody has written that down
     std::shared_ptr<const ForceRequest> request;  // the last forced outcome that somebody asked a second person for; null: none
     std::vector<Branch> branches;            // in the order of enrolment
     std::vector<Accepted> accepted;          // until it has ended, when nobody can be in doubt any more

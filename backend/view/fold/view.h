@@ -94,7 +94,7 @@ struct ScheduledRow {
 struct AlertRow {
     NodeId node;                              // in whose log that stands
     std::int64_t hlc = 0;
-    events::RecordPtr record;                 // events/alert.h reads its order
+    events::RecordPtr record;                 // alert_of() reads its order
 };
 
 struct FaultRow {

@@ -2,7 +2,7 @@
 // What happened at one moment of a payment's diagram: a decision, a crash, an order, an answer.
 #include <algorithm>
 
-#include "events/hand_over.h"
+#include "events/notes.h"
 #include "view/fold/retries.h"
 #include "view/fold/view.h"
 #include "view/timeline/timeline_parts.h"

@@ -8,7 +8,7 @@
 #include <map>
 
 #include "events/clearing_leg.h"
-#include "events/hand_over.h"
+#include "events/notes.h"
 #include "events/replication.h"
 #include "view/fold/damage.h"
 #include "view/store/event_store.h"

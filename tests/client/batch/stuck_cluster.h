@@ -8,7 +8,8 @@
 #include <set>
 
 #include "client/fake_cluster.h"
-#include "events/approval_expiry.h"
+#include "events/notes.h"
+#include "support/typed_note.h"
 #include "view/filter/filter.h"
 
 namespace indoubt::tests {
@@ -94,7 +95,7 @@ class StuckCluster : public FakeCluster {
     // A request for a second person is off since, which the cluster writes down by itself. No payment has that for its last order.
     void approval_expiry(const base::Xid& xid) {
         const std::lock_guard lock(m_mutex);
-        tell_locked(xid, std::make_shared<const events::OperatorNote>(events::note_of({1, "COMMIT decided"})));
+        tell_locked(xid, std::make_shared<const events::OperatorNote>(events::note_of(events::Expiry{1, "COMMIT decided"})));
     }
     // It was committed, and this branch rolled back by force before.
     void force_against(const base::Xid& xid, const char* branch) {
@@ -186,6 +187,7 @@ class StuckCluster : public FakeCluster {
         auto note = std::make_shared<events::OperatorNote>();
         note->actor = by;
         note->action = action;
+        *note = typed(*note);
         m_payments.at(xid).order = note;
         tell_locked(xid, std::move(note));
     }

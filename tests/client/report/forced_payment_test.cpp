@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The report of a payment of which a branch was forced: when, by whom and why, also when that has been made good since.
 #include "client/report/payment.h"
-#include "events/approval.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
+#include "support/typed_note.h"
 
 using namespace indoubt;
 
@@ -90,7 +90,8 @@ class ForcedPaymentTest : public QObject {
     }
 
     void two_people_are_both_named() {
-        m_known.orders.orders.front().reason = events::text(events::Approved{"cem", "the shop waits"});
+        m_known.orders.orders.front().reason = "approved by cem:\u00a0the shop waits";
+        tests::add_facts(m_known.orders.orders.front());
         QCOMPARE(steps(), QStringList{QStringLiteral("200 was forced to ROLLBACK by ana and cem: the shop waits")});
     }
 };

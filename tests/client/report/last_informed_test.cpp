@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a customer was told last, and when: of one payment's orders.
-#include "events/approval.h"
+#include "events/notes.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 #include "view/advice/customer_informed.h"
 
 using namespace indoubt;
@@ -15,6 +16,7 @@ view::GivenOrder given(std::int64_t hlc, std::string action, const char* actor, 
     order.action = std::move(action);
     order.actor = actor;
     order.reason = std::move(reason);
+    tests::add_facts(order);
     return order;
 }
 
@@ -26,10 +28,9 @@ class LastInformedTest : public QObject {
     void what_was_told_before_an_approval_has_the_time_of_who_wrote_it() {
         const std::string reason = events::forced_and_informed("the customer waits", "we call back");
         const std::string forced(events::word(OrderKind::force_rollback));
-        std::vector<view::GivenOrder> orders{
-            given(100, events::text(events::Asked{OrderKind::force_rollback, base::NodeId::of("A")}), "ben", reason),
-            given(200, std::string(events::word(OrderKind::approve_request)), "ana", ""),
-            given(201, forced, "ben", events::text(events::Approved{"ana", reason}))};
+        std::vector<view::GivenOrder> orders{given(100, "ask to force ROLLBACK at A", "ben", reason),
+                                             given(200, std::string(events::word(OrderKind::approve_request)), "ana", ""),
+                                             given(201, forced, "ben", "approved by ana:\u00a0" + reason)};
         auto informed = advice::last_informed({orders.front()});  // nobody has answered it
         QVERIFY(informed);
         QCOMPARE(informed->sentences, std::vector<std::string>{"we call back"});

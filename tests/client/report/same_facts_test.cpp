@@ -3,7 +3,7 @@
 // missing in one of them.
 #include "client/fake_cluster.h"
 #include "client/report/incident.h"
-#include "events/alert.h"
+#include "events/notes.h"
 #include "support/test_main.h"
 #include "support/transfer.h"
 
@@ -27,13 +27,14 @@ class BadHour : public tests::FakeCluster {
             pay(after, waits ? 300 - after : slow ? 5 : 0, lost ? 950 - after : 0);
         }
         for (const bool firing : {true, false}) {
-            const auto note = events::note_of({"many refusals", twelve + 880 * of_second, firing, "63 % were refused", {}});
+            const auto note = events::note_of(events::Alert{"many refusals", twelve + 880 * of_second, firing, "63 % were refused", {}});
             view::GivenOrder order;
             order.node = base::NodeId::of("T");
             order.hlc = twelve + (firing ? 880 : 1000) * of_second;
             order.action = note.action;
             order.actor = note.actor;
             order.reason = note.reason;
+            order.facts = note.facts;
             m_orders.insert(m_orders.begin(), std::move(order));
         }
     }
@@ -74,7 +75,7 @@ class BadHour : public tests::FakeCluster {
             auto record = std::make_shared<events::Record>();
             record->kind = events::RecordKind::order;
             record->order = std::make_shared<const events::OperatorNote>(
-                events::note_of({"many refusals", twelve + 880 * of_second, true, "63 % were refused", {}}));
+                events::note_of(events::Alert{"many refusals", twelve + 880 * of_second, true, "63 % were refused", {}}));
             events::Event event;
             event.node = base::NodeId::of("T");
             event.incarnation = 1;

@@ -4,7 +4,7 @@
 
 #include "client/fake_cluster.h"
 #include "client/report/incident.h"
-#include "events/alert.h"
+#include "events/notes.h"
 #include "events/test_alert.h"
 #include "support/test_main.h"
 #include "support/transfer.h"

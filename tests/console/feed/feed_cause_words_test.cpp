@@ -9,6 +9,7 @@
 #include "feed/text/wording.h"
 #include "service/hub/folded.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 #include "view/fold/cause_text.h"
 #include "view/script.h"
 
@@ -79,6 +80,7 @@ class FeedCauseWordsTest : public QObject {
         auto order = std::make_shared<events::OperatorNote>();
         order->actor = actor;
         order->action = "claim";
+        *order = tests::typed(*order);
         events::Record record;
         record.kind = events::RecordKind::order;
         record.xid = s.xid(number);

@@ -6,9 +6,7 @@
 
 #include "engine/commit/machine.h"
 #include "console/support/english_left.h"
-#include "events/alert.h"
-#include "events/approval_expiry.h"
-#include "events/approval.h"
+#include "events/notes.h"
 #include "feed/text/reasons.h"
 #include "places/log/facts.h"
 #include "shell/startup/language.h"
@@ -43,18 +41,18 @@ class FeedSaidTest : public QObject {
     // The audit lists when a rule rang, and that is nobody's own word.
     void what_a_rule_says_is_said_too() {
         const events::OperatorNote fired = events::note_of(events::Alert{"Spät", 1'700'000'000'000'000'000, true, "63 % of 412 payments were refused within 5 min", "is:refused"});
-        for (const QString& shown : {console::feed::orderText(fired.action), console::feed::actorText(fired.actor, fired.action),
-                                     console::feed::reasonText(fired.actor, fired.action, fired.reason).remove(QStringLiteral("is:refused"))})
+        for (const QString& shown : {console::feed::orderText(fired.action), console::feed::actorText(fired.facts, fired.actor),
+                                     console::feed::reasonText(fired.facts, fired.reason).remove(QStringLiteral("is:refused"))})
             QVERIFY2(tests::englishLeft(shown).isEmpty(), qPrintable(shown));
         const QString refused =
-            console::feed::reasonText("ana", events::refused_action("force ROLLBACK at A"), "no vote from C within 2000 ms");
+            console::feed::reasonText({.kind = events::NoteKind::rejection}, "no vote from C within 2000 ms");
         QVERIFY2(tests::englishLeft(refused).isEmpty(), qPrintable(refused));  // so the service said, and no person
         const events::OperatorNote approval_expiry = events::note_of(events::Expiry{1, "T came back"});
-        QCOMPARE(console::feed::actorText(approval_expiry.actor, approval_expiry.action), QStringLiteral("集群"));
-        QCOMPARE(console::feed::reasonText(approval_expiry.actor, approval_expiry.action, approval_expiry.reason), QStringLiteral("T 恢复了运行"));
+        QCOMPARE(console::feed::actorText(approval_expiry.facts, approval_expiry.actor), QStringLiteral("集群"));
+        QCOMPARE(console::feed::reasonText(approval_expiry.facts, approval_expiry.reason), QStringLiteral("T 恢复了运行"));
         for (const char* order : {"add person ana: act, approve", "set person ben: administer", "add person ben: look only"})
             QCOMPARE(tests::englishLeft(console::feed::orderText(order)), QStringList{QString::fromLatin1(order).mid(11, 3)});
-        QVERIFY(console::feed::reasonText("ana", "note", "alert").contains(QStringLiteral("alert")));
+        QVERIFY(console::feed::reasonText({.kind = events::NoteKind::remark, .comment = "alert"}, "alert").contains(QStringLiteral("alert")));
     }
 
     void sentences_are_said_whole_data() {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which stretch the report of an incident proposes, by what was told of nodes and links.
-#include "events/alert.h"
+#include "events/notes.h"
 #include "events/test_alert.h"
 #include "shell/reports/incident_span.h"
 #include "support/test_main.h"
@@ -207,8 +207,8 @@ class ShellIncidentTest : public QObject {
         const auto tellOf = [&](const std::string& rule, int since, bool firing, int second) {
             auto order = std::make_shared<events::Record>();
             order->kind = events::RecordKind::order;
-            order->order =
-                std::make_shared<const events::OperatorNote>(events::note_of({rule, since * s, firing, "63 % were refused", {}}));
+            order->order = std::make_shared<const events::OperatorNote>(
+                events::note_of(events::Alert{rule, since * s, firing, "63 % were refused", {}}));
             events::Event event = mark(second, EventKind::append, "T");
             event.incarnation = 1;
             event.seq = event.lsn = static_cast<std::uint64_t>(second);

@@ -20,6 +20,7 @@
 #include "shell/notifications/taken_over.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 
 using namespace indoubt;
 using console::widgets::Notice;
@@ -357,6 +358,7 @@ class ShellNotificationsTest : public QObject {
         release.actor = "Ben Roth";
         release.action = events::word(events::OrderKind::release_claim);
         release.reason = fed.session().actor() + " takes this";
+        tests::add_facts(release);
         cluster->release(release);
         pass(10);
         QCOMPARE(notified.size(), 1);

@@ -6,7 +6,6 @@
 #include "console/support/story_support.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
-#include "view/advice/customer_informed.h"
 
 using namespace indoubt;
 using namespace indoubt::console;
@@ -97,7 +96,7 @@ class ShellTypingTest : public QObject {
         QVERIFY(run("payment.told"));
         const auto reported = [&] {
             const auto order = payment()->order;
-            return order && order->actor == "Ben Roth" && !advice::informed_in(order->reason).empty();
+            return order && order->actor == "Ben Roth" && !order->facts.informed.empty();
         };
         QTRY_VERIFY(reported());
         QTRY_VERIFY(m_console->text(QStringLiteral("customerTold")).contains(QStringLiteral("Ben Roth told them")));

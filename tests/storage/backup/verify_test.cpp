@@ -181,6 +181,21 @@ class VerifyTest : public QObject {
                  qPrintable(problems(verdict)));
     }
 
+    void facts_that_contradict_their_sentences_break_the_chain() {
+        const auto lsn = find(log("A"), [](const auto& record) {
+            return record.kind == events::RecordKind::order && record.order->action == "force ROLLBACK";
+        });
+        QVERIFY(lsn > 0);
+        forge(log("A"), lsn, [](events::Record& record) {
+            auto order = *record.order;
+            order.facts = {.kind = events::NoteKind::action, .comment = order.reason, .approved_by = "somebody else"};
+            record.order = std::make_shared<const events::OperatorNote>(std::move(order));
+        });
+        const auto verdict = verify();
+        QVERIFY2(problems(verdict).contains(QRegularExpression("A: the chain of orders is broken at record \\d+")),
+                 qPrintable(problems(verdict)));
+    }
+
     void an_account_that_was_set_is_a_link_of_the_chain() {
         std::uint64_t last_order = 0;
         events::Record set;

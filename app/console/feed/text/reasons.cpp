@@ -3,59 +3,44 @@
 
 #include <QCoreApplication>
 #include <algorithm>
-#include <optional>
 
-#include "view/advice/customer_informed.h"
 #include "base/ids.h"
-#include "events/alert.h"
-#include "events/hand_over.h"
-#include "events/approval_expiry.h"
-#include "events/approval.h"
+#include "events/legacy_notes.h"
+#include "events/notes.h"
 #include "feed/text/customer_words.h"
 #include "feed/text/said.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::feed {
 
-static std::optional<events::Alert> alertIn(std::string_view actor, std::string_view action, std::string_view reason) {
-    events::OperatorNote note;
-    note.actor = actor;
-    note.action = action;
-    note.reason = reason;
-    note.idempotency_key = "0";  // since when it rings: nobody asks that here
-    return events::alert_of(note);
-}
-
-static bool invalidated(std::string_view action) { return action == events::note_of(events::Expiry{}).action; }
-
-QString reasonText(std::string_view actor, std::string_view action, std::string_view reason) {
-    const auto alert = alertIn(actor, action, reason);
-    if (invalidated(action)) return factsText(reason);
-    // Why an order was refused the service says.
-    if (!alert) return action.starts_with(events::refused_action({})) ? said(reason) : reasonText(reason);
-    const QString read = said(alert->text);
-    return alert->filter.empty() ? read : QCoreApplication::translate("Reasons", "%1; it counts %2").arg(read, qs(alert->filter));
-}
-
-QString actorText(std::string_view actor, std::string_view action) {
-    if (invalidated(action)) return said(actor);  // the cluster
-    const auto alert = alertIn(actor, action, {});
-    return alert ? QCoreApplication::translate("Reasons", "rule %1").arg(qs(alert->rule)) : qs(actor);
-}
-
-QString reasonText(std::string_view text) {
+QString reasonText(const events::NoteFacts& facts, std::string_view reason) {
+    if (facts.kind == events::NoteKind::expiry) return factsText(facts.expiry.changed);
+    if (facts.kind == events::NoteKind::rejection) return said(reason);  // the service wrote it
+    if (facts.kind == events::NoteKind::alert) {
+        const QString read = said(facts.alert.text);
+        return facts.alert.filter.empty() ? read : QCoreApplication::translate("Reasons", "%1; it counts %2").arg(read, qs(facts.alert.filter));
+    }
+    if (const QString from = qs(facts.previous_owner); facts.kind == events::NoteKind::claim && !from.isEmpty())
+        return facts.comment.empty() ? QCoreApplication::translate("Reasons", "taken over from %1").arg(from)
+                                     : QCoreApplication::translate("Reasons", "taken over from %1: %2").arg(from, qs(facts.comment));
+    if (!facts.approved_by.empty()) {
+        const QString by = qs(facts.approved_by), why = qs(events::requester_words(facts));
+        return why.isEmpty() ? QCoreApplication::translate("Reasons", "approved by %1").arg(by)
+                             : QCoreApplication::translate("Reasons", "approved by %1: %2").arg(by, why);
+    }
+    if (facts.kind == events::NoteKind::remark && !facts.informed.empty())
+        return QCoreApplication::translate("Reasons", "told the customer: %1").arg(saidToCustomer(facts.informed));
     for (const char* own : {reason::asked_at_desk, reason::asked_in_console, reason::asked_for_all, reason::passed_on,
                             reason::asked_to_refuse, reason::unmasked})
-        if (text == own) return QCoreApplication::translate("Reasons", own);
-    if (const auto [from, why] = events::take_over_of(text); !from.empty())
-        return why.empty() ? QCoreApplication::translate("Reasons", "taken over from %1").arg(qs(from))
-                           : QCoreApplication::translate("Reasons", "taken over from %1: %2").arg(qs(from), qs(why));
-    if (const auto [by, why] = events::approved_of(text); !by.empty())
-        return why.empty() ? QCoreApplication::translate("Reasons", "approved by %1").arg(qs(by))
-                           : QCoreApplication::translate("Reasons", "approved by %1: %2").arg(qs(by), qs(why));
-    if (const auto sentences = advice::informed_in(text); !sentences.empty())
-        return QCoreApplication::translate("Reasons", "told the customer: %1").arg(saidToCustomer(sentences));
-    return qs(text);
+        if (reason == own) return QCoreApplication::translate("Reasons", own);
+    return qs(reason);
+}
+
+QString reasonText(std::string_view reason) { return reasonText(events::legacy_facts_of_reason(reason), reason); }
+
+QString actorText(const events::NoteFacts& facts, std::string_view actor) {
+    if (facts.kind == events::NoteKind::expiry) return said(actor);  // the cluster
+    return facts.kind == events::NoteKind::alert ? QCoreApplication::translate("Reasons", "rule %1").arg(qs(facts.alert.rule)) : qs(actor);
 }
 
 // As the session says it.
@@ -66,9 +51,8 @@ static QString rightText(const QString& word) {
 
 QString orderText(std::string_view action) {
     constexpr std::string_view pause = "pause node ";
-    const std::string refused = events::refused_action({});
-    if (action.starts_with(refused))
-        return QCoreApplication::translate("Reasons", "refused: %1").arg(orderText(action.substr(refused.size())));
+    if (const auto facts = events::legacy_facts({{}, {}, {}, std::string(action), {}}); facts.kind == events::NoteKind::rejection)
+        return QCoreApplication::translate("Reasons", "refused: %1").arg(orderText(facts.rejection.action));
     if (const auto rights = action.rfind(": ");
         rights != action.npos && (action.starts_with("add person ") || action.starts_with("set person "))) {
         QStringList words;

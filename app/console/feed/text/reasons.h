@@ -5,6 +5,8 @@
 #include <QString>
 #include <string_view>
 
+#include "events/note_facts.h"
+
 namespace indoubt::console::feed {
 
 namespace reason {
@@ -16,13 +18,12 @@ inline constexpr const char* asked_to_refuse = QT_TRANSLATE_NOOP("Reasons", "ask
 inline constexpr const char* unmasked = QT_TRANSLATE_NOOP("Reasons", "names and accounts shown in full in the console");
 }  // namespace reason
 
-// As it is, if a person wrote it. Any thread.
+// The reason of a note, as_given(). The program's part is translated, and the operator's words are shown as they are. Any thread.
+QString reasonText(const events::NoteFacts& facts, std::string_view reason);
+// The same for a reason without its note, as in a finished report.
 QString reasonText(std::string_view reason);
-
-// The same of an order: what a rule read when it rang is no person's word, either.
-QString reasonText(std::string_view actor, std::string_view action, std::string_view reason);
 // Who ordered it: "Ana Ruiz", "rule Too slow".
-QString actorText(std::string_view actor, std::string_view action);
+QString actorText(const events::NoteFacts& facts, std::string_view actor);
 
 // What was ordered, as a screen says it. Logs call it "pause" when a node is suspended; here a pause is one of the view.
 QString orderText(std::string_view action);

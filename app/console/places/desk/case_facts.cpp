@@ -10,8 +10,7 @@
 #include "places/desk/case_cells.h"
 #include "places/desk/request_box.h"
 #include "places/desk/words.h"
-#include "events/hand_over.h"
-#include "events/approval_expiry.h"
+#include "events/notes.h"
 #include "events/references.h"
 #include "feed/text/reasons.h"
 #include "feed/text/said.h"
@@ -277,14 +276,14 @@ QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed:
         const bool informed = note && (event.kind == events::EventKind::order || event.kind == events::EventKind::refuse), written = record && record->kind == events::RecordKind::order;
         const auto order = events::as_given(informed ? note->order : written ? record->order : nullptr);
         if (!order || (written && given.contains(nameOf(event, *order)))) continue;
-        const auto approval_expiry = events::expiry_of(*order);
+        const bool expiry = order->facts.kind == events::NoteKind::expiry;
         const bool unanswered = request && request->end == view::ForceRequest::End::none;
-        if (unanswered && approval_expiry && approval_expiry->asked_hlc == request->asked_hlc) continue;  // addExpiry() says it
+        if (unanswered && expiry && order->facts.expiry.asked_hlc == request->asked_hlc) continue;  // addExpiry() says it
         const bool refused = event.kind == events::EventKind::refuse;
         if (invalidated && event.hlc > request->changed_hlc) addExpiry();
         CellRow row;
-        row.cells = {text(feed::timeText(event.hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(feed::actorText(order->actor, order->action), Tone::Reference), plate(event.node),
-                     text(refused ? tr("refused: %1").arg(feed::said(note->text)) : feed::orderText(order->action)), text(feed::reasonText(order->actor, order->action, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
+        row.cells = {text(feed::timeText(event.hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(feed::actorText(order->facts, order->actor), Tone::Reference), plate(event.node),
+                     text(refused ? tr("refused: %1").arg(feed::said(note->text)) : feed::orderText(order->action)), text(feed::reasonText(order->facts, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
                           (order->look_again_ns > 0 ? u' ' + tr("Look again %1.").arg(feed::momentText(order->look_again_ns, event.hlc, session.zone(), feed::Precision::Minutes)) : QString()), Tone::Muted)};
         rows << row;
     }

@@ -333,10 +333,10 @@ void CasePane::showHead(const view::Transaction& t, std::int64_t now) {
     while (lines.size() > 1 && theme::tabularWidth(metrics, lines.first()) + 2 > m_accounts->width()) lines.removeFirst();
     m_accounts->setText(lines.first());
     const bool mine = t.claimed_by == m_context.session->actor(), free = t.claimed_by.empty();
-    const bool handed = t.order && t.order->action == events::word(free ? events::OrderKind::release_claim : client::Action::claim);
+    const bool handed = t.order && t.order->facts.kind == (free ? events::NoteKind::release : events::NoteKind::claim);
     m_claimed->setVisible(!free || handed);
     m_claimed->setText(mine ? tr("claimed by you") : free ? tr("released by %1").arg(handed ? qs(t.order->actor) : QString()) : tr("claimed by %1").arg(qs(t.claimed_by)));
-    m_claimed->setToolTip(handed ? feed::reasonText(t.order->reason) : QString());
+    m_claimed->setToolTip(handed ? feed::reasonText(t.order->facts, t.order->reason) : QString());
     m_remark->show(t, m_timeline->payment()->model()->events);
     const bool answers = this->answers();
     const QString whyNot = whyNotAct();

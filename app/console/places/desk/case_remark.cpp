@@ -7,11 +7,9 @@
 #include <cmath>
 #include <limits>
 
-#include "events/hand_over.h"
-#include "events/order.h"
+#include "events/note_facts.h"
 #include "feed/text/said.h"
 #include "places/desk/case_pane.h"
-#include "view/advice/customer_informed.h"
 #include "view/filter/order_filter.h"
 
 namespace indoubt::console::desk {
@@ -25,13 +23,10 @@ struct Remark {
 };
 
 // What the customer was told stands beside what to tell them (informed_box.h).
-Remark remarkOf(const std::string& actor, const std::string& action, const std::string& reason, std::int64_t hlc) {
-    using events::OrderKind;
-    const bool note = action == events::word(OrderKind::note);
-    if (!note && action != events::word(OrderKind::claim) && action != events::word(events::OrderKind::release_claim)) return {};
-    const std::string why = events::take_over_of(reason).why;
-    if (why.empty() || !advice::informed_in(why).empty()) return {};
-    return {CasePane::tr("%1: %2").arg(feed::qs(actor), feed::qs(why)), note, hlc};
+Remark remarkOf(const std::string& actor, const events::NoteFacts& facts, std::int64_t hlc) {
+    const bool note = facts.kind == events::NoteKind::remark;
+    if (facts.comment.empty() || (!note && facts.kind != events::NoteKind::claim && facts.kind != events::NoteKind::release)) return {};
+    return {CasePane::tr("%1: %2").arg(feed::qs(actor), feed::qs(facts.comment)), note, hlc};
 }
 
 // The last one, and the last note where that is another: who hands over says "my shift ends", and the note before it what matters. The
@@ -51,9 +46,9 @@ QString latestRemarks(const view::Transaction& payment, const std::vector<events
     };
     for (const auto& event : events)
         if (const auto order = event.xid == payment.xid ? view::given_order(event) : std::nullopt; order && !isOfProgram(order->actor))
-            take(remarkOf(order->actor, order->action, order->reason, event.hlc));
+            take(remarkOf(order->actor, order->facts, event.hlc));
     if (const auto& order = payment.order; order && !isOfProgram(order->actor))
-        take(remarkOf(order->actor, order->action, order->reason, std::numeric_limits<std::int64_t>::max()));
+        take(remarkOf(order->actor, order->facts, std::numeric_limits<std::int64_t>::max()));
     return note.words.isEmpty() || note.words == last.words ? last.words : last.words + u'\n' + note.words;
 }
 

@@ -9,8 +9,8 @@
 #include <algorithm>
 
 #include "base/reason_code.h"
-#include "view/advice/customer_informed.h"
 #include "base/written_amount.h"
+#include "events/notes.h"
 #include "places/desk/due_field.h"
 #include "places/desk/request_box.h"
 #include "places/desk/verdict_delegate.h"
@@ -70,7 +70,7 @@ NoteDialog::NoteDialog(const feed::Context& context, const base::Xid& xid, QWidg
         const auto lookAgain = due->read();
         if (!lookAgain) return;
         const QString text = words->text().trimmed();
-        emit written(told->isChecked() ? feed::exact(advice::informed_note({text.toStdString()})) : text, ticket->text().trimmed(), due->typed(), *lookAgain);
+        emit written(told->isChecked() ? feed::exact(events::informed_note({text.toStdString()})) : text, ticket->text().trimmed(), due->typed(), *lookAgain);
         hide();  // it goes when the note is recorded
     });
 }
@@ -236,7 +236,7 @@ void ForceDialog::carryOut() {
     request.xid = m_xid;
     request.action = m_force.outcome == events::Outcome::commit ? client::Action::force_commit : client::Action::force_rollback;
     request.branch = m_force.branch;
-    m_context.session->sign(request, advice::forced_and_informed(m_reason->text().trimmed().toStdString(), m_told->text().trimmed().toStdString()),
+    m_context.session->sign(request, events::forced_and_informed(m_reason->text().trimmed().toStdString(), m_told->text().trimmed().toStdString()),
                             m_ticket->text().trimmed().toStdString());
     disconnect(m_context.feed, &feed::Feed::advanced, this, &ForceDialog::review);
     setBusy(true, m_asks ? tr("Asking for a second person's approval...") : tr("Carrying out..."));

@@ -193,13 +193,13 @@ AuditColumns auditColumns() {
     return {{{"time", Audit::tr("time"), 146, left, Tone::Muted},
              [](const Order& order, const AuditLook& look) { return feed::datedText(order.hlc, look.now_ns, look.zone); }},
             {{"person", Audit::tr("person"), 136},
-             [](const Order& order, const AuditLook&) { return feed::actorText(order.actor, order.action); }},
+             [](const Order& order, const AuditLook&) { return feed::actorText(order.facts, order.actor); }},
             {{"action", Audit::tr("action"), 210, left, Tone::Text, false, true},
              [](const Order& order, const AuditLook&) { return feed::orderText(order.action); }},
             {{"payment", Audit::tr("payment"), 150, left, Tone::Text, false, true}, payment},
             {{"reason", Audit::tr("reason"), -1},
              [](const Order& order, const AuditLook& look) {
-                 const QString reason = feed::reasonText(order.actor, order.action, order.reason);
+                 const QString reason = feed::reasonText(order.facts, order.reason);
                  if (order.look_again_ns <= 0) return reason;
                  const QString again = Audit::tr("look again %1").arg(feed::datedText(order.look_again_ns, look.now_ns, look.zone));
                  return reason.isEmpty() ? again : Audit::tr("%1; %2").arg(reason, again);

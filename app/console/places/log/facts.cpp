@@ -3,7 +3,7 @@
 
 #include <QCoreApplication>
 
-#include "events/hand_over.h"
+#include "events/notes.h"
 #include "events/replication.h"
 #include "events/visit_payload.h"
 #include "feed/text/reasons.h"
@@ -151,9 +151,9 @@ class Lines {
 
     void order(const events::OperatorNote& written, const QString& path) {
         const events::OperatorNote o = events::as_given(written);
-        row(Words::tr("ordered by"), feed::actorText(o.actor, o.action), path, feed::filterTerm("by", o.actor));
+        row(Words::tr("ordered by"), feed::actorText(o.facts, o.actor), path, feed::filterTerm("by", o.actor));
         rowIf(Words::tr("order", "an operator's"), said(o.action), path + QStringLiteral(".action"));
-        rowIf(Words::tr("reason"), feed::reasonText(o.actor, o.action, o.reason), path + QStringLiteral(".reason"));
+        rowIf(Words::tr("reason"), feed::reasonText(o.facts, o.reason), path + QStringLiteral(".reason"));
         rowIf(Words::tr("ticket"), qs(o.ticket), path + QStringLiteral(".ticket"));
     }
 
@@ -332,7 +332,7 @@ QString onDiskText(const events::Event& e) {
 
 static QString byText(const events::OperatorNote& written) {
     const events::OperatorNote order = events::as_given(written);
-    return order.reason.empty() ? Words::tr("by %1").arg(feed::actorText(order.actor, order.action)) : Words::tr("by %1: %2").arg(feed::actorText(order.actor, order.action), feed::reasonText(order.actor, order.action, order.reason));
+    return order.reason.empty() ? Words::tr("by %1").arg(feed::actorText(order.facts, order.actor)) : Words::tr("by %1: %2").arg(feed::actorText(order.facts, order.actor), feed::reasonText(order.facts, order.reason));
 }
 
 QString detailText(const events::Event& e, const feed::Session* session) {

@@ -3,7 +3,7 @@
 
 #include <QDateTime>
 
-#include "events/hand_over.h"
+#include "events/notes.h"
 #include "feed/text/reasons.h"
 #include "feed/text/said.h"
 #include "feed/text/wording.h"
@@ -134,7 +134,7 @@ QString EventsModel::onDisk(int row) const {
         case EventKind::vote:
             return e.note() ? feed::said(e.note()->text) : QString();
         case EventKind::order:
-            return e.note() && e.note()->order ? feed::reasonText(events::as_given(*e.note()->order).reason) : QString();
+            return e.note() && e.note()->order ? feed::reasonText(e.note()->order->facts, events::as_given(*e.note()->order).reason) : QString();
         default:
             return {};
     }

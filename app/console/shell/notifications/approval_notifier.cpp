@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "events/approval.h"
+#include "events/note_facts.h"
 #include "feed/text/reasons.h"
 #include "feed/text/wording.h"
 #include "places/desk/request_box.h"
@@ -121,7 +121,8 @@ void ApprovalNotifier::takeOlder(const client::OrderList& answer) {
     const std::size_t before = m_met.size();
     for (const view::GivenOrder& order : answer.orders) {
         const bool mine = qs(order.actor).compare(m_context.session->person(), Qt::CaseInsensitive) == 0;
-        if (!mine || order.xid.empty() || !events::asked_of(order.action) || !m_met.emplace(order.xid, order.hlc).second) continue;
+        if (!mine || order.xid.empty() || order.facts.kind != events::NoteKind::request || !m_met.emplace(order.xid, order.hlc).second)
+            continue;
         if (!m_asked.try_emplace(order.xid, order.hlc).second) tellAnswerOf(order.xid, order.hlc);  // another one for that payment
     }
     if (m_met.size() != before) keepMine();

@@ -84,13 +84,12 @@ void HandedTo::ask() {
 
 void HandedTo::take(const client::OrderList& answer) {
     const std::string me = m_context.session->actor();
-    const std::string_view release = events::word(events::OrderKind::release_claim);
     const std::string* remark = nullptr;  // thousands that were released together have one
     bool names = false;
     NotificationGroups news;
     std::int64_t newest = 0;
     for (const view::GivenOrder& order : answer.orders) {
-        if (order.action != release || order.actor == me || order.xid.empty() || view::is_refused(order)) continue;
+        if (order.facts.kind != events::NoteKind::release || order.actor == me || order.xid.empty()) continue;
         if (!remark || *remark != order.reason) names = namesPerson(qs(order.reason), qs(me));
         remark = &order.reason;
         if (!names) continue;

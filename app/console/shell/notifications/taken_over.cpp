@@ -4,7 +4,7 @@
 #include <QSettings>
 #include <vector>
 
-#include "events/hand_over.h"
+#include "events/note_facts.h"
 #include "events/order.h"
 #include "feed/text/wording.h"
 #include "shell/notifications/notification_groups.h"
@@ -26,14 +26,14 @@ struct LastClaim {
 
 // The payment knows its last order only: a note may have come behind the claim.
 LastClaim lastClaim(const feed::Feed& feed, const view::Transaction& payment) {
-    const std::string_view claim = events::word(events::OrderKind::claim);
+    constexpr auto claim = events::NoteKind::claim;
     LastClaim last;
     for (const auto& event : feed.eventsOf(payment.xid)) {
         const auto order = view::given_order(event);
-        if (order && order->action == claim && order->actor == payment.claimed_by && event.hlc >= last.hlc)
-            last = {qs(events::take_over_of(order->reason).why), event.hlc};
+        if (order && order->facts.kind == claim && order->actor == payment.claimed_by && event.hlc >= last.hlc)
+            last = {qs(order->facts.comment), event.hlc};
     }
-    if (last.hlc == 0 && payment.order && payment.order->action == claim) last.why = qs(events::take_over_of(payment.order->reason).why);
+    if (last.hlc == 0 && payment.order && payment.order->facts.kind == claim) last.why = qs(payment.order->facts.comment);
     return last;
 }
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/limits.h"
-#include "events/alert.h"
+#include "events/notes.h"
 #include "events/test_alert.h"
 #include "view/fold/obstacles.h"
 #include "view/queries/waited.h"
@@ -118,7 +118,7 @@ std::vector<Trouble> resolvedAlerts(const view::EventRows& rows, std::int64_t si
     rows.scan(rows.lower_bound(sinceHlc), rows.size(), [&](std::size_t, view::RowId id, const view::EventRow& row) {
         if (!row.is(view::EventRow::is_record) || row.what != static_cast<std::uint8_t>(events::RecordKind::order)) return true;
         const Event event = rows.event(id);
-        const auto alert = event.record() && event.record()->order ? events::alert_of(*event.record()->order) : std::nullopt;
+        const auto alert = event.record() && event.record()->order ? events::alert_of(*event.record()->order) : nullptr;
         if (alert && !alert->firing && alert->rule != events::test_alert_rule) firing.push_back({alert->since_ns, event.hlc, false});
         return true;
     });

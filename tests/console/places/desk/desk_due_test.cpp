@@ -9,6 +9,7 @@
 #include "places/desk/queue_model.h"
 #include "feed/text/wording.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 #include "ui/theme/theme.h"
 #include "view/script.h"
 #include "ui/widgets/cards.h"
@@ -59,7 +60,7 @@ class DeskDueTest : public QObject {
             record.xid = xid;
             events::OperatorNote order{"ana", "call her back once it is settled", "", "note", "", 0};
             order.look_again_ns = reminderNs;
-            record.order = std::make_shared<events::OperatorNote>(std::move(order));
+            record.order = std::make_shared<events::OperatorNote>(tests::typed(order));
             s.append(s.T, std::move(record));
             s.sync(s.T);
         };
@@ -119,7 +120,7 @@ class DeskDueTest : public QObject {
             record.xid = s.xid(1);
             events::OperatorNote order{"ana", "she calls back", "", "note", "", 0};
             const std::int64_t again = order.look_again_ns = s.now + 5 * day;
-            record.order = std::make_shared<events::OperatorNote>(std::move(order));
+            record.order = std::make_shared<events::OperatorNote>(tests::typed(order));
             s.append(s.T, std::move(record));
             s.sync(s.T);
             s.crash(s.T);

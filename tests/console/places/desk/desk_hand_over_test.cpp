@@ -7,7 +7,6 @@
 
 #include "console/feed/feed_support.h"
 #include "console/support/pictures.h"
-#include "events/hand_over.h"
 #include "places/desk/desk_place.h"
 #include "places/desk/hand_over_dialog.h"
 #include "places/desk/queue_model.h"
@@ -127,7 +126,7 @@ class DeskHandOverTest : public QObject {
         QCOMPARE(chip->toolTip(), QStringLiteral("taken over from ben: Ben is at lunch"));
         const auto reported = m_fed.cluster().client().show(next);
         QVERIFY(reported.ok());
-        QCOMPARE(events::take_over_of((*reported)->order->reason).from, std::string("ben"));
+        QCOMPARE((*reported)->order->facts.previous_owner, std::string("ben"));
 
         desk::DeskPlace again(m_fed.context());
         QCOMPARE(whose(again)->currentIndex(), 2);

@@ -4,7 +4,7 @@
 #include <QSettings>
 #include <QTableView>
 
-#include "events/approval_expiry.h"
+#include "events/notes.h"
 #include "feed/text/reasons.h"
 #include "places/desk/case_facts.h"
 #include "places/desk/desk_place.h"

@@ -46,7 +46,7 @@ class DeskInformedTest : public QObject {
         tests::keepPicture(pane.grab().toImage(), QStringLiteral("told"));
         const auto shown = m_fed.cluster().client().show(paid->xid);
         QVERIFY(shown.ok() && (*shown)->order);
-        QCOMPARE(advice::informed_in((*shown)->order->reason), words);
+        QCOMPARE((*shown)->order->facts.informed, words);
     }
 
   private:

@@ -8,7 +8,7 @@
 #include <QSettings>
 
 #include "console/feed/feed_support.h"
-#include "events/informed_note.h"
+#include "events/notes.h"
 #include "events/order.h"
 #include "places/desk/desk_place.h"
 #include "places/desk/queue_model.h"

@@ -6,6 +6,7 @@
 #include "places/desk/advice_words.h"
 #include "places/desk/case_facts.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 #include "view/script.h"
 
 namespace indoubt::tests {
@@ -20,8 +21,8 @@ events::Record ordered(const base::Xid& xid, RecordKind kind, const std::string&
     record.kind = kind;
     record.forced = true;
     record.xid = xid;
-    record.order = std::make_shared<events::OperatorNote>(
-        events::OperatorNote{actor, reason, {}, std::string(events::word(action)), actor + reason, 0});
+    record.order =
+        std::make_shared<events::OperatorNote>(tests::typed({actor, reason, {}, std::string(events::word(action)), actor + reason, 0}));
     return record;
 }
 

@@ -14,6 +14,7 @@
 #include "places/desk/advice_words.h"
 #include "places/desk/case_facts.h"
 #include "support/test_main.h"
+#include "support/typed_note.h"
 #include "view/advice/remedy.h"
 #include "view/script.h"
 
@@ -154,7 +155,7 @@ class DeskStartFirstTest : public QObject {
         note.kind = events::RecordKind::order;
         note.forced = true;
         note.xid = xid;
-        note.order = std::make_shared<events::OperatorNote>(events::OperatorNote{"ana", "the customer called", "", "note", "", 0});
+        note.order = std::make_shared<events::OperatorNote>(tests::typed({"ana", "the customer called", "", "note", "", 0}));
         s.append(s.T, note);
         s.sync(s.T);
         QCOMPARE(toTell(), std::vector{s.C});

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The only parser of the sentences in notes. Older logs and daemons have no typed facts, so the decoder infers them here (after_decoding in
+// events/fields.h). Everything behind the decoder reads the typed fields.
+#pragma once
+#include <memory>
+#include <string_view>
+
+#include "events/at_server.h"
+#include "events/record.h"
+
+namespace indoubt::events {
+
+// The facts that the strings of a note express, whether it is in its stored form or as_given(). The result is marked as inferred.
+NoteFacts legacy_facts(const OperatorNote& note);
+// The same for a reason whose action is not known. The kind is `claim` for a take-over, `remark` if it informs a customer, else `action`.
+NoteFacts legacy_facts_of_reason(std::string_view reason);
+// Null: the text is not a report about a database server.
+std::shared_ptr<const ServerReport> legacy_server_report(std::string_view text);
+
+// The facts of a client's request. The API carries what the customer was told inside the reason, and that is all that is read from it.
+NoteFacts facts_of_request(OrderKind action, std::string_view reason);
+
+}  // namespace indoubt::events

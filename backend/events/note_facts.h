@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The typed content of an operator note. Programs read these fields; the sentences beside them are rendered by events/notes.h.
+#pragma once
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/ids.h"
+#include "events/order.h"
+
+namespace indoubt::events {
+
+// The numbers are those of v1::NoteKind. A kind that only a newer version knows is treated like `action`.
+enum class NoteKind : std::uint8_t {
+    none = 0,        // a plain action that the program recorded by itself
+    action = 1,      // any operator action without a kind of its own; OperatorNote::action names it
+    remark = 2,      // a comment on a payment, or the record that its customer was informed
+    claim = 3,       // the actor works on the payment
+    release = 4,     // `previous_owner` no longer works on it
+    request = 5,     // a forced outcome awaits four-eyes approval
+    approval = 6,    // the actor approves the open request
+    decline = 7,     // the actor declines it
+    withdrawal = 8,  // the requester withdraws it
+    expiry = 9,      // it expired, because its evidence changed
+    rejection = 10,  // an operator action was rejected
+    alert = 11,      // an alert fires or resolves
+};
+
+struct ApprovalRequest {
+    OrderKind kind = OrderKind::force_rollback;  // or force_commit
+    base::NodeId branch = {};                    // empty: every branch in doubt
+    friend bool operator==(const ApprovalRequest&, const ApprovalRequest&) = default;
+};
+
+// An expiry is recorded so that the request stays expired after a restart, when the evidence may be the same again.
+struct Expiry {
+    std::int64_t asked_hlc = 0;  // identifies the request, since there may be a newer one
+    std::string changed = {};    // "T came back"
+    friend bool operator==(const Expiry&, const Expiry&) = default;
+};
+
+struct Rejection {
+    std::string action = {};   // what was attempted: "restart node B"
+    std::uint64_t number = 0;  // if not all rejections are recorded, how many there have been; otherwise 0
+    bool bulk = false;         // `number` counts within one bulk action, not within the actor's last hour
+    friend bool operator==(const Rejection&, const Rejection&) = default;
+};
+
+// Alerts are recorded in a node's log like operator actions, so they survive a restart and appear in the audit.
+struct Alert {
+    std::string rule = {};      // the rule's name
+    std::int64_t since_ns = 0;  // hlc; together with the name, it identifies the alert
+    bool firing = true;         // false: it has resolved
+    std::string text = {};      // "63 % of 412 payments were refused within 5 min"
+    std::string filter = {};    // the payments that the rule counts; empty: all
+    friend bool operator==(const Alert&, const Alert&) = default;
+};
+
+struct NoteFacts {
+    NoteKind kind = NoteKind::none;
+    std::string comment = {};                // the reason in the operator's own words; of a rejection, the error message
+    ApprovalRequest request = {};            // request
+    std::string approved_by = {};            // action; empty: it needed no approval
+    std::string previous_owner = {};         // claim, release; empty: the payment was not claimed
+    std::vector<std::string> informed = {};  // remark, request, forced outcome: the sentences that the customer was told
+    Expiry expiry = {};                      // expiry
+    Rejection rejection = {};                // rejection
+    Alert alert = {};                        // alert
+
+    // The facts were read from the sentences of an older note (events/legacy_notes.h). They are never encoded, so that the note keeps its
+    // bytes. Equality is that of the encoded form: inferred facts are equal to absent ones.
+    bool inferred = false;
+    friend bool operator==(const NoteFacts& a, const NoteFacts& b);
+};
+
+}  // namespace indoubt::events
