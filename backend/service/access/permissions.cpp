@@ -5,6 +5,25 @@
 #include "service/host/act_parts.h"
 
 namespace indoubt::operators {
+namespace {
+
+// These operations concern no payment, so the audit name includes their object.
+std::string name_with_object(Operation operation, const std::string& object) {  // translated: the text after the colon is the user's own
+    switch (operation) {
+        case Operation::set_account:
+            return object.empty() ? "set account" : "set account: " + object;
+        case Operation::withdraw_scheduled:
+            return object.empty() ? "withdraw parked" : "withdraw parked: " + object;
+        case Operation::add_fault:
+            return object.empty() ? "add fault" : "add fault: " + object;
+        case Operation::remove_rule:
+            return object.empty() ? "remove rule" : "remove rule: " + object;
+        default:
+            return object;
+    }
+}
+
+}  // namespace
 
 unsigned right_for(const Attempt& attempt) {
     switch (attempt.operation) {
@@ -36,22 +55,13 @@ Result<> authorise(const Users& users, const Caller& caller, const Attempt& atte
                                                                "the owner of the cluster may do it"};
 }
 
-std::string audit_name(const Attempt& attempt) {  // translated: what follows the colon is a person's own words
+std::string audit_name(const Attempt& attempt) {
     constexpr std::size_t node_bytes_max = 8;
-    const std::string& object = attempt.object;
     switch (attempt.operation) {
         case Operation::payment_action:
             return std::string(events::word(attempt.action));
         case Operation::control_node:
-            return word_of(attempt.node_action) + " node " + std::string(base::beginning(object, node_bytes_max));
-        case Operation::set_account:
-            return object.empty() ? "set account" : "set account: " + object;
-        case Operation::withdraw_scheduled:
-            return object.empty() ? "withdraw parked" : "withdraw parked: " + object;
-        case Operation::add_fault:
-            return object.empty() ? "add fault" : "add fault: " + object;
-        case Operation::remove_rule:
-            return object.empty() ? "remove rule" : "remove rule: " + object;
+            return word_of(attempt.node_action) + " node " + std::string(base::beginning(attempt.object, node_bytes_max));
         case Operation::open_accounts:
             return "open accounts";
         case Operation::clear_faults:
@@ -68,11 +78,9 @@ std::string audit_name(const Attempt& attempt) {  // translated: what follows th
             return "settlement";
         case Operation::load_types:
             return "load types";
-        case Operation::read:
-        case Operation::unknown:
-            break;
+        default:
+            return name_with_object(attempt.operation, attempt.object);
     }
-    return object;
 }
 
 }  // namespace indoubt::operators

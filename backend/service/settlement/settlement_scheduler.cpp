@@ -288,30 +288,29 @@ Result<> SettlementScheduler::set_bound(const SettlementOrder& order) {
 }
 
 Result<SettlementPayments> SettlementScheduler::execute(const SettlementOrder& order) {
-    using Action = SettlementOrder::Action;
     SettlementPayments made;
     Result<> done = base::Ok{};
     switch (order.action) {
-        case Action::set_agent:
+        case SettlementOrder::Action::set_agent:
             done = make_agent(order.bank, order.note);
             break;
-        case Action::fund:
+        case SettlementOrder::Action::fund:
             done = fund(order, made);
             break;
-        case Action::set_cap:
-        case Action::set_credit_line:
+        case SettlementOrder::Action::set_cap:
+        case SettlementOrder::Action::set_credit_line:
             done = set_bound(order);
             break;
-        case Action::close_window:
+        case SettlementOrder::Action::close_window:
             done = carry_out(Step::close, order, made);
             break;
-        case Action::settle:
+        case SettlementOrder::Action::settle:
             done = carry_out(Step::settle, order, made);
             break;
-        case Action::pay_guarantee:
+        case SettlementOrder::Action::pay_guarantee:
             done = pay_to_guarantee({}, order, made);
             break;
-        case Action::repay_guarantee:
+        case SettlementOrder::Action::repay_guarantee:
             done = pay_to_guarantee(order.bank, order, made);
             break;
     }
