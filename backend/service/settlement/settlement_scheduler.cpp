@@ -314,7 +314,8 @@ Result<SettlementPayments> SettlementScheduler::execute(const SettlementOrder& o
             done = pay_to_guarantee(order.bank, order, made);
             break;
     }
-    if (!done) return done.error();
+    // A payment that ended or timed out without an XID or an error leaves the code `ok`. The caller gets the other payments.
+    if (!done && done.error().code != base::ErrorCode::ok) return done.error();
     return made;
 }
 
