@@ -127,7 +127,9 @@ base::Result<> RecordPacker::prepare(Connection& connection, const LogOptions& o
     return base::Ok{};
 }
 
-std::uint64_t RecordPacker::packable_lsn(const LogActivity& log) const { return log.synced_lsn - std::min(log.synced_lsn, m_unpacked_records); }
+std::uint64_t RecordPacker::packable_lsn(const LogActivity& log) const {
+    return log.synced_lsn - std::min(log.synced_lsn, m_unpacked_records);
+}
 
 LogActivity::Time RecordPacker::due_at(const LogActivity& log) const {
     const std::uint64_t until = packable_lsn(log);

@@ -18,7 +18,7 @@ class SnapshotWriter {
     void begin(std::uint64_t lsn, std::vector<events::RecordPtr> records);
     bool writing() const { return m_job.has_value(); }
     bool busy() const { return writing() || m_drop_older; }
-    bool step(Connection& connection);                 // Inside the caller's transaction. Returns false if the disk failed.
+    bool step(Connection& connection);                     // Inside the caller's transaction. Returns false if the disk failed.
     std::uint64_t last_lsn() const { return m_last_lsn; }  // Of the last snapshot that this object has completed.
 
   private:
