@@ -473,26 +473,6 @@ class TimelineModelTest : public QObject {
         const std::string text = view::render_text(model, 100);
         QVERIFY(text.find("P12") != std::string::npos);
     }
-
-    void durations_have_at_most_three_digits_data() {
-        QTest::addColumn<qint64>("ns");
-        QTest::addColumn<QString>("text");
-        QTest::newRow("ns") << qint64(320) << "320 ns";
-        QTest::newRow("us") << qint64(45'000) << "45 us";
-        QTest::newRow("tenths") << qint64(2'900'000) << "2.9 ms";
-        QTest::newRow("whole") << qint64(2'000'000'000) << "2 s";
-        QTest::newRow("forty-one") << qint64(41'160'000'000) << "41 s";
-        QTest::newRow("full seconds") << qint64(22'640'000'000) << "22 s";
-        QTest::newRow("nearly ten") << qint64(9'960'000'000) << "10 s";
-        QTest::newRow("nearly a minute") << qint64(59'700'000'000) << "59 s";
-        QTest::newRow("minutes") << qint64(12 * 60'000'000'000) << "12 min";
-        QTest::newRow("hours") << qint64(5 * 3'600'000'000'000) << "5 h";
-    }
-    void durations_have_at_most_three_digits() {
-        QFETCH(qint64, ns);
-        QFETCH(QString, text);
-        QCOMPARE(QString::fromStdString(view::duration_text(ns)), text);
-    }
 };
 
 INDOUBT_TEST(TimelineModelTest);

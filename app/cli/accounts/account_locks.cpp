@@ -3,6 +3,7 @@
 
 #include <unordered_map>
 
+#include "base/duration_text.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "view/queries/lock_waits.h"
@@ -51,7 +52,7 @@ void print_queues(const std::vector<view::LockQueue>& queues, const References& 
         const auto row = [&](const base::Xid& xid, const std::string& place, std::int64_t since_hlc, const std::string& why) {
             const auto known = references.find(xid);
             table.row({queue.node.name(), queue.account, place, xid.short_text(), known == references.end() ? "" : known->second,
-                       since_hlc == 0 ? "-" : age(now_hlc - since_hlc), why});
+                       since_hlc == 0 ? "-" : base::duration_text(now_hlc - since_hlc), why});
         };
         for (const auto& one : queue.holders) row(one.xid, "has it", one.since_hlc, why_text(one.why));
         for (std::size_t i = 0; i < queue.waiters.size(); ++i)

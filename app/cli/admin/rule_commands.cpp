@@ -6,6 +6,7 @@
 
 #include "alerts/rules/suggested.h"
 #include "base/bounded_read.h"
+#include "base/duration_text.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
 #include "cli/common/time_given.h"
@@ -27,11 +28,7 @@ struct RuleOptions {
 constexpr const char* channels_off =
     "this cluster is a restored copy: its alerts stay in the windows until `indoubtctl channel set --enable` lets them out";
 
-std::string span_text(std::int64_t seconds) {
-    if (seconds % 3600 == 0) return std::to_string(seconds / 3600) + "h";
-    if (seconds % 60 == 0) return std::to_string(seconds / 60) + "m";
-    return std::to_string(seconds) + "s";
-}
+std::string within_literal(const rules::Rule& rule) { return base::duration_literal(rule.within_s * 1'000'000'000); }
 
 std::vector<std::string> words_of(const std::vector<rules::ChannelKind>& channels) {
     std::vector<std::string> words{"window"};
@@ -96,9 +93,8 @@ void list_rules(Context& context) {
                  {"BY"},
                  {"NOW", Align::left, 0}});
     for (const auto& [rule, since, says] : list->rules)
-        table.row({rule.name, since == 0 ? Coloured("no") : Coloured("since " + local_time(since), "1;31"), rule.when,
-                   span_text(rule.within_s), rule.filter.empty() ? "all payments" : rule.filter, join(words_of(rule.notify_via), ", "),
-                   says});
+        table.row({rule.name, since == 0 ? Coloured("no") : Coloured("since " + local_time(since), "1;31"), rule.when, within_literal(rule),
+                   rule.filter.empty() ? "all payments" : rule.filter, join(words_of(rule.notify_via), ", "), says});
     table.print();
 }
 
@@ -124,7 +120,7 @@ void add_rule(Context& context, const RuleOptions& options) {
     warn_of_channels(context, *client, *kept);
     if (context.json) return context.print(rule_json(*kept));
     say("Rule \"{}\" rings when {} within {}. `indoubtctl alert-rule try` tells what it would have said of the past.\n", kept->name,
-        kept->when, span_text(kept->within_s));
+        kept->when, within_literal(*kept));
 }
 
 void remove_rule(Context& context, const RuleOptions& options) {
@@ -195,13 +191,14 @@ void try_rule(Context& context, const RuleOptions& options) {
     if (trial->alerts.empty()) return;
     Table table({{"SINCE"}, {"FOR", Align::right}, {"AT WORST", Align::left, 0}});
     for (const auto& alert : trial->alerts)
-        table.row({local_time(alert.from_hlc), alert.until_hlc == 0 ? "still" : age(alert.until_hlc - alert.from_hlc), alert.text});
+        table.row({local_time(alert.from_hlc), alert.until_hlc == 0 ? "still" : base::duration_text(alert.until_hlc - alert.from_hlc),
+                   alert.text});
     table.print();
 }
 
 // As a shell reads it.
 std::string command_for(const rules::Rule& rule) {
-    return "indoubtctl alert-rule add '" + rule.name + "' --when '" + rule.when + "' --within " + span_text(rule.within_s);
+    return "indoubtctl alert-rule add '" + rule.name + "' --when '" + rule.when + "' --within " + within_literal(rule);
 }
 
 // Each on the past first, as `alert-rule try` does. None is kept by that.
@@ -220,7 +217,7 @@ void suggest_rules(Context& context) {
         auto trial = on_the_past(context, *client, rule, 0);
         if (!context.take(trial)) return;
         if (!trial->missing.empty()) missing = trial->missing;
-        table.row({rule.name, rule.when, span_text(rule.within_s),
+        table.row({rule.name, rule.when, within_literal(rule),
                    (trial->count == 0 ? "would not have rung" : "would have rung " + counted(trial->count, "time")) + " since " +
                        local_time(trial->from_hlc)});
         commands.push_back(command_for(rule));

@@ -14,7 +14,6 @@
 #include "base/plain_text.h"
 #include "base/utf8.h"
 #include "base/wide_sum.h"
-#include "view/timeline/timeline_model.h"
 #include "payments/files/text.h"
 
 namespace indoubt::cli {
@@ -117,15 +116,6 @@ std::string local_time(std::int64_t utc_ns) {
                        same_day ? "" : fmt::format("{:04}-{:02}-{:02} ", local.tm_year + 1900, local.tm_mon + 1, local.tm_mday),
                        local.tm_hour, local.tm_min, local.tm_sec, utc_ns / 1'000'000 % 1000, offset < 0 ? '-' : '+', std::abs(offset) / 60,
                        std::abs(offset) % 60);
-}
-
-std::string age(std::int64_t ns) {
-    if (ns < 60'000'000'000) return view::duration_text(std::max<std::int64_t>(ns, 0));  // as `tx timeline` says it
-    const std::int64_t s = ns / 1'000'000'000;
-    if (s < 120) return fmt::format("{} s", s);
-    if (s < 7200) return fmt::format("{} min", s / 60);
-    if (s < 48 * 3600) return fmt::format("{} h {:02} min", s / 3600, s / 60 % 60);
-    return fmt::format("{} d", s / 86400);
 }
 
 std::string count_text(std::uint64_t value) {

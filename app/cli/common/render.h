@@ -42,7 +42,6 @@ class Table {
 
 std::string money(std::int64_t minor, base::Currency currency);  // "2,480.00 EUR"
 std::string local_time(std::int64_t utc_ns);                     // "12:04:31.221 +01:00", the date before it when not today
-std::string age(std::int64_t ns);                                // "3.1 ms", "41 s", "2 h 05 min"
 std::string count_text(std::uint64_t value);                     // "12,400"
 std::string counted(std::uint64_t count, std::string_view one);  // "1 payment", "12,400 payments": of words that take an s
 std::string join(const std::vector<std::string>& parts, const std::string& between);

@@ -7,6 +7,7 @@
 #include <csignal>
 #include <string_view>
 
+#include "base/duration_text.h"
 #include "cli/common/render.h"
 
 namespace indoubt::cli {
@@ -41,7 +42,7 @@ std::string progress_text(std::size_t done, std::size_t all, std::chrono::millis
     const std::size_t per_s = done * 1000 / ms;
     const std::size_t left_s = ((all - std::min(done, all)) * ms / done + 999) / 1000;
     return text + fmt::format(", {} a second, {} left", per_s > 0 ? count_text(per_s) : "less than 1",
-                              left_s < 120 ? fmt::format("{} s", left_s) : fmt::format("{} min", (left_s + 59) / 60));
+                              base::duration_text(static_cast<std::int64_t>(left_s) * 1'000'000'000));
 }
 
 ProgressLine::ProgressLine() : m_wanted(::isatty(STDERR_FILENO) == 1) {}

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "base/duration_text.h"
 #include "view/advice/if_forced.h"
 #include "cli/tx/advise.h"
 #include "client/batch/surroundings.h"
@@ -83,7 +84,7 @@ void list(Context& context, const PaymentOptions& options) {
         table.row({tx->xid.short_text(), events::best_reference(payment), parties(payment),
                    money(payment.amount.minor, payment.amount.currency),
                    state_colour(std::string(view::word(tx->state))) + forced + damage_word(*tx),
-                   age(tx->age_ns(found->now_hlc)), tx->held_minor() ? money(tx->held_minor(), payment.amount.currency) : "-",
+                   base::duration_text(tx->age_ns(found->now_hlc)), tx->held_minor() ? money(tx->held_minor(), payment.amount.currency) : "-",
                    tx->open() || tx->reason.empty() ? view::why(*tx, broken) : view::why_aborted(*tx)});
     }
     const std::size_t rows = found->transactions.size();
@@ -114,7 +115,7 @@ void print_head(const view::Transaction& tx, std::int64_t now_hlc, const view::B
     say("{}  {}  {}  {}\n", events::best_reference(payment), money(payment.amount.minor, payment.amount.currency), parties(payment),
                state_colour(std::string(view::word(tx.state))) + damage_word(tx));
     say("{}  {}{}  begun {}{}\n", tx.xid.text(), tx.protocol.name, tx.protocol.cooperative ? " (cooperative)" : "",
-               local_time(tx.begun_hlc), (tx.open() ? ", " : ", took ") + age(tx.age_ns(now_hlc)) + (tx.open() ? " ago" : ""));
+               local_time(tx.begun_hlc), (tx.open() ? ", " : ", took ") + base::duration_text(tx.age_ns(now_hlc)) + (tx.open() ? " ago" : ""));
     if (!tx.reason.empty()) say("aborted because: {}  (pain.002: {})\n", view::why_aborted(tx), view::iso_text(tx));
     if (const std::string cause = view::why(tx, broken); !cause.empty()) say("{}\n", cause);
     const bool waits = std::any_of(tx.branches.begin(), tx.branches.end(), [](const auto& branch) { return branch.phase == view::BranchPhase::prepared; });

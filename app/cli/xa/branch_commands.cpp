@@ -6,6 +6,7 @@
 #include <memory>
 #include <set>
 
+#include "base/duration_text.h"
 #include "cli/common/find_payment.h"
 #include "cli/common/json.h"
 #include "cli/common/render.h"
@@ -186,8 +187,9 @@ void show_prepared(const AllPrepared& all, bool none, const std::string& filter)
         for (const auto& place : global.places)
             if (places.empty() || places.back() != place.server) places.push_back(place.server);
         const Judgement judgement = judged(global, all);
-        table.row({global.id, whose(global.maker()), global.since_ms == 0 ? "not known" : age(now - global.since_ms * 1'000'000),
-                   join(places, ", "), advice(judgement)});
+        table.row({global.id, whose(global.maker()),
+                   global.since_ms == 0 ? "not known" : base::duration_text(now - global.since_ms * 1'000'000), join(places, ", "),
+                   advice(judgement)});
     }
     table.print();
     say("\n`indoubtctl branches show ID` explains one of them.\n");
@@ -228,7 +230,7 @@ void show_place(const databases::Place& place, const databases::Surveyed& at, co
             say("  locked: {}{}\n", table.name, table.rows ? ", " + counted(*table.rows, "row") : std::string());
         for (const auto& waiter : held->waiters)
             say("  session {} of {} waits for it, {}: {}\n", waiter.session, waiter.user,
-                waiter.waits_ms ? age(*waiter.waits_ms * 1'000'000) : "not known for how long", waiter.query);
+                waiter.waits_ms ? base::duration_text(*waiter.waits_ms * 1'000'000) : "not known for how long", waiter.query);
         if (held->waiters.empty()) say("  {}\n", held->known ? "nobody waits for it" : "who waits for it is not known");
         for (const auto& session : held->connected) say("  still connected: {}\n", databases::session_text(session));
         for (const auto& missing : held->missing) say("  ({})\n", missing);
@@ -280,7 +282,7 @@ void show_branch(Context& context, const BranchOptions& options) {
     const auto kept = databases::keeping(found->maker());
     say("Transaction {}  {}\n  its manager's name for it: {}\n", found->id, whose(found->maker()), found->maker().global);
     if (found->since_ms != 0)
-        say("  since {}, {} ago\n", local_time(found->since_ms * 1'000'000), age(now_ns() - found->since_ms * 1'000'000));
+        say("  since {}, {} ago\n", local_time(found->since_ms * 1'000'000), base::duration_text(now_ns() - found->since_ms * 1'000'000));
     say("\nWhat to do: {}\n  {}\n", advice(judgement), judgement.why);
     if (judgement.sure != Judgement::Sure::leave_alone) {
         say("  The decision is kept {}; {}.\n", kept.where, kept.absent);

@@ -5,24 +5,13 @@
 #include <limits>
 
 #include "base/check.h"
+#include "base/duration_text.h"
 
 namespace indoubt::rules {
 
 namespace {
 
 constexpr std::int64_t ns_of_second = 1'000'000'000, billion = 1'000'000'000;
-
-std::string span_text(std::int64_t seconds) {
-    if (seconds % 3600 == 0) return std::to_string(seconds / 3600) + " h";
-    if (seconds % 60 == 0) return std::to_string(seconds / 60) + " min";
-    return std::to_string(seconds) + " s";
-}
-
-std::string age_text(std::int64_t seconds) {
-    if (seconds >= 2 * 3600) return std::to_string(seconds / 3600) + " h";
-    if (seconds >= 120) return std::to_string(seconds / 60) + " min";
-    return std::to_string(seconds) + " s";
-}
 
 std::string count_text(std::uint64_t count) { return base::decimal_text(static_cast<std::int64_t>(count), 0, true); }
 
@@ -190,7 +179,7 @@ std::uint64_t Gauge::excess() const {
 }
 
 std::string Gauge::reading() const {
-    const std::string span = span_text(m_rule.within_s), payments = count_text(m_span.payments),
+    const std::string span = base::exact_duration_text(m_rule.within_s * ns_of_second), payments = count_text(m_span.payments),
                       share = share_text(m_span.hits, m_span.payments);
     const bool none = m_span.payments == 0;
     switch (m_limit.measure) {
@@ -206,7 +195,7 @@ std::string Gauge::reading() const {
         }
         case Measure::age: {
             if (m_open.empty()) return "no payment is open";
-            const std::string age = age_text(std::max<std::int64_t>(0, m_judged + 1 - m_open.begin()->first / ns_of_second));
+            const std::string age = base::duration_text((m_judged + 1 - m_open.begin()->first / ns_of_second) * ns_of_second);
             return "the oldest open payment began " + age + " ago";
         }
         case Measure::amount:

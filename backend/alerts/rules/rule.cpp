@@ -7,6 +7,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/duration_text.h"
 #include "base/limits.h"
 #include "base/utf8.h"
 #include "view/filter/filter.h"
@@ -52,15 +53,6 @@ std::string hundredths_text(std::int64_t value) {
     return text;
 }
 
-// In the largest unit that says it whole.
-std::string duration_text(std::int64_t ns) {
-    constexpr std::pair<std::int64_t, std::string_view> units[] = {
-        {3600 * second_ns, "h"}, {60 * second_ns, "m"}, {second_ns, "s"}, {1'000'000, "ms"}};
-    for (const auto& [size, name] : units)
-        if (ns % size == 0) return std::to_string(ns / size) + std::string(name);
-    return std::to_string(ns / 1'000'000) + "ms";
-}
-
 base::Error wrong_limit(std::string_view text, std::string_view why) {
     return base::invalid_argument("when: \"" + std::string(text) + "\" " + std::string(why));
 }
@@ -98,7 +90,7 @@ std::string Limit::text() const {
             return start + hundredths_text(more_than) + "%";
         case Measure::took:
         case Measure::age:
-            return start + duration_text(more_than);
+            return start + base::duration_literal(more_than);
         case Measure::amount:
             return start + base::text({more_than, currency});
         case Measure::count:

@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "base/duration_text.h"
 #include "events/listed_branch.h"
 #include "view/advice/foreign.h"
 
@@ -33,7 +34,7 @@ std::vector<Fact> facts_at_servers(const KnownPayment& known, const view::Transa
                             {"state", state_text(t)},
                             {"prepared at", servers_of(t), Of::as_is},
                             {"since", time_text(t.begun_hlc, reader.zone), Of::as_is},
-                            {t.open() ? "for so long" : "took", length_text(t.age_ns(reader.now_hlc))},
+                            {t.open() ? "for so long" : "took", base::duration_text(t.age_ns(reader.now_hlc))},
                             {"how it is to end", advice.title}};
     add_each(facts, "why so", advice.reason);
     add_each(facts, "would settle it", advice.settles);
@@ -97,7 +98,8 @@ Table transactions_table(const std::vector<view::TransactionPtr>& found, Span sp
         if (table.rows.size() == transactions_shown) break;
         const view::Transaction& t = *one;
         table.rows.push_back({t.payment ? events::best_reference(*t.payment) : t.xid.short_text(), advice::made_by(t), servers_of(t),
-                              time_beside(t.begun_hlc, span.until_hlc, reader.zone), state_text(t), length_text(t.age_ns(reader.now_hlc))});
+                              time_beside(t.begun_hlc, span.until_hlc, reader.zone), state_text(t),
+                              base::duration_text(t.age_ns(reader.now_hlc))});
     }
     if (found.size() > table.rows.size()) table.remarks.push_back("And " + count_text(found.size() - table.rows.size()) + " more.");
     return table;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "base/duration_text.h"
 #include "view/export/flow_points.h"
 
 namespace indoubt::report {
@@ -68,7 +69,7 @@ double commits_ms(const std::vector<view::FlowBucket>& flow, double share) {
     return -1;
 }
 
-std::string took(double ms) { return length_text(static_cast<std::int64_t>(ms * 1e6)); }
+std::string took(double ms) { return base::duration_text(static_cast<std::int64_t>(ms * 1e6)); }
 
 Plot frame(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s, const std::vector<Trouble>& troubles, view::Zone zone) {
     Plot plot;
@@ -90,9 +91,9 @@ Plot frame(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s, con
 // A last bar of a shorter time would look like a drop.
 std::string bars_text(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s) {
     const std::int64_t rest = (until_s - from_s) % bucket_s;
-    const std::string each = length_text(bucket_s * second_ns);
+    const std::string each = base::duration_text(bucket_s * second_ns);
     return rest == 0 ? "Each bar stands for " + each + "."
-                     : "Each bar stands for " + each + ", the last one for " + length_text(rest * second_ns) + ".";
+                     : "Each bar stands for " + each + ", the last one for " + base::duration_text(rest * second_ns) + ".";
 }
 
 Plot outcomes(Plot plot, const std::vector<view::FlowPoint>& points, std::int64_t until_s, const Clock& clock) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/duration_text.h"
 #include "client/report/databases.h"
 #include "client/report/flow_plots.h"
 #include "client/report/forced.h"
@@ -86,7 +87,8 @@ Table payments_table(const Waited& waited, Span span, const Reader& reader) {
         const events::Payment& paid = t.payment ? *t.payment : unknown;
         table.rows.push_back({t.payment ? events::best_reference(paid) : t.xid.short_text(), party_name(paid.debtor, reader),
                               party_name(paid.creditor, reader), t.payment ? base::text(paid.amount, true) : "",
-                              time_beside(t.begun_hlc, span.until_hlc, reader.zone), state_text(t), length_text(t.age_ns(reader.now_hlc))});
+                              time_beside(t.begun_hlc, span.until_hlc, reader.zone), state_text(t),
+                              base::duration_text(t.age_ns(reader.now_hlc))});
     }
     if (waited.payments.size() > table.rows.size())
         table.remarks.push_back("And " + count_text(waited.payments.size() - table.rows.size()) +

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/duration_text.h"
+
 namespace indoubt::report {
 
 std::string pause_text(const Paid& paid, Span span, bool lasts, view::Zone zone) {
@@ -26,7 +28,8 @@ std::string pause_text(const Paid& paid, Span span, bool lasts, view::Zone zone)
         before = hlc;
     }
     if (longest < noticed_ns) return {};
-    return "Longest without a decision to commit: " + length_text(longest) + ", from " + time_beside(from, span.until_hlc, zone) + " on.";
+    return "Longest without a decision to commit: " + base::duration_text(longest) + ", from " + time_beside(from, span.until_hlc, zone) +
+           " on.";
 }
 
 }  // namespace indoubt::report

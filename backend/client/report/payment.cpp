@@ -6,6 +6,7 @@
 #include <set>
 #include <tuple>
 
+#include "base/duration_text.h"
 #include "client/batch/other_attempts.h"
 #include "client/batch/surroundings.h"
 #include "client/report/databases.h"
@@ -55,7 +56,7 @@ void add_state(std::vector<Fact>& facts, const Transaction& t, const Reader& rea
     facts.push_back({"state", state_text(t)});
     facts.push_back({"begun at", time_text(t.begun_hlc, reader.zone), Of::as_is});
     facts.push_back({"since", since == t.begun_hlc ? "" : time_beside(since, t.begun_hlc, reader.zone), Of::as_is});
-    facts.push_back({t.open() ? "for so long" : "took", length_text(t.open() ? reader.now_hlc - since : t.age_ns(reader.now_hlc))});
+    facts.push_back({t.open() ? "for so long" : "took", base::duration_text(t.open() ? reader.now_hlc - since : t.age_ns(reader.now_hlc))});
 }
 
 // "A", "A and B", "A, B and C"

@@ -13,7 +13,6 @@
 #include "view/filter/order_filter.h"
 #include "view/fold/damage.h"
 #include "view/fold/forced_outcomes.h"
-#include "view/timeline/timeline_model.h"
 
 namespace indoubt::report {  // translated: people read each word of a report
 
@@ -44,15 +43,6 @@ std::string span_text(Span span, view::Zone zone) {
 }
 
 std::string count_text(std::uint64_t count) { return base::decimal_text(static_cast<std::int64_t>(count), 0, true); }
-
-std::string length_text(std::int64_t ns) {
-    const std::int64_t seconds = ns / 1'000'000'000;
-    if (seconds < 60) return view::duration_text(std::max<std::int64_t>(ns, 0));
-    const std::int64_t of_minute = seconds % 60, minutes = seconds / 60 % 60, hours = seconds / 3600 % 24;
-    if (seconds < 3600) return std::to_string(minutes) + " min" + (of_minute == 0 ? "" : " " + std::to_string(of_minute) + " s");
-    if (seconds < 86400) return std::to_string(hours) + " h" + (minutes == 0 ? "" : " " + std::to_string(minutes) + " min");
-    return std::to_string(seconds / 86400) + " d" + (hours == 0 ? "" : " " + std::to_string(hours) + " h");
-}
 
 std::string joined(const std::vector<std::string>& parts, const std::string& between) {
     std::string out;

@@ -3,14 +3,14 @@
 
 #include <algorithm>
 
-#include "view/timeline/timeline_model.h"
+#include "base/duration_text.h"
 
 namespace indoubt::advice {
 
 namespace {
 
 std::string for_so_long(std::int64_t ms, std::int64_t later_ns) {
-    return view::duration_text(std::max<std::int64_t>(ms * 1'000'000 + later_ns, 0));
+    return base::short_duration_text(std::max<std::int64_t>(ms * 1'000'000 + later_ns, 0));
 }
 
 std::string cost_text(const events::AtServer& branch) {

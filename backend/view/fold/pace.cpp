@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "base/duration_text.h"
 #include "view/fold/causes.h"
-#include "view/fold/duration_text.h"
 
 namespace indoubt::view {
 
@@ -54,8 +54,9 @@ NodeId kept_by(const Transaction& tx) {
 
 std::string pace_text(const Episode& episode) {
     if (episode.took_ns == 0) return {};
-    const std::string now = duration_text(episode.took_ns);
-    return episode.usual_ns == 0 ? "payments take " + now : "payments take " + now + ", usually " + duration_text(episode.usual_ns);
+    const std::string now = base::short_duration_text(episode.took_ns);
+    return episode.usual_ns == 0 ? "payments take " + now
+                                 : "payments take " + now + ", usually " + base::short_duration_text(episode.usual_ns);
 }
 
 void PaceMonitor::observe(const Transaction& tx, const NodeTable& nodes, CauseHistory& causes) {

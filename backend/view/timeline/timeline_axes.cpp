@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/duration_text.h"
 #include "view/timeline/timeline_parts.h"
 
 namespace indoubt::view {
@@ -67,7 +68,7 @@ void build_axes(TimelineModel& model, const TimelineOptions& options) {
         fold.after = i + 1 < count ? static_cast<int>(i + 1) : -1;
         fold.from_hlc = model.events[i].hlc;
         fold.to_hlc = fold.from_hlc + gap;
-        fold.label = duration_text(gap);
+        fold.label = base::short_duration_text(gap);
         model.breaks.push_back(std::move(fold));
         x += width;
     }

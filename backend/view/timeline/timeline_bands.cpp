@@ -2,6 +2,7 @@
 // What each lane was in, and for how long: in doubt, blocked, waiting, down, suspended, forced, damaged.
 #include <algorithm>
 
+#include "base/duration_text.h"
 #include "base/limits.h"
 #include "events/compensation.h"
 #include "view/timeline/timeline_parts.h"
@@ -70,7 +71,7 @@ class LaneBands {
         band.end = end;
         band.from_hlc = event(begin).hlc;
         band.to_hlc = end >= 0 ? event(end).hlc : std::max(m_model.end_hlc, event(begin).hlc);
-        band.label = label.empty() ? std::string(word(kind)) + " " + duration_text(band.to_hlc - band.from_hlc) : std::move(label);
+        band.label = label.empty() ? std::string(word(kind)) + " " + base::short_duration_text(band.to_hlc - band.from_hlc) : std::move(label);
         m_model.bands.push_back(std::move(band));
     }
 
@@ -87,7 +88,7 @@ class LaneBands {
         if (m_life_begin < 0) return;
         const std::string node = m_model.lanes[static_cast<std::size_t>(m_lane)].node.name();
         const std::int64_t end = at >= 0 ? event(at).hlc : std::max(m_model.end_hlc, event(m_life_begin).hlc);
-        push(m_life, m_life_begin, at, node + (m_life == BandKind::down ? " down " : " suspended ") + duration_text(end - event(m_life_begin).hlc));
+        push(m_life, m_life_begin, at, node + (m_life == BandKind::down ? " down " : " suspended ") + base::short_duration_text(end - event(m_life_begin).hlc));
         m_life_begin = -1;
     }
     void close_forced(int at) {

@@ -7,6 +7,7 @@
 #include <limits>
 #include <map>
 
+#include "base/duration_text.h"
 #include "events/clearing_leg.h"
 #include "events/notes.h"
 #include "events/replication.h"
@@ -346,7 +347,7 @@ void note_skew(TimelineModel& model) {
         lane.skew_ns = skews[skews.size() / 2];
         if (std::abs(lane.skew_ns) < 1'000'000) continue;
         if (!model.skew_note.empty()) model.skew_note += "; ";
-        model.skew_note += lane.node.name() + "'s clock is " + duration_text(std::abs(lane.skew_ns)) + (lane.skew_ns < 0 ? " behind" : " ahead");
+        model.skew_note += lane.node.name() + "'s clock is " + base::short_duration_text(std::abs(lane.skew_ns)) + (lane.skew_ns < 0 ? " behind" : " ahead");
     }
 }
 

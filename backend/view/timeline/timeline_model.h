@@ -11,7 +11,6 @@
 #include <string_view>
 #include <vector>
 
-#include "view/fold/duration_text.h"
 #include "view/fold/transaction.h"
 
 namespace indoubt::view {

@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "base/duration_text.h"
 #include "base/plain_text.h"
 #include "base/utf8.h"
 #include "view/timeline/timeline_model.h"
@@ -107,7 +108,7 @@ class Sheet {
             if (!m_model.payment->debtor.name.empty()) line += "  " + m_model.payment->debtor.name + " -> " + m_model.payment->creditor.name;
         }
         const bool over = m_model.state == PaymentState::committed || m_model.state == PaymentState::aborted;
-        put(cut(line + (line.empty() ? "" : "  ") + std::string(word(m_model.state)) + (m_model.events.empty() ? "" : over ? " after " + duration_text(m_model.age_ns) : ", begun " + duration_text(m_model.age_ns) + " ago"), m_width));
+        put(cut(line + (line.empty() ? "" : "  ") + std::string(word(m_model.state)) + (m_model.events.empty() ? "" : over ? " after " + base::short_duration_text(m_model.age_ns) : ", begun " + base::short_duration_text(m_model.age_ns) + " ago"), m_width));
         // What happened to whole nodes stands between them, and is none of its own.
         const auto own = std::count_if(m_model.events.begin(), m_model.events.end(), [&](const Event& event) { return event.xid == m_model.xid; });
         std::string second = "xid " + m_model.xid.short_text() + ", " + m_model.protocol.name + (m_model.protocol.cooperative ? ", cooperative" : "") + ", " + std::to_string(own) + (own == 1 ? " event" : " events");

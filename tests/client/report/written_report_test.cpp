@@ -104,13 +104,11 @@ class WrittenReportTest : public QObject {
         QCOMPARE(report::time_text(at, nullptr), std::string("2025-11-20 08:15:30.221 +00:00"));
         QCOMPARE(report::time_text(at, [](std::int64_t) -> std::int64_t { return 3600; }), std::string("2025-11-20 09:15:30.221 +01:00"));
         QCOMPARE(report::time_text(at, [](std::int64_t) -> std::int64_t { return -12600; }), std::string("2025-11-20 04:45:30.221 -03:30"));
-        QCOMPARE(report::length_text(125'000'000'000), std::string("2 min 5 s"));
         QCOMPARE(report::time_beside(at, at + 60'000'000'000, nullptr), std::string("08:15:30.221"));
         QCOMPARE(report::time_beside(at, at + 86'400'000'000'000, nullptr), std::string("2025-11-20 08:15:30.221"));
         QCOMPARE(report::span_text({at, at + 170'000'000'000}, nullptr), std::string("2025-11-20 08:15:30 - 08:18:20 +00:00"));
         QCOMPARE(report::span_text({at, at + 86'400'000'000'000}, nullptr),
                  std::string("2025-11-20 08:15:30 - 2025-11-21 08:15:30 +00:00"));
-        QCOMPARE(report::length_text(2 * 86'400'000'000'000), std::string("2 d"));
     }
 };
 

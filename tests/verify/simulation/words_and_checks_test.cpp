@@ -2,6 +2,7 @@
 // ctest: label=simulation timeout=600
 // What the console and the command line say of a payment rests on the fold and on the advisor. Here both are asked at many moments of
 // random lives, and held against what the checkers know of the same trace, its future included.
+#include "base/duration_text.h"
 #include "support/test_main.h"
 #include "verify/checks/cost.h"
 #include "verify/simulation/family_batch.h"
@@ -78,7 +79,8 @@ class Reader {
                     events.push_back(event);
             const auto model = view::make_timeline(m_tx->xid, std::move(events));
             const checks::Cost cost = checks::cost_of(m_truth.trace, *m_story);
-            check(model.age_ns == m_tx->age_ns(view.last_hlc()), "the timeline takes another time", view::duration_text(model.age_ns));
+            check(model.age_ns == m_tx->age_ns(view.last_hlc()), "the timeline takes another time",
+                  base::short_duration_text(model.age_ns));
             if (!checks::rules_of(m_story->protocol).replicates) {  // the diagram of a Raft group shows, and counts, elections too
                 check(model.cost.messages + model.cost.extra_messages == cost.messages, "messages",
                       std::to_string(model.cost.messages) + " and " + std::to_string(model.cost.extra_messages) + " more, counted " +
@@ -112,7 +114,7 @@ class Reader {
             }
             const std::int64_t said = m_hlc - view::stands_since(*m_tx);
             check(down || std::abs(longest - said) < 1'000'000, "blocked for two lengths",  // a lane begins at an event that it shows
-                  view::duration_text(longest) + " in its lane, " + view::duration_text(said) + " beside its state");
+                  base::short_duration_text(longest) + " in its lane, " + base::short_duration_text(said) + " beside its state");
             return;  // one of them: a diagram takes its time
         }
     }

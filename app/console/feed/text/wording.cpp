@@ -9,6 +9,7 @@
 #include <array>
 #include <cmath>
 
+#include "base/duration_text.h"
 #include "base/shown_text.h"
 #include "engine/commit/machine.h"
 #include "events/references.h"
@@ -40,11 +41,6 @@ std::int64_t offsetSeconds(std::int64_t utcSecond, Zone zone) {
     auto& one = known[static_cast<std::size_t>(quarter) % known.size()];
     if (one.quarter != quarter) one = {quarter, QDateTime::fromSecsSinceEpoch(utcSecond, Qt::LocalTime).offsetFromUtc()};
     return one.offset;
-}
-
-// One decimal below 100, none from there on: "5.8", "41", "312".
-QString shortNumber(double value, bool decimal) {
-    return decimal && value < 99.95 ? QString::number(value, 'f', value == std::floor(value) ? 0 : 1) : QString::number(std::floor(value), 'f', 0);
 }
 
 bool fromRightToLeft(const QString& text) {
@@ -149,17 +145,22 @@ QString datedText(std::int64_t utcNs, std::int64_t nowNs, Zone zone, Precision p
     return QLocale::c().toString(then.date(), day) + QStringLiteral(", ") + clockText(then, precision);
 }
 
-QString ageText(std::int64_t ns) {
-    ns = std::max<std::int64_t>(ns, 0);
-    if (ns < ms_ns) return Wording::tr("%1 µs").arg(ns / 1000);
-    if (ns < s_ns) return Wording::tr("%1 ms").arg(shortNumber(static_cast<double>(ns) / ms_ns, true));
-    if (ns < 9'950 * ms_ns) return Wording::tr("%1 s").arg(shortNumber(static_cast<double>(ns) / s_ns, true));
-    const std::int64_t seconds = std::max<std::int64_t>(ns / s_ns, 10);
-    if (seconds < 60) return Wording::tr("%1 s").arg(seconds);
-    if (seconds < 3600) return seconds % 60 ? Wording::tr("%1 min %2 s").arg(seconds / 60).arg(seconds % 60) : Wording::tr("%1 min").arg(seconds / 60);
-    if (seconds < 86400) return Wording::tr("%1 h %2 min").arg(seconds / 3600).arg(seconds % 3600 / 60);
-    return Wording::tr("%1 d %2 h").arg(seconds / 86400).arg(seconds % 86400 / 3600);
+static QString translatedDuration(const base::DurationParts& parts) {
+    const QString number = qs(parts.number);
+    switch (parts.unit) {
+        case base::TimeUnit::ns: return number + QStringLiteral(" ns");
+        case base::TimeUnit::us: return Wording::tr("%1 µs").arg(number);
+        case base::TimeUnit::ms: return Wording::tr("%1 ms").arg(number);
+        case base::TimeUnit::s: return Wording::tr("%1 s").arg(number);
+        case base::TimeUnit::min: return parts.rest ? Wording::tr("%1 min %2 s").arg(number).arg(parts.rest) : Wording::tr("%1 min").arg(number);
+        case base::TimeUnit::h: return parts.rest ? Wording::tr("%1 h %2 min").arg(number).arg(parts.rest) : Wording::tr("%1 h").arg(number);
+        case base::TimeUnit::d: return parts.rest ? Wording::tr("%1 d %2 h").arg(number).arg(parts.rest) : Wording::tr("%1 d").arg(number);
+    }
+    return number;
 }
+
+QString ageText(std::int64_t ns) { return translatedDuration(base::duration_parts(ns)); }
+QString exactDurationText(std::int64_t ns) { return translatedDuration(base::exact_duration_parts(ns)); }
 
 QString endText(const view::Transaction& t, std::int64_t nowHlc) {
     if (t.contradictory()) {

@@ -35,6 +35,7 @@ QString hourText(std::int64_t dueNs, std::int64_t nowNs, Zone zone); // the same
 
 // A length of time: "3 ms", "5.8 ms", "41 s", "2 min 5 s", "1 h 12 min". Never negative.
 QString ageText(std::int64_t ns);
+QString exactDurationText(std::int64_t ns);  // A configured time: "90 s", "5 min", "24 h".
 // Beside the state of a payment that is over: "after 34 s" (Transaction::age_ns). Of a contradictory one: what each branch says.
 QString endText(const view::Transaction& transaction, std::int64_t nowHlc);
 QString countText(std::uint64_t count);                   // "50,662"

@@ -6,12 +6,10 @@
 #include <cmath>
 #include <map>
 
+#include "feed/text/wording.h"
+
 namespace indoubt::console::timeline {
 namespace {
-
-struct Lengths {
-    Q_DECLARE_TR_FUNCTIONS(Wording)  // a length of time reads as everywhere else
-};
 
 constexpr double nsPerU = 1e6;  // u is a millisecond on the time axes
 constexpr double leastTickPx = 76;
@@ -25,21 +23,6 @@ qint64 niceStepNs(double least) {
     for (const double factor : {1.0, 2.0, 5.0, 10.0})
         if (power * factor >= least - 1e-9) return static_cast<qint64>(power * factor);
     return static_cast<qint64>(power * 10);
-}
-
-QString durationText(qint64 ns) {
-    const double ms = static_cast<double>(ns) / 1e6, s = ms / 1000;
-    if (ns < 1000) return QStringLiteral("%1 ns").arg(ns);
-    if (ms < 0.1) return QStringLiteral("%1 µs").arg(static_cast<double>(ns) / 1e3, 0, 'f', ms < 0.01 ? 1 : 0);
-    if (ms < 100) return QStringLiteral("%1 ms").arg(ms, 0, 'f', ms < 1 ? 2 : 1);
-    if (ms < 999.5) return QStringLiteral("%1 ms").arg(ms, 0, 'f', 0);
-    if (s < 9.95) return Lengths::tr("%1 s").arg(s, 0, 'f', 1);
-    const qint64 whole = std::max<qint64>(ns / 1'000'000'000, 10);
-    // From a second on as everywhere else in the console: one stretch has one length.
-    if (whole < 60) return Lengths::tr("%1 s").arg(whole);
-    if (whole < 3600)
-        return whole % 60 ? Lengths::tr("%1 min %2 s").arg(whole / 60).arg(whole % 60) : Lengths::tr("%1 min").arg(whole / 60);
-    return Lengths::tr("%1 h %2 min").arg(whole / 3600).arg(whole / 60 % 60);
 }
 
 QString tickText(qint64 ns, qint64 stepNs) {
@@ -76,7 +59,7 @@ void Axis::stopBehind(std::size_t events, qint64 nowNs) {
         if (fold.fromNs < nowNs && nowNs < fold.toNs) {
             const double through = fold.middle.px + m_foldPx / 4;  // the mark of the fold is whole, however short the wait is yet
             if (m_reached.px < through) m_reached = {fold.middle.u, through};
-            fold.text = durationText(nowNs - fold.fromNs);
+            fold.text = feed::ageText(nowNs - fold.fromNs);
             fold.remark.clear();
         }
         fold.ahead = fold.middle.x(1) > m_reached.x(1);

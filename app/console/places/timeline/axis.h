@@ -92,8 +92,6 @@ class Axis {
     Place m_end, m_reached;
 };
 
-// "41 s", "2.0 s", "250 ms", "7.2 ms", "1 h 20 min": an age or a stretch, for a person.
-QString durationText(qint64 ns);
 // "+2.006 s", as exact as `stepNs` asks.
 QString tickText(qint64 ns, qint64 stepNs);
 // A step of 1, 2 or 5 times a power of ten, at least `least`.

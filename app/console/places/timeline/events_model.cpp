@@ -109,7 +109,7 @@ QString EventsModel::onDisk(int row) const {
             return recordText(e.lsn, tr("forced"));
         case EventKind::sync:
             if (m_short) return tr("to record %1").arg(countText(e.lsn));
-            return e.note() ? tr("up to record %1, %2").arg(countText(e.lsn), durationText(e.note()->duration_ns))
+            return e.note() ? tr("up to record %1, %2").arg(countText(e.lsn), feed::ageText(e.note()->duration_ns))
                             : tr("up to record %1").arg(countText(e.lsn));
         case EventKind::decide: {
             QStringList quorum;

@@ -123,8 +123,8 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
         }
     }
     if (std::abs(lane.skew_ns) >= 1'000'000)
-        out.behind = lane.skew_ns < 0 ? Words::tr("clock %1 behind").arg(durationText(-lane.skew_ns))
-                                      : Words::tr("clock %1 ahead").arg(durationText(lane.skew_ns));
+        out.behind = lane.skew_ns < 0 ? Words::tr("clock %1 behind").arg(feed::ageText(-lane.skew_ns))
+                                      : Words::tr("clock %1 ahead").arg(feed::ageText(lane.skew_ns));
     return out;
 }
 
@@ -159,12 +159,12 @@ void addStretches(const view::TimelineModel& model, Scene& scene) {
                     last = feed::said(model.messages[static_cast<std::size_t>(again[i])].label).replace(QLatin1String(" x"), QStringLiteral(" ×"));
             }
         if (!joins || last.isEmpty()) {
-            scene.stretches.push_back({gap.from_hlc, gap.to_hlc, durationText(gap.to_hlc - gap.from_hlc), {}});
+            scene.stretches.push_back({gap.from_hlc, gap.to_hlc, feed::ageText(gap.to_hlc - gap.from_hlc), {}});
             continue;
         }
         Stretch& whole = scene.stretches.back();
         whole.toNs = gap.to_hlc;
-        whole.text = durationText(whole.toNs - whole.fromNs);
+        whole.text = feed::ageText(whole.toNs - whole.fromNs);
         whole.remark = last;
     }
     for (SceneMessage& m : scene.messages) {

@@ -15,10 +15,7 @@ struct Rules {
 
 }  // namespace
 
-QString spanText(std::int64_t seconds) {
-    constexpr std::int64_t hour = 3600, s = 1'000'000'000;
-    return seconds % hour == 0 ? Rules::tr("%1 h").arg(seconds / hour) : feed::ageText(seconds * s);
-}
+QString spanText(std::int64_t seconds) { return feed::exactDurationText(seconds * 1'000'000'000); }
 
 QString limitText(const rules::Rule& rule) {
     const auto limit = rules::read_limit(rule.when);

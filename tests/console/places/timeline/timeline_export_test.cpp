@@ -62,11 +62,12 @@ class TimelineExportTest : public QObject {
         QVERIFY2(image.height() > 2 * panel.canvas()->exportSize().height(), "a caption above the diagram");
     }
 
-    void one_stretch_has_one_length() {
-        for (const std::int64_t s : {10, 41, 59, 60, 69, 70, 119, 120, 146, 3599, 3660}) QCOMPARE(timeline::durationText(s * 1'000'000'000), feed::ageText(s * 1'000'000'000));
-        for (const std::int64_t ms : {1'250, 9'940, 9'960, 9'999, 10'001, 22'640, 59'999})
-            QCOMPARE(timeline::durationText(ms * 1'000'000), feed::ageText(ms * 1'000'000));
+    void the_console_only_translates_the_units_of_a_duration() {
+        QCOMPARE(feed::ageText(900'000), QStringLiteral("900 µs"));
         QCOMPARE(feed::ageText(9'960'000'000), QStringLiteral("10 s"));
+        QCOMPARE(feed::ageText(146'000'000'000), QStringLiteral("2 min 26 s"));
+        QCOMPARE(feed::ageText(3'600'000'000'000), QStringLiteral("1 h"));
+        QCOMPARE(feed::exactDurationText(90'000'000'000), QStringLiteral("90 s"));
     }
 };
 

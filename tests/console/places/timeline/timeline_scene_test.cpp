@@ -6,6 +6,7 @@
 #include "console/places/desk/desk_cases.h"
 #include "console/support/protocol_case.h"
 #include "console/places/timeline/timeline_scenes.h"
+#include "feed/text/wording.h"
 #include "support/live_cluster.h"
 #include "support/test_main.h"
 #include "ui/theme/theme.h"
@@ -246,7 +247,7 @@ void TimelineSceneTest::what_is_open_lasts_until_the_moment_shown() {
     QVERIFY(fold != axis.folds().end());
     QVERIFY(axis.of(-1).x(1) < whole.at(fold->toNs).x(1));
     QVERIFY(!fold->ahead && fold->remark.isEmpty());
-    QCOMPARE(fold->text, durationText(other.hlc - fold->fromNs));
+    QCOMPARE(fold->text, feed::ageText(other.hlc - fold->fromNs));
 }
 
 void TimelineSceneTest::the_axis_ends_with_the_moment_that_is_looked_at() {
@@ -360,8 +361,8 @@ void TimelineSceneTest::the_longest_wait_is_named_first() {
         }
         if (named == 0 || named == folds.size()) continue;
         ++crowded;
-        QVERIFY2(std::any_of(layout.texts.begin(), layout.texts.end(), [&](const PlacedText& text) { return text.style == PlacedText::Style::FoldWord && text.text == durationText(longest); }),
-                 qPrintable(QStringLiteral("%1 px: %2 is not named, %3 is").arg(width).arg(durationText(longest), durationText(shortestNamed))));
+        QVERIFY2(std::any_of(layout.texts.begin(), layout.texts.end(), [&](const PlacedText& text) { return text.style == PlacedText::Style::FoldWord && text.text == feed::ageText(longest); }),
+                 qPrintable(QStringLiteral("%1 px: %2 is not named, %3 is").arg(width).arg(feed::ageText(longest), feed::ageText(shortestNamed))));
     }
     QVERIFY(crowded > 0);
 }
