@@ -4,6 +4,8 @@
 #include <QButtonGroup>
 #include <QHeaderView>
 #include <QHideEvent>
+#include <QLayout>
+#include <QMenu>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QSettings>
@@ -14,12 +16,15 @@
 #include <unordered_set>
 #include <utility>
 
+#include "feed/actions/may_order.h"
+#include "feed/filter/cause_filter.h"
 #include "places/desk/causes_box.h"
 #include "places/desk/reminders_pane.h"
 #include "feed/text/cause_words.h"
 #include "feed/filter/filter_hint.h"
 #include "feed/filter/filter_language.h"
 #include "feed/text/wording.h"
+#include "ui/theme/glyphs.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cards.h"
 #include "ui/widgets/data_table.h"
@@ -28,6 +33,7 @@
 #include "ui/widgets/labels.h"
 #include "ui/widgets/pane_head.h"
 #include "ui/widgets/segmented_control.h"
+#include "ui/widgets/typed_text.h"
 
 namespace indoubt::console::desk {
 
@@ -495,6 +501,198 @@ void QueuesPane::applyFilter(const QString& text) {
     if (!wanted.isEmpty() && !predicate.ok) return;  // the field itself points at the character
     lookFor(wanted);
     m_model->setFilter(std::move(predicate.matches), wanted);
+}
+
+// The payments that wait for one cause form one selection. Later ones join it only when the operator asks.
+
+void QueuesPane::openCause(const QString& key) {
+    const auto causes = m_context.feed->causes();
+    const auto cause = std::find_if(causes.begin(), causes.end(), [&](const view::Cause& one) { return feed::keyOf(one) == key; });
+    if (cause == causes.end()) return m_context.navigator->say(tr("Nothing waits for this cause any more."));
+    forgetMany();
+    if (cause->kind == view::Cause::Kind::rule) {  // it counts payments by a filter, and holds none of them up
+        setFilter(feed::filterOf(m_context, key));
+        m_table->setFocus(Qt::OtherFocusReason);  // the causes give way to the search, which would take it
+        m_together = m_filter->text().trimmed();
+        return chooseFound();
+    }
+    list(key);
+    const auto payments = feed::paymentsOf(m_context, key);
+    if (!payments.empty())
+        m_context.selection->selectPayment(payments.front());
+    else
+        chooseFirst();
+    if (payments.size() < 2) return;
+    chooseMany(payments);
+    m_togetherOf = key;
+}
+
+std::size_t QueuesPane::moreWait() const {
+    if (m_togetherOf.isEmpty()) return 0;
+    const std::unordered_set<base::Xid, base::IdHash> many(m_many.begin(), m_many.end());
+    const auto payments = feed::paymentsOf(m_context, m_togetherOf);
+    return static_cast<std::size_t>(std::count_if(payments.begin(), payments.end(), [&](const auto& xid) { return !many.contains(xid); }));
+}
+
+void QueuesPane::goOnWith(std::vector<base::Xid> payments, const QString& togetherOf) {
+    applyFilter(m_filter->text());  // the field tells of it later, and a search that is new takes the place of what is chosen
+    if (!togetherOf.isEmpty()) list(togetherOf);
+    chooseMany(std::move(payments));
+    m_togetherOf = togetherOf;
+}
+
+void QueuesPane::listCauses() {
+    if (looksFor()) open(m_model->queue());  // they stand where the search has taken their place
+    m_causes->list();
+}
+
+QString QueuesPane::whyNoCause() const {
+    if (!m_context.feed->causes().empty()) return {};
+    const QString notKnown = m_context.feed->notKnownThen();
+    return notKnown.isEmpty() ? tr("nothing is stuck") : feed::insideSentence(notKnown);
+}
+
+// An empty list says why, and what would fill it.
+void QueuesPane::showEmpty() {
+    const bool empty = m_model->rowCount() == 0;
+    m_empty->setVisible(empty);
+    if (!empty) return;
+    const QString filter = m_filter->text().trimmed();
+    if (const QString notKnown = m_context.feed->notKnownThen(); !notKnown.isEmpty() && m_context.session->databases() && filter.isEmpty())
+        m_empty->setText(notKnown);
+    else if (m_context.feed->partly() && filter.isEmpty())
+        m_empty->setText(m_context.feed->notKnown());
+    else if (!m_context.feed->actable() && filter.isEmpty())
+        m_empty->setText(tr("Nothing stood in this queue."));
+    else if (!filter.isEmpty() && !m_model->settled())
+        m_empty->setText(tr("None found yet. %1").arg(m_model->older().words()));
+    else if (!filter.isEmpty())
+        m_empty->setText(tr("0 match. %1").arg(QStringList{m_hint->of(filter), m_model->older().words()}.join(u' ').trimmed()));
+    else if (m_model->ofCause() && m_model->count(Whose::All) == 0)
+        m_empty->setText(tr("Nothing waits for this cause any more."));
+    else if (m_model->whose() == Whose::Mine && m_toTell->isVisibleTo(this))
+        m_empty->setText(tr("None of yours is open. Those that have ended stand below."));
+    else if (m_model->whose() == Whose::Mine)
+        m_empty->setText(tr("You have claimed no payment that is still open."));
+    else if (m_model->count(Whose::All) > 0)
+        m_empty->setText(tr("Somebody works on each of these payments."));
+    else
+        switch (m_model->queue()) {
+            case Queue::Stuck: {
+                // An open case of another queue is no empty desk.
+                const int damage = m_model->count(Queue::Damage), forced = m_model->count(Queue::Heuristic);
+                QString words = tr("No payment is in doubt for longer than 2 s.");
+                if (damage)
+                    words += u' ' +
+                             feed::counted(static_cast<std::uint64_t>(damage), tr("1 stands under damage."), tr("%1 stand under damage."));
+                if (forced)
+                    words += u' ' + feed::counted(static_cast<std::uint64_t>(forced), tr("1 stands under heuristic."),
+                                                  tr("%1 stand under heuristic."));
+                m_empty->setText(words);
+                break;
+            }
+            case Queue::Undelivered:
+                m_empty->setText(tr("Every decision has been delivered."));
+                break;
+            case Queue::Waiting:
+                m_empty->setText(tr("No payment waits behind a lock."));
+                break;
+            case Queue::Heuristic:
+                m_empty->setText(tr("No forced outcome is left to compare."));
+                break;
+            case Queue::Damage:
+                m_empty->setText(tr("No forced outcome contradicts a decision."));
+                break;
+            case Queue::PastDue:
+                m_empty->setText(tr("No open payment is past its due time."));
+                break;
+            case Queue::Reminders:
+                m_empty->setText(tr("No payment is to be looked at again by now."));
+                break;
+            case Queue::ToApprove:
+                m_empty->setText(tr("Nobody asks for a second person."));
+                break;
+            case Queue::Watched:
+                m_empty->setText(tr("You watch no payment. \"Tell me\" in the advice of a payment puts it here."));
+                break;
+        }
+}
+
+// A low window shows only the current queue, and one line that opens a list of the others.
+
+// What needs a person most comes first.
+static constexpr Queue usual[] = {Queue::Damage,  Queue::Heuristic, Queue::Stuck,  Queue::Undelivered,
+                                  Queue::Waiting, Queue::PastDue,   Queue::Watched};
+
+// Where nobody pays, nothing waits behind a lock of this program, and nothing is due. What was ended both ways is seldom there, and then
+// stands with the others.
+bool QueuesPane::shows(Queue queue) const {
+    if (m_model->count(queue) > 0 || m_model->queue() == queue) return true;
+    const bool always = queue == Queue::Stuck || queue == Queue::Undelivered || queue == Queue::Watched;
+    return queue != Queue::ToApprove && queue != Queue::Reminders && (always || !m_context.session->databases());
+}
+
+int QueuesPane::usualQueues() const {
+    return static_cast<int>(std::count_if(std::begin(usual), std::end(usual), [this](Queue queue) { return shows(queue); }));
+}
+
+void QueuesPane::addOtherQueues() {
+    m_otherQueues = new widgets::CountRow(theme::Glyph::None, {}, m_lists);
+    m_otherQueues->setObjectName(QStringLiteral("deskOtherQueues"));
+    m_otherQueues->setCheckable(false);
+    m_otherQueues->setDivider(true);
+    m_otherQueues->hide();
+    m_lists->layout()->addWidget(m_otherQueues);
+    connect(m_otherQueues, &QAbstractButton::clicked, this, &QueuesPane::listQueues);
+}
+
+// Nothing is due there and nothing on hold, and names that a manager gives often differ only at their end.
+void QueuesPane::fitForDatabases() {
+    if (!m_context.session->databases() || m_table->isColumnHidden(QueueModel::Due)) return;
+    for (const int column : {QueueModel::Due, QueueModel::OnHold}) m_table->setColumnHidden(column, true);
+    auto* names = new widgets::RowDelegate(m_table);
+    names->setElideMode(Qt::ElideMiddle);
+    m_table->setItemDelegateForColumn(QueueModel::Reference, names);
+}
+
+void QueuesPane::showQueues(bool low) {
+    fitForDatabases();
+    const auto isUsual = [](Queue one) { return std::find(std::begin(usual), std::end(usual), one) != std::end(usual); };
+    const Queue listed = isUsual(m_model->queue()) ? m_model->queue() : Queue::Stuck;
+    const bool all = !m_context.feed->partly();
+    theme::Glyph glyph = all ? theme::Glyph::Check : theme::Glyph::None;
+    std::uint64_t filled = 0;
+    for (const Queue queue : usual) {
+        m_rows[int(queue)]->setVisible(low ? queue == listed : shows(queue));
+        if (queue == listed || m_model->count(queue) == 0) continue;
+        if (filled++ == 0) glyph = m_glyphs[int(queue)];
+    }
+    m_otherQueues->setVisible(low);
+    m_otherQueues->setGlyph(glyph);
+    m_otherQueues->setText(filled > 0 ? feed::counted(filled, tr("1 other queue has payments..."), tr("%1 other queues have payments..."))
+                           : all      ? tr("The other queues are empty...")
+                                      : tr("Other queues..."));
+    m_otherQueues->setValue(filled > 0 || all ? QString() : QStringLiteral("?"));  // its words count queues, not payments
+}
+
+void QueuesPane::listQueues() {
+    auto* menu = new QMenu(this);
+    menu->setObjectName(QStringLiteral("queuesMenu"));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setAccessibleName(tr("Queues: choose one to list its payments"));
+    for (const Queue queue : usual) {
+        if (!shows(queue)) continue;
+        auto* row = m_rows[int(queue)];
+        const theme::Glyph glyph = m_glyphs[int(queue)];
+        const auto known = static_cast<std::uint64_t>(m_model->count(queue));
+        const QString count = known > 0 || !m_context.feed->partly() ? feed::countText(known) : QStringLiteral("?");
+        const QString text = tr("%1: %2", "a queue, and how many are in it").arg(row->text(), count);
+        auto* entry = menu->addAction(theme::glyphIcon(glyph), widgets::buttonText(text));
+        entry->setObjectName(QStringLiteral("queuesMenu.%1").arg(int(queue)));
+        connect(entry, &QAction::triggered, row, &QAbstractButton::click);
+    }
+    menu->setActiveAction(menu->actions().constFirst());
+    menu->popup(m_otherQueues->mapToGlobal(QPoint(0, m_otherQueues->height())));
 }
 
 }  // namespace indoubt::console::desk
