@@ -164,6 +164,17 @@ class PagesTest : public QObject {
             QVERIFY2(page.contains("`is:" + text_of(flag.text) + '`'), qPrintable(text_of(flag.text)));
     }
 
+    void the_grpc_reference_lists_every_reason_code() {
+        static const QRegularExpression entry("ReasonCode::[a-z_]+, *\"([A-Z_]+)\"");
+        QStringList listed, defined;
+        for (const QStringList& row : table_under(*page_of(m_tree, kManual + "reference/grpc.md"), "Reason codes"))
+            listed << quoted_in(row.at(0));
+        for (auto found = entry.globalMatch(page_of(m_tree, "backend/base/reason_code.cpp")->lines.join('\n')); found.hasNext();)
+            defined << found.next().captured(1);
+        QVERIFY(!defined.isEmpty());
+        QCOMPARE(listed, defined);
+    }
+
     void paths_that_pages_name_are_there() {
         const QStringList wrong = path_violations(m_tree);
         QVERIFY2(wrong.isEmpty(), qPrintable('\n' + wrong.join('\n')));
