@@ -50,6 +50,11 @@ std::uint64_t hash_value(const Event& event) {
     return hasher.add(event.causes.size()).add(event.payload.index()).add(payload_hash(event.payload)).value();
 }
 
+std::string_view Note::detail() const {
+    const std::size_t colon = text.find(": ");
+    return colon == text.npos ? std::string_view() : std::string_view(text).substr(colon + 2);
+}
+
 bool is_trace(const Event& event) {
     switch (event.kind) {
         case EventKind::send:

@@ -54,6 +54,20 @@ enum class EventKind : std::uint8_t {
 inline constexpr int event_kinds = 36;
 std::string_view word(EventKind kind);
 
+// What the text of a note says, for the texts that programs act on. The numbers are those of v1::NoteTopic.
+enum class NoteTopic : std::uint8_t {
+    none = 0,            // the text is only for people
+    start_failed = 1,    // crash: the node could not be started; the detail says why
+    injected_crash = 2,  // crash: a fault caused it; the detail is the rule
+    state_resent = 3,    // gap: the missed events will not come, and the state is sent again instead
+    folded = 4,          // gap: the events are part of the folded state, so nothing is missing
+    retries = 5,         // gap: repeated attempts were counted instead of kept; the detail names them
+    unreadable = 6,      // gap: an event could not be decoded; the detail says why
+    flow_summary = 7,    // note: the detail holds the figures of earlier payments
+    day_began = 8,       // note: `count` is the current day
+    applied = 9,         // answer: every branch has applied the outcome
+};
+
 struct ServerReport;
 
 struct Note {
@@ -67,6 +81,7 @@ struct Note {
     Refusal refusal = Refusal::none;
     Heuristic heuristic = Heuristic::none;
     LegKind leg = LegKind::debit;
+    NoteTopic topic = NoteTopic::none;
     Xid other;                         // the XID in the way
     std::uint64_t count = 0;
     std::int64_t duration_ns = 0;
@@ -76,6 +91,7 @@ struct Note {
     std::shared_ptr<const OperatorNote> order;
     std::vector<Xid> others;           // wait: everybody in the way, `other` the first of them; empty: it alone
     std::shared_ptr<const ServerReport> at_server;  // note: what a database server reports (events/at_server.h)
+    std::string_view detail() const;   // the text after its first ": "
     friend bool operator==(const Note& a, const Note& b);
 };
 
@@ -100,6 +116,7 @@ struct Event {
     const Message* message() const { auto* p = std::get_if<std::shared_ptr<const Message>>(&payload); return p ? p->get() : nullptr; }
     const Record* record() const { auto* p = std::get_if<RecordPtr>(&payload); return p ? p->get() : nullptr; }
     const Note* note() const { auto* p = std::get_if<std::shared_ptr<const Note>>(&payload); return p ? p->get() : nullptr; }
+    NoteTopic topic() const { return note() ? note()->topic : NoteTopic::none; }
 };
 
 // Position in the one order; strict weak, total over distinct events.

@@ -249,6 +249,12 @@ constexpr void visit_fields(V& v, In<V, Alert>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, ManagerLog>& x) {
+    v.word(1, "decision", x.decision, 2);
+    v.text(2, "place", x.place);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, NoteFacts>& x) {
     v.word(1, "kind", x.kind, 255);  // a newer version may add kinds
     v.text(2, "comment", x.comment);
@@ -259,6 +265,7 @@ constexpr void visit_fields(V& v, In<V, NoteFacts>& x) {
     v.part(7, "expiry", x.expiry);
     v.part(8, "rejection", x.rejection);
     v.part(9, "alert", x.alert);
+    v.part(10, "manager_log", x.manager_log);
 }
 
 template <class V>
@@ -374,6 +381,7 @@ constexpr void visit_fields(V& v, In<V, Note>& x) {
     v.shared(17, "order", x.order);
     v.list(18, "others", x.others, base::limits::lock_waiters_max);
     v.shared(19, "at_server", x.at_server);
+    v.word(20, "topic", x.topic, 255);  // a newer version may add topics
 }
 
 template <class V>
@@ -416,6 +424,7 @@ inline void after_decoding(OperatorNote& x) {
 }
 inline void after_decoding(Note& x) {
     if (!x.at_server && !x.text.empty()) x.at_server = legacy_server_report(x.text);
+    if (x.topic == NoteTopic::none && !x.text.empty()) x.topic = legacy_topic(x.text);
 }
 
 // The first required field that is missing after a decode; null: none.

@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "events/likeness.h"
 #include "events/note_phrases.h"
 
 namespace indoubt::events {
@@ -181,6 +182,7 @@ void read_line(std::string_view line, std::vector<AtServer>& branches) {
 
 NoteFacts legacy_facts(const OperatorNote& note) {
     NoteFacts facts = facts_in_sentences(note);
+    facts.manager_log = legacy_manager_log(note.reason);
     facts.inferred = true;
     return facts;
 }
@@ -203,6 +205,36 @@ std::shared_ptr<const ServerReport> legacy_server_report(std::string_view text) 
     cut(text, "\n");
     while (!text.empty()) read_line(cut(text, "\n"), report.branches);
     return std::make_shared<const ServerReport>(std::move(report));
+}
+
+NoteTopic legacy_topic(std::string_view text) {  // untranslated: the phrases are only compared
+    constexpr std::pair<std::string_view, NoteTopic> prefixes[] = {
+        {"it did not start", NoteTopic::start_failed},
+        {"fault: ", NoteTopic::injected_crash},
+        {"older events are folded", NoteTopic::folded},
+        {"of trying again: ", NoteTopic::retries},
+        {"this event cannot be read: ", NoteTopic::unreadable},
+        {"payments before: ", NoteTopic::flow_summary},
+        {"applied", NoteTopic::applied},
+    };
+    for (const auto& [prefix, topic] : prefixes)
+        if (text.starts_with(prefix)) return topic;
+    if (text.ends_with("the state is told anew")) return NoteTopic::state_resent;
+    return consume(text, "it is ") && day_of(text) ? NoteTopic::day_began : NoteTopic::none;
+}
+
+ManagerLog legacy_manager_log(std::string_view reason) {  // untranslated: the phrases are only compared
+    constexpr std::pair<std::string_view, Outcome> prefixes[] = {
+        {"its manager decided to commit", Outcome::commit},
+        {"its manager decided to roll back", Outcome::abort},
+        {"its manager's log holds no decision", Outcome::none},
+    };
+    for (const auto& [prefix, decision] : prefixes) {
+        if (!reason.starts_with(prefix)) continue;
+        cut(reason, ": ");
+        return {decision, std::string(reason)};
+    }
+    return {};
 }
 
 NoteFacts facts_of_request(OrderKind action, std::string_view reason) {

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "events/at_server.h"
+#include "events/event.h"
 #include "events/record.h"
 
 namespace indoubt::events {
@@ -16,6 +17,9 @@ NoteFacts legacy_facts(const OperatorNote& note);
 NoteFacts legacy_facts_of_reason(std::string_view reason);
 // Null: the text is not a report about a database server.
 std::shared_ptr<const ServerReport> legacy_server_report(std::string_view text);
+NoteTopic legacy_topic(std::string_view text);
+// The finding that the reason of a note or of a transaction reports, if any.
+ManagerLog legacy_manager_log(std::string_view reason);
 
 // The facts of a client's request. The API carries what the customer was told inside the reason, and that is all that is read from it.
 NoteFacts facts_of_request(OrderKind action, std::string_view reason);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/ids.h"
+#include "events/message.h"
 #include "events/order.h"
 
 namespace indoubt::events {
@@ -56,6 +57,13 @@ struct Alert {
     friend bool operator==(const Alert&, const Alert&) = default;
 };
 
+// What the log of an XA transaction manager says about one of its transactions.
+struct ManagerLog {
+    Outcome decision = Outcome::none;  // none: the log holds no decision
+    std::string place = {};            // the file or directory that was read; empty: there is no finding
+    friend bool operator==(const ManagerLog&, const ManagerLog&) = default;
+};
+
 struct NoteFacts {
     NoteKind kind = NoteKind::none;
     std::string comment = {};                // the reason in the operator's own words; of a rejection, the error message
@@ -66,6 +74,7 @@ struct NoteFacts {
     Expiry expiry = {};                      // expiry
     Rejection rejection = {};                // rejection
     Alert alert = {};                        // alert
+    ManagerLog manager_log = {};             // remark, action
 
     // The facts were read from the sentences of an older note (events/legacy_notes.h). They are never encoded, so that the note keeps its
     // bytes. Equality is that of the encoded form: inferred facts are equal to absent ones.

@@ -5,6 +5,7 @@
 
 #include "base/limits.h"
 #include "base/utf8.h"
+#include "events/legacy_notes.h"
 #include "events/note_phrases.h"
 
 namespace indoubt::events {
@@ -85,7 +86,11 @@ OperatorNote with_facts(OperatorNote note, NoteFacts facts) {
     return note;
 }
 
-bool facts_match_sentences(const OperatorNote& note) { return note.facts.inferred || with_facts(note, note.facts) == note; }
+bool facts_match_sentences(const OperatorNote& note) {
+    if (note.facts.inferred) return true;
+    const ManagerLog& finding = note.facts.manager_log;  // no sentence is rendered from it, so it is compared with the reason
+    return with_facts(note, note.facts) == note && (finding == ManagerLog{} || finding == legacy_manager_log(note.reason));
+}
 
 OperatorNote as_given(const OperatorNote& written) {
     OperatorNote given = written;

@@ -163,6 +163,7 @@ events::Event in_place_of(std::string_view bytes, const base::Error& why, const 
     auto note = std::make_shared<events::Note>();
     note->count = 1;
     note->text = std::string(unreadable) + why.message;
+    note->topic = events::NoteTopic::unreadable;
     gap.kind = events::EventKind::gap;
     gap.payload = std::shared_ptr<const events::Note>(std::move(note));
     return gap;
@@ -184,10 +185,6 @@ Result<std::vector<events::Event>> decode_events_with_gaps(std::string_view batc
         if (batch.size() < live_bytes_max) base::let_others_pass();
     }
     return rest.empty() ? Result<std::vector<events::Event>>(std::move(events)) : decode_events(batch);  // it may have other fields, too
-}
-
-bool is_unreadable(const events::Event& event) {
-    return event.kind == events::EventKind::gap && event.note() && event.note()->text.starts_with(unreadable);
 }
 
 void add_envelope_to_batch(std::string& batch, const events::Envelope& envelope) { add(batch, envelope); }

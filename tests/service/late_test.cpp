@@ -57,7 +57,8 @@ class LateTest : public QObject {
         const auto delivered = wire::decode_events(reply.batch().packed());
         QVERIFY(delivered.ok() && !delivered->empty());
         const events::Event& gap = delivered->front();
-        QVERIFY(gap.kind == events::EventKind::gap && gap.note() && gap.note()->text.ends_with(view::delivered_anew));
+        QVERIFY(gap.kind == events::EventKind::gap && gap.topic() == events::NoteTopic::state_resent);
+        QVERIFY(gap.note()->text.ends_with("the state is told anew"));               // released clients rely on this
         QVERIFY(gap.hlc >= kept && gap.hlc <= service.host.hub().delivered_from());  // old ones go on being folded away
         context.TryCancel();
     }

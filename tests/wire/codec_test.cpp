@@ -99,7 +99,7 @@ class CodecTest : public QObject {
         QVERIFY(back.ok());
         QCOMPARE(back->size(), told.size());
         for (std::size_t i = 0; i < told.size(); ++i) {
-            QCOMPARE(wire::is_unreadable((*back)[i]), i == 3);
+            QCOMPARE((*back)[i].topic() == events::NoteTopic::unreadable, i == 3);
             if (i != 3) QVERIFY(events::same_content(told[i], (*back)[i]));
         }
         const events::Event& gap = (*back)[3];
@@ -112,7 +112,7 @@ class CodecTest : public QObject {
         wire::add_encoded_event_to_batch(headless, "\x0a\x01!");
         wire::add_event_to_batch(headless, told[0]);
         back = wire::decode_events_with_gaps(headless);
-        QVERIFY(back.ok() && back->size() == 2 && wire::is_unreadable((*back)[0]) && events::same_content(told[0], (*back)[1]));
+        QVERIFY(back.ok() && back->size() == 2 && (*back)[0].topic() == events::NoteTopic::unreadable && events::same_content(told[0], (*back)[1]));
         QVERIFY(!wire::decode_events_with_gaps(std::string_view(batch).substr(0, batch.size() - 1)).ok());
     }
 
@@ -198,7 +198,7 @@ class CodecTest : public QObject {
             std::string batch;
             wire::add_encoded_event_to_batch(batch, bytes);
             auto shown = wire::decode_events_with_gaps(batch);
-            QVERIFY(shown.ok() && shown->size() == 1 && wire::is_unreadable(shown->front()) == !back.ok());
+            QVERIFY(shown.ok() && shown->size() == 1 && (shown->front().topic() == events::NoteTopic::unreadable) == !back.ok());
             if (!back.ok()) {
                 ++refused;
                 QCOMPARE(back.error().code, base::ErrorCode::invalid_argument);

@@ -7,7 +7,6 @@
 #include <chrono>
 #include <csignal>
 
-#include "client/api/unreadable.h"
 #include "cli/common/csv_lists.h"
 #include "cli/common/event_filter.h"
 #include "cli/common/event_queue.h"
@@ -72,7 +71,7 @@ void newest(Context& context, client::OperatorClient& client, const EventOptions
     std::vector<events::Event> kept, unreadable;
     const std::uint64_t tail = tail_of(options);
     const auto read = read_state(client, tail == 0 ? 0 : tail + 1, [&](events::Event&& event) {
-        if (client::unreadable(event)) unreadable.push_back(event);
+        if (event.topic() == events::NoteTopic::unreadable) unreadable.push_back(event);
         std::vector<events::Event> one;
         one.push_back(std::move(event));
         for (auto& wanted : filter.select(std::move(one))) kept.push_back(std::move(wanted));

@@ -6,14 +6,13 @@
 #include <iterator>
 #include <utility>
 
-#include "client/api/unreadable.h"
 #include "cli/common/context.h"
 
 namespace indoubt::cli {
 
 void tell_unreadable(Context& context, const std::vector<events::Event>& events) {
     for (const auto& event : events) {
-        if (!client::unreadable(event)) continue;
+        if (event.topic() != events::NoteTopic::unreadable) continue;
         context.fail_expectation();
         context.message(fmt::format("node {}, event {}: {}", event.node.name(), event.seq, event.note()->text));
     }

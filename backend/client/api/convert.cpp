@@ -2,7 +2,6 @@
 #include "client/api/convert.h"
 
 #include "base/reason_code.h"
-#include "client/api/unreadable.h"
 #include "net/transport/status.h"
 #include "view/export/fields.h"
 #include "wire/by_fields.h"
@@ -166,8 +165,6 @@ Coverages from_message(const google::protobuf::RepeatedPtrField<v1::Coverage>& c
 }
 
 void to_message(const events::Payment& payment, v1::Payment& out) { out.ParseFromString(wire::encode_payment(payment)); }
-
-bool unreadable(const events::Event& event) { return wire::is_unreadable(event); }
 
 Result<std::vector<events::Event>> events_of(const v1::EventBatch& batch) {
     auto events = batch.packed().empty() ? wire::decode_events_with_gaps(batch.SerializeAsString()) : wire::decode_events_with_gaps(batch.packed());

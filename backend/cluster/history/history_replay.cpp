@@ -147,6 +147,7 @@ void HistoryReplay::tell_refused(const Node& node) {
     const auto facts = node.facts();
     auto note = std::make_shared<events::Note>();
     note->text = "it did not start: " + facts.problem;
+    note->topic = events::NoteTopic::start_failed;
     events::Event event;
     event.node = facts.node;
     event.seq = ++m_refusals;

@@ -72,15 +72,17 @@ events::Outcome DecisionReader::read(const std::vector<base::Xid>& waiting) {
         const auto judgement = databases::judge(databases::maker_of_name(manager, payment->payment->refs.reference), logs);
         events::OperatorNote by;
         by.actor = xid.coordinator.name();
-        by.reason = judgement.why;
         if (judgement.sure == databases::Judgement::Sure::certain) {
             decided = judgement.resolution == databases::Resolution::commit ? events::Outcome::commit : events::Outcome::abort;
+            by = events::with_facts(
+                by, {.kind = events::NoteKind::action, .comment = judgement.why, .manager_log = {decided, judgement.place}});
             static_cast<void>(m_transactions.decide(xid, decided, by));
             continue;
         }
         if (payment->decision != events::Outcome::none) continue;
         if (std::exchange(m_noted[xid], judgement.why) == judgement.why) continue;
-        by = events::with_facts(by, {.kind = events::NoteKind::remark, .comment = judgement.why});
+        by =
+            events::with_facts(by, {.kind = events::NoteKind::remark, .comment = judgement.why, .manager_log = {.place = judgement.place}});
         if (const auto life = m_members.coordinator().reach())
             static_cast<void>((*life)->audit(
                 std::make_shared<const events::OperatorNote>(by), [](const auto&) {}, xid));

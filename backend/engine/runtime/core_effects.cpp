@@ -227,6 +227,7 @@ void Core::send_answer(const Key& key, Instance& instance, const commit::Answer&
     note.outcome = answer.outcome;
     note.refusal = answer.refusal;
     note.text = answer.applied ? "applied" : "decided";
+    if (answer.applied) note.topic = events::NoteTopic::applied;
     observe(key.xid, events::EventKind::answer, std::move(note), instance.released_by, token, outputs);
     const bool scheduled = m_scheduled.waiting() > 0 && key.coordinator && instance.key;
     const OutAnswer attempt = scheduled ? out : OutAnswer{};

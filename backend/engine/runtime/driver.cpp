@@ -458,6 +458,7 @@ void Driver::finished(const OutFinished& out) {
 bool Driver::crash(const FaultVerdict& verdict) {
     auto note = std::make_shared<events::Note>();
     note->text = "fault: " + verdict.text;
+    note->topic = events::NoteTopic::injected_crash;
     note->count = verdict.rule;
     Event event = make(EventKind::crash, {}, {});
     event.fault = verdict.rule;

@@ -17,6 +17,7 @@ bool Driver::tell_day() {
     m_day_named = today;
     auto note = std::make_shared<events::Note>();
     note->text = "it is " + events::date_text(today);
+    note->topic = events::NoteTopic::day_began;
     note->count = static_cast<std::uint64_t>(today);
     Event event = make(EventKind::note, {}, {});
     event.payload = std::shared_ptr<const events::Note>(std::move(note));

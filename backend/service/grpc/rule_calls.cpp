@@ -22,7 +22,7 @@ class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
   public:
     TrialStream(Host& host, const Keyframes& keyframes, Worker& worker, const v1::TryRuleRequest& request)
         : m_host(host), m_keyframes(keyframes), m_request(request) {
-        if (!worker.run([this] { answer(); })) Finish({grpc::StatusCode::UNAVAILABLE, "the cluster is stopping"});
+        if (!worker.run([this] { answer(); })) Finish(to_status(base::unavailable("the cluster is stopping")));
     }
     void OnWriteDone(bool ok) override {
         std::unique_lock lock(m_mutex);
@@ -127,7 +127,7 @@ grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& cal
 grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRequest& request, v1::SetRuleReply& reply) {
     const auto by = note_of(requester_of(request), {});
     if (!by) return to_status(by.error());
-    if (!request.has_rule() && !request.has_ways()) return {grpc::StatusCode::INVALID_ARGUMENT, "rule: name a rule, or ways, to be set"};
+    if (!request.has_rule() && !request.has_ways()) return to_status(base::invalid_argument("rule: name a rule, or ways, to be set"));
     if (request.has_rule()) {
         auto given = wire::from_message(request.rule());
         if (!given) return to_status(given.error());

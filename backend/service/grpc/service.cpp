@@ -289,11 +289,11 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         const bool queued = worker.run([this, call, context, caller = std::move(admitted.caller), work = std::move(work)]() mutable {
             // Nobody waits any more: a question is not worth answering, and an act not yet begun is not begun.
             if (context->IsCancelled()) call->Finish(Status(grpc::StatusCode::CANCELLED, "the caller gave up before the call began"));
-            else if (const std::string gone = m_users.why_gone(caller); !gone.empty()) call->Finish(Status(grpc::StatusCode::UNAUTHENTICATED, gone));
+            else if (const std::string gone = m_users.why_gone(caller); !gone.empty()) call->Finish(to_status({base::ErrorCode::unauthenticated, gone}));
             else if constexpr (std::is_invocable_v<Work, const Caller&>) call->Finish(work(caller));
             else call->Finish(work());
         });
-        if (!queued) call->Finish({grpc::StatusCode::UNAVAILABLE, "the cluster is stopping"});
+        if (!queued) call->Finish(to_status(base::unavailable("the cluster is stopping")));
         return call;
     }
     template <class Request, class Work>

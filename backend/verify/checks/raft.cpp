@@ -115,7 +115,7 @@ class Watch {
         if (event.kind == EventKind::send && event.message() && event.xid.empty() && event.message()->agreement) said(i);
         if (event.kind == EventKind::send && event.message() && event.message()->kind == MessageKind::commit) leaves(i, "tells a branch COMMIT");
         if (event.kind == EventKind::send && event.message() && !event.xid.empty()) speaks(i);
-        if (event.kind == EventKind::answer && event.note() && event.note()->outcome == Outcome::commit && !event.note()->text.starts_with("applied")) leaves(i, "tells a client COMMIT");
+        if (event.kind == EventKind::answer && event.note() && event.note()->outcome == Outcome::commit && event.topic() != events::NoteTopic::applied) leaves(i, "tells a client COMMIT");
     }
 
   private:

@@ -17,9 +17,8 @@ using events::ParkedEnd;
 
 // The driver tells its node which day it is, as long as something waits there.
 std::optional<Day> reported_day(const Event& event) {
-    if (event.kind != EventKind::note || !event.note() || event.note()->count == 0) return std::nullopt;
-    const Day day = static_cast<Day>(event.note()->count);
-    return event.note()->text == "it is " + events::date_text(day) ? std::optional(day) : std::nullopt;
+    if (event.kind != EventKind::note || event.topic() != events::NoteTopic::day_began || event.note()->count == 0) return std::nullopt;
+    return static_cast<Day>(event.note()->count);
 }
 
 struct Waiting {

@@ -40,8 +40,7 @@ Ending ending_of(const view::View& view, const view::Transaction& t) {
     if (t.decision == events::Outcome::commit) return Ending::commit;
     if (t.decision == events::Outcome::abort) return Ending::roll_back;
     if (t.xid.coordinator == base::NodeId::of("pg-subs")) return Ending::leave_alone;
-    // As cluster/xa/decision_reader.cpp notes it.
-    return !in_its_log(t).place.empty() ? Ending::likely_roll_back : Ending::not_known;
+    return t.manager_log ? Ending::likely_roll_back : Ending::not_known;
 }
 
 std::vector<std::string> where_it_stands(const Kept& kept) {
@@ -57,17 +56,6 @@ std::vector<std::string> where_it_stands(const Kept& kept) {
 std::string made_by(const view::Transaction& t) { return t.payment ? t.payment->debtor.name : t.xid.coordinator.name(); }
 
 std::string kept_where(const view::Transaction& t) { return kept_of(t).where; }
-
-// untranslated: the beginnings of what xa/databases/judge.cpp says
-InItsLog in_its_log(const view::Transaction& t) {
-    const std::size_t colon = t.reason.find(": ");
-    if (colon == std::string::npos) return {};
-    const std::string place = t.reason.substr(colon + 2);
-    if (t.reason.starts_with("its manager decided to commit")) return {events::Outcome::commit, place};
-    if (t.reason.starts_with("its manager decided to roll back")) return {events::Outcome::abort, place};
-    if (t.reason.starts_with("its manager's log holds no decision")) return {events::Outcome::none, place};
-    return {};
-}
 
 ForeignAdvice foreign_advice(const view::View& view, const view::Transaction& t) {
     const Kept kept = kept_of(t);

@@ -33,11 +33,4 @@ std::string made_by(const view::Transaction& transaction);
 // Where its manager writes a decision down: "in its files tmlog*.log, ..."; empty: not known.
 std::string kept_where(const view::Transaction& transaction);
 
-// What this program has found in its manager's log, as long as no person has said something since.
-struct InItsLog {
-    events::Outcome decision = events::Outcome::none;
-    std::string place;  // the file or directory; empty: none was read
-};
-InItsLog in_its_log(const view::Transaction& transaction);
-
 }  // namespace indoubt::advice

@@ -136,6 +136,7 @@ constexpr void visit_fields(V& v, In<V, Transaction>& x) {
     v.fixed(40, "look_again_ns", x.look_again_ns);
     v.fixed(41, "told_hlc", x.told_hlc);
     v.fixed(42, "order_hlc", x.order_hlc);
+    v.shared(43, "manager_log", x.manager_log);
 }
 
 template <class V>
@@ -272,6 +273,9 @@ inline void blank(Branch& x) { x.updater = false; }
 inline void blank(AccountRow& x) { x.limit_minor = 0; }
 inline void blank(ClusterFacts& x) { x.faults_allowed = false; }
 inline void blank(FaultFacts& x) { x.active = false; }
+inline void after_decoding(Transaction& x) {  // an older daemon sends only the sentence
+    if (!x.manager_log) x.set_manager_log(events::legacy_manager_log(x.reason));
+}
 inline const char* missing(const ParkedPayment& x) { return x.payment ? nullptr : "payment"; }
 
 }  // namespace indoubt::view

@@ -55,6 +55,7 @@ events::Event delivered(NodeId node, const FlowSummary& of) {
     put(text, bucket.abort_latency);
     auto note = std::make_shared<events::Note>();
     note->text = text.str();
+    note->topic = events::NoteTopic::flow_summary;
     events::Event event;  // of no life: no node made it
     event.node = node;
     event.hlc = event.at_ns = bucket.second * second_ns;
@@ -66,8 +67,7 @@ events::Event delivered(NodeId node, const FlowSummary& of) {
 }  // namespace
 
 bool tells_flow(const events::Event& event) {
-    return event.kind == events::EventKind::note && event.seq == 0 && event.xid.empty() && event.note() &&
-           event.note()->text.starts_with(marker);
+    return event.kind == events::EventKind::note && event.seq == 0 && event.xid.empty() && event.topic() == events::NoteTopic::flow_summary;
 }
 
 std::vector<events::Event> flow_summary(const View& view, std::int64_t since, std::uint64_t begun) {
@@ -101,7 +101,7 @@ FlowSummary bucket_of(const events::Event& event) {
     FlowSummary delivered;
     FlowBucket& bucket = delivered.bucket;
     bucket.second = event.hlc / second_ns;
-    std::istringstream in(event.note()->text.substr(marker.size()));
+    std::istringstream in{std::string(event.note()->detail())};
     in >> delivered.begun_before >> delivered.last_commit_hlc >> bucket.begun >> bucket.committed >> bucket.aborted >>
         bucket.oldest_in_doubt_ns;
     take(in, bucket.latency);

@@ -111,6 +111,7 @@ void NodeFold::fold_crash(const Event& event, std::int64_t heard_hlc) {
     turn(event.node, NodeState::down, event.hlc, begin_of_crash(event, heard_hlc));
     m_nodes.edit(event.node).leads_term = 0;
     m_nodes.edit(event.node).why_down = event.note() ? event.note()->text : std::string();
+    m_nodes.edit(event.node).why_not_started = event.topic() == events::NoteTopic::start_failed ? event.note()->detail() : "";
     for (const UnsyncedRecord& one : m_logs.unsynced(event.node)) {
         if (!one.forced || one.record->xid.empty()) continue;
         const Slot slot = m_payments.find(one.record->xid);
@@ -190,6 +191,7 @@ void NodeFold::turn(NodeId id, NodeState state, std::int64_t hlc, CauseBegin kno
     if (row.state == state) return;
     row.state = state;
     row.why_down.clear();
+    row.why_not_started.clear();
     row.since_hlc = hlc;
     if (state == NodeState::up) m_causes.node_up(m_diagnosis, id, m_nodes.shape() && m_nodes.shape()->managers() == std::vector<NodeId>{id}, hlc);
     else m_causes.node_away(m_diagnosis, id, state, known, hlc);
@@ -198,7 +200,7 @@ void NodeFold::turn(NodeId id, NodeState state, std::int64_t hlc, CauseBegin kno
 // A node that fails to start with its cluster was down before. So, perhaps, was a database server that misses its first queries.
 CauseBegin NodeFold::begin_of_crash(const events::Event& crash, std::int64_t heard_hlc) const {
     constexpr std::int64_t first_questions_ns = 10'000'000'000;
-    if (heard_hlc == 0 && crash.note() && crash.note()->text.starts_with("it did not start")) return CauseBegin::or_earlier;
+    if (heard_hlc == 0 && crash.topic() == events::NoteTopic::start_failed) return CauseBegin::or_earlier;
     const bool was_down =
         std::find(m_causes.places().begin(), m_causes.places().end(), CausePlace{Cause::Kind::node_down, crash.node, {}}) != m_causes.places().end();
     const bool just_attached =

@@ -82,8 +82,10 @@ void take_order(PaymentTable& payments, const NodeTable& nodes, Slot slot, const
         if (tx.order_hlc == hlc) tx.last_event = tx.order->actor + ": " + tx.order->action;
     }
     // What another program's log says of its own transaction.
-    if (tx.decision == Outcome::none && nodes.is_foreign(tx.xid) && written->actor == tx.xid.coordinator.name())
+    if (tx.decision == Outcome::none && nodes.is_foreign(tx.xid) && written->actor == tx.xid.coordinator.name()) {
         tx.reason = written->reason;
+        tx.set_manager_log(written->facts.manager_log);
+    }
     payments.set_handed_over(slot, follow(tx, said));
     tx.said = std::make_shared<const std::vector<Said>>(std::move(said));
 }

@@ -75,6 +75,7 @@ void count(Event& gap, std::uint64_t more, std::int64_t until_hlc) {
 Event gap_at(const Event& first, const std::string& text) {
     auto note = std::make_shared<events::Note>();
     note->text = std::string(trying_again) + text;
+    note->topic = events::NoteTopic::retries;
     Event gap;
     gap.node = first.node;
     gap.incarnation = first.incarnation;
@@ -91,8 +92,8 @@ Event gap_at(const Event& first, const std::string& text) {
 }  // namespace
 
 std::string_view tried_again(const Event& event) {
-    if (event.kind != EventKind::gap || event.xid.empty() || !event.note() || !event.note()->text.starts_with(trying_again)) return {};
-    return std::string_view(event.note()->text).substr(trying_again.size());
+    if (event.kind != EventKind::gap || event.xid.empty() || event.topic() != events::NoteTopic::retries) return {};
+    return event.note()->detail();
 }
 
 std::optional<events::MessageKind> message_tried_again(const Event& event) {

@@ -111,10 +111,12 @@ struct Transaction {
     std::int64_t look_again_ns = 0;          // when somebody should look at it again, as a person has said; 0: nobody has, or somebody has looked since
     std::int64_t told_hlc = 0;               // when the customer was last told how it stands; 0: nobody has written that down
     std::shared_ptr<const ForceRequest> request;  // the last forced outcome that somebody asked a second person for; null: none
+    std::shared_ptr<const events::ManagerLog> manager_log;  // XA: the finding that `reason` reports; null: none, or an operator has decided since
     std::vector<Branch> branches;            // in the order of enrolment
     std::vector<Accepted> accepted;          // until it has ended, when nobody can be in doubt any more
 
     const Branch* branch(NodeId node) const;
+    void set_manager_log(const events::ManagerLog& log) { manager_log = log.place.empty() ? nullptr : std::make_shared<const events::ManagerLog>(log); }
     bool waiting() const;                    // a branch of it queues behind a lock
     std::int64_t held_minor() const;         // in the payment's currency
     events::Sums held() const;               // of branches in doubt, per currency

@@ -30,6 +30,7 @@ struct NodeRow {
     Incarnation incarnation = 0;
     std::int64_t since_hlc = 0;               // of the state
     std::string why_down;                     // as it was said when it went down, or did not start; empty: it is not down
+    std::string why_not_started;              // the error, if it is down because it could not be started
     std::int64_t last_hlc = 0;                // last event from it
     std::uint64_t synced_lsn = 0, last_lsn = 0;
     std::uint64_t events = 0, syncs = 0, forced = 0, sends = 0;

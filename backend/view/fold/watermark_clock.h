@@ -7,12 +7,8 @@
 // `at`, `asked_at`, `came_at`: ns of a clock of one's own that never jumps. Everything else is hlc, the cluster's time.
 #pragma once
 #include <cstdint>
-#include <string_view>
 
 namespace indoubt::view {
-
-// So ends the text of a gap event if what was missed is not told any more: the state comes anew, and then what followed it.
-inline constexpr std::string_view delivered_anew = "the state is told anew";
 
 class WatermarkClock {
   public:

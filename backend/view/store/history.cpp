@@ -143,6 +143,7 @@ History History::after(std::size_t cut) const {
         auto note = std::make_shared<events::Note>();
         note->count = rest.m_folded_away;
         note->text = "older events are folded into the state here";
+        note->topic = events::NoteTopic::folded;
         events::Event gap;
         gap.node = base.last_position().node;
         gap.hlc = gap.at_ns = base.last_hlc();

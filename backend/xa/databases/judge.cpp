@@ -87,9 +87,11 @@ Judgement judge(const Maker& maker, const std::vector<Decisions>& decisions) {
     if (found.contains(Decided::conflict))
         return {Sure::unknown, {}, "its manager's records contradict each other: " + found[Decided::conflict], true};
     if (found.contains(Decided::commit))
-        return {Sure::certain, Resolution::commit, "its manager decided to commit: " + found[Decided::commit]};
+        return {Sure::certain, Resolution::commit, "its manager decided to commit: " + found[Decided::commit], false,
+                found[Decided::commit]};
     if (found.contains(Decided::rollback))
-        return {Sure::certain, Resolution::rollback, "its manager decided to roll back: " + found[Decided::rollback]};
+        return {Sure::certain, Resolution::rollback, "its manager decided to roll back: " + found[Decided::rollback], false,
+                found[Decided::rollback]};
     if (found.contains(Decided::unclear))
         return {Sure::unknown, {}, "its manager has written something that is no plain decision: " + found[Decided::unclear]};
     if (found.contains(Decided::unread)) return {Sure::unknown, {}, "its manager's log cannot be read whole: " + found[Decided::unread]};
@@ -98,7 +100,8 @@ Judgement judge(const Maker& maker, const std::vector<Decisions>& decisions) {
     if (found.contains(Decided::nothing))
         return {Sure::likely, Resolution::rollback,
                 "its manager's log holds no decision. That is certain once this manager is stopped, and if this log is its own: " +
-                    found[Decided::nothing]};
+                    found[Decided::nothing],
+                false, found[Decided::nothing]};
     if (found.contains(Decided::unrelated))
         return {Sure::unknown, {}, "the log has no record of it, but may belong to another manager: " + found[Decided::unrelated]};
     return {Sure::unknown, {}, "nobody has read its manager's decision yet"};

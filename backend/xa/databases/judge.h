@@ -30,7 +30,8 @@ struct Judgement {
     } sure = Sure::unknown;
     std::optional<Resolution> resolution = {};
     std::string why;
-    bool conflict = false;  // decisions are known, and they contradict each other
+    bool conflict = false;   // decisions are known, and they contradict each other
+    std::string place = {};  // the log that a certain or likely judgement rests on
 
     // Whether the statement that resolves a branch this way may be shown.
     bool offers(Resolution wanted) const {

@@ -60,6 +60,7 @@ class FeedCauseWordsTest : public QObject {
     static void didNotStart(tests::Script& s, base::NodeId node) {
         events::Note note;
         note.text = "it did not start: its disk is full";
+        note.topic = events::NoteTopic::start_failed;
         s.note(events::EventKind::crash, node, {}, note);
     }
     // Decided, and B has not heard of it for three seconds.

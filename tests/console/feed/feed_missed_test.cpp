@@ -39,7 +39,8 @@ class FeedMissedTest : public QObject {
         s.commit(s.xid(50), s.payment("INV-50"));
         events::Note missed;
         missed.count = 4000;
-        missed.text = "4000 events were left out: " + std::string(view::delivered_anew);
+        missed.text = "4000 events were left out";
+        missed.topic = events::NoteTopic::state_resent;
         events::Event gap;
         gap.kind = events::EventKind::gap;
         gap.node = base::NodeId::of("hub");

@@ -38,7 +38,7 @@ void addActivity(std::vector<ActivitySecond>& activity, std::int64_t second, qui
 
 // A reader that was away too long, or too slow, has missed events, and is told the state anew.
 bool tellsAnew(const events::Event& event) {
-    return event.kind == events::EventKind::gap && event.note() && event.note()->text.ends_with(view::delivered_anew);
+    return event.kind == events::EventKind::gap && event.topic() == events::NoteTopic::state_resent;
 }
 
 }  // namespace

@@ -76,8 +76,7 @@ void fillDown(CauseWords& words, const view::View& view, const view::Cause& caus
     words.best = Causes::tr("Best next step: bring %1 back.").arg(id);
     const QString quorum = view.shape() && view.shape()->manages(cause.node) ? tooFewManagers(view) : QString();
     if (!quorum.isEmpty()) words.remark = quorum;
-    static constexpr std::string_view refused = "it did not start: ";  // then bringing it back needs more than a click
-    if (row && row->why_down.starts_with(refused)) words.remark = Causes::tr("It did not start: %1.").arg(said(row->why_down.substr(refused.size())));
+    if (row && !row->why_not_started.empty()) words.remark = Causes::tr("It did not start: %1.").arg(said(row->why_not_started));
     words.steps = {{Causes::tr("Restart %1").arg(id), QStringLiteral("node.restart.") + id}};
     if (!view.shape() || !view::has_databases(*view.shape())) return;
     words.best = Causes::tr("Best next step: bring that server back.");  // it is asked again every second

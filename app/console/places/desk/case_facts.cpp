@@ -48,7 +48,8 @@ CellRow foreignRow(const view::Transaction& t) {
     const auto node = t.xid.coordinator;
     const QString kept = feed::said(advice::kept_where(t));
     CellRow row;
-    if (const auto log = advice::in_its_log(t); !log.place.empty()) {
+    if (t.manager_log) {
+        const events::ManagerLog& log = *t.manager_log;
         const bool decided = log.decision != events::Outcome::none;
         const Cell says = log.decision == events::Outcome::commit ? Cell{tr("COMMIT"), Tone::Text, Glyph::Committed}
                           : decided                               ? Cell{QStringLiteral("ROLLBACK"), Tone::Text, Glyph::Aborted}

@@ -6,7 +6,6 @@
 
 #include "feed/text/said.h"
 #include "feed/text/wording.h"
-#include "view/advice/foreign.h"
 
 namespace indoubt::console::desk {
 
@@ -29,7 +28,7 @@ SettleDialog::SettleDialog(const feed::Context& context, const base::Xid& xid, e
             if (branch.in_doubt())
                 addConsequence(commits ? theme::Glyph::Check : theme::Glyph::Aborted, qs(branch.node.name()),
                                commits ? tr("will keep its changes, and free its locks") : tr("will undo its changes, and free its locks"));
-    if (commits && transaction && !advice::in_its_log(*transaction).place.empty() && transaction->decision != outcome)
+    if (commits && transaction && transaction->manager_log && transaction->decision != outcome)
         addConsequence(theme::Glyph::Damage, tr("Its manager says otherwise"), feed::said(transaction->reason));
     beginRow();
     auto* reason = addField(tr("Reason: how you know"));

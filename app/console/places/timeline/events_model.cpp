@@ -142,8 +142,8 @@ QString EventsModel::onDisk(int row) const {
 
 QString EventsModel::title(const events::Event& e) const {
     // "crash fault: crash before force COMMIT at T": the sign and the plate say half of it.
-    if (const QString rule = e.kind == EventKind::crash && e.note() ? qs(e.note()->text) : QString(); rule.startsWith(QLatin1String("fault: ")))
-        return rule.mid(7).section(QStringLiteral(" at "), 0, 0);
+    if (e.kind == EventKind::crash && e.topic() == events::NoteTopic::injected_crash)
+        return qs(e.note()->detail()).section(QStringLiteral(" at "), 0, 0);
     // Which votes it rests on stands beside it.
     if (e.kind == EventKind::decide && e.note() && e.note()->outcome == events::Outcome::commit) return feed::said(qs(events::title(e)).section(QLatin1Char(':'), 0, 0));
     return log::titleText(e);

@@ -195,6 +195,7 @@ class WatchClusterTest : public QObject {
         tests::Script script;
         events::Note why;
         why.text = "it did not start: the database /srv/A.db is missing";
+        why.topic = events::NoteTopic::start_failed;
         script.note(events::EventKind::crash, script.A, {}, why);
         tests::Surroundings s;
         showAt(s, script);
