@@ -178,6 +178,7 @@ void add(Results& results, const Context& context, const batch::Group& group, st
              {"reference", member.reference},
              {"result", batch::word(outcome.end)},
              {"text", outcome.text},
+             {"error", outcome.error ? error_json(*outcome.error) : Json()},
              {"ended_by_itself", outcome.by_itself == events::Outcome::none ? Json() : Json(events::word(outcome.by_itself))}});
     else if (shown)
         say("{}  {}  {}\n", member.xid.short_text(), member.reference, outcome_text(outcome));

@@ -13,6 +13,8 @@ namespace indoubt::batch {
 
 namespace {
 
+Outcome outcome_of_error(End end, const base::Error& error) { return {.end = end, .text = error.message, .error = error}; }
+
 using base::ErrorCode;
 
 constexpr std::size_t at_once = 8;  // the service works on four orders at a time, and each waits for a disk
@@ -102,10 +104,10 @@ class Run {
         if (!reply && reply.error().code == ErrorCode::unavailable && !is_gone(reply.error())) reply = m_client.order(request);
         if (reply) return {reply->missed.empty() ? End::done : End::in_part, reply->text};
         const base::Error& error = reply.error();
-        if (error.code == ErrorCode::deadline_exceeded) return {End::not_known, error.message};
-        if (error.code == ErrorCode::unavailable && is_gone(error)) return {End::not_known, error.message};
+        if (error.code == ErrorCode::deadline_exceeded) return outcome_of_error(End::not_known, error);
+        if (error.code == ErrorCode::unavailable && is_gone(error)) return outcome_of_error(End::not_known, error);
         unsure = error.code == ErrorCode::failed_precondition;
-        return {End::refused, error.message};
+        return outcome_of_error(End::refused, error);
     }
 
     // The service's view follows its nodes, under load by seconds. Until it has all that was so by now: once for all that were refused.
@@ -130,9 +132,9 @@ class Run {
         const auto payment = m_client.show(member.xid);
         if (!payment) {
             if (payment.error().code == ErrorCode::unavailable || payment.error().code == ErrorCode::deadline_exceeded) {
-                if (is_gone(payment.error())) return Outcome{End::not_tried, payment.error().message};
+                if (is_gone(payment.error())) return outcome_of_error(End::not_tried, payment.error());
             }
-            return Outcome{End::refused, payment.error().message};
+            return outcome_of_error(End::refused, payment.error());
         }
         const Judgement now = judge(m_nodes.now(m_client), **payment, m_wanted);
         if (now.order == m_group.order && now.verdict == m_group.verdict) return std::nullopt;

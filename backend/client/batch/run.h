@@ -4,6 +4,7 @@
 #pragma once
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -34,6 +35,7 @@ struct Outcome {
     std::string text;
     bool ended = false;                                 // changed: it was over before its turn, and nothing is left to do
     events::Outcome by_itself = events::Outcome::none;  // ended: so, and by nobody's order
+    std::optional<base::Error> error = {};              // the call that failed, if that is why it ended so
 };
 // Nothing is left of what the order was for.
 bool is_settled(const Outcome& outcome, client::Action order);

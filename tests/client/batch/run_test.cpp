@@ -323,6 +323,7 @@ class RunTest : public QObject {
         QVERIFY2(cluster.shown <= 200 + 8, qPrintable(QString::number(cluster.shown)));
         QCOMPARE(ran.count(End::refused), 200u);
         for (const auto& one : ran.outcomes) QCOMPARE(one.text, std::string("A does not take it"));
+        for (const auto& one : ran.outcomes) QVERIFY(one.error == base::failed_precondition("A does not take it"));
     }
 
     void two_people_at_once_one_wins_and_the_other_is_told() {
