@@ -227,6 +227,14 @@ constexpr void visit_fields(V& v, In<V, ApprovalRequest>& x) {
 }
 
 template <class V>
+constexpr void visit_fields(V& v, In<V, EvidenceFact>& x) {
+    v.text(1, "text", x.text);
+    v.word(2, "kind", x.kind, 255);
+    v.node(3, "node", x.node);
+    v.number(4, "incarnation", x.incarnation);
+}
+
+template <class V>
 constexpr void visit_fields(V& v, In<V, Expiry>& x) {
     v.fixed(1, "asked_hlc", x.asked_hlc);
     v.text(2, "changed", x.changed);
@@ -266,6 +274,7 @@ constexpr void visit_fields(V& v, In<V, NoteFacts>& x) {
     v.part(8, "rejection", x.rejection);
     v.part(9, "alert", x.alert);
     v.part(10, "manager_log", x.manager_log);
+    v.list(11, "evidence", x.evidence, entries_most);
 }
 
 template <class V>

@@ -87,11 +87,45 @@ NoteFacts rejection_facts(std::string_view action, std::string_view reason) {  /
     return facts;
 }
 
+// untranslated: the phrases are only compared. The first of each pair is an earlier wording.
+constexpr std::pair<std::string_view, std::string_view> reach_changes[] = {
+    {" is up again", " came back"}, {" is down", " went down"}, {" is suspended", " was suspended"}};
+
+std::string as_it_happened(const std::string& changed) {
+    for (const auto& [lasting, happened] : reach_changes)
+        if (changed.ends_with(lasting)) return changed.substr(0, changed.size() - lasting.size()) + std::string(happened);
+    return changed;
+}
+
+Evidence evidence_in(std::string_view text) {  // untranslated: the phrases are only compared
+    using Kind = EvidenceFact::Kind;
+    constexpr std::pair<std::string_view, Kind> endings[] = {{" forced COMMIT", Kind::forced_commit},
+                                                             {" forced ROLLBACK", Kind::forced_rollback},
+                                                             {" forgotten", Kind::forgotten},
+                                                             {phrase::after_start, Kind::down},
+                                                             {phrase::suspended, Kind::suspended}};
+    Evidence evidence;
+    while (!text.empty()) {
+        EvidenceFact& fact = evidence.emplace_back();
+        const std::string_view words = cut(text, phrase::between_facts), name = words.substr(0, words.find(' '));
+        fact.text = words;
+        const auto node = NodeId::parse(name);
+        for (const auto& [ending, kind] : endings) {
+            std::string_view rest = words.substr(name.size());
+            if (!node || !consume(rest, ending)) continue;
+            fact.kind = kind;
+            fact.node = *node;
+            std::from_chars(rest.data(), rest.data() + rest.size(), fact.incarnation);
+        }
+    }
+    return evidence;
+}
+
 NoteFacts facts_in_sentences(const OperatorNote& note) {
     std::string_view actor = note.actor, action = note.action, reason = note.reason;
     const auto time = time_in(note.idempotency_key);
     if (consume(action, phrase::refused)) return rejection_facts(action, reason);
-    if (time && action == phrase::expired) return {.kind = NoteKind::expiry, .expiry = {*time, note.reason}};
+    if (time && action == phrase::expired) return {.kind = NoteKind::expiry, .expiry = {*time, as_it_happened(note.reason)}};
     if (time && (action == phrase::alert_fires || action == phrase::alert_resolves) && consume(actor, phrase::rule)) {
         const std::string_view text = cut(reason, phrase::counts);
         return {.kind = NoteKind::alert,
@@ -182,6 +216,7 @@ void read_line(std::string_view line, std::vector<AtServer>& branches) {
 
 NoteFacts legacy_facts(const OperatorNote& note) {
     NoteFacts facts = facts_in_sentences(note);
+    if (facts.kind != NoteKind::withdrawal) facts.evidence = evidence_in(note.evidence);
     facts.manager_log = legacy_manager_log(note.reason);
     facts.inferred = true;
     return facts;
@@ -197,6 +232,11 @@ NoteFacts legacy_facts_of_reason(std::string_view reason) {
     }
     facts.inferred = true;
     return facts;
+}
+
+bool legacy_changed_reach(std::string_view changed) {
+    return std::any_of(std::begin(reach_changes), std::end(reach_changes),
+                       [&](const auto& one) { return changed.ends_with(one.first) || changed.ends_with(one.second); });
 }
 
 std::shared_ptr<const ServerReport> legacy_server_report(std::string_view text) {

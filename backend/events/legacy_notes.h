@@ -15,6 +15,8 @@ namespace indoubt::events {
 NoteFacts legacy_facts(const OperatorNote& note);
 // The same for a reason whose action is not known. The kind is `claim` for a take-over, `remark` if it informs a customer, else `action`.
 NoteFacts legacy_facts_of_reason(std::string_view reason);
+// Whether the sentence about an expired request says that a node came back or went away.
+bool legacy_changed_reach(std::string_view changed);
 // Null: the text is not a report about a database server.
 std::shared_ptr<const ServerReport> legacy_server_report(std::string_view text);
 NoteTopic legacy_topic(std::string_view text);

@@ -33,6 +33,17 @@ struct ApprovalRequest {
     friend bool operator==(const ApprovalRequest&, const ApprovalRequest&) = default;
 };
 
+// One fact on which a request for approval rests: what is on disk of the payment, or which node cannot be asked.
+struct EvidenceFact {
+    enum class Kind : std::uint8_t { recorded = 0, forced_commit = 1, forced_rollback = 2, forgotten = 3, down = 4, suspended = 5 };
+    std::string text = {};  // "A prepared", "T down after start 1"; it identifies the fact
+    Kind kind = Kind::recorded;
+    base::NodeId node = {};             // every kind but `recorded`
+    base::Incarnation incarnation = 0;  // down: the last one before it went down
+    friend bool operator==(const EvidenceFact&, const EvidenceFact&) = default;
+};
+using Evidence = std::vector<EvidenceFact>;
+
 // An expiry is recorded so that the request stays expired after a restart, when the evidence may be the same again.
 struct Expiry {
     std::int64_t asked_hlc = 0;  // identifies the request, since there may be a newer one
@@ -75,6 +86,7 @@ struct NoteFacts {
     Rejection rejection = {};                // rejection
     Alert alert = {};                        // alert
     ManagerLog manager_log = {};             // remark, action
+    Evidence evidence = {};                  // request, approval, decline, expiry: the facts at that time
 
     // The facts were read from the sentences of an older note (events/legacy_notes.h). They are never encoded, so that the note keeps its
     // bytes. Equality is that of the encoded form: inferred facts are equal to absent ones.

@@ -16,6 +16,7 @@ inline constexpr std::string_view withdraws = "withdraw request";
 inline constexpr std::string_view withdrawn = "withdrawn";  // untranslated: it stands in place of the evidence, and is not shown
 inline constexpr std::string_view informed = "told the customer";
 inline constexpr std::string_view informed_suffix = " / customer was told: ";  // untranslated: it goes into the log
+inline constexpr std::string_view between_facts = ", ", after_start = " down after start ", suspended = " suspended";
 inline constexpr std::string_view asked_server = "asked the server: ";
 
 // Operators do not type no-break spaces, so these separate a name from the reason, and one sentence from the next.

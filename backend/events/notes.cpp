@@ -80,10 +80,17 @@ void render_sentences(const NoteFacts& facts, OperatorNote& note) {
 }  // namespace
 
 OperatorNote with_facts(OperatorNote note, NoteFacts facts) {
+    if (!facts.evidence.empty()) note.evidence = text(facts.evidence);
     render_sentences(facts, note);
     note.facts = std::move(facts);
     note.facts.inferred = false;
     return note;
+}
+
+std::string text(const Evidence& evidence) {
+    std::string all;
+    for (const EvidenceFact& fact : evidence) all.append(all.empty() ? "" : phrase::between_facts).append(fact.text);
+    return all;
 }
 
 bool facts_match_sentences(const OperatorNote& note) {

@@ -12,7 +12,8 @@ namespace indoubt::events {
 // Sets the facts of a note and renders its strings from them. NoteKind::action keeps `action`, and without further facts also `reason`.
 OperatorNote with_facts(OperatorNote note, NoteFacts facts);
 inline OperatorNote note_of(const Alert& alert) { return with_facts({}, {.kind = NoteKind::alert, .alert = alert}); }
-inline OperatorNote note_of(const Expiry& expiry) { return with_facts({}, {.kind = NoteKind::expiry, .expiry = expiry}); }
+
+std::string text(const Evidence& evidence);  // "A prepared, T down after start 1"
 
 // False if the stored facts contradict the sentences. The hash chain covers only the sentences, because released versions verify it too.
 bool facts_match_sentences(const OperatorNote& note);

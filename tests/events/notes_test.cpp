@@ -2,6 +2,9 @@
 // Typed facts, the sentences that are rendered from them, and the reader of notes that have only sentences.
 #include "events/notes.h"
 
+#include <algorithm>
+#include <iterator>
+
 #include "base/prng.h"
 #include "events/legacy_notes.h"
 #include "support/test_main.h"
@@ -41,6 +44,18 @@ NoteFacts random_facts(NoteKind kind, indoubt::base::Prng& random) {
         facts.comment = words();
     }
     if ((kind == NoteKind::action || kind == NoteKind::request) && maybe()) facts.informed = {words(1)};
+    if (kind == NoteKind::request || kind == NoteKind::approval || kind == NoteKind::decline || kind == NoteKind::expiry) {
+        using Kind = EvidenceFact::Kind;
+        const NodeId node = NodeId::of("B12");
+        const EvidenceFact all[] = {{"COMMIT decided"},
+                                    {"B12 prepared"},
+                                    {"B12 forced COMMIT", Kind::forced_commit, node},
+                                    {"B12 forced ROLLBACK", Kind::forced_rollback, node},
+                                    {"B12 forgotten", Kind::forgotten, node},
+                                    {"B12 down after start 13", Kind::down, node, 13},
+                                    {"B12 suspended", Kind::suspended, node}};
+        std::copy_if(std::begin(all), std::end(all), std::back_inserter(facts.evidence), [&](const EvidenceFact&) { return maybe(); });
+    }
     if (kind == NoteKind::action) facts.approved_by = words();
     if (kind == NoteKind::claim || kind == NoteKind::release) facts.previous_owner = words(kind == NoteKind::release ? 1 : 0);
     if (kind == NoteKind::request)
@@ -91,7 +106,7 @@ class NotesTest : public QObject {
         check({.kind = NoteKind::request, .comment = "it waits", .request = {OrderKind::force_rollback, NodeId::of("A")}},
               "ana|ask to force ROLLBACK at A|it waits|key|");
         check({.kind = NoteKind::request, .request = {OrderKind::force_commit, {}}}, "ana|ask to force COMMIT||key|");
-        check({.kind = NoteKind::approval}, "ana|approve||key|");
+        check({.kind = NoteKind::approval, .evidence = {{"A prepared"}, {"B prepared"}}}, "ana|approve||key|A prepared, B prepared");
         check({.kind = NoteKind::decline, .comment = "T is back"}, "ana|decline|T is back|key|");
         check({.kind = NoteKind::withdrawal}, "ana|decline||key|withdrawn");
         check({.kind = NoteKind::expiry, .expiry = {17, "T came back"}}, "the cluster|request lapsed|T came back|17|");

@@ -31,7 +31,7 @@ struct Asked {
     View view() const { return fold(s.log); }
     std::string facts() const {
         const View now = view();
-        return view::evidence_of(*now.find(xid), now.nodes());
+        return events::text(view::evidence_of(*now.find(xid), now.nodes()));
     }
     void order(base::NodeId node, const std::string& actor, const std::string& action, const std::string& evidence = {}) {
         events::Record record;
@@ -50,7 +50,8 @@ struct Asked {
         record.kind = RecordKind::order;
         record.forced = true;
         record.xid = xid;
-        record.order = std::make_shared<events::OperatorNote>(events::note_of(events::Expiry{asked_hlc, changed}));
+        record.order =
+            std::make_shared<events::OperatorNote>(tests::typed({"the cluster", changed, "", "request lapsed", std::to_string(asked_hlc)}));
         events::Note given;
         given.order = record.order;
         s.note(EventKind::order, s.B, xid, given);
@@ -73,6 +74,8 @@ class ForceRequestTest : public QObject {
         QCOMPARE(request.asked_by, std::string("ana"));
         QCOMPARE(request.reason, std::string("the customer waits"));
         QCOMPARE(request.evidence, std::string("A prepared, B prepared, C prepared, T down after start 1"));
+        const View now = asked.view();  // what is read from the sentence is what a request records today
+        QVERIFY(request.facts.evidence == view::evidence_of(*now.find(asked.xid), now.nodes()));
         QVERIFY(request.stands());
     }
     void notes_claims_and_refused_orders_are_no_facts() {

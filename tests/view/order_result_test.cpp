@@ -2,6 +2,7 @@
 // What became of an order: that of a payment which was paid may have been refused all the same.
 #include "view/audit/order_result.h"
 
+#include "events/notes.h"
 #include "support/test_main.h"
 #include "support/typed_note.h"
 #include "view/filter/order_filter.h"
@@ -31,7 +32,7 @@ struct Ordered {
         record.xid = xid;
         events::OperatorNote note{actor, "the customer waits", "", action, "", 0};
         const view::View now = fold(s.log);
-        note.evidence = view::evidence_of(*now.find(xid), now.nodes());
+        note.evidence = events::text(view::evidence_of(*now.find(xid), now.nodes()));
         record.order = std::make_shared<events::OperatorNote>(tests::typed(note));
         s.append(node, std::move(record));
         s.sync(node);

@@ -37,6 +37,7 @@ view::TransactionPtr ActionSerializer::with_recent_writes(Host& host, view::Tran
         if (heard) {
             request->asked_hlc = seen->request->asked_hlc;
             request->changed = seen->request->changed;  // expiry is final, and only the view sees it
+            request->changed_in = seen->request->changed_in;
             request->changed_hlc = seen->request->changed_hlc;
             if (request->end == view::ForceRequest::End::none) request->ended_hlc = seen->request->ended_hlc;
         }

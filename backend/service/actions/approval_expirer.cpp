@@ -34,8 +34,9 @@ void ApprovalExpirer::look(const std::vector<view::TransactionPtr>& changed, std
 bool ApprovalExpirer::write(const view::Transaction& payment) {
     const auto node = writer_of(m_host, &payment);
     if (!node) return false;
-    auto note = events::note_of(events::Expiry{payment.request->asked_hlc, payment.request->changed});
-    note.evidence = m_host.hub().with_view([&](const view::View& view) { return view::evidence_of(payment, view.nodes()); });
+    events::NoteFacts facts{.kind = events::NoteKind::expiry, .expiry = {payment.request->asked_hlc, payment.request->changed}};
+    facts.evidence = m_host.hub().with_view([&](const view::View& view) { return view::evidence_of(payment, view.nodes()); });
+    auto note = events::with_facts({}, std::move(facts));
     return m_host.remark(*node, payment.xid, std::make_shared<events::OperatorNote>(std::move(note)), [](const runtime::OutAnswer&) {})
         .ok();
 }

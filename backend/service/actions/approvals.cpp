@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "base/reason_code.h"
-#include "events/legacy_notes.h"
 #include "events/notes.h"
 #include "service/host/operator_notes.h"
 #include "view/audit/past_requests.h"
@@ -41,14 +40,14 @@ base::Error provisional(base::Error error) {
 
 }  // namespace
 
-std::string Approvals::evidence() const {
+events::Evidence Approvals::evidence() const {
     return m_host.hub().with_view([&](const view::View& view) { return view::evidence_of(m_payment, view.nodes()); });
 }
 
-Result<NodeId> Approvals::write(events::NoteFacts facts, const std::string& evidence) const {
+Result<NodeId> Approvals::write(events::NoteFacts facts, events::Evidence evidence) const {
     events::OperatorNote note = m_note;
     note.owner = m_caller.owner;
-    note.evidence = evidence;
+    facts.evidence = std::move(evidence);
     note = events::with_facts(std::move(note), std::move(facts));
     auto node = write_down(m_host, m_payment.xid, &m_payment, note);
     if (!node) return node;
@@ -95,7 +94,7 @@ base::Error Approvals::request(const events::ApprovalRequest& asked, const event
         return base::failed_precondition(open->asked_by + " has asked to " + wanted(*open) + ", at " + since +
                                          "; that has to be approved or declined first");
     }
-    const std::string facts = evidence();  // read once, so that the answer names the facts that were logged even if a node changes
+    const events::Evidence facts = evidence();  // read once, so that the answer names the facts that were logged even if a node changes
     const events::NoteFacts content{
         .kind = events::NoteKind::request, .comment = m_note.facts.comment, .request = asked, .informed = m_note.facts.informed};
     if (const auto written = write(content, facts); !written) return written.error();
@@ -103,7 +102,7 @@ base::Error Approvals::request(const events::ApprovalRequest& asked, const event
     const Approvals now(m_host, m_users, m_serializer, m_caller, *updated, m_note);
     return provisional(base::failed_precondition("the request is made: a forced outcome of more than " + base::text(above, true) +
                                                      " needs a second person; " + now.how_to_approve() +
-                                                     ". It holds until one of these facts changes: " + facts,
+                                                     ". It holds until one of these facts changes: " + events::text(facts),
                                                  ReasonCode::approval_pending));
 }
 
@@ -177,8 +176,10 @@ Result<ActionReply> Approvals::approve(std::int64_t asked_hlc) const {
     const auto plan = plan_order(request->kind(), branch, request->reason, m_payment, m_host.nodes());
     if (!plan) return plan.error();
     if (const auto written = write(m_note.facts, evidence()); !written) return written.error();
-    events::NoteFacts facts = events::facts_of_request(request->kind(), request->reason);
-    facts.approved_by = m_note.actor;
+    events::NoteFacts facts{.kind = events::NoteKind::action,
+                            .comment = request->facts.comment,
+                            .approved_by = m_note.actor,
+                            .informed = request->facts.informed};
     const events::OperatorNote order = events::with_facts({request->asked_by, {}, request->ticket, {}, {}}, std::move(facts));
     auto reply = execute_plan(m_host, request->kind(), order, m_payment, *plan);
     if (!reply)

@@ -35,9 +35,9 @@ class Approvals {
     Result<ActionReply> current_state() const;
     ActionReply cluster_wide_reply(std::string text) const;
     std::string declined_text() const;
-    Result<NodeId> write(events::NoteFacts facts, const std::string& evidence) const;
+    Result<NodeId> write(events::NoteFacts facts, events::Evidence evidence) const;
     bool is_own_request() const;
-    std::string evidence() const;  // the facts that a request would rest on now
+    events::Evidence evidence() const;  // the facts that a request would rest on now
     std::string approvers() const;
     std::string how_to_approve() const;
 

@@ -82,9 +82,11 @@ Found find(const Requests& requests, const IsIt& is_it) {
 
 // The later request rests on what had been forced by then.
 bool was_forced_before(const ForceRequest& request, const ForceRequest& next) {
-    const std::string branch = request.branch.empty() ? std::string() : request.branch.name();
-    return next.evidence.find(branch + (request.commit ? " forced COMMIT" : " forced ROLLBACK")) != std::string::npos ||
-           next.evidence.find(branch + " forgotten") != std::string::npos;
+    using Kind = events::EvidenceFact::Kind;
+    const Kind forced = request.commit ? Kind::forced_commit : Kind::forced_rollback;
+    return std::any_of(next.facts.evidence.begin(), next.facts.evidence.end(), [&](const events::EvidenceFact& fact) {
+        return (request.branch.empty() || fact.node == request.branch) && (fact.kind == forced || fact.kind == Kind::forgotten);
+    });
 }
 
 Became end_of(const ForceRequest& request, const ForceRequest* next, const Transaction& payment) {

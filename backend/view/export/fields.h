@@ -93,6 +93,14 @@ constexpr void visit_fields(V& v, In<V, ForceRequest>& x) {
     v.fixed(12, "ended_hlc", x.ended_hlc);
     v.text(13, "changed", x.changed);
     v.fixed(14, "changed_hlc", x.changed_hlc);
+    v.part(15, "facts", x.facts);
+    v.word(16, "changed_in", x.changed_in, any_value);
+}
+
+inline void after_decoding(ForceRequest& x) {  // an older daemon sends only the sentences
+    if (x.facts == events::NoteFacts{})
+        x.facts = events::legacy_facts({x.asked_by, x.reason, x.ticket, std::string(events::word(x.kind())), {}, 0, x.evidence});
+    if (x.changed_in == ForceRequest::Change::none && events::legacy_changed_reach(x.changed)) x.changed_in = ForceRequest::Change::reach;
 }
 
 template <class V>

@@ -7,7 +7,6 @@
 // it was. Then `ended_hlc` is set, and `end` is none.
 #pragma once
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "events/record.h"
@@ -29,15 +28,15 @@ struct ForceRequest {
     std::int64_t ended_hlc = 0;
     std::string changed;  // the first fact that is no longer as it was: "T has decided COMMIT"; empty: all are
     std::int64_t changed_hlc = 0;
+    events::NoteFacts facts;                                                              // of the note that asked
+    enum class Change : std::uint8_t { none, records, reach } changed_in = Change::none;  // what `changed` is about
     bool stands() const { return end == End::none && changed.empty(); }
     events::OrderKind kind() const { return commit ? events::OrderKind::force_commit : events::OrderKind::force_rollback; }
     friend bool operator==(const ForceRequest&, const ForceRequest&) = default;
 };
 
-// The facts now, one after the other with ", " between them.
-std::string evidence_of(const Transaction& tx, const std::vector<NodeRow>& nodes);
-// What of `then` is no longer so, in words; empty: nothing.
-std::string changed_since(std::string_view then, const Transaction& tx, const std::vector<NodeRow>& nodes);
+// The facts now.
+events::Evidence evidence_of(const Transaction& tx, const std::vector<NodeRow>& nodes);
 
 // What an order about the payment says of its request. False: nothing.
 bool take_request(Transaction& tx, const events::OperatorNote& order, std::int64_t hlc);

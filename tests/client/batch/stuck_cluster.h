@@ -95,7 +95,8 @@ class StuckCluster : public FakeCluster {
     // A request for a second person is off since, which the cluster writes down by itself. No payment has that for its last order.
     void approval_expiry(const base::Xid& xid) {
         const std::lock_guard lock(m_mutex);
-        tell_locked(xid, std::make_shared<const events::OperatorNote>(events::note_of(events::Expiry{1, "COMMIT decided"})));
+        tell_locked(xid, std::make_shared<const events::OperatorNote>(
+                             events::with_facts({}, {.kind = events::NoteKind::expiry, .expiry = {1, "COMMIT decided"}})));
     }
     // It was committed, and this branch rolled back by force before.
     void force_against(const base::Xid& xid, const char* branch) {

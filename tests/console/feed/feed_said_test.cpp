@@ -47,7 +47,7 @@ class FeedSaidTest : public QObject {
         const QString refused =
             console::feed::reasonText({.kind = events::NoteKind::rejection}, "no vote from C within 2000 ms");
         QVERIFY2(tests::englishLeft(refused).isEmpty(), qPrintable(refused));  // so the service said, and no person
-        const events::OperatorNote approval_expiry = events::note_of(events::Expiry{1, "T came back"});
+        const events::OperatorNote approval_expiry = events::with_facts({}, {.kind = events::NoteKind::expiry, .expiry = {1, "T came back"}});
         QCOMPARE(console::feed::actorText(approval_expiry.facts, approval_expiry.actor), QStringLiteral("集群"));
         QCOMPARE(console::feed::reasonText(approval_expiry.facts, approval_expiry.reason), QStringLiteral("T 恢复了运行"));
         for (const char* order : {"add person ana: act, approve", "set person ben: administer", "add person ben: look only"})

@@ -226,7 +226,7 @@ void ForceDialog::sayAsked() {
     const auto& view = m_context.feed->newest();
     const auto transaction = view.find(m_xid);
     const view::Users& people = m_context.session->people();
-    const QString facts = transaction ? feed::factsText(view::evidence_of(*transaction, view.nodes())) : QString();
+    const QString facts = transaction ? feed::factsText(events::text(view::evidence_of(*transaction, view.nodes()))) : QString();
     m_context.navigator->say(tr("The request for %1 is made; nothing is forced yet. Who may approve it: %2. It holds until one of these facts changes: %3.")
                                  .arg(transaction ? feed::referenceText(*transaction) : qs(m_xid.short_text()), approversText(people, m_context.session->actor(), people.owner), facts));
 }

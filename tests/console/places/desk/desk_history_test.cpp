@@ -109,11 +109,12 @@ class DeskHistoryTest : public QObject {
             event.payload = std::make_shared<const events::Record>(record);
             reported.push_back(event);
         };
-        tell(events::note_of(events::Expiry{request.asked_hlc, request.changed}));
+        tell(events::with_facts({}, {.kind = events::NoteKind::expiry, .expiry = {request.asked_hlc, request.changed}}));
         const auto rows = console::desk::historyRows(reported, parts.session, &request);
         QCOMPARE(rows.size(), 1);
         QCOMPARE(rows.front().cells[1].text, QStringLiteral("Ana Ruiz"));
-        tell(events::note_of(events::Expiry{50, "T is up again"}));  // an earlier request: nothing else tells of its end
+        tell(events::with_facts(
+            {}, {.kind = events::NoteKind::expiry, .expiry = {50, "T is up again"}}));  // an earlier request: nothing else tells of its end
         QCOMPARE(console::desk::historyRows(reported, parts.session, &request).size(), 2);
         request.end = view::ForceRequest::End::declined;  // withdrawn since: that it had lapsed only this line tells
         QCOMPARE(console::desk::historyRows(reported, parts.session, &request).size(), 2);
@@ -125,7 +126,8 @@ class DeskHistoryTest : public QObject {
         event.node = base::NodeId::of("A");
         event.kind = events::EventKind::order;
         events::Note given;
-        given.order = std::make_shared<const events::OperatorNote>(events::note_of(events::Expiry{50, "T came back"}));
+        given.order = std::make_shared<const events::OperatorNote>(
+            events::with_facts({}, {.kind = events::NoteKind::expiry, .expiry = {50, "T came back"}}));
         event.payload = std::make_shared<const events::Note>(given);
         const console::shell::Parts parts;
         const auto rows = console::desk::historyRows({event}, parts.session, nullptr);
