@@ -108,6 +108,7 @@ int main(int argc, char** argv) {
     if (!level) return refuse(level.error().message);
     options.trace = *level;
     options.accept_note.actor = user_name();
+    options.accept_note.facts.kind = events::NoteKind::action;  // so that the reason is never parsed
     for (const std::string& name : accept_loss) {
         auto node = base::NodeId::parse(name);
         if (!node) return refuse("accept-loss: " + node.error().message);
