@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/limits.h"
 #include "events/likeness.h"
 #include "events/note_phrases.h"
 
@@ -26,11 +27,13 @@ std::string_view cut(std::string_view& rest, std::string_view separator) {
     return piece;
 }
 
-// Removes "<lead><name>: " from a reason and returns the name. Without a name, the reason stays as it is.
-std::string cut_name(std::string_view& reason, std::string_view lead) {
+// Removes "<lead><name>: " from a reason and returns the name. Without a name, the reason stays as it is. Text of more than
+// `most` bytes is no name: in the first release, operators could type a reason that begins with `lead`.
+std::string cut_name(std::string_view& reason, std::string_view lead, std::size_t most = base::limits::text_bytes_max) {
     std::string_view rest = reason;
     const std::string_view name = consume(rest, lead) ? cut(rest, phrase::name_ends) : std::string_view();
-    if (!name.empty()) reason = rest;
+    if (name.empty() || name.size() > most) return {};
+    reason = rest;
     return std::string(name);
 }
 
@@ -225,8 +228,8 @@ NoteFacts legacy_facts(const OperatorNote& note) {
 NoteFacts legacy_facts_of_reason(std::string_view reason) {
     NoteFacts facts = remark_facts(reason);
     if (facts.informed.empty()) {
-        facts.previous_owner = cut_name(reason, phrase::taken_from);
-        if (facts.previous_owner.empty()) facts.approved_by = cut_name(reason, phrase::approved_by);
+        facts.previous_owner = cut_name(reason, phrase::taken_from, reason.size());
+        if (facts.previous_owner.empty()) facts.approved_by = cut_name(reason, phrase::approved_by, reason.size());
         facts.kind = facts.previous_owner.empty() ? NoteKind::action : NoteKind::claim;
         facts.comment = reason;
     }

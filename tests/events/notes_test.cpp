@@ -136,6 +136,15 @@ class NotesTest : public QObject {
             QVERIFY2(read_back({"ana", "why", "", action, "17"}) == (NoteFacts{.kind = NoteKind::action, .comment = "why"}), action);
     }
 
+    // The decoder limits the length of a name, so a client would reject the whole page of the audit log that contains it.
+    void a_long_typed_reason_is_not_read_as_a_name() {
+        const std::string words(141, 'x');
+        const NoteFacts forced = read_back({"ana", "approved by " + words, "", "force ROLLBACK", ""});
+        QCOMPARE(forced.approved_by, std::string());
+        QCOMPARE(forced.comment, "approved by " + words);
+        QCOMPARE(read_back({"ana", "taken over from " + words, "", "claim", ""}).previous_owner, std::string());
+        QCOMPARE(legacy_facts_of_reason("approved by " + words).approved_by, words);  // a new request with it is still marked as typed
+    }
     void a_request_cannot_name_an_approver_or_a_previous_owner() {
         for (const auto action : {OrderKind::force_commit, OrderKind::abort, OrderKind::claim, OrderKind::release_claim, OrderKind::note})
             for (const std::string reason : {"approved by ben:\u00a0it waits", "taken over from ben", "released by ben:\u00a0lunch"}) {
