@@ -468,7 +468,9 @@ void DatabaseNode::settle(Job job) {
     events::OperatorNote says = by;
     if (as_data_say) {
         says.reason = events::by_word(says.reason, m_attached.name);
-        says.facts.comment = events::by_word(says.facts.comment, m_attached.name);
+        // The facts must still render to the reason, or `log verify` reports the record as changed.
+        std::string& last_words = says.facts.informed.empty() ? says.facts.comment : says.facts.informed.front();
+        last_words = events::by_word(last_words, m_attached.name);
     }
     const DecidedAt at{as_data_say && !held.known_end ? m_id : base::NodeId{}, m_id, delivers, as_data_say};
     const auto decision = m_parts.transactions.decide(xid, outcome, says, at);
