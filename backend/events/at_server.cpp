@@ -11,7 +11,6 @@ namespace indoubt::events {
 
 namespace {
 
-constexpr std::string_view lead = phrase::asked_server;
 constexpr std::string_view forgot = " does not remember how it ended)";
 constexpr std::size_t waiters_most = 20;  // in one event; there may be hundreds
 
@@ -38,12 +37,13 @@ std::string title_of(const std::vector<AtServer>& branches) {
         waiters += one.waiters.size() + one.more_wait;
         looked = looked && one.looked;
     }
-    if (!looked && waiters == 0) return std::string(lead) + "it does not tell who waits";
+    if (!looked && waiters == 0) return std::string(phrase::asked_server) + "it does not tell who waits";
     const std::string waits = waiters == 0   ? "nobody waits for it"
                               : waiters == 1 ? "1 session waits for it"
                                              : std::to_string(waiters) + " sessions wait for it";
-    if (tables == 0) return std::string(lead) + waits;
-    return std::string(lead) + (tables == 1 ? "1 table is locked" : std::to_string(tables) + " tables are locked") + ", " + waits;
+    if (tables == 0) return std::string(phrase::asked_server) + waits;
+    return std::string(phrase::asked_server) + (tables == 1 ? "1 table is locked" : std::to_string(tables) + " tables are locked") + ", " +
+           waits;
 }
 
 }  // namespace
