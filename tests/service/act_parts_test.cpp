@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/host/act_parts.h"
 
+#include "events/legacy_notes.h"
 #include "support/test_main.h"
 
 using namespace indoubt;

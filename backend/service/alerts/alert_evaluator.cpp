@@ -6,6 +6,7 @@
 #include <limits>
 #include <set>
 
+#include "events/notes.h"
 #include "events/schedule_alert_rule.h"
 #include "events/test_alert.h"
 #include "net/security/files.h"

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "events/notes.h"
 #include "view/fold/text_match.h"
 #include "view/fold/transaction.h"
 
