@@ -2278,10 +2278,6 @@
 <context>
     <name>Rules</name>
     <message>
-        <source>%1 h</source>
-        <translation>%1 小时</translation>
-    </message>
-    <message>
         <source>over %1 refused within %2</source>
         <translation>%2内超过 %1 被拒绝</translation>
     </message>
@@ -2739,6 +2735,14 @@ The history goes back to %1.</source>
     <message>
         <source>decided</source>
         <translation>已决定</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 小时</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <translation>%1 天</translation>
     </message>
 </context>
 <context>
