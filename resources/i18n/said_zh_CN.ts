@@ -312,9 +312,9 @@
     </message>
     <message>
         <location filename="../../backend/client/api/close_account.cpp"/>
-        <location filename="../../backend/events/in_the_way.cpp"/>
+        <location filename="../../backend/events/lock_blockers.cpp"/>
         <location filename="../../backend/events/title.cpp"/>
-        <location filename="../../backend/service/access/people.cpp"/>
+        <location filename="../../backend/service/access/users.cpp"/>
         <source>%1 and %2 more</source>
         <translation>%1，另有 %2 个</translation>
     </message>
@@ -589,9 +589,9 @@
         <translation>已被终止</translation>
     </message>
     <message>
-        <location filename="../../backend/events/words.cpp"/>
         <location filename="../../backend/client/import/import_plan.cpp"/>
         <location filename="../../backend/client/import/preview.cpp"/>
+        <location filename="../../backend/events/words.cpp"/>
         <source>paid before</source>
         <translation>此前已支付</translation>
     </message>
@@ -601,8 +601,8 @@
         <translation>未知</translation>
     </message>
     <message>
-        <location filename="../../backend/view/advice/at_server.cpp"/>
         <location filename="../../backend/engine/commit/words.cpp"/>
+        <location filename="../../backend/view/advice/at_server.cpp"/>
         <source>prepared</source>
         <translation>已准备</translation>
     </message>
@@ -753,10 +753,10 @@
         <translation>认领</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/account_desk.cpp"/>
-        <location filename="../../backend/service/accounts/account_settings.cpp"/>
-        <location filename="../../backend/service/access/rights.cpp"/>
         <location filename="../../backend/engine/runtime/core.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
+        <location filename="../../backend/service/accounts/account_settings.cpp"/>
+        <location filename="../../backend/service/payments/account_resolver.cpp"/>
         <source>set account</source>
         <translation>更改账户</translation>
     </message>
@@ -936,12 +936,12 @@
         <translation>%L1：备注</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/fold_records.cpp"/>
+        <location filename="../../backend/view/fold/derive.cpp"/>
         <source>the coordinator crashed before it had anything of this payment on disk</source>
         <translation>协调者尚未将此支付的任何内容落盘就崩溃了</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/fold_records.cpp"/>
+        <location filename="../../backend/view/fold/derive.cpp"/>
         <source>lost with %1</source>
         <translation>随 %1 丢失</translation>
     </message>
@@ -1019,22 +1019,22 @@
         <translation>等待 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/tries.cpp"/>
+        <location filename="../../backend/view/fold/retries.cpp"/>
         <source>%1 events missing</source>
         <translation>缺失 %1 个事件</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/tries.cpp"/>
+        <location filename="../../backend/view/fold/retries.cpp"/>
         <source>%1 times more: %2</source>
         <translation>另有 %1 次：%2</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/tries.cpp"/>
+        <location filename="../../backend/view/fold/retries.cpp"/>
         <source>%1 times more: %2 to %3</source>
         <translation>另有 %1 次：向 %3 发送 %2</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/tries.cpp"/>
+        <location filename="../../backend/view/fold/retries.cpp"/>
         <source>events missing</source>
         <translation>有事件缺失</translation>
     </message>
@@ -1269,9 +1269,9 @@
         <translation>PREPARE 没有列出该参与者的分录</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/file_import.cpp"/>
         <location filename="../../backend/engine/runtime/core.cpp"/>
         <location filename="../../backend/engine/runtime/core_keys.cpp"/>
+        <location filename="../../backend/service/payments/file_import.cpp"/>
         <source>this payment was made before</source>
         <translation>这笔支付此前已经完成</translation>
     </message>
@@ -1512,22 +1512,22 @@
         <translation>接受丢失</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/acts.cpp"/>
-        <location filename="../../backend/service/access/rights.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
+        <location filename="../../backend/service/actions/node_actions.cpp"/>
         <source>add fault</source>
         <translation>设置故障</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/acts.cpp"/>
-        <location filename="../../backend/service/access/rights.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
+        <location filename="../../backend/service/actions/node_actions.cpp"/>
         <source>clear faults</source>
         <translation>清除故障</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/acts.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
         <location filename="../../backend/service/accounts/own_accounts.cpp"/>
-        <location filename="../../backend/service/access/rights.cpp"/>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/grpc/acts.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <location filename="../../backend/view/filter/order_filter.cpp"/>
         <source>open accounts</source>
         <translation>开立账户</translation>
@@ -1654,7 +1654,7 @@
         <translation>取消认领</translation>
     </message>
     <message>
-        <location filename="../../backend/events/alert.cpp"/>
+        <location filename="../../backend/events/note_phrases.h"/>
         <source>alert is over</source>
         <translation>告警已结束</translation>
     </message>
@@ -1669,27 +1669,27 @@
         <translation>%1 笔支付被拒收：%2</translation>
     </message>
     <message>
-        <location filename="../../backend/events/second_person.cpp"/>
+        <location filename="../../backend/events/notes.cpp"/>
         <source>ask to %1</source>
         <translation>请求%1</translation>
     </message>
     <message>
-        <location filename="../../backend/events/second_person.cpp"/>
+        <location filename="../../backend/events/notes.cpp"/>
         <source>ask to %1 at %2</source>
         <translation>请求在 %2 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/events/lapse.cpp"/>
+        <location filename="../../backend/events/note_phrases.h"/>
         <source>request lapsed</source>
         <translation>请求已失效</translation>
     </message>
     <message>
-        <location filename="../../backend/events/alert.cpp"/>
+        <location filename="../../backend/events/note_phrases.h"/>
         <source>alert</source>
         <translation>告警</translation>
     </message>
     <message>
-        <location filename="../../backend/events/withdrawal.h"/>
+        <location filename="../../backend/events/note_phrases.h"/>
         <source>withdraw request</source>
         <translation>撤回请求</translation>
     </message>
@@ -1857,7 +1857,7 @@
         <translation>完成：已把证明过的决定送达 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/remarks.cpp"/>
+        <location filename="../../backend/service/actions/action_pipeline.cpp"/>
         <source>done: written down at %1</source>
         <translation>完成：已在 %1 记录</translation>
     </message>
@@ -1940,20 +1940,19 @@
         <translation>节点 %1 有 %2 个输入在等待；请一秒后重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/acts.cpp"/>
-        <location filename="../../backend/service/actions/order_steps.cpp"/>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/host/act_parts.h"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>node %1 took the order and has not answered; look again before repeating it</source>
         <translation>节点 %1 已接收指令但尚未应答；重复之前请先再看一次</translation>
     </message>
     <message>
-        <location filename="../../backend/service/host/written_down.cpp"/>
+        <location filename="../../backend/service/host/operator_notes.cpp"/>
         <source>node %1 has not written it down yet; look again before repeating it</source>
         <translation>节点 %1 尚未记录；重复之前请先再看一次</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/acts.cpp"/>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/actions/account_actions.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>node %1 has not answered; the same call again opens only what is missing</source>
         <translation>节点 %1 没有应答；再次执行只会开立缺少的账户</translation>
     </message>
@@ -1968,7 +1967,7 @@
         <translation>指令要发给拥有该分支的节点</translation>
     </message>
     <message>
-        <location filename="../../backend/service/host/written_down.cpp"/>
+        <location filename="../../backend/service/host/operator_notes.cpp"/>
         <source>no node that could write it down is up; start one first</source>
         <translation>没有可以记录它的节点在运行；请先启动一个</translation>
     </message>
@@ -2042,7 +2041,7 @@
         <translation>理由：强制结果必须说明理由</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/remarks.cpp"/>
+        <location filename="../../backend/service/actions/action_pipeline.cpp"/>
         <source>reason: a note needs words</source>
         <translation>备注需要有内容</translation>
     </message>
@@ -2194,7 +2193,7 @@
     </message>
     <message>
         <location filename="../../backend/service/accounts/chain.cpp"/>
-        <location filename="../../backend/service/actions/order_steps.cpp"/>
+        <location filename="../../backend/service/actions/action_pipeline.cpp"/>
         <location filename="../../backend/service/grpc/queries.cpp"/>
         <source>no payment %1 is known here</source>
         <translation>这里不知道支付 %1</translation>
@@ -2206,7 +2205,7 @@
     </message>
     <message>
         <location filename="../../backend/client/api/close_account.cpp"/>
-        <location filename="../../backend/service/grpc/queries.cpp"/>
+        <location filename="../../backend/service/accounts/account_settings.cpp"/>
         <source>no account &apos;%1&apos; is known here</source>
         <translation>这里不知道账户“%1”</translation>
     </message>
@@ -2299,7 +2298,7 @@
         <translation>%1；请选择另一个数据目录，以全新账户开始引导故事</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/acts.cpp"/>
+        <location filename="../../backend/service/actions/node_actions.cpp"/>
         <source>faults cannot be injected in the environment &apos;%1&apos;; they need a sandbox or a drill</source>
         <translation>在“%1”环境中不能注入故障；需要沙箱或演练环境</translation>
     </message>
@@ -2379,11 +2378,11 @@
     </message>
     <message>
         <location filename="../../backend/cluster/control/key_admission.cpp"/>
-        <location filename="../../backend/service/payments/account_desk.cpp"/>
-        <location filename="../../backend/service/host/answer_stream.h"/>
+        <location filename="../../backend/service/grpc/answer_stream.h"/>
         <location filename="../../backend/service/grpc/rule_calls.cpp"/>
         <location filename="../../backend/service/grpc/service.cpp"/>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/admission.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>the cluster is stopping</source>
         <translation>集群正在停止</translation>
     </message>
@@ -2604,36 +2603,35 @@
         <translation>未知的指令</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/account_desk.cpp"/>
+        <location filename="../../backend/service/payments/account_resolver.cpp"/>
         <source>node %1 has not yet written down whose account %2 is; try again</source>
         <translation>节点 %1 尚未记下账户 %2 是谁的；请重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/account_desk.cpp"/>
+        <location filename="../../backend/service/payments/account_resolver.cpp"/>
         <source>the banks that its payments have named</source>
         <translation>它的支付指明过的银行</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/account_desk.cpp"/>
+        <location filename="../../backend/service/payments/account_resolver.cpp"/>
         <source>the first payment that names its bank</source>
         <translation>第一笔指明其银行的支付</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
+        <location filename="../../backend/service/actions/action_pipeline.cpp"/>
         <location filename="../../backend/service/actions/orders.cpp"/>
         <source>action: name what to do</source>
         <translation>action：请指明要做什么</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/acts.cpp"/>
+        <location filename="../../backend/service/actions/node_actions.cpp"/>
         <source>action: one of start, stop, crash, restart, pause, resume</source>
         <translation>action：应为 start、stop、crash、restart、pause 或 resume</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/acts.cpp"/>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
-        <location filename="../../backend/service/grpc/parked.cpp"/>
-        <location filename="../../backend/service/grpc/people_calls.cpp"/>
+        <location filename="../../backend/service/actions/scheduled_actions.cpp"/>
+        <location filename="../../backend/service/actions/user_actions.cpp"/>
+        <location filename="../../backend/service/host/act_parts.h"/>
         <source>actor: an order needs a name that stands for it</source>
         <translation>actor：指令需要有人署名负责</translation>
     </message>
@@ -2642,27 +2640,27 @@
         <translation>alone、bank：请指明要设置什么</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/acts.cpp"/>
+        <location filename="../../backend/service/actions/account_actions.cpp"/>
         <source>bank: %1 has another account with the number %2 at %3 already, %4</source>
         <translation>bank：%1 在 %3 已有另一个号码为 %2 的账户：%4</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/acts.cpp"/>
+        <location filename="../../backend/service/actions/account_actions.cpp"/>
         <source>bank: account %1 is an IBAN, which says its bank itself</source>
         <translation>bank：账户 %1 是 IBAN，其中已经写明银行</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/acts.cpp"/>
+        <location filename="../../backend/service/actions/account_actions.cpp"/>
         <source>bank: account %1 is at %2 for good; open one with the number %3 for %4</source>
         <translation>bank：账户 %1 永远属于 %2；请为 %4 另开一个号码为 %3 的账户</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/acts.cpp"/>
+        <location filename="../../backend/service/actions/node_actions.cpp"/>
         <source>reason: records of %1 that are gone cannot be had back afterwards; say why it goes on without them</source>
         <translation>reason：%1 丢失的记录以后再也找不回来；请说明为什么没有它们也要继续</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/acts.cpp"/>
+        <location filename="../../backend/service/actions/account_actions.cpp"/>
         <source>the account %1 is at %2 already, and an IBAN is one account; pay it there</source>
         <translation>账户 %1 已在 %2，而一个 IBAN 只是一个账户；请付到那里</translation>
     </message>
@@ -2678,13 +2676,13 @@
     </message>
     <message>
         <location filename="../../backend/service/grpc/given_orders.cpp"/>
-        <location filename="../../backend/service/grpc/parked.cpp"/>
         <location filename="../../backend/service/grpc/queries.cpp"/>
+        <location filename="../../backend/service/grpc/scheduled.cpp"/>
         <source>page_token: give the next_page_token of the page before, as it was</source>
         <translation>page_token：请原样给出上一页的 next_page_token</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/parked.cpp"/>
+        <location filename="../../backend/service/actions/scheduled_actions.cpp"/>
         <source>payment: name it by its idempotency key, or by a reference</source>
         <translation>payment：请用幂等键或参考号指明它</translation>
     </message>
@@ -2928,17 +2926,17 @@
         <translation>记有差错，却没有与决定相悖的强制结果</translation>
     </message>
     <message>
-        <location filename="../../backend/verify/checks/parked.cpp"/>
+        <location filename="../../backend/verify/checks/scheduled.cpp"/>
         <source>%L1 waits no more, for it was paid as %2; but that was never committed</source>
         <translation>%L1 不再等待，因为已作为 %2 支付；但那笔从未提交</translation>
     </message>
     <message>
-        <location filename="../../backend/verify/checks/parked.cpp"/>
+        <location filename="../../backend/verify/checks/scheduled.cpp"/>
         <source>%L1 begins on %2, before its day, %3</source>
         <translation>%L1 在 %2 开始，早于其到期日 %3</translation>
     </message>
     <message>
-        <location filename="../../backend/verify/checks/parked.cpp"/>
+        <location filename="../../backend/verify/checks/scheduled.cpp"/>
         <source>%L1 still waits at %2, though its day has come</source>
         <translation>%L1 仍在 %2 等待，尽管已到到期日</translation>
     </message>
@@ -3370,7 +3368,7 @@
         <translation>%1 有 %2 个最小货币单位，而未结的预授权合计为 %3</translation>
     </message>
     <message>
-        <location filename="../../backend/verify/checks/parked.cpp"/>
+        <location filename="../../backend/verify/checks/scheduled.cpp"/>
         <source>%L1 is refused for lack of funds before its day has ended</source>
         <translation>%L1 在执行日结束前就因余额不足被拒绝</translation>
     </message>
@@ -3551,8 +3549,8 @@
         <translation>有 %1 个字符，最多允许 %2 个</translation>
     </message>
     <message>
-        <location filename="../../backend/wire/decoder.cpp"/>
         <location filename="../../backend/payments/files/csv.cpp"/>
+        <location filename="../../backend/wire/decoder.cpp"/>
         <source>has %1 bytes, at most %2 are allowed</source>
         <translation>有 %1 个字节，最多允许 %2 个</translation>
     </message>
@@ -3848,62 +3846,62 @@
         <translation>疑似重复 %L1，支付于 %2，来自 %L3：%4</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/repeats.cpp"/>
+        <location filename="../../backend/service/payments/duplicates.cpp"/>
         <source>the same ids, accounts and amount, and an execution date at most 5 days away</source>
         <translation>标识、账户和金额相同，执行日期相差不超过 5 天</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/repeats.cpp"/>
+        <location filename="../../backend/service/payments/duplicates.cpp"/>
         <source>the same ids, accounts and amount, and it was due before that payment was made</source>
         <translation>标识、账户和金额相同，且在那笔支付之前就已到期</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/repeats.cpp"/>
+        <location filename="../../backend/service/payments/duplicates.cpp"/>
         <source>the same ids, accounts and amount, and no execution date that tells them apart</source>
         <translation>标识、账户和金额相同，没有可区分的执行日期</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/repeats.cpp"/>
+        <location filename="../../backend/service/payments/duplicates.cpp"/>
         <source>the same row of the same file, and no execution date that tells them apart</source>
         <translation>同一文件的同一行，没有可区分的执行日期</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/repeats.cpp"/>
+        <location filename="../../backend/service/payments/duplicates.cpp"/>
         <source>the same accounts, amount and reference within 5 days</source>
         <translation>5 天内账户、金额和参考号相同</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/repeats.cpp"/>
+        <location filename="../../backend/service/payments/duplicates.cpp"/>
         <source>the same accounts and amount within 5 days, and neither ids nor a reference that tell them apart</source>
         <translation>5 天内账户和金额相同，既没有标识也没有参考号可以区分</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/repeats.cpp"/>
+        <location filename="../../backend/service/payments/duplicates.cpp"/>
         <source>the same accounts and amount within 5 days, in a file that repeats an earlier one</source>
         <translation>5 天内账户和金额相同，且文件重复了较早的文件</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/repeats.cpp"/>
+        <location filename="../../backend/service/payments/duplicates.cpp"/>
         <source>the same account numbers and amount, and only one of the two names the bank</source>
         <translation>账号和金额相同，且两者中只有一个写明了银行</translation>
     </message>
     <message>
-        <location filename="../../backend/view/filter/parked_filter.cpp"/>
+        <location filename="../../backend/view/filter/scheduled_filter.cpp"/>
         <source>filter: the state of a parked payment is waiting, started, refused, withdrawn or expired</source>
         <translation>筛选条件：待付支付的状态是 waiting、started、refused、withdrawn 或 expired</translation>
     </message>
     <message>
-        <location filename="../../backend/events/parking.h"/>
+        <location filename="../../backend/events/scheduling.h"/>
         <source>records of the node that kept it were lost, and with them perhaps its withdrawal; submit it again if it is still to be paid</source>
         <translation>保存它的节点丢失了记录，其中可能有它的撤回；如果仍要支付，请重新提交</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/parked.cpp"/>
+        <location filename="../../backend/service/actions/scheduled_actions.cpp"/>
         <source>reason: whoever waits for this money will ask; say why it is not paid</source>
         <translation>原因：等这笔钱的人会问；请说明为什么不支付</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/parked.cpp"/>
+        <location filename="../../backend/service/actions/scheduled_actions.cpp"/>
         <source>it waits no more: it was paid on its day, as %1; only a payment the other way gives the money back</source>
         <translation>它不再等待：已在到期日支付，即 %1；只有反向支付才能退回资金</translation>
     </message>
@@ -4471,7 +4469,7 @@
         <translation>节点的一次启动</translation>
     </message>
     <message>
-        <location filename="../../backend/events/lapse.cpp"/>
+        <location filename="../../backend/events/note_phrases.h"/>
         <location filename="../../backend/events/words.cpp"/>
         <source>the cluster</source>
         <translation>集群</translation>
@@ -5268,7 +5266,7 @@
         <translation>在约定日及其后 10 天内都未能开始；如果仍要支付，请重新提交</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/parked.cpp"/>
+        <location filename="../../backend/service/actions/scheduled_actions.cpp"/>
         <source>its day has come, and it is being paid now; `indoubtctl tx abort` may still stop it</source>
         <translation>约定日已到，正在支付；也许还可以用 `indoubtctl tx abort` 阻止</translation>
     </message>
@@ -5281,17 +5279,17 @@
         <translation>没有以键“%L1”等待的支付</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/parked.cpp"/>
+        <location filename="../../backend/service/actions/scheduled_actions.cpp"/>
         <source>no payment that waits for its day fits &apos;%L1&apos;</source>
         <translation>没有与“%L1”相符的待付支付</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/parked.cpp"/>
+        <location filename="../../backend/service/actions/scheduled_actions.cpp"/>
         <source>&apos;%L1&apos; fits %2 payments that wait; name one by its key: %L3</source>
         <translation>“%L1”与 %2 笔待付支付相符；请用键指明一笔：%L3</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/account_desk.cpp"/>
+        <location filename="../../backend/service/payments/admission.cpp"/>
         <source>node %1 is not up, and whether it has the account %L2 cannot be told; nothing was taken, try again when it is back</source>
         <translation>节点 %1 未运行，无法确定它是否有账户 %L2；未收下任何支付，请在它恢复后重试</translation>
     </message>
@@ -5300,18 +5298,18 @@
         <translation>节点 %1 现在不保留待付支付：它不是领导者；请再问一次</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/parked.cpp"/>
+        <location filename="../../backend/service/actions/scheduled_actions.cpp"/>
         <source>the order was taken and is not answered yet; look again before repeating it</source>
         <translation>指令已收到但尚未答复；重复之前请再查看</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/parked.cpp"/>
+        <location filename="../../backend/service/grpc/scheduled.cpp"/>
         <source>records of %1 are lost: payments that it had taken since %2 for a later day may be missing here; submit again those that were not paid</source>
         <translation>%1 丢失了记录：它自 %2 起为以后日期收下的支付可能不在此列；请重新提交其中尚未支付的</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/parked.cpp"/>
-        <location filename="../../backend/service/access/rights.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
+        <location filename="../../backend/service/actions/scheduled_actions.cpp"/>
         <source>withdraw parked</source>
         <translation>撤回待付支付</translation>
     </message>
@@ -5567,6 +5565,7 @@
         <translation>%1 的日志中的指令未列出：节点未运行时无人读取其日志</translation>
     </message>
     <message>
+        <location filename="../../backend/events/note_phrases.h"/>
         <location filename="../../backend/view/audit/order_result.cpp"/>
         <source>withdrawn</source>
         <translation>已撤回</translation>
@@ -5586,8 +5585,8 @@
         <translation>读取 %1 中付过哪些款</translation>
     </message>
     <message>
-        <location filename="../../backend/storage/log/log_writer.cpp"/>
         <location filename="../../backend/storage/history/order_index.cpp"/>
+        <location filename="../../backend/storage/log/log_writer.cpp"/>
         <source>writing to %1</source>
         <translation>写入 %1</translation>
     </message>
@@ -5597,7 +5596,7 @@
         <translation>将快照写入 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/storage/log/log_writer.cpp"/>
+        <location filename="../../backend/storage/log/checkpointer.cpp"/>
         <source>folding the write-ahead log into %1</source>
         <translation>将预写日志并入 %1</translation>
     </message>
@@ -5612,11 +5611,11 @@
         <translation>无法读取 %1 中的快照</translation>
     </message>
     <message>
+        <location filename="../../backend/storage/search/lost_begins.cpp"/>
         <location filename="../../backend/storage/tables/account_banks.cpp"/>
         <location filename="../../backend/storage/tables/archive.cpp"/>
+        <location filename="../../backend/storage/tables/duplicate_index.cpp"/>
         <location filename="../../backend/storage/tables/late_bookings.cpp"/>
-        <location filename="../../backend/storage/search/lost_begins.cpp"/>
-        <location filename="../../backend/storage/tables/repeat_index.cpp"/>
         <source>cannot search %1</source>
         <translation>无法在 %1 中搜索</translation>
     </message>
@@ -5634,13 +5633,13 @@
     <message>
         <location filename="../../backend/storage/tables/account_banks.cpp"/>
         <location filename="../../backend/storage/tables/archive.cpp"/>
-        <location filename="../../backend/storage/tables/repeat_index.cpp"/>
+        <location filename="../../backend/storage/tables/duplicate_index.cpp"/>
         <source>record %1 of %2 is damaged</source>
         <translation>%2 的记录 %1 已损坏</translation>
     </message>
     <message>
         <location filename="../../backend/storage/tables/archive.cpp"/>
-        <location filename="../../backend/storage/tables/repeat_index.cpp"/>
+        <location filename="../../backend/storage/tables/duplicate_index.cpp"/>
         <source>record %1 of %2 cannot be read</source>
         <translation>无法读取 %2 的记录 %1</translation>
     </message>
@@ -5731,7 +5730,7 @@
         <translation>读取期间磁盘丢失了 %1 的记录：原有 %2，现有 %3；请勿信任这块磁盘</translation>
     </message>
     <message>
-        <location filename="../../backend/storage/log/log_writer.cpp"/>
+        <location filename="../../backend/storage/log/read_connection.h"/>
         <source>the log %1 is closed; its node is down</source>
         <translation>日志 %1 已关闭；其节点已宕机</translation>
     </message>
@@ -5865,7 +5864,7 @@
         <translation>属于其他版本</translation>
     </message>
     <message>
-        <location filename="../../backend/storage/log/log_writer_packing.cpp"/>
+        <location filename="../../backend/storage/log/write_connection.cpp"/>
         <source>SQLite does not say when it syncs %1</source>
         <translation>SQLite 不告知何时同步 %1</translation>
     </message>
@@ -5918,11 +5917,10 @@
         <translation>搜索索引 %1 已损坏</translation>
     </message>
     <message>
+        <location filename="../../backend/storage/log/maintenance.cpp"/>
+        <location filename="../../backend/storage/search/search_file.cpp"/>
         <location filename="../../backend/storage/tables/archive.cpp"/>
         <location filename="../../backend/storage/tables/late_bookings.cpp"/>
-        <location filename="../../backend/storage/log/log_writer_index.cpp"/>
-        <location filename="../../backend/storage/log/log_writer_references.cpp"/>
-        <location filename="../../backend/storage/search/search_file.cpp"/>
         <source>indexing %1</source>
         <translation>为 %1 建立索引</translation>
     </message>
@@ -5937,13 +5935,14 @@
         <translation>将 %1 同步到磁盘</translation>
     </message>
     <message>
-        <location filename="../../backend/storage/log/log_writer_packing.cpp"/>
+        <location filename="../../backend/storage/log/maintenance.cpp"/>
+        <location filename="../../backend/storage/log/write_connection.cpp"/>
         <source>packing %1</source>
         <translation>压缩 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/storage/tables/paid_index.cpp"/>
         <location filename="../../backend/storage/search/search_file.h"/>
+        <location filename="../../backend/storage/tables/paid_index.cpp"/>
         <source>searching %1</source>
         <translation>搜索 %1</translation>
     </message>
@@ -5997,10 +5996,10 @@
     <name>security</name>
     <message>
         <location filename="../../backend/net/security/files.cpp"/>
+        <location filename="../../backend/storage/tables/duplicate_index.cpp"/>
         <location filename="../../backend/storage/tables/late_bookings.cpp"/>
         <location filename="../../backend/storage/tables/record_reader.cpp"/>
         <location filename="../../backend/storage/tables/recovery.cpp"/>
-        <location filename="../../backend/storage/tables/repeat_index.cpp"/>
         <location filename="../../backend/storage/tables/schema.cpp"/>
         <location filename="../../backend/storage/tables/sqlite.cpp"/>
         <source>cannot read %1</source>
@@ -6095,17 +6094,17 @@
         <translation>没有协调者签发过 xid “%L1”</translation>
     </message>
     <message>
-        <location filename="../../backend/base/no_room.cpp"/>
+        <location filename="../../backend/base/disk_limits.cpp"/>
         <source>the disk is full; free some space</source>
         <translation>磁盘已满；请腾出空间</translation>
     </message>
     <message>
-        <location filename="../../backend/base/no_room.cpp"/>
+        <location filename="../../backend/base/disk_limits.cpp"/>
         <source>your disk quota is used up; delete files of yours there, or ask for a larger quota</source>
         <translation>您的磁盘配额已用尽；请删除那里的文件，或申请更大的配额</translation>
     </message>
     <message>
-        <location filename="../../backend/base/no_room.cpp"/>
+        <location filename="../../backend/base/disk_limits.cpp"/>
         <source>no file of this process may become that large; start it with a higher limit (ulimit -f, or LimitFSIZE= of a service)</source>
         <translation>本进程的文件不可以这么大；请以更高的限制启动（ulimit -f，或服务的 LimitFSIZE=）</translation>
     </message>
@@ -6382,7 +6381,7 @@
     </message>
     <message>
         <location filename="../../backend/cluster/control/fault_control.cpp"/>
-        <location filename="../../backend/service/access/rights.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
         <source>add fault: %1</source>
         <translation>添加故障：%1</translation>
     </message>
@@ -6412,8 +6411,8 @@
         <translation>数据库 %1 中是节点 %2 的日志，不是 %3 的：其资金和投票会被计算两次；请放回在此处生成的文件</translation>
     </message>
     <message>
-        <location filename="../../backend/cluster/node/life.cpp"/>
         <location filename="../../backend/cluster/control/opening.cpp"/>
+        <location filename="../../backend/cluster/node/life.cpp"/>
         <source>the database %1 belongs to another cluster than the others of its directory, whose payments it would mix with its own; put back the file that was made here</source>
         <translation>数据库 %1 与其目录中的其他数据库不属于同一个集群，它们的支付会混在一起；请放回在此处生成的文件</translation>
     </message>
@@ -6518,17 +6517,17 @@
         <translation>%1。它们属于不同的时刻，彼此不符：一笔支付可能在一个节点已入账，在另一个节点却不为所知，其资金可能缺失或出现两次。以下各行说明哪个节点缺少什么；`indoubtctl log verify` 会读取全部内容，`indoubtctl backup` 制作相符的副本</translation>
     </message>
     <message>
-        <location filename="../../backend/cluster/repair/mender.cpp"/>
+        <location filename="../../backend/cluster/repair/log_repairer.cpp"/>
         <source>its records were lost; the coordinator&apos;s prove it</source>
         <translation>其记录已丢失；由协调者的记录证明</translation>
     </message>
     <message>
-        <location filename="../../backend/cluster/repair/mender.cpp"/>
+        <location filename="../../backend/cluster/repair/log_repairer.cpp"/>
         <source>book again</source>
         <translation>重新入账</translation>
     </message>
     <message>
-        <location filename="../../backend/cluster/repair/mender.cpp"/>
+        <location filename="../../backend/cluster/repair/log_repairer.cpp"/>
         <source>node %1 has read in the others&apos; logs what it had lost</source>
         <translation>节点 %1 已从其他日志中读出它所丢失的内容</translation>
     </message>
@@ -6549,7 +6548,7 @@
     </message>
     <message>
         <location filename="../../backend/cluster/control/node_control.cpp"/>
-        <location filename="../../backend/service/history/moment.cpp"/>
+        <location filename="../../backend/service/history/point_in_time.cpp"/>
         <source>the cluster stops</source>
         <translation>集群停止</translation>
     </message>
@@ -6589,7 +6588,7 @@
         <translation>colocated：另外 %1 个管理者每个都需要一个参与者的节点</translation>
     </message>
     <message>
-        <location filename="../../backend/cluster/history/retelling.cpp"/>
+        <location filename="../../backend/cluster/history/history_replay.cpp"/>
         <source>it did not start: %1</source>
         <translation>它没有启动：%1</translation>
     </message>
@@ -6989,17 +6988,17 @@
 <context>
     <name>operator</name>
     <message>
-        <location filename="../../backend/service/access/access.cpp"/>
+        <location filename="../../backend/service/grpc/access.cpp"/>
         <source>this call carries no token; send metadata &apos;authorization: Bearer TOKEN&apos; with the content of the cluster&apos;s token file</source>
         <translation>此调用没有令牌；请在元数据中发送“authorization: Bearer TOKEN”，其中 TOKEN 为集群令牌文件的内容</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/access.cpp"/>
+        <location filename="../../backend/service/grpc/access.cpp"/>
         <source>the metadata &apos;authorization&apos; does not begin with &apos;Bearer &apos;; send &apos;authorization: Bearer TOKEN&apos; with the content of the cluster&apos;s token file</source>
         <translation>元数据“authorization”不以“Bearer ”开头；请发送“authorization: Bearer TOKEN”，其中 TOKEN 为集群令牌文件的内容</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/answered.cpp"/>
+        <location filename="../../backend/service/actions/earlier_actions.cpp"/>
         <source>idempotency_key: it belongs to another order for this payment, &quot;%L1&quot; by %2; choose a new one per intent</source>
         <translation>idempotency_key：它属于 %2 对这笔支付的另一个指令“%L1”；请为每个意图选择一个新的键</translation>
     </message>
@@ -7009,27 +7008,27 @@
         <translation>xid.counter：超出范围</translation>
     </message>
     <message>
-        <location filename="../../backend/service/convert/convert.cpp"/>
+        <location filename="../../backend/service/host/host.cpp"/>
         <source>have 32 digits</source>
         <translation>有 32 个数字</translation>
     </message>
     <message>
-        <location filename="../../backend/service/convert/convert.cpp"/>
+        <location filename="../../backend/service/host/host.cpp"/>
         <source>begin with %1</source>
         <translation>以 %1 开头</translation>
     </message>
     <message>
-        <location filename="../../backend/service/convert/convert.cpp"/>
+        <location filename="../../backend/service/host/host.cpp"/>
         <source>this XID belongs to another cluster: %1; those of this one %2; name the cluster that issued it with --connect</source>
         <translation>此 XID 属于其他集群：%1；本集群的 XID %2；请用 --connect 指明签发它的集群</translation>
     </message>
     <message>
-        <location filename="../../backend/service/convert/convert.cpp"/>
+        <location filename="../../backend/service/payments/admission.cpp"/>
         <source>payment.idempotency_key: empty; choose one per payment, so that a retry cannot pay twice</source>
         <translation>payment.idempotency_key：为空；请为每笔支付选择一个键，以免重试时重复付款</translation>
     </message>
     <message>
-        <location filename="../../backend/service/convert/convert.cpp"/>
+        <location filename="../../backend/service/payments/admission.cpp"/>
         <source>payment.execution_date: &quot;%L1&quot; is no day; write it as YYYY-MM-DD, such as 2026-12-31</source>
         <translation>payment.execution_date：“%L1”不是日期；请写成 YYYY-MM-DD，例如 2026-12-31</translation>
     </message>
@@ -7039,7 +7038,7 @@
         <translation>视图落后了：略去了 %1 个跟踪事件</translation>
     </message>
     <message>
-        <location filename="../../backend/service/host/once.h"/>
+        <location filename="../../backend/service/actions/once.h"/>
         <source>idempotency_key: it belongs to another request; choose a new one per intent</source>
         <translation>idempotency_key：它属于另一个请求；请为每个意图选择一个新的键</translation>
     </message>
@@ -7069,7 +7068,7 @@
         <translation>“%1”与不止一笔支付相符：%2</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/queries.cpp"/>
+        <location filename="../../backend/service/accounts/account_settings.cpp"/>
         <source>node: &apos;%1&apos; exists at %2 and %3; name one</source>
         <translation>node：“%1”在 %2 和 %3 都存在；请指明一个</translation>
     </message>
@@ -7099,7 +7098,7 @@
         <translation>未运行节点的日志没有读取：%1；它们写下的内容在此缺失</translation>
     </message>
     <message>
-        <location filename="../../backend/service/history/moment.cpp"/>
+        <location filename="../../backend/service/history/point_in_time.cpp"/>
         <source>the state before these events is not known yet: the history is still being read, %1 records are left up to here</source>
         <translation>这些事件之前的状态尚不为所知：仍在读取历史，到此处还剩 %1 条记录</translation>
     </message>
@@ -7114,8 +7113,8 @@
         <translation>%1 的一条记录无法读取，它可能是一个指令</translation>
     </message>
     <message>
+        <location filename="../../backend/service/actions/action_pipeline.cpp"/>
         <location filename="../../backend/service/grpc/given_orders.cpp"/>
-        <location filename="../../backend/service/actions/remarks.cpp"/>
         <source>pay file</source>
         <translation>提交支付文件</translation>
     </message>
@@ -7146,32 +7145,32 @@
         <translation>%L1 已认领它，只有其本人能取消认领；若要接手，请认领它</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/access.cpp"/>
+        <location filename="../../backend/service/grpc/access.cpp"/>
         <source>the token is not this cluster&apos;s; it is written anew at each start: read the token file again. If it is a person&apos;s own, they were removed or have a new one</source>
         <translation>该令牌不属于此集群；令牌在每次启动时重新写入：请重新读取令牌文件。若为个人令牌，则此人已被移除或已有新令牌</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/access.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
         <source>this needs the right to %1, which %2 does not have; the owner of the cluster may do it</source>
         <translation>这需要 %1 权限，而 %2 没有；集群的所有者可以执行</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/access.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
         <source>this needs the right to %1, which %2 does not have; %3 and the owner of the cluster may do it</source>
         <translation>这需要 %1 权限，而 %2 没有；%3 和集群的所有者可以执行</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
+        <location filename="../../backend/service/actions/earlier_actions.cpp"/>
         <source>%1; the last order for it was &quot;%L2&quot; by %3</source>
         <translation>%1；对它的最后一条指令是 %3 的“%L2”</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
+        <location filename="../../backend/service/actions/action_pipeline.cpp"/>
         <source>the cluster is busy, and what is known of the payment is seconds old; repeat it in a moment</source>
         <translation>集群繁忙，对该支付的了解已是数秒之前的；请稍后重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
+        <location filename="../../backend/service/actions/action_pipeline.cpp"/>
         <source>somebody else is at work on this payment; look again, and repeat it then</source>
         <translation>有其他人正在处理此支付；请重新查看，然后重试</translation>
     </message>
@@ -7180,37 +7179,37 @@
         <translation>文件 %1 记录了此处各人的权限，现已损坏：%2。请放回副本；或将其移走，此时仅集群自身的令牌有效</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/people.cpp"/>
+        <location filename="../../backend/service/convert/users_file.cpp"/>
         <source>&quot;%L1&quot; is no currency</source>
         <translation>“%L1”不是货币</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/people.cpp"/>
+        <location filename="../../backend/service/convert/users_file.cpp"/>
         <source>somebody has no name</source>
         <translation>有人没有姓名</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/people.cpp"/>
+        <location filename="../../backend/service/convert/users_file.cpp"/>
         <source>%1 has no token</source>
         <translation>%1 没有令牌</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/people.cpp"/>
+        <location filename="../../backend/service/convert/users_file.cpp"/>
         <source>a newer version of this program wrote %1; start the cluster with that one</source>
         <translation>%1 由本程序的较新版本写入；请用该版本启动集群</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/people.cpp"/>
+        <location filename="../../backend/service/convert/users_file.cpp"/>
         <source>it names no version</source>
         <translation>未写明版本</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/people.cpp"/>
+        <location filename="../../backend/service/access/users.cpp"/>
         <source>second_above.currency: name the currency that the amount is in, such as EUR</source>
         <translation>second_above.currency：请指明金额的货币，例如 EUR</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/people.cpp"/>
+        <location filename="../../backend/service/access/users.cpp"/>
         <source>person.name: a person needs a name of at most %1 bytes</source>
         <translation>person.name：人员需要不超过 %1 字节的姓名</translation>
     </message>
@@ -7219,7 +7218,7 @@
         <translation>%1 在此已存在；`indoubtctl person set` 更改其权限，`person token` 为其生成新令牌</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/people.cpp"/>
+        <location filename="../../backend/service/access/users.cpp"/>
         <source>at most %1 people are kept; remove somebody first</source>
         <translation>最多保留 %1 人；请先移除某人</translation>
     </message>
@@ -7228,67 +7227,67 @@
         <translation>此处没有名为 %1 的人；`indoubtctl person list` 列出所有人</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/people_calls.cpp"/>
+        <location filename="../../backend/service/actions/user_actions.cpp"/>
         <source>look only</source>
         <translation>仅查看</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/people_calls.cpp"/>
+        <location filename="../../backend/service/actions/user_actions.cpp"/>
         <source>no second person for %1</source>
         <translation>%1 无需第二人</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/people_calls.cpp"/>
+        <location filename="../../backend/service/actions/user_actions.cpp"/>
         <source>second person above %1</source>
         <translation>超过 %1 需第二人</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/people_calls.cpp"/>
+        <location filename="../../backend/service/actions/user_actions.cpp"/>
         <source>add person %1: %2</source>
         <translation>添加人员 %1：%2</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/people_calls.cpp"/>
+        <location filename="../../backend/service/actions/user_actions.cpp"/>
         <source>set person %1: %2</source>
         <translation>设置人员 %1：%2</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/people_calls.cpp"/>
+        <location filename="../../backend/service/actions/user_actions.cpp"/>
         <source>remove person %1</source>
         <translation>移除人员 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/people_calls.cpp"/>
+        <location filename="../../backend/service/actions/user_actions.cpp"/>
         <source>new token for %1</source>
         <translation>为 %1 生成新令牌</translation>
     </message>
     <message>
-        <location filename="../../backend/service/grpc/people_calls.cpp"/>
+        <location filename="../../backend/service/grpc/acts.cpp"/>
         <source>change: name what to change</source>
         <translation>change：请指明要更改的内容</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/refusals.cpp"/>
+        <location filename="../../backend/events/notes.cpp"/>
         <source>number %1 within an hour, of which not all are written down: %2</source>
         <translation>一小时内的第 %1 次，并非全部记录：%2</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/refusals.cpp"/>
+        <location filename="../../backend/events/notes.cpp"/>
         <source>number %1 of one order for many payments, of which not all are written down: %2</source>
         <translation>同时对多笔支付下达的一条指令中的第 %1 笔，并非全部记录：%2</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/rights.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
         <source>change people</source>
         <translation>更改人员</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>the owner of the cluster</source>
         <translation>集群的所有者</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>you under another name, to practise</source>
         <translation>您以另一姓名进行练习</translation>
     </message>
@@ -7297,22 +7296,22 @@
         <translation>未执行：超过 %1 的强制结果需要第二人。请求已记录；%2</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>the request is written down, and not known here yet; look again</source>
         <translation>请求已记录，但此处尚未获知；请重新查看</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>done: %1 has approved it</source>
         <translation>完成：%1 已批准</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>not carried out: %1 has declined it: %2</source>
         <translation>未执行：%1 已拒绝：%2</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>not carried out: the request has lapsed, for since then: %1</source>
         <translation>未执行：请求已失效，因为此后：%1</translation>
     </message>
@@ -7321,67 +7320,67 @@
         <translation>尚未执行：请求已记录；%1</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/action_pipeline.cpp"/>
         <source>nobody has asked for a forced outcome of this payment that needs a second person</source>
         <translation>没有人请求过此支付需要第二人的强制结果</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>%1 has approved it already, at %2</source>
         <translation>%1 已于 %2 批准</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>%1 has declined it already, at %2</source>
         <translation>%1 已于 %2 拒绝</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>you have asked for this, so somebody else has to approve it: %1</source>
         <translation>这是您请求的，须由其他人批准：%1</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>not carried out: the request has lapsed, for since then: %1; look again, and ask anew if it is still needed</source>
         <translation>未执行：请求已失效，因为此后：%1；请重新查看，若仍需要请重新请求</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>approved, and not carried out: %1; if it is still needed, it has to be asked for again</source>
         <translation>已批准，但未执行：%1；若仍需要，须重新请求</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>%1, as %2 had asked</source>
         <translation>%1，按 %2 的请求</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>only who may approve can decline what %1 has asked for: %2</source>
         <translation>只有可批准者才能拒绝 %1 的请求：%2</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>reason: %1 will ask; say why it is declined</source>
         <translation>reason：%1 会询问；请说明拒绝的原因</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>done: the request is withdrawn</source>
         <translation>完成：请求已撤回</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>done: declined; nothing was forced</source>
         <translation>完成：已拒绝；未强制任何结果</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>you have asked for this already, at %1; %2</source>
         <translation>您已于 %1 请求过；%2</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>%1 has asked to %2, at %3; that has to be approved or declined first</source>
         <translation>%1 已于 %3 请求 %2；须先批准或拒绝该请求</translation>
     </message>
@@ -7396,22 +7395,22 @@
         <translation>窗口测试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>%1. No rule rings until %2 is mended, or moved away</source>
         <translation>%1。在 %2 修好或移走之前，没有规则会告警</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>the test is over</source>
         <translation>测试已结束</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>there is no such rule any more</source>
         <translation>该规则已不存在</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>no node is up that could write down who ordered it; start one first</source>
         <translation>没有在运行的节点能记下是谁下的命令；请先启动一个</translation>
     </message>
@@ -7428,22 +7427,22 @@
         <translation>没有名为“%L1”的规则；`indoubtctl rule list` 列出全部</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>remove rule &quot;%L1&quot;</source>
         <translation>移除规则“%L1”</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>the rule was removed</source>
         <translation>规则已移除</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>&quot;%L1&quot; tries whether alerts arrive here</source>
         <translation>“%L1”在试告警能否到达这里</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>no node is up that could tell the windows</source>
         <translation>没有在运行的节点能通知各窗口</translation>
     </message>
@@ -7458,77 +7457,76 @@
         <translation>已没有人在等它</translation>
     </message>
     <message>
-        <location filename="../../backend/service/host/once.h"/>
         <source>for now</source>
         <translation>暂时</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>not carried out, and %1 has asked to %2 since</source>
         <translation>未执行，此后 %1 已请求 %2</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>done: it was approved</source>
         <translation>完成：已获批准</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>%1 has approved it, and it was not carried out; if it is still needed, it has to be asked for again</source>
         <translation>%1 已批准，但未执行；若仍需要，须重新请求</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>the owner of the cluster under another name</source>
         <translation>集群所有者以另一姓名</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>nobody yet has the right to</source>
         <translation>尚无人有此权限</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>who may approve it: %1</source>
         <translation>可批准者：%1</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/people.cpp"/>
+        <location filename="../../backend/service/access/users.cpp"/>
         <source>%L1 has a new token, and the one before is worth nothing any more; use the file with the new one</source>
         <translation>%L1 有了新令牌，原来的令牌已失效；请使用存有新令牌的文件</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/people.cpp"/>
+        <location filename="../../backend/service/access/users.cpp"/>
         <source>%L1 was removed from the people of this cluster, and their token is worth nothing any more</source>
         <translation>%L1 已被移出此集群的人员名单，其令牌已失效</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/people.cpp"/>
+        <location filename="../../backend/service/convert/users_file.cpp"/>
         <source>the file %1, which says who may do what here, is damaged: %2. Put back a copy; or move it away, and the cluster&apos;s own token is the only one, and no forced outcome needs a second person</source>
         <translation>文件 %1 记录了此处各人的权限，现已损坏：%2。请放回副本；或将其移走，此时仅集群自身的令牌有效，且强制结果不再需要第二人批准</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>that was another request; %1 has asked to %2, at %3: look again</source>
         <translation>那是另一个请求；%1 已于 %3 请求%2：请重新查看</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>set rule &quot;%L1&quot;: %2 within %3 s, payments: %L4, ways: %5</source>
         <translation>设置规则“%L1”：%2，%3 秒内，支付：%L4，方式：%5</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>set where alerts go: %L1</source>
         <translation>设置告警发往何处：%L1</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
+        <location filename="../../backend/service/actions/action_pipeline.cpp"/>
         <source>look_again_ns: goes with a note, a claim or a release</source>
         <translation>look_again_ns：须与备注、认领或取消认领一起给出</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/remarks.cpp"/>
+        <location filename="../../backend/service/actions/action_pipeline.cpp"/>
         <source>look_again_ns: a time at which somebody should look at a payment again</source>
         <translation>look_again_ns：应再次查看某笔支付的时间</translation>
     </message>
@@ -7543,27 +7541,27 @@
         <translation>该支付已结束，不在任何待处理列表中：不会有人收到再次查看的提示</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/rights.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
         <source>test alerts</source>
         <translation>测试告警</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/rights.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
         <source>set account: %L1</source>
         <translation>更改账户：%L1</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/rights.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
         <source>withdraw parked: %L1</source>
         <translation>撤回待付支付：%L1</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/rights.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
         <source>remove rule</source>
         <translation>移除规则</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/rights.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
         <source>remove rule: %L1</source>
         <translation>移除规则：%L1</translation>
     </message>
@@ -7598,12 +7596,12 @@
         <translation>它不在内存中，而且%1；请几秒后重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>the request is made: a forced outcome of more than %1 needs a second person; %2. It holds until one of these facts changes: %3</source>
         <translation>请求已提出：超过 %1 的强制结果需要第二人；%2。以下事实之一改变前，请求有效：%3</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>the request is made, and nobody has answered it yet; %1</source>
         <translation>请求已提出，尚无人答复；%1</translation>
     </message>
@@ -7613,62 +7611,62 @@
         <translation>未计入开始之前就被拒收的支付，因为日志只记下了笔数：%1</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
+        <location filename="../../backend/service/actions/earlier_actions.cpp"/>
         <source>%1; somebody was first: %L2 aborted it %3 before you</source>
         <translation>%1；有人更早：%L2 比您早 %3将其中止</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
+        <location filename="../../backend/service/actions/earlier_actions.cpp"/>
         <source>%1; somebody was first: %L2 resolved it to COMMIT %3 before you</source>
         <translation>%1；有人更早：%L2 比您早 %3将其强制为 COMMIT</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
+        <location filename="../../backend/service/actions/earlier_actions.cpp"/>
         <source>%1; somebody was first: %L2 resolved it to ROLLBACK %3 before you</source>
         <translation>%1；有人更早：%L2 比您早 %3将其强制为 ROLLBACK</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
+        <location filename="../../backend/service/actions/earlier_actions.cpp"/>
         <source>%1; somebody was first: %L2 had it forgotten %3 before you</source>
         <translation>%1；有人更早：%L2 比您早 %3将其清除</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
+        <location filename="../../backend/service/actions/earlier_actions.cpp"/>
         <source>%1; somebody was first: %L2 had it sent again %3 before you</source>
         <translation>%1；有人更早：%L2 比您早 %3让其重新发送</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
+        <location filename="../../backend/service/actions/earlier_actions.cpp"/>
         <source>%1; somebody was first: %L2 had it refused %3 before you</source>
         <translation>%1；有人更早：%L2 比您早 %3让其被拒绝</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
+        <location filename="../../backend/service/actions/earlier_actions.cpp"/>
         <source>%1; somebody was first: %L2 compensated it %3 before you</source>
         <translation>%1；有人更早：%L2 比您早 %3已补偿</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
+        <location filename="../../backend/service/actions/earlier_actions.cpp"/>
         <source>%1; somebody was first: %L2 delivered it %3 before you</source>
         <translation>%1；有人更早：%L2 比您早 %3送达</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/order_call.cpp"/>
+        <location filename="../../backend/service/actions/earlier_actions.cpp"/>
         <source>it is done already</source>
         <translation>已经完成</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>not carried out: %1 has withdrawn the request</source>
         <translation>未执行：%1 已撤回请求</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/second_person.cpp"/>
+        <location filename="../../backend/service/actions/approvals.cpp"/>
         <source>%1 has withdrawn it already, at %2</source>
         <translation>%1 已在 %2 撤回</translation>
     </message>
     <message>
-        <location filename="../../backend/service/actions/answered.cpp"/>
+        <location filename="../../backend/service/actions/earlier_actions.cpp"/>
         <source>node %1 went down while it wrote this down, and may have it; start it, then repeat this</source>
         <translation>节点 %1 在写入此记录时宕机，可能已经写下；请先启动它，然后再重复此操作</translation>
     </message>
@@ -7678,17 +7676,17 @@
         <translation>银行自己的账户，供第一笔需要它的支付使用</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/account_desk.cpp"/>
+        <location filename="../../backend/service/payments/admission.cpp"/>
         <source>payment.legs: with a leg for what each bank owes the others there are %1, and a payment has at most %2</source>
         <translation>payment.legs：加上各行欠款的分录共有 %1 条，一笔支付最多 %2 条</translation>
     </message>
     <message>
-        <location filename="../../backend/service/accounts/account_settings.cpp"/>
+        <location filename="../../backend/service/grpc/acts.cpp"/>
         <source>state: one of open, no payments out, frozen, closing, closed</source>
         <translation>state：open、no payments out、frozen、closing、closed 之一</translation>
     </message>
     <message>
-        <location filename="../../backend/service/accounts/account_settings.cpp"/>
+        <location filename="../../backend/service/actions/account_actions.cpp"/>
         <source>reason: say why; whoever asks about this account later is told</source>
         <translation>reason：请说明原因；以后查询该账户的人会看到</translation>
     </message>
@@ -7763,62 +7761,62 @@
         <translation>银行自己的账户，用于第一笔需要它的付款</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk_turns.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler_steps.cpp"/>
         <source>nobody has set up settlement; `settle agent` names the bank where the others keep money for it</source>
         <translation>还没有人设置结算；`settle agent` 指定其他银行存放结算资金的银行</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>what settlement needs</source>
         <translation>结算所需</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>the banks keep their settlement accounts at %1 already, and money lies there</source>
         <translation>各行的结算账户已设在 %1，那里存有资金</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>bank: %1 keeps no accounts; name one of the participants</source>
         <translation>bank：%1 不设账户；请指定一个参与者</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>99 windows were closed today; the next one can be closed tomorrow</source>
         <translation>今天已关闭 99 个场次；下一个明天才能关闭</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>the log of node %1 does not tell which window is due; try again</source>
         <translation>节点 %1 的日志没有说明哪个场次到期；请重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk_turns.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler_steps.cpp"/>
         <source>the cluster is busy, and what is owed is not known up to now; try again</source>
         <translation>集群繁忙，目前的欠款尚不清楚；请重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk_turns.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler_steps.cpp"/>
         <source>a window or a settlement in %1 is under way, and nobody has decided it yet; try again</source>
         <translation>%1 的一个场次或结算正在进行，尚未决定；请重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk_turns.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler_steps.cpp"/>
         <source>what the banks owe in %1 does not sum to zero: records of a bank were lost</source>
         <translation>各行以 %1 计的欠款之和不为零：某银行的记录已丢失</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>amount: it must be above zero</source>
         <translation>amount：必须大于零</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>amount: it must not be below zero</source>
         <translation>amount：不得小于零</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/grpc/settlement_calls.cpp"/>
         <source>set up settlement</source>
         <translation>设置结算</translation>
     </message>
@@ -7827,12 +7825,12 @@
         <translation>action：agent、fund、cap、close window、settle 之一</translation>
     </message>
     <message>
-        <location filename="../../backend/service/convert/convert.cpp"/>
+        <location filename="../../backend/service/payments/admission.cpp"/>
         <source>payment.follows: name the type, and leave out the legs; they are made of what is left of the other payment</source>
         <translation>payment.follows：请写明类型，不要写分录；分录按另一笔支付的余额生成</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/rights.cpp"/>
+        <location filename="../../backend/service/access/permissions.cpp"/>
         <source>load types</source>
         <translation>载入支付类型</translation>
     </message>
@@ -7842,53 +7840,53 @@
         <translation>reason：请说明为什么更改类型；审计会保留</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>no participant has the account %1</source>
         <translation>没有参与者有账户 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>the payment types in %1 cannot be read: %2; `indoubtctl type load` with a right file mends it</source>
         <translation>无法读取 %1 中的支付类型：%2；用正确的文件执行 `indoubtctl type load` 即可修复</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>load types: %1</source>
         <translation>载入支付类型：%1</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>there is no payment type &quot;%L1&quot;; `indoubtctl type list` has them</source>
         <translation>没有支付类型“%L1”；`indoubtctl type list` 会列出全部类型</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>%1 continues no payment</source>
         <translation>%1 不接续任何支付</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>the payment types have just changed; try again</source>
         <translation>支付类型刚刚更改；请重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>%1: empty; %2 needs it</source>
         <translation>%1：为空；%2 需要它</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>follows: no payment has the idempotency key &quot;%L1&quot;</source>
         <translation>follows：没有幂等键为“%L1”的支付</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>somebody has continued this payment at the same moment; look at what is left of it, and try again</source>
         <translation>有人同时接续了这笔支付；请查看余额后重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>payment.idempotency_key: the next payment that continues this one has the key &quot;%L1&quot;</source>
         <translation>payment.idempotency_key：接续这笔支付的下一笔，其键为“%L1”</translation>
     </message>
@@ -7913,32 +7911,32 @@
         <translation>%1 是银行自己的账户：只有付款类型和结算才会从中取款</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>reason_code: four letters or digits, such as AC04</source>
         <translation>reason_code：四个字母或数字，例如 AC04</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>the banks lack %1 by now, and that is more than the guarantee fund was to pay; look again</source>
         <translation>各行现在缺 %1，超过了原定由担保基金垫付的金额；请重新查看</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>nobody has an account in %1</source>
         <translation>没有人持有 %1 账户</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>%1 owes the guarantee fund only %2</source>
         <translation>%1 只欠担保基金 %2</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>reason: name the collateral; the audit keeps it</source>
         <translation>reason：请写明抵押品；审计会保留这条记录</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/grpc/settlement_calls.cpp"/>
         <source>action: one of agent, fund, cap, close window, settle, credit, guarantee, repay</source>
         <translation>action：agent、fund、cap、close window、settle、credit、guarantee、repay 之一</translation>
     </message>
@@ -7984,42 +7982,42 @@
     </message>
     <message>
         <location filename="../../backend/service/accounts/own_accounts.cpp"/>
-        <location filename="../../backend/service/settlement/settle_desk.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>the bank needs the name %1 for itself, and a customer&apos;s account has it</source>
         <translation>银行自己需要名称 %1，但它已被客户的账户占用</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk_turns.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler_steps.cpp"/>
         <source>put off closing the window in %1</source>
         <translation>推迟关闭 %1 的场次</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settle_desk_turns.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler_steps.cpp"/>
         <source>%1. That has not held up the rest: look at the positions</source>
         <translation>%1。其余部分未受影响：请查看头寸</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>a top-up goes to a wallet, and account %1 is none; make a transfer</source>
         <translation>充值只能充入钱包，而账户 %1 不是钱包；请改用转账</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>a withdrawal comes from a wallet, and account %1 is none; make a transfer</source>
         <translation>提现只能从钱包提出，而账户 %1 不是钱包；请改用转账</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>%1 takes from %2, and continues no payment that has reserved money there</source>
         <translation>%1 要从 %2 扣款，但它并未接续任何在那里冻结了资金的支付</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>idempotency_key: &quot;%L1&quot; was used for another payment, %2; nothing was paid now. Look at that one before you pay again under a new key</source>
         <translation>idempotency_key：“%L1”已用于另一笔支付 %2；这次没有付款。用新的键再次付款之前，请先查看那一笔</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>execution_date: a payment that continues another one is made at once; leave out the date</source>
         <translation>execution_date：后续支付会立即执行；请去掉日期</translation>
     </message>
@@ -8089,28 +8087,28 @@
         <translation>该预授权已过期，只能解除</translation>
     </message>
     <message>
-        <location filename="../../backend/service/convert/convert.cpp"/>
+        <location filename="../../backend/service/payments/admission.cpp"/>
         <source>payment.amount: must be more than zero; a follow-up without an amount takes all that is left</source>
         <translation>payment.amount：必须大于零；不带金额的后续支付表示全部剩余金额</translation>
     </message>
     <message>
-        <location filename="../../backend/service/convert/convert.cpp"/>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/admission.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>payment.expires_at_ns: only an authorisation that can be released may have an expiry</source>
         <translation>payment.expires_at_ns：只有可解除的预授权才能设置到期时间</translation>
     </message>
     <message>
-        <location filename="../../backend/service/convert/convert.cpp"/>
+        <location filename="../../backend/service/payments/admission.cpp"/>
         <source>payment.legs: only the service may mark a leg as exempt</source>
         <translation>payment.legs：只有服务端可以将分录标记为豁免</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/people.cpp"/>
+        <location filename="../../backend/service/access/users.cpp"/>
         <source>%L1 is known here already; `indoubtctl user set` changes what they may do, and `user rotate-token` makes them a new token</source>
         <translation>用户 %L1 已存在；`indoubtctl user set` 可修改其权限，`user rotate-token` 可为其生成新令牌</translation>
     </message>
     <message>
-        <location filename="../../backend/service/access/people.cpp"/>
+        <location filename="../../backend/service/access/users.cpp"/>
         <source>nobody here is called %L1; `indoubtctl user list` names everybody</source>
         <translation>没有名为 %L1 的用户；`indoubtctl user list` 可列出所有用户</translation>
     </message>
@@ -8125,32 +8123,32 @@
         <translation>已知的支付中没有 XID、幂等键或参考号与“%L1”完全一致的，而且%2</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>the alerts are still being read from the logs; try again in a moment</source>
         <translation>仍在从日志读取告警；请稍后重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>the alert &quot;%L1&quot; is not firing</source>
         <translation>告警“%L1”未触发</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>acknowledge alert &quot;%L1&quot;</source>
         <translation>确认告警“%L1”</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>it was acknowledged</source>
         <translation>已被确认</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>name: &quot;%L1&quot; is a built-in alert; choose another</source>
         <translation>name：“%L1”是内置告警；请换一个名称</translation>
     </message>
     <message>
-        <location filename="../../backend/service/alerts/rule_desk.cpp"/>
+        <location filename="../../backend/service/alerts/alert_evaluator.cpp"/>
         <source>no rule is called &quot;%L1&quot;; `indoubtctl alert-rule list` has them</source>
         <translation>没有名为“%L1”的规则；`indoubtctl alert-rule list` 可列出所有规则</translation>
     </message>
@@ -8165,42 +8163,42 @@
         <translation>%1 笔支付未能完成，最近一笔是 %L2，预约于 %3（%4）</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>payment.debtor.account: the type %1 has no payer; leave it out</source>
         <translation>payment.debtor.account：类型 %1 没有付款方；请不要填写</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>payment.creditor.account: the type %1 has no payee; leave it out</source>
         <translation>payment.creditor.account：类型 %1 没有收款方；请不要填写</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>payment.expires_at_ns: an authorisation cannot have both an execution date and an expiry</source>
         <translation>payment.expires_at_ns：预授权不能同时设置执行日期和到期时间</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>payment.expires_at_ns: the expiry is in the past</source>
         <translation>payment.expires_at_ns：到期时间已过</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>the authorisation expired</source>
         <translation>预授权已过期</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>an earlier follow-up of this payment still waits for the coordinator; try again</source>
         <translation>此支付的上一笔后续支付仍在等待协调者；请重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>the service is behind with its events; try again</source>
         <translation>服务端的事件处理有延迟；请重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>payment.follows: a follow-up uses the accounts of the payment that it continues, not %L1</source>
         <translation>payment.follows：后续支付使用原支付的账户，而不是 %L1</translation>
     </message>
@@ -8213,17 +8211,17 @@
 <context>
     <name>runtime</name>
     <message>
-        <location filename="../../backend/engine/runtime/amends.cpp"/>
+        <location filename="../../backend/engine/runtime/repair_records.cpp"/>
         <source>%1 has lost records too: others are asked</source>
         <translation>%1 也丢失了记录：改问其他节点</translation>
     </message>
     <message>
-        <location filename="../../backend/engine/runtime/amends.cpp"/>
+        <location filename="../../backend/engine/runtime/repair_records.cpp"/>
         <source>the log of %1 was read</source>
         <translation>已读取 %1 的日志</translation>
     </message>
     <message>
-        <location filename="../../backend/engine/runtime/amends.cpp"/>
+        <location filename="../../backend/engine/runtime/repair_records.cpp"/>
         <source>only the others&apos; legs tell what it had booked</source>
         <translation>只有其他节点的分录能说明它入过什么账</translation>
     </message>
@@ -8799,7 +8797,7 @@
         <translation>缺少 InstdAmt</translation>
     </message>
     <message>
-        <location filename="../../backend/client/api/patient_session.cpp"/>
+        <location filename="../../backend/client/api/retrying_session.cpp"/>
         <source>nothing was paid, and the session was closed before it was tried again</source>
         <translation>没有付款，会话在重试之前已关闭</translation>
     </message>
@@ -8942,7 +8940,7 @@
         <translation>未知：没有记录说明当时支付在等待什么</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/untold.cpp"/>
+        <location filename="../../backend/view/fold/history_gaps.cpp"/>
         <source>not known from here on: whether this node was up, and which faults there were</source>
         <translation>从此刻起未知：该节点是否在运行，以及有哪些故障</translation>
     </message>
@@ -8957,17 +8955,17 @@
         <translation>保留至 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/tries.cpp"/>
+        <location filename="../../backend/view/fold/retries.cpp"/>
         <source>1 event missing</source>
         <translation>缺失 1 个事件</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/tries.cpp"/>
+        <location filename="../../backend/view/fold/retries.cpp"/>
         <source>once more: %1</source>
         <translation>另有 1 次：%1</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/tries.cpp"/>
+        <location filename="../../backend/view/fold/retries.cpp"/>
         <source>once more: %1 to %2</source>
         <translation>另有 1 次：向 %2 发送 %1</translation>
     </message>
@@ -9079,7 +9077,7 @@
         <translation>“%L1”已过；请写将来的时间，例如 明天 9:00</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/turned_away.cpp"/>
+        <location filename="../../backend/view/fold/rejections.cpp"/>
         <source>%1; new payments are turned away</source>
         <translation>%1；新的支付被拒收</translation>
     </message>
@@ -9148,12 +9146,12 @@
         <translation>已结束且有人认领，但尚未告知客户结果</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/off_by.h"/>
+        <location filename="../../backend/view/fold/discrepancy.h"/>
         <source>%1 too much</source>
         <translation>多出 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/off_by.h"/>
+        <location filename="../../backend/view/fold/discrepancy.h"/>
         <source>%1 too little</source>
         <translation>缺少 %1</translation>
     </message>
@@ -9163,27 +9161,27 @@
         <translation>在 09:00..09:15 结束</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/forced_ways.cpp"/>
+        <location filename="../../backend/view/fold/forced_outcomes.cpp"/>
         <source>COMMIT was forced at %1, and ROLLBACK at %2</source>
         <translation>%1 处被强制 COMMIT，%2 处被强制 ROLLBACK</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/forced_ways.cpp"/>
+        <location filename="../../backend/view/fold/forced_outcomes.cpp"/>
         <source>COMMIT was forced at %1</source>
         <translation>%1 处被强制 COMMIT</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/forced_ways.cpp"/>
+        <location filename="../../backend/view/fold/forced_outcomes.cpp"/>
         <source>ROLLBACK was forced at %1</source>
         <translation>%1 处被强制 ROLLBACK</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/forced_ways.cpp"/>
+        <location filename="../../backend/view/fold/forced_outcomes.cpp"/>
         <source>%1; %2 committed, and %3 rolled back</source>
         <translation>%1；%2 已提交，%3 已回滚</translation>
     </message>
     <message>
-        <location filename="../../backend/view/fold/forced_ways.cpp"/>
+        <location filename="../../backend/view/fold/forced_outcomes.cpp"/>
         <source>%1; %2 rolled back</source>
         <translation>%1；%2 已回滚</translation>
     </message>
@@ -9561,7 +9559,6 @@
         <translation>尚未完成。款项可能已冻结，我们正在处理。在我们确认之前，请勿重复支付。</translation>
     </message>
     <message>
-        <location filename="../../backend/events/told.cpp"/>
         <source>told the customer</source>
         <translation>已告知客户</translation>
     </message>
@@ -9680,82 +9677,102 @@
         <translation>%L2 的会话 %L1，已等 %3：%L4</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>%L1 has prepared it at %L2 and does not end it.</source>
         <translation>%L1 已在 %L2 准备它，却没有结束它。</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>How was it to end?</source>
         <translation>它本应如何结束？</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>Most likely: roll it back</source>
         <translation>很可能应回滚</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>Leave it alone</source>
         <translation>不要动它</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>Commit it</source>
         <translation>提交它</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>Roll it back</source>
         <translation>回滚它</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>Ended both ways</source>
         <translation>结局相反</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>Until then its rows stay locked.</source>
         <translation>在此之前，它的行一直锁定。</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>It has to end the same way at every server.</source>
         <translation>它在每台服务器上必须以同样的方式结束。</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>If it stays here for long, look whether the publisher answers.</source>
         <translation>如果它长时间留在这里，请查看发布端是否有应答。</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>It cannot end any other way. At %L1 it is still prepared.</source>
         <translation>它不能以其他方式结束。在 %L1 上它仍处于已准备状态。</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>The decision is COMMIT.</source>
         <translation>决定是 COMMIT。</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>The decision is ROLLBACK.</source>
         <translation>决定是 ROLLBACK。</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>%1 has committed.</source>
         <translation>%1 已提交。</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>%1 has rolled back.</source>
         <translation>%1 已回滚。</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>No server takes that back: put the data right there by hand.</source>
         <translation>没有服务器会收回：请在那里手工更正数据。</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>Rolled back</source>
         <translation>已回滚</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>Every server has committed it.</source>
         <translation>每台服务器都已提交它。</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>Every server has rolled it back.</source>
         <translation>每台服务器都已回滚它。</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>Its locks are gone.</source>
         <translation>它的锁已释放。</translation>
     </message>
@@ -9790,6 +9807,7 @@
         <translation>%2 的会话 %1，等了多久未知：%3</translation>
     </message>
     <message>
+        <location filename="../../backend/view/advice/foreign.cpp"/>
         <source>%1 does not remember how it ended: a person has looked at the data there and said so.</source>
         <translation>%1 不记得它如何结束：有人查看了那里的数据并作了说明。</translation>
     </message>
@@ -9945,8 +9963,8 @@
         <translation>届时已中止：%1</translation>
     </message>
     <message>
-        <location filename="../../backend/view/advice/at_server.cpp"/>
         <location filename="../../backend/client/batch/run.cpp"/>
+        <location filename="../../backend/view/advice/at_server.cpp"/>
         <location filename="../../backend/view/audit/order_result.cpp"/>
         <source>not known</source>
         <translation>未知</translation>
@@ -10027,14 +10045,14 @@
         <translation>历时</translation>
     </message>
     <message>
-        <location filename="../../backend/events/words.cpp"/>
         <location filename="../../backend/client/report/incident.cpp"/>
+        <location filename="../../backend/events/words.cpp"/>
         <source>open</source>
         <translation>未了结</translation>
     </message>
     <message>
-        <location filename="../../backend/view/advice/at_server.cpp"/>
         <location filename="../../backend/client/report/incident.cpp"/>
+        <location filename="../../backend/view/advice/at_server.cpp"/>
         <source>not told</source>
         <translation>未说明原因</translation>
     </message>
@@ -10309,8 +10327,8 @@
         <translation>从未</translation>
     </message>
     <message>
-        <location filename="../../backend/cluster/xa/database_nodes.cpp"/>
         <location filename="../../backend/client/report/payment.cpp"/>
+        <location filename="../../backend/cluster/xa/database_nodes.cpp"/>
         <source>rolled back</source>
         <translation>已回滚</translation>
     </message>
@@ -10340,12 +10358,10 @@
         <translation>决定 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/client/report/words.cpp"/>
         <source>%1 min %2 s</source>
         <translation>%1 分 %2 秒</translation>
     </message>
     <message>
-        <location filename="../../backend/client/report/words.cpp"/>
         <source>%1 h %2 min</source>
         <translation>%1 小时 %2 分</translation>
     </message>
@@ -10709,7 +10725,6 @@
         <translation>答复 NO：%1</translation>
     </message>
     <message>
-        <location filename="../../backend/client/report/words.cpp"/>
         <source>%1 min</source>
         <translation>%1 分钟</translation>
     </message>
@@ -10743,12 +10758,12 @@
         <translation>%1 笔支付被拒收：%2。</translation>
     </message>
     <message>
-        <location filename="../../backend/client/report/turned_away.cpp"/>
+        <location filename="../../backend/client/report/rejections.cpp"/>
         <source>turned away 1 payment</source>
         <translation>拒收 1 笔支付</translation>
     </message>
     <message>
-        <location filename="../../backend/client/report/turned_away.cpp"/>
+        <location filename="../../backend/client/report/rejections.cpp"/>
         <source>turned away %1 payments</source>
         <translation>拒收 %1 笔支付</translation>
     </message>
@@ -10838,7 +10853,7 @@
         <translation>仍有 %1 项故障</translation>
     </message>
     <message>
-        <location filename="../../backend/client/report/kept_waiting.cpp"/>
+        <location filename="../../backend/client/report/wait_reasons.cpp"/>
         <source>decisions of %1 came late: it was slow, or votes were long on their way</source>
         <translation>%1 的决定来得晚：它自身缓慢，或表决在途中耽搁</translation>
     </message>
@@ -11210,27 +11225,27 @@
         <translation>mail：未设置地址；用 `indoubtctl rule ways --mail` 设置</translation>
     </message>
     <message>
-        <location filename="../../backend/alerts/channels/bell.cpp"/>
+        <location filename="../../backend/alerts/channels/notifier.cpp"/>
         <source>it stands in every window now, and in `indoubtctl alerts`, for some seconds</source>
         <translation>它现在显示在每个窗口和 `indoubtctl alerts` 中，持续几秒</translation>
     </message>
     <message>
-        <location filename="../../backend/alerts/channels/bell.cpp"/>
+        <location filename="../../backend/alerts/channels/notifier.cpp"/>
         <source>the desktop has shown it</source>
         <translation>桌面已显示</translation>
     </message>
     <message>
-        <location filename="../../backend/alerts/channels/bell.cpp"/>
+        <location filename="../../backend/alerts/channels/notifier.cpp"/>
         <source>the server at the webhook&apos;s address has taken it</source>
         <translation>webhook 地址的服务器已收下</translation>
     </message>
     <message>
-        <location filename="../../backend/alerts/channels/bell.cpp"/>
+        <location filename="../../backend/alerts/channels/notifier.cpp"/>
         <source>this system&apos;s mail program has taken it; whether it arrives shows the mailbox</source>
         <translation>本系统的邮件程序已收下；是否送达要看邮箱</translation>
     </message>
     <message>
-        <location filename="../../backend/alerts/channels/bell.cpp"/>
+        <location filename="../../backend/alerts/channels/notifier.cpp"/>
         <source>&quot;%L1&quot; did not reach anybody. %2</source>
         <translation>“%L1”没有送达任何人。%2</translation>
     </message>
@@ -11289,17 +11304,17 @@
         <translation>该集群是恢复出的副本，其告警只留在窗口中；`indoubtctl rule ways --on` 让它们发出</translation>
     </message>
     <message>
-        <location filename="../../backend/alerts/channels/bell.cpp"/>
+        <location filename="../../backend/alerts/channels/notifier.cpp"/>
         <source>webhook: no address is set; `indoubtctl channel set --webhook` sets one</source>
         <translation>webhook：未设置地址；可用 `indoubtctl channel set --webhook` 设置</translation>
     </message>
     <message>
-        <location filename="../../backend/alerts/channels/bell.cpp"/>
+        <location filename="../../backend/alerts/channels/notifier.cpp"/>
         <source>mail: no address is set; `indoubtctl channel set --mail` sets some</source>
         <translation>mail：未设置地址；可用 `indoubtctl channel set --mail` 设置</translation>
     </message>
     <message>
-        <location filename="../../backend/alerts/channels/bell.cpp"/>
+        <location filename="../../backend/alerts/channels/notifier.cpp"/>
         <source>this cluster is a restored copy, and its alerts stay in the windows; `indoubtctl channel set --enable` lets them out</source>
         <translation>此集群是恢复出的副本，其告警只在窗口中显示；`indoubtctl channel set --enable` 可启用对外通知</translation>
     </message>
@@ -12004,8 +12019,8 @@
         <translation>它接续的支付只剩 %1</translation>
     </message>
     <message>
-        <location filename="../../backend/service/payments/type_desk.cpp"/>
         <location filename="../../backend/payments/types/fill.cpp"/>
+        <location filename="../../backend/service/payments/type_registry.cpp"/>
         <source>%1 continues a payment: say which</source>
         <translation>%1 接续一笔支付：请说明是哪一笔</translation>
     </message>
