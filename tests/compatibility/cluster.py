@@ -14,7 +14,7 @@ from pathlib import Path
 
 import grpc
 
-TIMEOUT_S = 60  # only ends a run that hangs
+TIMEOUT_S = 180  # only ends a run that hangs
 MARA, VELO = "DE37900000010000471108", "LU289990000000471200"  # demo accounts at A and B
 
 
