@@ -27,7 +27,7 @@ ScheduledTable::Shard& ScheduledTable::edit(std::string_view key) {
     return own(shard);
 }
 
-bool ScheduledTable::apply(NodeId node, const events::RecordPtr& record, std::int64_t hlc) {
+bool ScheduledTable::take(NodeId node, const events::RecordPtr& record, std::int64_t hlc) {
     if (!record->parking || record->idempotency_key.empty()) return false;
     const auto known = find(record->idempotency_key);
     const bool same = known && known->scheduled->low_water == record->low_water;
@@ -40,6 +40,7 @@ bool ScheduledTable::apply(NodeId node, const events::RecordPtr& record, std::in
         if (std::has_single_bit(shard.size()))  // now and then: what ended long ago
             std::erase_if(shard, [&](const auto& entry) { return is_listed_no_more(entry.second, record->at_ns); });
         shard.insert_or_assign(record->idempotency_key, ScheduledRow{node, record, nullptr, hlc, 0});
+        ++m_version;
         return true;
     }
     if (!same || known->over) return false;
@@ -47,10 +48,11 @@ bool ScheduledTable::apply(NodeId node, const events::RecordPtr& record, std::in
     row.over = record;
     row.over_hlc = hlc;
     --m_waiting;
+    ++m_version;
     return true;
 }
 
-bool ScheduledTable::apply_loss(NodeId node, const events::Record& lost, std::int64_t hlc) {
+bool ScheduledTable::lose(NodeId node, const events::Record& lost, std::int64_t hlc) {
     if (lost.spans.empty() || m_waiting == 0) return false;
     bool any = false;
     for (const ScheduledRow& row : rows()) {
@@ -64,7 +66,7 @@ bool ScheduledTable::apply_loss(NodeId node, const events::Record& lost, std::in
         auto parking = std::make_shared<events::Parking>(*row.scheduled->parking);
         parking->end = ParkedEnd::refused;
         over->parking = std::move(parking);
-        any = apply(node, std::move(over), hlc) || any;
+        any = take(node, std::move(over), hlc) || any;
     }
     return any;
 }

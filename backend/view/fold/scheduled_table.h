@@ -12,10 +12,10 @@ namespace indoubt::view {
 
 class ScheduledTable {
   public:
-    // Every replica writes the same record; a repeated one changes nothing.
-    void take(NodeId node, const events::RecordPtr& record, std::int64_t hlc) { m_version += apply(node, record, hlc) ? 1u : 0u; }
+    // Every replica writes the same record; a repeated one changes nothing. Both functions return whether anything changed.
+    bool take(NodeId node, const events::RecordPtr& record, std::int64_t hlc);
     // The node has lost records, and with them perhaps the outcome of payments that only it kept.
-    void lose(NodeId node, const events::Record& lost, std::int64_t hlc) { m_version += apply_loss(node, lost, hlc) ? 1u : 0u; }
+    bool lose(NodeId node, const events::Record& lost, std::int64_t hlc);
     // Payments that were scheduled from this time on may be missing.
     void mark_incomplete(std::int64_t since_ns) {
         m_lost_ns = m_lost_ns == 0 ? std::max<std::int64_t>(since_ns, 1) : std::min(m_lost_ns, since_ns);
@@ -30,9 +30,6 @@ class ScheduledTable {
   private:
     using Shard = std::map<std::string, ScheduledRow, std::less<>>;
     static constexpr std::size_t shards = 256;
-    // Both return whether anything changed.
-    bool apply(NodeId node, const events::RecordPtr& record, std::int64_t hlc);
-    bool apply_loss(NodeId node, const events::Record& lost, std::int64_t hlc);
     Shard& edit(std::string_view key);
     std::vector<std::shared_ptr<Shard>> m_shards = std::vector<std::shared_ptr<Shard>>(shards);
     std::size_t m_waiting = 0;
