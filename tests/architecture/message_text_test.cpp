@@ -14,8 +14,9 @@ class MessageTextTest : public QObject {
     static QStringList searches(const QVector<SourceFile>& tree) {
         // The messages of database servers are not ours, and some of their errors have no code.
         static const QRegularExpression checked("^(app|backend)/(?!xa/databases/)");
-        static const QRegularExpression search(R"(((\.|->)message|error_message\(\)|\bnote(\(\))?(\.|->)text)\)*)"
-                                               R"((\.(starts_?[wW]ith|ends_?[wW]ith|r?find|contains|indexOf)\([^']| [=!]= "))");
+        static const QRegularExpression search(
+            "((\\.|->)message|error_message\\(\\)|\\bnote(\\(\\))?(\\.|->)text)\\)*"
+            "(\\.(starts_?[wW]ith|ends_?[wW]ith|r?find|contains|indexOf)\\([^']| [=!]= \")");
         QStringList found;
         for (const SourceFile& file : tree) {
             if (!file.path.contains(checked)) continue;
