@@ -5,7 +5,6 @@
 
 #include <utility>
 
-#include "storage/log/write_connection.h"
 #include "wire/checksum.h"
 #include "wire/codec.h"
 

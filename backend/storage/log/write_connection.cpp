@@ -11,15 +11,6 @@ base::Result<> configure_for_writing(Connection& connection, bool synchronous_fu
     return connection.execute(settings.c_str());
 }
 
-base::Result<> prepare_all(Connection& connection, std::initializer_list<std::pair<Statement*, const char*>> statements) {
-    for (const auto& [statement, sql] : statements) {
-        auto prepared = Statement::prepare(connection, sql);
-        if (!prepared.ok()) return prepared.error();
-        *statement = std::move(*prepared);
-    }
-    return base::Ok{};
-}
-
 base::Result<> WriteConnection::prepare(bool synchronous_full) {
     m_synchronous_full = synchronous_full;
     if (auto done = configure_for_writing(*this, synchronous_full); !done.ok()) return done;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The connection of a log's writer thread, with its transaction statements. Internal to storage/.
 #pragma once
-#include <initializer_list>
 #include <utility>
 
 #include "storage/tables/sqlite.h"
@@ -29,6 +28,5 @@ class WriteConnection : public Connection {
 
 // Applies the settings that every connection that writes to a log needs.
 base::Result<> configure_for_writing(Connection& connection, bool synchronous_full);
-base::Result<> prepare_all(Connection& connection, std::initializer_list<std::pair<Statement*, const char*>> statements);
 
 }  // namespace indoubt::storage

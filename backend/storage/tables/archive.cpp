@@ -35,11 +35,10 @@ class Places {
     explicit Places(Connection& connection) : m_connection(connection), m_records(connection) {}
 
     base::Result<> of(const base::Xid& xid, std::set<std::uint64_t>& lsns) {
-        if (!m_prepared) {
+        if (!m_select.is_prepared()) {
             auto select = Statement::prepare(m_connection, "SELECT lsn FROM by_xid WHERE xid = ?1");
             if (!select.ok()) return select.error();
             m_select = std::move(*select);
-            m_prepared = true;
         }
         const std::string key = xid_key(xid);
         m_select.bind(1, key);
@@ -72,7 +71,6 @@ class Places {
     Connection& m_connection;
     RecordReader m_records;
     Statement m_select;
-    bool m_prepared = false;
 };
 
 }  // namespace
@@ -98,19 +96,12 @@ base::Xid xid_of(std::string_view key) {
 base::Result<ArchiveWriter> ArchiveWriter::prepare(Connection& connection, bool accept_loss) {
     ArchiveWriter writer;
     writer.m_accept_loss = accept_loss;
-    const struct {
-        Statement* statement;
-        const char* sql;
-    } all[] = {
+    const auto prepared = prepare_all(connection, {
         {&writer.m_xid, "INSERT OR IGNORE INTO by_xid VALUES(?1, ?2)"},
         {&writer.m_account, "INSERT OR IGNORE INTO by_account VALUES(?1, ?2)"},
         {&writer.m_done, "UPDATE indexed SET lsn = ?1"},
-    };
-    for (const auto& [statement, sql] : all) {
-        auto prepared = Statement::prepare(connection, sql);
-        if (!prepared.ok()) return prepared.error();
-        *statement = std::move(*prepared);
-    }
+    });
+    if (!prepared.ok()) return prepared.error();
     writer.m_records = RecordReader(connection);
     auto paid = RepeatIndex::prepare(connection);
     if (!paid.ok()) return paid.error();

@@ -69,13 +69,10 @@ class Search {
     Search(std::span<const Likeness> rows, Day today) : m_rows(rows), m_today(today) {}
 
     base::Result<std::vector<std::uint64_t>> run(Connection& connection) {
-        for (const auto& [statement, sql] :
-             {std::pair{&m_window, "SELECT lsn FROM payments_by_likeness WHERE what = ?1 AND day BETWEEN ?2 AND ?3 LIMIT ?4"},
-              std::pair{&m_newest, "SELECT lsn FROM payments_by_likeness WHERE what = ?1 ORDER BY day DESC, lsn DESC LIMIT ?2"}}) {
-            auto prepared = Statement::prepare(connection, sql);
-            if (!prepared.ok()) return prepared.error();
-            *statement = std::move(*prepared);
-        }
+        const auto prepared = prepare_all(
+            connection, {{&m_window, "SELECT lsn FROM payments_by_likeness WHERE what = ?1 AND day BETWEEN ?2 AND ?3 LIMIT ?4"},
+                         {&m_newest, "SELECT lsn FROM payments_by_likeness WHERE what = ?1 ORDER BY day DESC, lsn DESC LIMIT ?2"}});
+        if (!prepared.ok()) return prepared.error();
         std::unordered_map<std::string, std::int64_t> newest;
         for (const Likeness& row : m_rows) {
             if (row.money.empty()) continue;
@@ -125,16 +122,13 @@ class Search {
 
 base::Result<RepeatIndex> RepeatIndex::prepare(Connection& connection) {
     RepeatIndex index;
-    for (const auto& [statement, sql] :
-         {std::pair{&index.m_insert, "INSERT OR IGNORE INTO payments_by_likeness VALUES(?1, ?2, ?3)"},
-          std::pair{&index.m_remove, "DELETE FROM payments_by_likeness WHERE what = ?1 AND day = ?2 AND lsn = ?3"},
-          std::pair{&index.m_keep, "INSERT OR IGNORE INTO undecided VALUES(?1, ?2)"},
-          std::pair{&index.m_drop, "DELETE FROM undecided WHERE xid = ?1"},
-          std::pair{&index.m_places, "SELECT lsn FROM by_xid WHERE xid = ?1 ORDER BY lsn"}}) {
-        auto prepared = Statement::prepare(connection, sql);
-        if (!prepared.ok()) return prepared.error();
-        *statement = std::move(*prepared);
-    }
+    const auto prepared =
+        prepare_all(connection, {{&index.m_insert, "INSERT OR IGNORE INTO payments_by_likeness VALUES(?1, ?2, ?3)"},
+                                 {&index.m_remove, "DELETE FROM payments_by_likeness WHERE what = ?1 AND day = ?2 AND lsn = ?3"},
+                                 {&index.m_keep, "INSERT OR IGNORE INTO undecided VALUES(?1, ?2)"},
+                                 {&index.m_drop, "DELETE FROM undecided WHERE xid = ?1"},
+                                 {&index.m_places, "SELECT lsn FROM by_xid WHERE xid = ?1 ORDER BY lsn"}});
+    if (!prepared.ok()) return prepared.error();
     index.m_records = RecordReader(connection);
     auto select = Statement::prepare(connection, "SELECT xid, lsn FROM undecided");
     if (!select.ok()) return select.error();

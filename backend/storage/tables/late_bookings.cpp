@@ -41,14 +41,11 @@ base::Result<> LateBookings::make_sure(Connection& connection) {
 
 base::Result<LateBookings> LateBookings::prepare(Connection& connection) {
     LateBookings late;
-    for (const auto& [statement, sql] :
-         {std::pair{&late.m_places, "SELECT lsn FROM by_xid WHERE xid = ?1 ORDER BY lsn"},
-          std::pair{&late.m_insert, "INSERT OR IGNORE INTO booked_late VALUES(?1, ?2)"},
-          std::pair{&late.m_read, "UPDATE booked_late_unread SET next = ?1"}, std::pair{&late.m_done, "DELETE FROM booked_late_unread"}}) {
-        auto prepared = Statement::prepare(connection, sql);
-        if (!prepared.ok()) return prepared.error();
-        *statement = std::move(*prepared);
-    }
+    const auto prepared = prepare_all(connection, {{&late.m_places, "SELECT lsn FROM by_xid WHERE xid = ?1 ORDER BY lsn"},
+                                                   {&late.m_insert, "INSERT OR IGNORE INTO booked_late VALUES(?1, ?2)"},
+                                                   {&late.m_read, "UPDATE booked_late_unread SET next = ?1"},
+                                                   {&late.m_done, "DELETE FROM booked_late_unread"}});
+    if (!prepared.ok()) return prepared.error();
     late.m_records = RecordReader(connection);
     late.m_unread = RecordReader(connection);
     auto unread = Statement::prepare(connection, "SELECT next, last FROM booked_late_unread");

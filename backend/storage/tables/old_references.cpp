@@ -16,13 +16,10 @@ base::Result<OldReferences> OldReferences::prepare(Connection& connection) {
     if (!there.ok()) return there.error();
     if (*there == 0) return old;
     old.m_gone = false;
-    for (const auto& [statement, sql] :
-         {std::pair{&old.m_last, "SELECT reference, xid FROM by_reference ORDER BY reference, xid LIMIT 1 OFFSET ?1"},
-          std::pair{&old.m_remove, "DELETE FROM by_reference WHERE (reference, xid) < (?1, ?2)"}}) {
-        auto prepared = Statement::prepare(connection, sql);
-        if (!prepared.ok()) return prepared.error();
-        *statement = std::move(*prepared);
-    }
+    const auto prepared =
+        prepare_all(connection, {{&old.m_last, "SELECT reference, xid FROM by_reference ORDER BY reference, xid LIMIT 1 OFFSET ?1"},
+                                 {&old.m_remove, "DELETE FROM by_reference WHERE (reference, xid) < (?1, ?2)"}});
+    if (!prepared.ok()) return prepared.error();
     return old;
 }
 

@@ -41,19 +41,11 @@ bool gives_back(std::string_view block, const std::vector<StoredRecord>& records
 base::Result<Packing> Packing::prepare(Connection& connection, std::size_t records) {
     Packing packing;
     packing.m_records = std::max<std::size_t>(records, 1);
-    const struct {
-        Statement* statement;
-        const char* sql;
-    } all[] = {
-        {&packing.m_select, "SELECT lsn, kind, xid, event, checksum FROM records WHERE lsn <= ?1 ORDER BY lsn LIMIT ?2"},
-        {&packing.m_insert, "INSERT INTO blocks(last_lsn, first_lsn, count, checksum, bytes) VALUES(?1, ?2, ?3, ?4, ?5)"},
-        {&packing.m_remove, "DELETE FROM records WHERE lsn <= ?1"},
-    };
-    for (const auto& [statement, sql] : all) {
-        auto prepared = Statement::prepare(connection, sql);
-        if (!prepared.ok()) return prepared.error();
-        *statement = std::move(*prepared);
-    }
+    const auto prepared = prepare_all(
+        connection, {{&packing.m_select, "SELECT lsn, kind, xid, event, checksum FROM records WHERE lsn <= ?1 ORDER BY lsn LIMIT ?2"},
+                     {&packing.m_insert, "INSERT INTO blocks(last_lsn, first_lsn, count, checksum, bytes) VALUES(?1, ?2, ?3, ?4, ?5)"},
+                     {&packing.m_remove, "DELETE FROM records WHERE lsn <= ?1"}});
+    if (!prepared.ok()) return prepared.error();
     const auto packed = connection.number("SELECT max(last_lsn) FROM blocks");
     if (!packed.ok()) return packed.error();
     packing.m_packed = static_cast<std::uint64_t>(*packed);

@@ -117,19 +117,11 @@ base::Result<> PaidIndex::open() {
     auto connection = Connection::open(m_settings.path, Connection::Mode::read_only, m_settings.vfs.c_str());
     if (!connection.ok()) return connection.error();
     m_connection = std::move(*connection);
-    const struct {
-        Statement* statement;
-        const char* sql;
-    } all[] = {
-        {&m_by_key, "SELECT key, xid, payment, ended FROM paid WHERE key = ?1"},
-        {&m_page, "SELECT key, xid, payment, ended FROM paid WHERE key > ?1 ORDER BY key LIMIT ?2"},
-        {&m_keys, "SELECT key FROM paid WHERE key > ?1 ORDER BY key LIMIT ?2"},
-    };
-    for (const auto& [statement, sql] : all) {
-        auto prepared = Statement::prepare(m_connection, sql);
-        if (!prepared.ok()) return prepared.error();
-        *statement = std::move(*prepared);
-    }
+    const auto prepared =
+        prepare_all(m_connection, {{&m_by_key, "SELECT key, xid, payment, ended FROM paid WHERE key = ?1"},
+                                   {&m_page, "SELECT key, xid, payment, ended FROM paid WHERE key > ?1 ORDER BY key LIMIT ?2"},
+                                   {&m_keys, "SELECT key FROM paid WHERE key > ?1 ORDER BY key LIMIT ?2"}});
+    if (!prepared.ok()) return prepared.error();
     m_records = RecordReader(m_connection);
     if (!knows_all() && m_settings.reader) m_reader = m_settings.reader();
     return base::Ok{};

@@ -189,4 +189,13 @@ std::string_view Statement::bytes(int column) const {
     return {data != nullptr ? data : "", static_cast<std::size_t>(sqlite3_column_bytes(m_statement, column))};
 }
 
+base::Result<> prepare_all(Connection& connection, std::initializer_list<std::pair<Statement*, const char*>> statements) {
+    for (const auto& [statement, sql] : statements) {
+        auto prepared = Statement::prepare(connection, sql);
+        if (!prepared.ok()) return prepared.error();
+        *statement = std::move(*prepared);
+    }
+    return base::Ok{};
+}
+
 }  // namespace indoubt::storage

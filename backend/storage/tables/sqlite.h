@@ -2,6 +2,7 @@
 // SQLite's C API behind a small RAII. A connection and its statements belong to one thread at a time. Internal to storage/.
 #pragma once
 #include <cstdint>
+#include <initializer_list>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -74,5 +75,7 @@ class Statement {
   private:
     sqlite3_stmt* m_statement = nullptr;
 };
+
+base::Result<> prepare_all(Connection& connection, std::initializer_list<std::pair<Statement*, const char*>> statements);
 
 }  // namespace indoubt::storage
