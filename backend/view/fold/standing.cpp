@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Whether a cause that somebody names has begun, lasts or is over, at the moment up to which this view was folded.
+// When a cause began, and whether it still lasts. A view may not have seen the beginning: a console starts from a summary, history is read
+// from some point in time, and a restarted cluster knows only what the logs contain.
 #include <algorithm>
 #include <cctype>
 #include <charconv>
@@ -66,6 +67,40 @@ Standing View::standing(std::string_view written, std::int64_t now_hlc) const {
     if (since == 0) return known ? Standing::over : Standing::not_begun;
     // A payment waits for a while before that is a cause. A view that was told a state does not know all that was before.
     return now_hlc - since <= (known ? stuck_after_ns : quiet_ns) ? Standing::not_begun : Standing::over;
+}
+
+std::string_view word(CauseBegin begin) {
+    return begin == CauseBegin::known ? "known" : begin == CauseBegin::or_earlier ? "or-earlier" : "not-known";
+}
+
+CauseBegin View::begin_of(const Cause& cause) const {
+    using Kind = Cause::Kind;
+    const State& state = *m_state;
+    if (!is_a_time(cause.since_hlc)) return CauseBegin::not_known;
+    switch (cause.kind) {
+        case Kind::node_down:
+            for (const Outage& one : state.causes.outages())
+                if (one.kind == cause.kind && one.node == cause.node && one.mended_hlc == cause.mended_hlc) return one.begin;
+            return CauseBegin::known;
+        case Kind::lost_records: {
+            const auto& times = state.logs.loss_times(cause.node);
+            return std::find(times.begin(), times.end(), cause.since_hlc) != times.end() ? CauseBegin::known : CauseBegin::not_known;
+        }
+        case Kind::no_answer:
+        case Kind::not_delivered:
+        case Kind::held_message:
+        case Kind::lock_wait:
+        case Kind::not_known:  // only payments tell of these, and those that were over when the state was told may have waited, too
+            if (state.watermark_hlc == 0) return CauseBegin::known;
+            return cause.since_hlc <= state.watermark_hlc + quiet_ns ? CauseBegin::or_earlier : CauseBegin::known;
+        case Kind::node_suspended:
+        case Kind::cut_link:
+        case Kind::heuristic:
+        case Kind::damage:
+        case Kind::rule:
+            break;
+    }
+    return CauseBegin::known;
 }
 
 }  // namespace indoubt::view
