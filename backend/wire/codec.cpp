@@ -88,23 +88,17 @@ void append_event(std::string& out, const events::Event& event) { append(out, ev
 Result<events::Event> decode_event(std::string_view bytes, Origin origin) { return decode<events::Event>(bytes, "event", origin); }
 
 std::string encode_record(const events::Record& record) { return encode(record); }
-void append_record(std::string& out, const events::Record& record) { append(out, record); }
 Result<events::Record> decode_record(std::string_view bytes, Origin origin) { return decode<events::Record>(bytes, "record", origin); }
 
 std::string encode_message(const events::Message& message) { return encode(message); }
-void append_message(std::string& out, const events::Message& message) { append(out, message); }
 Result<events::Message> decode_message(std::string_view bytes) { return decode_bounded<events::Message>(bytes, "message"); }
 
 std::string encode_envelope(const events::Envelope& envelope) { return encode(envelope); }
-void append_envelope(std::string& out, const events::Envelope& envelope) { append(out, envelope); }
-Result<events::Envelope> decode_envelope(std::string_view bytes) { return decode_bounded<events::Envelope>(bytes, "envelope"); }
 
 std::string encode_payment(const events::Payment& payment) { return encode(payment); }
 void append_payment(std::string& out, const events::Payment& payment) { append(out, payment); }
 Result<events::Payment> decode_payment(std::string_view bytes) { return decode_bounded<events::Payment>(bytes, "payment"); }
 
-std::string encode_shape(const events::ClusterShape& shape) { return encode(shape); }
-Result<events::ClusterShape> decode_shape(std::string_view bytes, Origin origin) { return decode<events::ClusterShape>(bytes, "shape", origin); }
 std::string encode_note(const events::OperatorNote& note) { return encode(note); }
 Result<events::OperatorNote> decode_note(std::string_view bytes, Origin origin) { return decode<events::OperatorNote>(bytes, "order", origin); }
 

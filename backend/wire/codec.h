@@ -25,23 +25,17 @@ void append_event(std::string& out, const events::Event& event);
 Result<events::Event> decode_event(std::string_view bytes, Origin origin = Origin::stranger);
 
 std::string encode_record(const events::Record& record);
-void append_record(std::string& out, const events::Record& record);
 Result<events::Record> decode_record(std::string_view bytes, Origin origin = Origin::stranger);
 
 std::string encode_message(const events::Message& message);
-void append_message(std::string& out, const events::Message& message);
 Result<events::Message> decode_message(std::string_view bytes);  // at most message_bytes_max
 
 std::string encode_envelope(const events::Envelope& envelope);
-void append_envelope(std::string& out, const events::Envelope& envelope);
-Result<events::Envelope> decode_envelope(std::string_view bytes);  // at most message_bytes_max
 
 std::string encode_payment(const events::Payment& payment);
 void append_payment(std::string& out, const events::Payment& payment);
 Result<events::Payment> decode_payment(std::string_view bytes);
 
-std::string encode_shape(const events::ClusterShape& shape);
-Result<events::ClusterShape> decode_shape(std::string_view bytes, Origin origin = Origin::stranger);
 std::string encode_note(const events::OperatorNote& note);
 Result<events::OperatorNote> decode_note(std::string_view bytes, Origin origin = Origin::stranger);
 

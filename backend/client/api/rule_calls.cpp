@@ -6,9 +6,10 @@
 #include <utility>
 
 #include "alerts/rules/codec.h"
+#include "client/api/channel.h"
 #include "client/api/convert.h"
-#include "client/api/rule_target.h"
-#include "client/api/type_target.h"
+#include "client/api/sources.h"
+#include "client/api/type_calls.h"
 
 namespace indoubt::client {
 namespace {

@@ -6,8 +6,9 @@
 #include <chrono>
 #include <utility>
 
+#include "client/api/channel.h"
 #include "client/api/convert.h"
-#include "client/api/settlement_target.h"
+#include "client/api/sources.h"
 
 namespace indoubt::client {
 namespace {

@@ -8,7 +8,15 @@
 
 namespace indoubt::client {
 
+class SettlementCalls;
+class Target;
+class TypeCalls;
+
 std::unique_ptr<OperatorClient> make_grpc_client(Connection connection);
+// The parts of that client, which share its channel.
+std::unique_ptr<RuleCalls> make_rule_calls(std::shared_ptr<Target> target);
+std::unique_ptr<SettlementCalls> make_settlement_calls(std::shared_ptr<Target> target);
+std::unique_ptr<TypeCalls> make_type_calls(std::shared_ptr<Target> target);
 
 // Each daemon serves the nodes it hosts and never forwards, so this routes by node and merges answers. A service that does not
 // answer is told in the coverage; a question fails only when none answers.

@@ -4,8 +4,9 @@
 #include <chrono>
 #include <utility>
 
+#include "client/api/channel.h"
 #include "client/api/convert.h"
-#include "client/api/type_target.h"
+#include "client/api/sources.h"
 #include "payments/types/type.h"
 #include "wire/codec.h"
 
