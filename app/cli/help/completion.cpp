@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "cli/common/render.h"
+
 namespace indoubt::cli {
 
 namespace {
@@ -40,12 +42,6 @@ std::vector<HelpOption> options_at(const std::vector<HelpText>& helps, const Hel
     return options;
 }
 
-std::string joined(const std::vector<std::string>& words, const std::string& between) {
-    std::string out;
-    for (const std::string& word : words) out += (out.empty() ? "" : between) + word;
-    return out;
-}
-
 std::string name_of(const std::string& program) { return "_" + program; }
 
 // `case "$at $before"`: after an option that takes a value. `offer` makes the line for its choices, `files` the one for any other.
@@ -64,14 +60,14 @@ std::string value_cases(const std::vector<HelpText>& helps, const Offer& offer, 
                     out += "        " + pattern + ") " + offer(option.choices) + " ;;\n";
             }
         }
-    if (!any.empty()) out += "        " + joined(any, "|") + ") " + files + " ;;\n";
+    if (!any.empty()) out += "        " + join(any, "|") + ") " + files + " ;;\n";
     return out;
 }
 
 std::string paths_of(const std::vector<HelpText>& helps, const std::string& between, bool fish) {
     std::vector<std::string> paths;
     for (std::size_t i = 1; i < helps.size(); ++i) paths.push_back(shell_word(helps[i].path, fish));
-    return paths.empty() ? "''" : joined(paths, between);
+    return paths.empty() ? "''" : join(paths, between);
 }
 
 std::string bash(const std::string& program, const std::vector<HelpText>& helps) {
@@ -89,15 +85,15 @@ std::string bash(const std::string& program, const std::vector<HelpText>& helps)
                       "    case \"$at $before\" in\n";
     out += value_cases(
         helps,
-        [](const auto& choices) { return "COMPREPLY=($(compgen -W " + shell_word(joined(choices, " ")) + " -- \"$current\")); return"; },
+        [](const auto& choices) { return "COMPREPLY=($(compgen -W " + shell_word(join(choices, " ")) + " -- \"$current\")); return"; },
         "return");
     out += "    esac\n    case \"$at/${current:0:1}\" in\n";
     for (const HelpText& at : helps) {
         std::vector<std::string> options, commands;
         for (const HelpOption& option : options_at(helps, at)) options.push_back(option.names.back());
         for (const HelpOption& command : at.commands) commands.push_back(command.names.back());
-        out += "        " + shell_word(at.path + "/-") + ") words=" + shell_word(joined(options, " ")) + " ;;\n";
-        if (!commands.empty()) out += "        " + shell_word(at.path + "/") + "*) words=" + shell_word(joined(commands, " ")) + " ;;\n";
+        out += "        " + shell_word(at.path + "/-") + ") words=" + shell_word(join(options, " ")) + " ;;\n";
+        if (!commands.empty()) out += "        " + shell_word(at.path + "/") + "*) words=" + shell_word(join(commands, " ")) + " ;;\n";
     }
     return out + "    esac\n    COMPREPLY=($(compgen -W \"$words\" -- \"$current\"))\n}\ncomplete -o default -F " + name_of(program) + " " +
            program + "\n";
@@ -118,14 +114,14 @@ std::string zsh(const std::string& program, const std::vector<HelpText>& helps) 
                       "    done\n"
                       "    case \"$at $before\" in\n";
     out += value_cases(
-        helps, [](const auto& choices) { return "compadd -- " + joined(choices, " ") + "; return"; }, "_files; return");
+        helps, [](const auto& choices) { return "compadd -- " + join(choices, " ") + "; return"; }, "_files; return");
     out += "    esac\n    case \"$at\" in\n";
     for (const HelpText& at : helps) {
         std::vector<std::string> options, commands;
         for (const HelpOption& option : options_at(helps, at)) options.push_back(described(option.names.back(), option.text));
         for (const HelpOption& command : at.commands) commands.push_back(described(command.names.back(), command.text));
-        out += "        " + shell_word(at.path) + ")\n            below=(" + joined(commands, " ") + ")\n            flags=(" +
-               joined(options, " ") + ") ;;\n";
+        out += "        " + shell_word(at.path) + ")\n            below=(" + join(commands, " ") + ")\n            flags=(" +
+               join(options, " ") + ") ;;\n";
     }
     return out +
            "    esac\n"
@@ -157,7 +153,7 @@ std::string fish(const std::string& program, const std::vector<HelpText>& helps)
             out += begin;
             for (const std::string& name : option.names) out += name.starts_with("--") ? " -l " + name.substr(2) : " -s " + name.substr(1);
             if (!option.choices.empty())
-                out += " -x -a " + shell_word(joined(option.choices, " "), true);
+                out += " -x -a " + shell_word(join(option.choices, " "), true);
             else if (!option.value.empty())
                 out += " -r";
             out += " -d " + shell_word(option.text, true) + "\n";

@@ -22,7 +22,6 @@ class OwnCluster {
 
     client::OperatorClient& client() { return *m_client; }
     const std::filesystem::path& directory() const { return m_directory; }
-    pid_t pid() const { return m_pid; }
 
   private:
     OwnCluster() = default;
