@@ -10,10 +10,10 @@ namespace indoubt::channels {
 
 namespace {
 
-constexpr std::uint64_t desktop_most_us = 3'000'000;  // it is on this machine, and a cluster that stops waits for it
+constexpr std::uint64_t desktop_most_us = 3'000'000;  // short, because a stopping cluster waits for the call
 
 struct CloseBus {
-    void operator()(sd_bus* bus) const { sd_bus_close_unref(bus); }  // nothing is left to be sent
+    void operator()(sd_bus* bus) const { sd_bus_close_unref(bus); }  // no flush is needed
 };
 
 }  // namespace
@@ -31,7 +31,7 @@ base::Result<> notify_desktop(const Message& message) {
                                               "org.freedesktop.Notifications", "Notify");
     const std::unique_ptr<sd_bus_message, decltype(&sd_bus_message_unref)> call(made, &sd_bus_message_unref);
     constexpr unsigned char critical = 2;
-    // Program, which one it replaces, icon, title, body, actions, hints, how long: as that desktop has it.
+    // The arguments are the application, replaced ID, icon, title, body, actions, hints and timeout (-1: the desktop's default).
     if (done >= 0)
         done = sd_bus_message_append(made, "susssasa{sv}i", "Indoubt", 0U, "indoubt", title(message).c_str(), as_markup(message).c_str(), 0,
                                      1, "urgency", "y", static_cast<int>(message.alert.firing && !message.test ? critical : 1), -1);

@@ -23,7 +23,7 @@ namespace {
 
 using MailClock = std::chrono::steady_clock;
 
-// Where Debian and others have it; a service often has no /usr/sbin in its PATH.
+// Also searches the usual locations, because a service's PATH often lacks /usr/sbin.
 std::string find_sendmail() {
     const char* path = std::getenv("PATH");
     std::string places = std::string(path ? path : "") + ":/usr/sbin:/usr/lib";
@@ -36,7 +36,7 @@ std::string find_sendmail() {
     return {};
 }
 
-// Its standard input is a socket: writing to a program that has ended is an error then, and no signal.
+// Standard input is a socket, so that writing after the program has exited returns an error instead of raising SIGPIPE.
 pid_t start(const std::string& program, int input) {
     posix_spawn_file_actions_t files;
     posix_spawnattr_t attributes;
@@ -52,7 +52,7 @@ pid_t start(const std::string& program, int input) {
     posix_spawnattr_setsigmask(&attributes, &none);
     posix_spawnattr_setsigdefault(&attributes, &all);
     posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-    std::string name = "sendmail", to = "-t", dots = "-i";  // recipients from the headers; a line with a dot ends nothing
+    std::string name = "sendmail", to = "-t", dots = "-i";  // take recipients from the headers; ignore lone dots
     char* arguments[] = {name.data(), to.data(), dots.data(), nullptr};
     pid_t child = -1;
     const int error = posix_spawn(&child, program.c_str(), &files, &attributes, arguments, environ);

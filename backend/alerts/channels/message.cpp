@@ -30,7 +30,7 @@ std::string base64(std::string_view bytes) {
 
 bool continues(char c) { return (static_cast<unsigned char>(c) & 0xc0) == 0x80; }
 
-// RFC 2047: words of at most 75 characters, none of which parts a letter.
+// Encodes RFC 2047 words of at most 75 characters, without splitting a UTF-8 sequence.
 std::string header(std::string_view text) {
     constexpr std::size_t bytes_most = 45;
     std::string words;

@@ -52,20 +52,20 @@ struct MetricsServer::Parts {
 MetricsServer::MetricsServer() : m_parts(std::make_unique<Parts>()) {}
 
 base::Result<std::unique_ptr<MetricsServer>> MetricsServer::start(const std::string& listen, std::string token,
-                                                                  std::function<std::string()> tell) {
+                                                                  std::function<std::string()> render) {
     const auto place = place_of(listen);
     if (!place) return place.error();
     std::unique_ptr<MetricsServer> made(new MetricsServer);
     httplib::Server& server = made->m_parts->server;
     server.new_task_queue = [] { return new httplib::ThreadPool(server_threads); };
-    server.set_socket_options([](socket_t socket) {  // its own would let two daemons share a port, and each be asked by turns
+    server.set_socket_options([](socket_t socket) {  // the default would let two daemons share a port
         const int yes = 1;
         ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes);
     });
     server.set_read_timeout(5);
     server.set_write_timeout(5);
-    server.set_keep_alive_max_count(1);  // a connection that waits for the next question would hold up a stop
-    server.set_keep_alive_timeout(1);    // so long somebody may be connected before they ask
+    server.set_keep_alive_max_count(1);  // an idle connection would delay a stop
+    server.set_keep_alive_timeout(1);    // seconds to wait for the request
     server.set_payload_max_length(0);
     server.set_pre_routing_handler([token = std::move(token)](const httplib::Request& request, httplib::Response& response) {
         if (is_token(request.get_header_value("Authorization"), token)) return httplib::Server::HandlerResponse::Unhandled;
@@ -74,8 +74,8 @@ base::Result<std::unique_ptr<MetricsServer>> MetricsServer::start(const std::str
         response.set_content("this needs the header Authorization: Bearer TOKEN, with the token of the cluster\n", "text/plain");
         return httplib::Server::HandlerResponse::Handled;
     });
-    server.Get("/metrics", [tell = std::move(tell)](const httplib::Request&, httplib::Response& response) {
-        response.set_content(tell(), "text/plain; version=0.0.4; charset=utf-8");
+    server.Get("/metrics", [render = std::move(render)](const httplib::Request&, httplib::Response& response) {
+        response.set_content(render(), "text/plain; version=0.0.4; charset=utf-8");
     });
     int port = place->port;
     const bool bound =
@@ -83,7 +83,7 @@ base::Result<std::unique_ptr<MetricsServer>> MetricsServer::start(const std::str
     if (!bound) return base::failed_precondition("metrics: " + listen + " cannot be listened on; it may be in use");
     made->m_parts->address = listen.substr(0, listen.rfind(':') + 1) + std::to_string(port);
     made->m_parts->thread = std::thread([&server] { server.listen_after_bind(); });
-    while (!server.is_running()) std::this_thread::yield();  // stop() would miss it
+    while (!server.is_running()) std::this_thread::yield();  // an earlier stop() would have no effect
     return made;
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Where Prometheus asks: GET /metrics over HTTP, on loopback only and with the cluster's token. Threads of its own.
+// The Prometheus endpoint. It serves GET /metrics on its own threads, on loopback only, and requires the cluster's token.
 #pragma once
 #include <functional>
 #include <memory>
@@ -11,14 +11,14 @@ namespace indoubt::channels {
 
 class MetricsServer {
   public:
-    // `listen`: 127.0.0.1:PORT, localhost:PORT or [::1]:PORT; port 0: any free one. `tell` gives the text, on the server's threads.
+    // `listen` is 127.0.0.1:PORT, localhost:PORT or [::1]:PORT. Port 0 chooses a free port. `render` is called on the server's threads.
     static base::Result<std::unique_ptr<MetricsServer>> start(const std::string& listen, std::string token,
-                                                              std::function<std::string()> tell);
+                                                              std::function<std::string()> render);
     ~MetricsServer();
     MetricsServer(const MetricsServer&) = delete;
     MetricsServer& operator=(const MetricsServer&) = delete;
 
-    const std::string& address() const;  // with the port that it has
+    const std::string& address() const;  // with the actual port
 
   private:
     MetricsServer();

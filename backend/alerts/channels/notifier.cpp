@@ -47,7 +47,7 @@ void Notifier::dispatch(const Message& message, const std::vector<rules::Channel
 base::Result<> Notifier::send(rules::ChannelKind channel, const Message& message, const rules::ChannelSettings& settings) const {
     switch (channel) {
         case rules::ChannelKind::window:
-            return base::Ok{};  // it reads the nodes' logs
+            return base::Ok{};  // The console reads its alerts from the nodes' logs.
         case rules::ChannelKind::desktop:
             return notify_desktop(message);
         case rules::ChannelKind::webhook:
@@ -111,15 +111,15 @@ void Notifier::send_due(rules::ChannelKind channel) {
     }
 }
 
-void Notifier::tried(rules::ChannelKind channel, const Job& job, const base::Result<>& sent, bool leads_elsewhere) {
+void Notifier::tried(rules::ChannelKind channel, const Job& job, const base::Result<>& sent, bool settings_changed) {
     const std::string& rule = job.message.alert.rule;
     m_trouble[channel] = sent ? std::string() : "\"" + rule + "\" did not reach anybody. " + sent.error().message;
     Jobs& jobs = m_waiting[channel];
     const auto known = jobs.find(rule);
-    const bool newest = known != jobs.end() && known->second.number == job.number;  // else there is more to say of it by now
+    const bool newest = known != jobs.end() && known->second.number == job.number;  // false if a newer message has replaced it
     if (sent) {
         if (newest) jobs.erase(known);
-        for (auto& [name, other] : jobs) other.due = m_clock.now();  // the way is open again
+        for (auto& [name, other] : jobs) other.due = m_clock.now();  // the channel works again
         return;
     }
     if (!newest) return;
@@ -129,7 +129,7 @@ void Notifier::tried(rules::ChannelKind channel, const Job& job, const base::Res
         return;
     }
     again.due = m_clock.now();
-    if (leads_elsewhere) return;
+    if (settings_changed) return;
     again.due += again.pause;
     again.pause = std::min(again.pause * 4, longest_pause);
 }

@@ -23,18 +23,18 @@ class Notifier {
     ~Notifier();
     Notifier(const Notifier&) = delete;
     Notifier& operator=(const Notifier&) = delete;
-    void stop();  // soon, also for whoever waits in test(); what waits is not sent any more
+    void stop();  // Interrupts sends, including test(), and drops pending notifications.
 
-    // Where the ways lead from now on. What waits is tried at once.
+    // Changes the channel settings and retries pending notifications at once.
     void use(const rules::ChannelSettings& settings);
-    // On no other way than these does anything wait of the same rule any more.
+    // Queues the message on these channels, and drops the rule's pending messages on all channels.
     void dispatch(const Message& message, const std::vector<rules::ChannelKind>& channels);
-    // Once, while the caller waits. What came of it, in words.
+    // Sends once, blocking, and describes the result.
     base::Result<std::string> test(rules::ChannelKind channel, const Message& message);
-    // Of each way the last alert that did not reach anybody, and why; empty: others did since.
+    // Describes the failure of each channel whose last attempt failed. Empty if there is none.
     std::string trouble() const;
 
-    static constexpr int tries_when_over = 15;  // of the message that it is over: about an hour
+    static constexpr int tries_when_over = 15;  // attempts to report a resolved alert, about an hour
 
   private:
     struct Job {
@@ -47,8 +47,8 @@ class Notifier {
     using Jobs = std::map<std::string, Job>;  // by rule
     base::Result<> send(rules::ChannelKind channel, const Message& message, const rules::ChannelSettings& settings) const;
     void send_due(rules::ChannelKind channel);
-    // m_mutex; `leads_elsewhere`: the way does by now.
-    void tried(rules::ChannelKind channel, const Job& job, const base::Result<>& sent, bool leads_elsewhere);
+    // Records the result of an attempt. Requires m_mutex.
+    void tried(rules::ChannelKind channel, const Job& job, const base::Result<>& sent, bool settings_changed);
 
     base::Clock& m_clock;
     const Arrived m_arrived;
@@ -57,7 +57,7 @@ class Notifier {
     rules::ChannelSettings m_settings;
     std::uint64_t m_count = 0;
     std::map<rules::ChannelKind, Jobs> m_waiting;
-    std::map<rules::ChannelKind, std::string> m_trouble;  // of each way, since it last reached somebody
+    std::map<rules::ChannelKind, std::string> m_trouble;  // each channel's last error, cleared by a success
     std::map<rules::ChannelKind, base::PeriodicTask> m_senders;
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Sends one message on one way, once. Each waits for its other end, at most so long, and gives up soon after `stop` is set. An error says
-// what a person can do about it. Any thread.
+// Sends one message on one channel, without retries. Each function blocks for a bounded time, and those that take `stop` return soon after
+// it is set. An error says what the operator can do. Any thread.
 #pragma once
 #include <atomic>
 
@@ -12,11 +12,11 @@ namespace indoubt::channels {
 
 inline constexpr int answer_most_s = 10;
 
-// POST of as_json(); an answer of 2xx is one. It follows no redirect.
+// Posts as_json(). Only a 2xx status is a success, and redirects are not followed.
 base::Result<> post(const std::string& address, const Message& message, const std::atomic<bool>& stop);
-// To the program `sendmail` of this system, first in PATH: whether a mail arrives, only that system knows.
+// Passes the mail to the first `sendmail` in PATH. Success means that it was accepted, not that it was delivered.
 base::Result<> mail(const std::vector<std::string>& to, const Message& message, const std::atomic<bool>& stop);
-// To org.freedesktop.Notifications on the session bus of whoever runs this process.
+// Calls org.freedesktop.Notifications on the session bus of the user who runs this process.
 base::Result<> notify_desktop(const Message& message);
 
 }  // namespace indoubt::channels

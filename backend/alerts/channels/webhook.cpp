@@ -16,7 +16,7 @@ int ask_stop(void* stop, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
     return static_cast<const std::atomic<bool>*>(stop)->load() ? 1 : 0;  // 1 ends the transfer
 }
 
-// A proxy of the environment cannot reach this machine's own addresses.
+// Loopback addresses must bypass a proxy that is set in the environment.
 bool is_local(const std::string& address) {
     const std::unique_ptr<CURLU, decltype(&curl_url_cleanup)> url(curl_url(), &curl_url_cleanup);
     char* host = nullptr;

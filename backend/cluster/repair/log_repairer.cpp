@@ -18,7 +18,7 @@ constexpr int settled_looks = 50;
 constexpr std::chrono::milliseconds answer_most = 60s;
 constexpr std::size_t page_records = 2000, records_per_repair = 500;
 constexpr std::int64_t index_most_ms = 5000;
-// A branch may have been ready that long before another that was asked at the same time.
+// Branches that were asked at the same time may have prepared up to this far apart.
 constexpr std::int64_t apart_most_ns = 60'000'000'000;
 
 std::shared_ptr<const events::OperatorNote> note_of() {
@@ -26,7 +26,7 @@ std::shared_ptr<const events::OperatorNote> note_of() {
         events::OperatorNote{"indoubt", "its records were lost; the coordinator's prove it", {}, "book again", {}, 0});
 }
 
-// The first record of this log that is not before `hlc`. Logs are in the order of time.
+// Returns the first record that is not before `hlc`. A log is ordered by time.
 std::uint64_t first_from(const Life& life, std::int64_t hlc) {
     std::uint64_t low = 1, high = life.log().stats().synced_lsn + 1;
     while (low < high) {
@@ -40,7 +40,7 @@ std::uint64_t first_from(const Life& life, std::int64_t hlc) {
     return low;
 }
 
-// What it has written down lazily may be what proves a payment: it is on the disk soon.
+// Waits briefly until the log is synced, because a lazy record may be the proof of a payment.
 bool settled(const storage::SqliteLog& log) {
     const std::uint64_t wanted = log.stats().appended_lsn;
     for (int looks = 0; log.stats().synced_lsn < wanted; ++looks) {
@@ -61,61 +61,62 @@ void LogRepairer::run() {
     for (Node* node : m_cluster.nodes) {
         const auto life = node->reach();
         if (!life) continue;
-        Care& care = m_cares[node];
-        if (care.incarnation != (*life)->incarnation()) care = {(*life)->incarnation(), (*life)->losses().unread(), {}, {}, 0, {}};
-        look_after(*node, **life, care);
+        RepairState& state = m_states[node];
+        if (state.incarnation != (*life)->incarnation()) state = {(*life)->incarnation(), (*life)->losses().unread(), {}, {}, 0, {}};
+        repair(*node, **life, state);
     }
 }
 
-void LogRepairer::look_after(Node& node, Life& life, Care& care) {
-    const std::uint64_t unbooked = life.figures().unbooked;  // payments that it was told to commit, and has lost
+void LogRepairer::repair(Node& node, Life& life, RepairState& state) {
+    const std::uint64_t unbooked = life.figures().unbooked;  // lost payments that it was asked to commit
     const auto known = m_cluster.witnesses_of(node);
     bool asked = false;
     for (Node* witness : m_cluster.nodes) {
-        const bool tells = std::find(known.begin(), known.end(), witness) != known.end();
-        if (!care.unread.contains(witness->id()) && !(tells && unbooked > care.unbooked[witness->id()])) continue;
-        if (!ask(*witness, node, life, care)) continue;
-        care.unbooked[witness->id()] = unbooked;  // what it cannot prove now it will not prove at the next retry
+        const bool is_witness = std::find(known.begin(), known.end(), witness) != known.end();
+        if (!state.unread.contains(witness->id()) && !(is_witness && unbooked > state.unbooked[witness->id()])) continue;
+        if (!ask(*witness, node, life, state)) continue;
+        state.unbooked[witness->id()] = unbooked;  // do not read this log again for the same payments
         asked = true;
     }
-    if (!asked || !care.unread.empty()) return;
+    if (!asked || !state.unread.empty()) return;
     std::string what = "node " + node.id().name() + " has read in the others' logs what it had lost";
-    if (care.written > 0)
-        what += ", and settled " + std::to_string(care.written) + (care.written == 1 ? " payment" : " payments") + " again";
-    if (const std::uint64_t supposed = suppose(node, life, care); supposed > 0)
+    if (state.written > 0)
+        what += ", and settled " + std::to_string(state.written) + (state.written == 1 ? " payment" : " payments") + " again";
+    if (const std::uint64_t supposed = suppose(node, life, state); supposed > 0)
         what += "; " + std::to_string(supposed) + (supposed == 1 ? " payment is" : " payments are") +
                 " damage now, for no record proves on which account it had booked: indoubtctl tx list --filter is:damaged";
-    if (!care.unproved.empty())
-        what += "; " + std::to_string(care.unproved.size()) +
+    if (!state.unproved.empty())
+        what += "; " + std::to_string(state.unproved.size()) +
                 " were committed on its vote, and nobody knows what they were to book there, the first is " +
-                care.unproved.begin()->short_text();
-    care.unproved.clear();
+                state.unproved.begin()->short_text();
+    state.unproved.clear();
     m_cluster.log(what);
 }
 
-bool LogRepairer::ask(Node& witness, Node& node, Life& life, Care& care) {
+bool LogRepairer::ask(Node& witness, Node& node, Life& life, RepairState& state) {
     const auto there = witness.reach();
     if (!there || !settled((*there)->log())) return false;
-    for (std::uint64_t news = 1; news > 0;) {  // a branch in doubt ends behind records of its own, and is asked for once more
-        const auto reported = read_through(**there, life, node.id(), care.unproved);
+    for (std::uint64_t added = 1; added > 0;) {  // Repeat, because a restored in-doubt branch can end only in the next pass.
+        const auto reported = read_through(**there, life, node.id(), state.unproved);
         if (!reported) return false;
-        care.written += news = *reported;
+        state.written += added = *reported;
     }
-    if (!care.unread.contains(witness.id())) return true;
-    const auto ask_too = others_to_ask(**there, node, life, care);
+    if (!state.unread.contains(witness.id())) return true;
+    const auto ask_too = others_to_ask(**there, node, life, state);
     auto read = runtime::was_read(witness.id(), !(*there)->losses().any(), ask_too);
-    if (!tell(life, read)) return false;
-    care.unread.erase(witness.id());
-    care.read.insert(witness.id());
-    care.unread.insert(ask_too.begin(), ask_too.end());
+    if (!write_records(life, read)) return false;
+    state.unread.erase(witness.id());
+    state.read.insert(witness.id());
+    state.unread.insert(ask_too.begin(), ask_too.end());
     return true;
 }
 
-std::vector<base::NodeId> LogRepairer::others_to_ask(const Life& witness, const Node& node, const Life& life, const Care& care) const {
+std::vector<base::NodeId> LogRepairer::others_to_ask(const Life& witness, const Node& node, const Life& life,
+                                                     const RepairState& state) const {
     std::vector<base::NodeId> others;
     if (!witness.losses().any()) return others;
     for (const Node* other : m_cluster.nodes)
-        if (other != &node && !life.losses().asked(other->id()) && !care.read.contains(other->id()) && !care.unread.contains(other->id()))
+        if (other != &node && !life.losses().asked(other->id()) && !state.read.contains(other->id()) && !state.unread.contains(other->id()))
             others.push_back(other->id());
     return others;
 }
@@ -134,7 +135,7 @@ std::optional<std::uint64_t> LogRepairer::read_through(Life& witness, Life& life
             const auto other = node == m_cluster.nodes.end() ? nullptr : (*node)->life();
             return other && !other->losses().any() && m_cluster.knows_all(id);
         });
-    std::uint64_t news = 0;
+    std::uint64_t added = 0;
     std::vector<events::RecordPtr> records;
     for (std::uint64_t lsn = first_from(witness, life.whole_until() - apart_most_ns);;) {
         const auto page = witness.read(lsn, page_records);
@@ -143,20 +144,20 @@ std::optional<std::uint64_t> LogRepairer::read_through(Life& witness, Life& life
         const bool over = page->size() < page_records;
         if (over) proofs.end(records);
         if (records.size() >= records_per_repair || (over && !records.empty())) {
-            const auto reported = tell(life, records);
+            const auto reported = write_records(life, records);
             if (!reported) return std::nullopt;
-            news += *reported;
+            added += *reported;
         }
         if (over) break;
         lsn += page->size();
     }
     unproved.insert(proofs.unproved().begin(), proofs.unproved().end());
-    return news;
+    return added;
 }
 
-std::uint64_t LogRepairer::suppose(const Node& node, Life& life, Care& care) {
+std::uint64_t LogRepairer::suppose(const Node& node, Life& life, RepairState& state) {
     std::uint64_t all = 0;
-    for (auto xid = care.unproved.begin(); xid != care.unproved.end();) {
+    for (auto xid = state.unproved.begin(); xid != state.unproved.end();) {
         std::vector<events::Event> records;
         for (const Node* other : m_cluster.nodes) {
             const auto there = other == &node ? nullptr : other->life();
@@ -165,14 +166,14 @@ std::uint64_t LogRepairer::suppose(const Node& node, Life& life, Care& care) {
         }
         const auto decision = runtime::supposed(node.id(), records, note_of());
         std::vector<events::RecordPtr> one{decision};
-        const auto reported = decision ? tell(life, one) : std::nullopt;
+        const auto reported = decision ? write_records(life, one) : std::nullopt;
         all += reported.value_or(0);
-        xid = reported ? care.unproved.erase(xid) : std::next(xid);
+        xid = reported ? state.unproved.erase(xid) : std::next(xid);
     }
     return all;
 }
 
-std::optional<std::uint64_t> LogRepairer::tell(Life& life, std::vector<events::RecordPtr>& records) {
+std::optional<std::uint64_t> LogRepairer::write_records(Life& life, std::vector<events::RecordPtr>& records) {
     auto promise = std::make_shared<std::promise<runtime::OutAnswer>>();
     auto answer = promise->get_future();
     if (!life.amend(std::exchange(records, {}), [promise](const runtime::OutAnswer& said) { promise->set_value(said); }))

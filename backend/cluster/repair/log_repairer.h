@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A node that has lost records asks the logs of the others what it must write down again: a branch its payments, a coordinator which
-// idempotency keys were used. One thread, page by page, while the cluster runs; until it is done the node takes no new payments, or it
-// would judge them by books that are not whole.
+// Recovers a node's lost records from the other nodes' logs: a participant's payments, and a coordinator's idempotency keys. It reads page
+// by page on one thread while the cluster runs. Until it has finished, the node accepts no new payments, because its ledger is incomplete.
 #pragma once
 #include <functional>
 #include <map>
@@ -16,36 +15,36 @@ class LogRepairer {
   public:
     struct Cluster {
         std::vector<Node*> nodes;
-        std::function<std::vector<Node*>(const Node&)> witnesses_of;  // whose logs may prove what it has lost
-        std::function<bool(base::NodeId)> knows_all;                  // what was decided of payments that it began; or it is no manager
+        std::function<std::vector<Node*>(const Node&)> witnesses_of;  // the nodes whose logs may prove its lost records
+        std::function<bool(base::NodeId)> knows_all;                  // it knows all its decisions, or is not a manager
         std::function<void(const std::string& line)> log;
     };
     explicit LogRepairer(Cluster cluster);
     void stop() { m_task.stop(); }
 
   private:
-    // Of one life of a node, as far as it has been looked after.
-    struct Care {
+    // The progress of the repair for one incarnation of a node.
+    struct RepairState {
         base::Incarnation incarnation = 0;
         std::set<base::NodeId> unread, read;
-        std::map<base::NodeId, std::uint64_t> unbooked;  // when this log was read last
+        std::map<base::NodeId, std::uint64_t> unbooked;  // the count when each witness was last read
         std::uint64_t written = 0;
         std::set<base::Xid> unproved;
     };
     void run();
-    void look_after(Node& node, Life& life, Care& care);
-    // All that the witness's log proves is written down when it returns; false: one of the two has ended meanwhile.
-    bool ask(Node& witness, Node& node, Life& life, Care& care);
-    // Whoever has lost records itself cannot tell all: the others may know what it did.
-    std::vector<base::NodeId> others_to_ask(const Life& witness, const Node& node, const Life& life, const Care& care) const;
-    // How many of its records were news to `life`; nothing: it could not be read, or has ended.
+    void repair(Node& node, Life& life, RepairState& state);
+    // Writes all that the witness's log proves. Returns false if either node went down meanwhile.
+    bool ask(Node& witness, Node& node, Life& life, RepairState& state);
+    // If the witness has lost records too, the remaining nodes must be asked as well.
+    std::vector<base::NodeId> others_to_ask(const Life& witness, const Node& node, const Life& life, const RepairState& state) const;
+    // Returns how many records were new to `life`, or nothing if the read failed or the node went down.
     std::optional<std::uint64_t> read_through(Life& witness, Life& life, base::NodeId lost, std::set<base::Xid>& unproved);
-    std::optional<std::uint64_t> tell(Life& life, std::vector<events::RecordPtr>& records);
-    // Of payments that no log proves: what all logs together let suppose becomes damage, which people see and put right. How many.
-    std::uint64_t suppose(const Node& node, Life& life, Care& care);
+    std::optional<std::uint64_t> write_records(Life& life, std::vector<events::RecordPtr>& records);
+    // Records payments that no log proves as heuristic damage, inferred from all logs, for an operator to resolve. Returns their number.
+    std::uint64_t suppose(const Node& node, Life& life, RepairState& state);
 
     const Cluster m_cluster;
-    std::map<const Node*, Care> m_cares;  // used by m_task only
+    std::map<const Node*, RepairState> m_states;  // used by m_task only
     base::PeriodicTask m_task;
 };
 

@@ -12,7 +12,7 @@ std::string LostRecords::what_is_missing(Node& node) const {
     if (life.missing()) return life.missing()->what;
     const auto& log = life.recovered();
     if (log.last_lsn == 0) {
-        const bool never_wrote = life.remembered() && life.last_begun() > 0;  // it was ended before its first record was on disk
+        const bool never_wrote = life.remembered() && life.last_begun() > 0;  // it ended before its first record was on disk
         return never_wrote || !m_witnesses.lived() ? "" : "its log is empty, and the others tell of payments, accounts or orders";
     }
     if (const auto before = node.last_figures().log.synced_lsn; before > log.last_lsn)
@@ -24,8 +24,8 @@ std::string LostRecords::what_is_missing(Node& node) const {
     return {};
 }
 
-// The newest XID of this manager that `for_whom` may have known before it went down. A manager that runs gives out more, and those it
-// knows whole; one that begins with this start, or later, begins with another life.
+// The newest XID of this manager that `for_whom` may have seen before it went down. Later XIDs are unaffected by the loss, whether a
+// running manager issues them or a new incarnation does.
 base::Xid LostRecords::newest_of(base::NodeId manager, const Node& for_whom) {
     Node* node = m_members.find(manager);
     const auto life = node ? node->life() : nullptr;
@@ -49,8 +49,8 @@ base::Xid LostRecords::newest_of(base::NodeId manager, const Node& for_whom) {
     return newest;
 }
 
-// A branch's payments are in the log of the coordinator; which keys that has paid with, in those of its branches. Where several managers
-// can decide, none of them knows all that the others did: what was decided is in the logs of all together.
+// The coordinator's log proves a participant's payments, and the participants' logs prove the coordinator's keys. With several managers, no
+// single one knows all decisions, so every log is needed.
 std::vector<Node*> LostRecords::witnesses_of(const Node& lost) const {
     std::vector<Node*> witnesses;
     for (const auto& node : m_members)
@@ -59,8 +59,8 @@ std::vector<Node*> LostRecords::witnesses_of(const Node& lost) const {
     return witnesses;
 }
 
-// A node whose log was lost is not who it was: a coordinator would give out XIDs that the others have known as other payments', a
-// participant take a PREPARE that an earlier life has answered. So it begins a life that nobody can have heard of.
+// After losing its log, a coordinator could reuse XIDs, and a participant could accept a PREPARE that it has already answered. The node
+// therefore starts with an incarnation that no other node has seen.
 void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
     Life& life = node.opening();
     const base::Incarnation reported = std::max(m_witnesses.last_life(node.id()), life.last_begun());
@@ -79,7 +79,7 @@ void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
         m_hub.with_view([&](const view::View& view) {
             for (const auto& row : view.nodes()) led = std::max(led, row.leads_term);
         });
-        loss.term = led + 1;  // it may have been asked for its vote in the next
+        loss.term = led + 1;  // it may have voted in the next term
     }
     for (const Node* witness : witnesses_of(node)) loss.witnesses.push_back(witness->id());
     auto order = std::make_shared<events::OperatorNote>();
@@ -93,7 +93,7 @@ void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
     life.go_on_without(runtime::record_of(loss, life.recovered()));
 }
 
-// Whoever copies the files of a running cluster one after the other gets logs of different moments.
+// Copying the files of a running cluster one by one yields logs that end at different times.
 void LostRecords::tell_copies(const std::vector<Node*>& opened) const {
     std::string names;
     bool fit = true;

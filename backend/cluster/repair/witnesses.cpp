@@ -12,7 +12,7 @@ using events::RecordKind;
 
 namespace {
 
-// How the log stands to each of these payments.
+// Finds the state of each of these payments in the log.
 void look_up(const ports::Recovered& log, std::map<base::Xid, runtime::Stands>& payments) {
     using runtime::Stands;
     runtime::FinishedXids finished;
@@ -54,7 +54,7 @@ void Witnesses::hear(base::NodeId writer, const events::Record& record, std::int
     newest = std::max(newest, record.xid);
     if (runtime::proves_bookings(record)) m_ended.insert(record.xid);
     if (record.kind != RecordKind::decision || record.outcome != events::Outcome::commit || hlc == 0 || !record.coordinator) return;
-    for (const auto& enrolled : record.enrolled) {  // those who had said YES, and their word was on disk
+    for (const auto& enrolled : record.enrolled) {  // they had forced their YES votes
         if (enrolled.node == writer) continue;
         auto& votes = m_votes[enrolled.node];
         votes.push_back({hlc, record.xid});
@@ -77,7 +77,7 @@ std::string Witnesses::missed(base::NodeId node, const ports::Recovered& log, ba
     if (!payments.empty()) look_up(log, payments);
     for (const Vote& vote : votes->second) {
         const auto found = payments.find(vote.xid);
-        // What it had heard of before its end may be in no record any more that a start reads.
+        // An older payment may be absent from the snapshot and the tail without being lost.
         if (found == payments.end() || (found->second == runtime::Stands::unheard && vote.hlc <= log.last_hlc)) continue;
         if (std::string what = runtime::lacking(vote.xid, found->second, m_ended.contains(vote.xid)); !what.empty()) return what;
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the nodes' logs tell of each other. A log that is missing, exchanged or older than it should be does not say so itself; but the
-// others have written down in which life a node took part, on which record of it a decision rests, and who had voted for what was
-// committed. What they name was on that node's disk before they heard of it. Internal to cluster.
+// Collects what the nodes' logs prove about each other. A missing, replaced or outdated log cannot reveal that itself. The other logs,
+// however, name its incarnations, the records that decisions depend on, and its votes for committed payments. All of these were on that
+// node's disk before the others learned of them. Internal to cluster.
 #pragma once
 #include <deque>
 #include <map>
@@ -15,27 +15,26 @@ namespace indoubt::cluster {
 
 class Witnesses {
   public:
-    // Everything that a node's log still says.
+    // Reads the snapshot and the tail of a node's log.
     void hear(base::NodeId writer, const ports::Recovered& log);
 
-    base::Incarnation last_life(base::NodeId node) const { return m_expected.life(node); }  // that another's log names; 0: none
-    base::Xid newest(base::NodeId manager) const;                                           // XID that it has given out; empty: none
-    std::uint64_t term() const { return m_term; }  // the newest that a replica of decisions has heard of
-    bool lived() const { return m_lived; }         // somebody has accounts, payments or orders
-    // What the log of `node` should hold and does not, in words; empty: nobody misses anything. `life`: the last that is known to have
-    // begun.
+    base::Incarnation last_life(base::NodeId node) const { return m_expected.life(node); }  // named by another log, or 0
+    base::Xid newest(base::NodeId manager) const;                                           // the last XID it issued, or empty
+    std::uint64_t term() const { return m_term; }                                           // the highest Raft term in any log
+    bool lived() const { return m_lived; }  // some log has accounts, payments or operator actions
+    // Describes what the log of `node` lacks, or returns an empty string. `life` is the last incarnation known to have started.
     std::string missed(base::NodeId node, const ports::Recovered& log, base::Incarnation life) const;
 
   private:
-    static constexpr std::size_t votes_max = 256;  // the newest: where a log has lost its end, they are gone from it
+    static constexpr std::size_t votes_max = 256;  // a truncated log loses the newest votes first
     struct Vote {
-        std::int64_t hlc;  // of the decision that rests on it
+        std::int64_t hlc;  // of the decision that depends on it
         base::Xid xid;
     };
     void hear(base::NodeId writer, const events::Record& record, std::int64_t hlc);
     runtime::Expected m_expected;
     std::map<base::NodeId, std::deque<Vote>> m_votes;
-    std::unordered_set<base::Xid, base::IdHash> m_ended;  // and every branch had booked the commit
+    std::unordered_set<base::Xid, base::IdHash> m_ended;  // committed and booked at every branch
     std::map<base::NodeId, base::Xid> m_newest;
     bool m_lived = false;
     std::uint64_t m_term = 0;

@@ -14,7 +14,7 @@ namespace indoubt::backup {  // untranslated: the command line says this
 
 namespace {
 
-// Who holds it; empty: nobody.
+// Describes the process that holds the directory's lock. Empty if it is not locked.
 std::string holder(const std::filesystem::path& directory) {
     const int file = ::open((directory / storage::cluster_lock_file).c_str(), O_RDONLY | O_CLOEXEC);
     if (file < 0) return {};
@@ -24,7 +24,7 @@ std::string holder(const std::filesystem::path& directory) {
         const ssize_t got = ::pread(file, process, sizeof process - 1, 0);
         who = got > 0 ? "process " + std::string(process, std::strcspn(process, "\n")) : "another process";
     }
-    ::close(file);  // at once: a cluster that starts must find it free
+    ::close(file);  // release the lock at once, so that a cluster can start
     return who;
 }
 

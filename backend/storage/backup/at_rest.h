@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A data directory on which no cluster runs. Whoever reads its files as they lie there looks before and after: no lock is held, so that a
-// cluster can start at any moment, and what was read meanwhile counts for nothing.
+// A data directory on which no cluster runs. No lock is held, so a cluster can start at any time. Check before and after reading the files,
+// and discard the result if a cluster has started.
 #pragma once
 #include <sys/types.h>
 
@@ -13,13 +13,13 @@ namespace indoubt::backup {
 
 class AtRest {
   public:
-    // Errors: NOT_FOUND: there is no such directory; FAILED_PRECONDITION: a cluster runs on it.
+    // Errors: NOT_FOUND if the directory does not exist, FAILED_PRECONDITION if a cluster runs on it.
     static base::Result<AtRest> look(const std::filesystem::path& directory);
-    // FAILED_PRECONDITION: a cluster has started since.
+    // Returns FAILED_PRECONDITION if a cluster has started since look().
     base::Result<> still() const;
 
   private:
-    struct Mark {  // every start writes the file anew
+    struct Mark {  // the lock file's modification time, which every start changes
         std::int64_t seconds = 0, nanoseconds = 0;
         friend bool operator==(const Mark&, const Mark&) = default;
     };

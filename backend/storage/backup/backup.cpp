@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::size_t beside_bytes_max = 1u << 20;
 
-// A directory for its owner only, with nothing in it.
+// Creates an empty directory that only its owner can access.
 base::Result<> make_empty(const std::filesystem::path& directory) {
     std::error_code code;
     if (std::filesystem::exists(directory, code) && !std::filesystem::is_directory(directory, code))
@@ -35,8 +35,8 @@ void clear(const std::filesystem::path& directory) {
     for (const auto& entry : std::filesystem::directory_iterator(directory, ignored)) std::filesystem::remove_all(entry.path(), ignored);
 }
 
-// What lies beside the logs: who may do what, whose tokens go on working at the copy, the rules for alerts, and types of payments. What
-// these files say is not judged here: the cluster that starts with them does. Nothing: there is no such file.
+// Copies a settings file: users, alert rules or payment types. Users' tokens remain valid in the copy. The contents are validated only when
+// a cluster starts with them. Returns nothing if the file does not exist.
 base::Result<std::optional<FileSum>> copy_beside(std::string_view name, const std::filesystem::path& from,
                                                  const std::filesystem::path& to) {
     std::error_code code;
@@ -49,7 +49,7 @@ base::Result<std::optional<FileSum>> copy_beside(std::string_view name, const st
     return std::optional(*sum);
 }
 
-// The copy may run beside the original, and those who are on call look after that one.
+// Disables the notification channels, because the copy may run beside the original and must not alert its operators.
 base::Result<> copy_rules(const std::filesystem::path& from, const std::filesystem::path& to) {
     std::error_code code;
     if (!std::filesystem::exists(from / rules::book_file, code)) return base::Ok{};
@@ -101,7 +101,7 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
     return manifest;
 }
 
-// Beside the log of `node`, whose name its file takes.
+// Copies one saved log into the data directory, verifies the copy and prepares it for a start.
 base::Result<> put_log(const std::filesystem::path& from, const SavedLog& log, const std::filesystem::path& data, std::uint64_t random) {
     const std::filesystem::path database = data / (log.node.name() + ".db");
     const auto adopt = [&] {

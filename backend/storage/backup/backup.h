@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A copy of a running cluster, and a data directory made from it.
+// Backs up a running cluster, and restores a data directory from a backup.
 //
-// All logs are cut at one moment of the hybrid clock (OperatorService.CutLogs): what is later is left out. A record bears a later time than
-// all that it rests on, wherever that was written, so nothing in the copy rests on something that is not; and every log is a beginning of
-// what its node wrote. That is what the disks hold after a power cut of all nodes at that moment, from which a cluster starts as ever.
+// All logs are cut at one hybrid clock time (OperatorService.CutLogs). A record is later than every record that it depends on, so the copy
+// is consistent, and each saved log is a prefix of the original. This is the state after a power failure of all nodes at that time, from
+// which a cluster recovers normally.
 //
-// A damaged log does not keep the others from being saved. The directory made from such a backup is that of a cluster one of whose nodes
-// has lost records: it stays down until somebody accepts the loss, and then books again what the others' logs prove.
+// A damaged log does not prevent the others from being saved. After a restore, its node stays down until an operator accepts the loss, and
+// then recovers what the other logs prove.
 #pragma once
 #include <filesystem>
 #include <functional>
@@ -19,23 +19,23 @@ namespace indoubt::backup {
 struct Source {
     std::filesystem::path data_directory;
     std::vector<LogFile> logs;
-    std::int64_t hlc = 0;  // the moment
+    std::int64_t hlc = 0;  // the time of the cut
     std::uint64_t identity = 0;
     std::string name;  // of the cluster
 };
 using Progress = std::function<void(std::uint64_t records)>;
 
-// `directory` is new or empty. On an error nothing is left in it. Errors: FAILED_PRECONDITION: it holds something; DATA_LOSS: no log can be
-// read.
+// `directory` must be new or empty, and a failed backup leaves nothing in it. Errors: FAILED_PRECONDITION if it is not empty, DATA_LOSS if
+// no log can be read.
 base::Result<Manifest> back_up(const Source& source, const std::filesystem::path& directory, const Progress& progress);
 
-// Whether every file is there as it was written. Errors name the one that is not.
+// Checks that every file matches the manifest. An error names the file that does not.
 base::Result<Manifest> check_backup(const std::filesystem::path& directory);
 bool is_backup(const std::filesystem::path& directory);
-// To be verified.
+// The backup's logs, as input for verify().
 std::vector<LogFile> logs_of(const Manifest& manifest, const std::filesystem::path& directory);
 
-// `data` is new or empty. Its nodes begin lives that the original will not come to, so that no payment of both bears one XID.
+// `data` must be new or empty. The restored nodes use incarnations that the original will not reach, so that no XID is issued by both.
 base::Result<Manifest> restore(const std::filesystem::path& directory, const std::filesystem::path& data);
 
 }  // namespace indoubt::backup

@@ -74,7 +74,7 @@ void CrossCheck::hear(const events::Event& event) {
                 one->state = State::prepared;
                 one->legs = sums_of(*record.payment);
             }
-            for (Branch& other : open.branches)  // whose own record may be lost
+            for (Branch& other : open.branches)  // their own records may be lost
                 if (record.payment && other.state == State::unknown) other.legs = sums_of(record.payment->elsewhere, other.node);
             return;
         }
@@ -95,16 +95,16 @@ void CrossCheck::hear(const events::Event& event) {
     }
     if (events::compensates(record)) {
         Branch* one = branch(xid, event.node);
-        if (!one) {  // it undoes what is counted as forced
+        if (!one) {  // this reverses an amount that was counted as forced
             for (const auto& [currency, minor] : sums_of(*record.payment)) m_money[currency].forced += minor;
             return;
         }
         if (one->forced)
-            one->forced = false;  // its own legs stand from now on as was decided
+            one->forced = false;  // its legs now match the decision
         else
             one->legs = sums_of(*record.payment);
     }
-    if (events::books_again(record))  // it had lost this payment, and its PREPARED record
+    if (events::books_again(record))  // the node had lost this payment's PREPARED record
         if (Branch* one = branch(xid, event.node)) one->legs = sums_of(*record.payment);
     if (record.coordinator) {
         const auto open = m_open.find(xid);
@@ -113,13 +113,13 @@ void CrossCheck::hear(const events::Event& event) {
         return settle(xid);
     }
     Branch* one = branch(xid, event.node);
-    if (!one || one->forced) return;  // what was forced stays so; whether it was right shows when all branches have ended
+    if (!one || one->forced) return;  // a forced outcome stays, and is judged once all branches have ended
     one->state = record.outcome == Outcome::commit ? State::booked : State::released;
     m_open[xid].committed = m_open[xid].committed || record.outcome == Outcome::commit;
     settle(xid);
 }
 
-// Over once nobody has anything left to do with it.
+// Drops the payment once it is finished at every node.
 void CrossCheck::settle(const Xid& xid) {
     const auto found = m_open.find(xid);
     if (found != m_open.end() && judge(xid, found->second)) m_open.erase(found);
@@ -147,12 +147,12 @@ bool CrossCheck::judge(const Xid& xid, const Open& open) {
     }
     const bool committed = open.committed || in(State::booked);
     if (lacking > 0 && (committed || moves(sums))) {
-        // Whoever took part in a commit had said so, on disk; one whose log has ended without a word of it has lost that.
+        // Every branch of a commit had forced its vote, so a log that ends without that vote has lost it.
         for (const Branch& one : open.branches)
             if (one.state == State::unknown && !m_ended.contains(one.node)) return false;
         for (Branch one : open.branches) {
             if (one.state != State::unknown || !committed) continue;
-            if (!moves(one.legs) && lacking == 1)  // what is left over of the others' legs
+            if (!moves(one.legs) && lacking == 1)  // infer its legs from the others, since all sum to zero
                 for (const auto& [currency, minor] : sums) events::add(one.legs, currency, -minor);
             miss(xid, one, open.forgotten);
         }
@@ -185,7 +185,7 @@ void CrossCheck::finish() {
     }
     for (const auto& [node, end] : m_ended)
         if (std::string what = m_expected.lacking(node, end.last_lsn, m_expected.life(node)); !what.empty()) miss(node, std::move(what));
-    if (m_not_delivered > 0) m_contradictions.push_back("and " + std::to_string(m_not_delivered) + " more of the kind");
+    if (m_omitted > 0) m_contradictions.push_back("and " + std::to_string(m_omitted) + " more of the kind");
 }
 
 void CrossCheck::miss(const Xid& xid, const Branch& branch, bool ended) {
@@ -209,11 +209,11 @@ void CrossCheck::contradict(std::string what) {
     if (m_contradictions.size() < contradictions_most)
         m_contradictions.push_back(std::move(what));
     else
-        ++m_not_delivered;
+        ++m_omitted;
 }
 
 std::vector<std::string> CrossCheck::lacks(NodeId node) const {
-    const bool lossy = m_lossy.contains(node);  // and says so: only what is still not made good counts
+    const bool lossy = m_lossy.contains(node);  // the loss is recorded, so report only what is still unrepaired
     const auto& lacks = lossy ? m_unbooked : m_lacks;
     const auto found = lacks.find(node);
     const auto end = m_ended.find(node);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the logs of all nodes say together: whether whoever took part in a committed payment has it, and where the money is. Fed with the
-// records of all nodes in the one order, it keeps only payments that are under way.
+// Checks the logs of all nodes against each other: every participant of a committed payment must have it, and the money must add up. It
+// reads all records in the global order and keeps only open payments in memory.
 //
-// Logs that end at one moment, by a stop, a power cut or a backup, fit each other: what a record rests on was on disk before. Logs that
-// were copied one after the other do not, and the one that ends too soon shows in what the others know of it.
+// Logs that end at one point in time, through a stop, a power failure or a backup, are consistent. Logs that were copied one by one may not
+// be, and the other logs then show which one ends too early.
 #pragma once
 #include <map>
 #include <set>
@@ -24,20 +24,20 @@ using base::Xid;
 class CrossCheck {
   public:
     void hear(const events::Event& record);
-    // Nothing more comes from this node. `whole`: its log could be read to its end, so what it does not say it does not know.
+    // Marks the end of a node's log. `whole` means that it was read to its end, so an absent record is really missing.
     void ended(NodeId node, std::uint64_t last_lsn, bool whole);
-    void finish();  // once all have ended
+    void finish();  // call after all logs have ended
 
     struct Money {
-        base::WideSum opened = 0;      // with the accounts
-        base::WideSum on_its_way = 0;  // debited at one node and not yet credited at another, or the other way round
-        base::WideSum forced = 0;      // more (or less) than was opened, because an operator forced a branch against the decision
-        base::WideSum unbooked = 0;    // by payments that a node has lost, and not booked again
+        base::WideSum opened = 0;      // opening balances
+        base::WideSum on_its_way = 0;  // booked at one node and not yet at another
+        base::WideSum forced = 0;      // the difference caused by heuristic damage
+        base::WideSum unbooked = 0;    // of payments that a node has lost and not recovered
     };
     const std::map<events::Currency, Money>& money() const { return m_money; }
-    // What a node's log lacks and another proves, in words. Of one that says itself that records are gone: with the amounts.
+    // Describes the records that a node's log lacks and another log proves. If the node has recorded a loss, the amounts are included.
     std::vector<std::string> lacks(NodeId node) const;
-    // What nobody's lack explains.
+    // Inconsistencies that missing records do not explain.
     const std::vector<std::string>& contradictions() const { return m_contradictions; }
 
   private:
@@ -50,8 +50,8 @@ class CrossCheck {
     };
     struct Open {
         std::vector<Branch> branches;  // those that move money
-        bool committed = false;        // somebody decided so, and nobody was forced to
-        bool forgotten = false;        // the coordinator has ended the commit: whoever asks now is told ABORT
+        bool committed = false;        // by a decision, not by a forced outcome
+        bool forgotten = false;        // the coordinator has ended the commit and would now answer ABORT
     };
     struct Lack {
         std::uint64_t payments = 0;
@@ -73,10 +73,10 @@ class CrossCheck {
     std::map<NodeId, Ended> m_ended;
     std::map<NodeId, Lack> m_lacks, m_unbooked;
     runtime::Expected m_expected;
-    std::set<NodeId> m_lossy;  // say themselves that records of theirs are gone
+    std::set<NodeId> m_lossy;  // nodes with a LOST record
     std::map<events::Currency, Money> m_money;
     std::vector<std::string> m_contradictions;
-    std::uint64_t m_not_delivered = 0;  // contradictions beyond those
+    std::uint64_t m_omitted = 0;  // contradictions beyond the reported ones
 };
 
 }  // namespace indoubt::backup

@@ -98,7 +98,7 @@ base::Result<Manifest> parse_manifest(const std::string& text) {
             if (!words || !node) return damaged("the line \"" + line + "\" makes no sense");
             log.node = *node;
             manifest.logs.push_back(log);
-        } else if (word == "damaged" && !manifest.logs.empty()) {  // the log before it
+        } else if (word == "damaged" && !manifest.logs.empty()) {  // refers to the preceding log
             words >> manifest.logs.back().written_lsn >> std::ws;
             std::getline(words, manifest.logs.back().damage);
         }

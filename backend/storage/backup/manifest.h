@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a backup says of itself: a file in its directory, lines of words, written last. Without it, or where a file is not as it
-// says, there is no backup.
+// The manifest is a text file that describes a backup. It is written last. A backup is valid only if the manifest exists and every file
+// matches it.
 #pragma once
 #include <cstdint>
 #include <filesystem>
@@ -19,9 +19,9 @@ struct SavedLog {
     base::Incarnation last_life = 0;
     std::uint64_t bytes = 0;
     std::uint32_t checksum = 0;  // CRC-32C of the file
-    // Of a log that was damaged: the file holds what could be read from its beginning on, and there is none where that was nothing.
-    std::string damage;             // in words; empty: it is whole
-    std::uint64_t written_lsn = 0;  // a record that is missing, or a later one
+    // For a damaged log, the file holds the readable prefix. If nothing was readable, there is no file.
+    std::string damage;             // a description; empty if the log is intact
+    std::uint64_t written_lsn = 0;  // a missing record, or a later one
     bool saved() const { return bytes > 0; }
     std::string file() const { return node.name() + ".log"; }
 };
@@ -34,19 +34,19 @@ struct FileSum {
 base::Result<FileSum> sum_of(const std::filesystem::path& file);
 
 struct Manifest {
-    std::int64_t hlc = 0;        // the moment at which all logs are cut; ns, UTC
+    std::int64_t hlc = 0;        // the time of the cut; ns, UTC
     std::uint64_t identity = 0;  // of the cluster
     std::string name;            // of the cluster
-    std::string protocol;        // the line that a data directory remembers, as it was
+    std::string protocol;        // the line in the data directory's protocol file
     std::vector<SavedLog> logs;
-    std::optional<FileSum> people = {};  // who may do what there; nothing: nobody but its owner
-    std::optional<FileSum> rules = {};   // for alerts; nothing: there are none, or an earlier version made the backup and did not say
-    std::optional<FileSum> types = {};   // of payments; nothing: those that every cluster knows
+    std::optional<FileSum> people = {};  // users; absent if only the owner has access
+    std::optional<FileSum> rules = {};   // alert rules; absent if there are none, or in older backups
+    std::optional<FileSum> types = {};   // payment types; absent if only the built-in ones exist
     std::vector<base::NodeId> damaged() const;
 };
 
 std::string text(const Manifest& manifest);
-// Errors: DATA_LOSS: it is damaged; FAILED_PRECONDITION: a newer version wrote it.
+// Errors: DATA_LOSS if it is damaged, FAILED_PRECONDITION if a newer version wrote it.
 base::Result<Manifest> parse_manifest(const std::string& text);
 
 }  // namespace indoubt::backup

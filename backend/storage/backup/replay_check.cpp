@@ -10,7 +10,7 @@ using events::RecordKind;
 
 namespace {
 
-constexpr std::size_t part_least = 20'000;  // records; more where the state has more to say, or taking it would cost more than the replay
+constexpr std::size_t part_least = 20'000;  // records; larger states use larger parts, so that snapshots do not dominate the cost
 
 using Lines = std::map<std::string, events::AccountLine>;
 
@@ -22,7 +22,7 @@ Lines lines_of(const std::vector<events::RecordPtr>& records) {
     return lines;
 }
 
-// What is open, in the order of its records.
+// The record hashes of each open payment, in order.
 std::map<base::Xid, std::vector<std::uint64_t>> open_in(const std::vector<events::RecordPtr>& records) {
     std::map<base::Xid, std::vector<std::uint64_t>> open;
     for (const auto& record : records)
@@ -30,7 +30,7 @@ std::map<base::Xid, std::vector<std::uint64_t>> open_in(const std::vector<events
     return open;
 }
 
-// By key, what waits for its day and how the waiting of others ended.
+// The record hashes of each waiting or ended scheduled payment, by key.
 std::map<std::string, std::vector<std::uint64_t>> scheduled_in(const std::vector<events::RecordPtr>& records) {
     std::map<std::string, std::vector<std::uint64_t>> scheduled;
     for (const auto& record : records)
@@ -84,7 +84,7 @@ void ReplayCheck::replay() {
     if (m_part.last_lsn == m_snapshot.lsn && m_snapshot.problem.empty()) compare(m_part.snapshot);
 }
 
-// What a start makes of the stored one decides, not how it is written.
+// Compares the state recovered from the stored snapshot, so that its encoding does not matter.
 void ReplayCheck::compare(const std::vector<events::RecordPtr>& computed) {
     ports::Recovered trusted = m_part;
     trusted.snapshot = std::move(m_snapshot.records);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Replays one node's log as a start does, part by part, so that no more is in memory than the node's state and one part. Where the log has
-// a snapshot, which a start would take for all that came before it, both are held against each other.
+// Replays one node's log as recovery does, in parts, so that memory holds only the node's state and one part. If the log has a snapshot, it
+// is compared with the replayed state.
 #pragma once
 #include <map>
 #include <string>
@@ -18,14 +18,14 @@ using Balances = std::map<base::Currency, base::WideSum>;
 class ReplayCheck {
   public:
     ReplayCheck(base::NodeId node, storage::StoredSnapshot snapshot);
-    // Every record, in order. What is wrong is said by problems(); after a record that cannot be replayed, nothing more is looked at.
+    // Call with every record in order. After a record that cannot be replayed, the rest are ignored.
     void hear(ports::AppendPtr event);
     void finish();
     const std::vector<std::string>& problems() const { return m_problems; }
-    // What all accounts hold after the last record; only where everything could be replayed.
+    // The totals of all accounts after the last record. Valid only if replayed().
     const Balances& balances() const { return m_balances; }
     bool replayed() const { return !m_stuck; }
-    // Whose openings are among lost records, by events::account_name: their balances lack what they were opened with.
+    // Accounts whose opening records are lost, by events::account_name. Their balances lack the opening amount.
     const std::map<std::string, events::AccountLine>& unopened() const { return m_unopened; }
 
   private:

@@ -62,7 +62,7 @@ class Stream {
     const Balances* balances() const {
         return m_replay && m_replay->replayed() && m_verdict.readable && !m_short ? &m_replay->balances() : nullptr;
     }
-    // Per currency, how many accounts lack their opening. It is a problem, too.
+    // Counts the accounts whose opening record is lost, per currency, and reports them as a problem.
     std::map<events::Currency, std::uint64_t> unopened() {
         std::map<events::Currency, std::uint64_t> counts;
         if (!m_replay || m_replay->unopened().empty()) return counts;
@@ -108,7 +108,7 @@ class Stream {
         }
         if (record.shape) m_shape = record.shape;
         if (record.kind == events::RecordKind::lost && record.order) m_verdict.lost = record.text;
-        // An account that is changed is an order too: the next one names it (Core::chain).
+        // Account changes are part of the chain of operator actions too (Core::chain).
         const bool chained = record.kind == events::RecordKind::order || record.kind == events::RecordKind::account_set ||
                              record.kind == events::RecordKind::scheduled_over;
         if (!chained || !record.order) return;
@@ -126,7 +126,7 @@ class Stream {
     std::vector<events::Event> m_batch;
     std::size_t m_at = 0;
     bool m_over = false, m_foreign = false;
-    bool m_short = false;  // records are missing, so its balances are not those that it had
+    bool m_short = false;  // records are missing, so its balances are unreliable
     std::uint64_t m_last_order = 0;
     std::shared_ptr<const events::ClusterShape> m_shape;
 };
@@ -140,7 +140,7 @@ Stream* earliest(const Streams& streams) {
     return first;
 }
 
-// With whom the logs were made, and who is not here: the first record of each says it.
+// The nodes that the logs' SHAPE records name, but that have no log here.
 std::set<NodeId> missing_in(const Streams& streams) {
     std::set<NodeId> missing;
     for (const auto& stream : streams)

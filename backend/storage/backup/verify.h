@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads the logs of all nodes from their first record to their last, changes nothing, and says per node what is whole and what is not:
-// sequence, checksums and content of the records, the chain of orders, the snapshot against its replay, and what the logs say of each
-// other. Memory does not grow with the logs. Blocks for as long as it reads; any thread.
+// Verifies the logs of all nodes without changing them: the sequence, checksums and contents of the records, the chain of operator actions,
+// each snapshot against a replay, and the logs against each other. Memory use does not grow with the logs. Blocking; any thread.
 #pragma once
 #include <filesystem>
 #include <functional>
@@ -16,10 +15,10 @@ namespace indoubt::backup {
 
 struct LogFile {
     NodeId node;
-    std::string path;          // empty: nothing of it is left
-    std::string problem = {};  // that is known before it is read: records of it are missing
+    std::string path;          // empty if the whole log is lost
+    std::string problem = {};  // a loss of records that is known before reading
 };
-// The databases of the nodes in a data directory, by name.
+// The nodes' databases in a data directory, sorted by name.
 std::vector<LogFile> logs_in(const std::filesystem::path& directory);
 
 struct NodeVerdict {
@@ -28,31 +27,31 @@ struct NodeVerdict {
     std::uint64_t records = 0, last_lsn = 0, snapshot_lsn = 0;
     std::int64_t last_hlc = 0;
     bool readable = false;              // to its end
-    std::vector<std::string> problems;  // none: it is whole
-    std::string lost;                   // by its LOST record: why it went on without records; what they held is in no sum
+    std::vector<std::string> problems;  // empty if the log is intact
+    std::string lost;                   // the reason in its LOST record; the lost records count in no sum
 };
 
 struct SumVerdict {
     events::Currency currency;
     base::WideSum posted = 0;  // on all accounts
     CrossCheck::Money money;
-    std::uint64_t unopened = 0;  // accounts of which nobody knows what they were opened with
-    // Otherwise nobody can tell.
+    std::uint64_t unopened = 0;  // accounts whose opening balance is unknown
+    // If false, the sums cannot be checked.
     bool known() const { return unopened == 0 && money.unbooked == 0; }
     bool agrees() const { return known() && posted + money.on_its_way == money.opened + money.forced; }
 };
 
 struct Verdict {
     std::vector<NodeVerdict> nodes;
-    std::vector<SumVerdict> sums;       // per currency; none where a log cannot be read to its end: then nobody knows them
+    std::vector<SumVerdict> sums;       // per currency; empty if any log is unreadable or incomplete
     std::vector<std::string> problems;  // of the cluster as a whole
     bool whole() const;
 };
 
 struct VerifyOptions {
-    // Of a cluster that runs: its logs up to one moment. Records made later are left out.
+    // For a running cluster: ignore records after this time.
     std::optional<std::int64_t> until_hlc;
-    std::function<void(std::uint64_t records)> progress;  // now and then
+    std::function<void(std::uint64_t records)> progress;  // called periodically
 };
 Verdict verify(const std::vector<LogFile>& logs, const VerifyOptions& options);
 
