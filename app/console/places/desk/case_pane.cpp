@@ -4,6 +4,7 @@
 #include <QApplication>
 #include <QEvent>
 #include <QHBoxLayout>
+#include <QPointer>
 #include <QPushButton>
 #include <QResizeEvent>
 #include <QScrollArea>
@@ -11,15 +12,20 @@
 #include <QStackedWidget>
 #include <QVBoxLayout>
 #include <algorithm>
+#include <map>
+#include <memory>
 #include <utility>
 
+#include "feed/actions/may_order.h"
 #include "places/desk/case_remark.h"
 #include "places/desk/force_dialog.h"
 #include "places/desk/forced_words.h"
+#include "places/desk/hand_over_dialog.h"
 #include "places/desk/servers_pane.h"
 #include "events/order.h"
 #include "feed/text/reasons.h"
 #include "feed/actions/reports.h"
+#include "places/desk/together.h"
 #include "places/desk/verdict_delegate.h"
 #include "places/desk/waiting_pane.h"
 #include "feed/text/said.h"
@@ -449,6 +455,220 @@ void CasePane::resizeEvent(QResizeEvent* event) {
     setTableColumns();
     m_evidenceHead->setRemark(narrow || m_tab->currentIndex() != Evidence ? QString() : tr("durable facts only"));
     refresh();
+}
+
+widgets::DataTable* CasePane::addTable(const char* object, const QString& name, const QList<widgets::Column>& columns,
+                                       const QList<int>& amounts, int plate) {
+    auto* model = new widgets::CellsModel(columns, this);
+    auto* table = new widgets::DataTable(object, name, model, this);
+    for (const int column : amounts) table->setItemDelegateForColumn(column, new widgets::AmountDelegate(table));
+    if (plate >= 0) table->setItemDelegateForColumn(plate, new widgets::PlateDelegate(table));
+    m_tables << table;
+    m_models << model;
+    return table;
+}
+
+QWidget* CasePane::makeEvidence() {
+    m_stack = new QStackedWidget(m_case);
+    constexpr auto right = Qt::AlignRight;
+    m_stack->addWidget(addTable("evidenceTable", tr("Evidence per node"),
+                                {{"node", {}, 36},
+                                 {"title", tr("node"), 112},
+                                 {"says", tr("says"), 152},
+                                 {"record", tr("record on disk"), 172},
+                                 {"means", tr("means"), -1},
+                                 {"read", tr("read"), 72, right}},
+                                {}, 0));
+    m_stack->addWidget(addTable("caseMoneyTable", tr("Money of this payment"),
+                                {{"account", tr("account"), -1},
+                                 {"leg", tr("leg"), 72},
+                                 {"amount", tr("this payment"), 128, right},
+                                 {"booked", tr("booked"), 144, right},
+                                 {"held", tr("on hold"), 128, right}},
+                                {2, 3, 4}));
+    if (m_context.session->databases()) {  // nobody pays there
+        m_stack->removeWidget(m_tables[Money]);
+        m_tables[Money]->hide();
+        m_servers = new ServersPane(m_context, m_stack);
+        m_stack->addWidget(m_servers);
+    }
+    m_stack->addWidget(addTable("caseEventsTable", tr("Events of this payment"),
+                                {{"number", QStringLiteral("#"), 48, right},
+                                 {"node", {}, 36},
+                                 {"time", tr("time"), 108},
+                                 {"event", tr("event"), -1},
+                                 {"on_disk", tr("on disk"), 104}},
+                                {}, 1));
+    m_stack->addWidget(addTable("caseReferencesTable", tr("References of this payment"),
+                                {{"reference", tr("reference"), 168}, {"value", tr("value"), -1}}));
+    m_stack->addWidget(addTable("historyTable", tr("Orders for this payment"),
+                                {{"time", tr("time"), 80},
+                                 {"who", tr("who"), 96},
+                                 {"node", {}, 36},
+                                 {"order", tr("order", "an operator's"), 92, Qt::AlignLeft, widgets::Tone::Text, false, true},
+                                 {"reason", tr("reason"), -1}},
+                                {}, 2));
+    for (const Tab sorted : {Money, References, History}) m_tables[sorted]->sortByHead();  // nodes and events have an order of their own
+    auto* body = new QWidget(m_case);
+    auto* lines = theme::tight<QVBoxLayout>(body);
+    lines->addWidget(m_stack, 1);
+    auto* whole = new widgets::RowText(m_tables[History], {3, 4}, body);  // what was ordered, and why
+    whole->setObjectName(QStringLiteral("historyWhole"));
+    connect(m_tables[History], &widgets::DataTable::rowActivated, whole, &widgets::RowText::read);
+    lines->addWidget(whole);
+    auto* pane = new widgets::Pane(tr("Evidence"), body, m_case);
+    pane->head()->setRemark(tr("durable facts only"));
+    m_tab = new widgets::SegmentedControl(
+        {tr("Evidence"), m_servers ? tr("At the servers") : tr("Money"), tr("Events"), tr("References"), tr("History")}, pane);
+    m_tab->setObjectName(QStringLiteral("caseTab"));
+    m_tab->setAccessibleName(tr("What to show of this payment"));
+    pane->head()->addRight(m_tab);
+    connect(m_tab, &widgets::SegmentedControl::currentChanged, this, [this, pane](int tab) {
+        m_stack->setCurrentIndex(tab);
+        pane->head()->setTitle(tab == Money ? m_tab->label(tab) : m_tab->label(tab).section(u' ', 0, 0));
+        pane->head()->setRemark(tab == Evidence && !m_narrow ? tr("durable facts only") : QString());
+        refresh();
+    });
+    auto* again = widgets::secondaryButton(tr("Read again"), pane, true);
+    again->setObjectName(QStringLiteral("readAgain"));
+    m_again = again;
+    pane->head()->addRight(again);
+    connect(again, &QPushButton::clicked, this, &CasePane::readAgain);
+    m_evidenceHead = pane->head();
+    // The branch that is chosen here is the one the preview below speaks of.
+    connect(m_tables[Evidence], &widgets::DataTable::rowChosen, this, [this] { refresh(); });
+    return pane;
+}
+
+bool CasePane::answers() const {
+    return m_context.feed->isLive() && m_context.executor->hasClient() && m_context.feed->connection().isEmpty();
+}
+
+QString CasePane::whyNotAct() const { return feed::whyNoOrder(m_context); }
+
+// What the buttons do to the payment that is selected, wherever that is shown: each by its name, for whoever types it.
+void CasePane::addCommands() {
+    enum Claimant { Nobody, Me, Other };
+    const auto whyNot = [this](Claimant wanted) {
+        const auto t = m_context.feed->newest().find(m_context.selection->xid());
+        if (!t) return tr("no payment is selected");
+        if (const QString several = whyNotOne(m_context); !several.isEmpty()) return several;
+        if (const QString off = whyNotAct(); !off.isEmpty()) return off;
+        const Claimant now = t->claimed_by.empty() ? Nobody : t->claimed_by == m_context.session->actor() ? Me : Other;
+        if (now == wanted) return QString();
+        return now == Nobody ? tr("nobody has claimed it")
+               : now == Me   ? tr("you have claimed it")
+                             : tr("%1 has claimed it").arg(qs(t->claimed_by));
+    };
+    const auto add = [&](const char* id, const QString& text, Claimant wanted) {
+        const auto run = [this] {
+            m_context.navigator->open(QStringLiteral("desk"));
+            refresh();
+            handOver();
+        };
+        m_context.commands->add(this,
+                                {QLatin1String(id), text, {}, QStringLiteral("Ctrl+Shift+K"), theme::Glyph::None, run, [whyNot, wanted] {
+                                     return whyNot(wanted);
+                                 }});
+    };
+    add("payment.claim", tr("Claim this payment"), Nobody);
+    add("payment.release", tr("Release this payment"), Me);
+    add("payment.take", tr("Take this payment over"), Other);
+    const auto note = [this] {
+        m_context.navigator->open(QStringLiteral("desk"));
+        refresh();
+        writeNote();
+    };
+    m_context.commands->add(this, {QStringLiteral("payment.note"),
+                                   tr("Write a note on this payment"),
+                                   tr("a remark for whoever has it next"),
+                                   {},
+                                   theme::Glyph::None,
+                                   note,
+                                   [this] {
+                                       if (const QString several = whyNotOne(m_context); !several.isEmpty()) return several;
+                                       return m_context.feed->newest().find(m_context.selection->xid()) ? feed::insideSentence(whyNotAct())
+                                                                                                        : tr("no payment is selected");
+                                   }});
+}
+
+QWidget* CasePane::page() const { return m_stack->currentWidget(); }
+QWidget* CasePane::tabs() const { return m_tab; }
+
+void CasePane::openHistory() {
+    m_tab->setCurrentIndex(m_tab->count() - 1);
+    page()->setFocus(Qt::ShortcutFocusReason);
+}
+
+// The button says something else from now on: who types on must not press that, nor who comes back to it from a dialog.
+void CasePane::leaveClaim() {
+    if (m_claim->window()->focusWidget() == m_claim) page()->setFocus(Qt::OtherFocusReason);
+}
+
+// What nobody has is claimed at once; of all else the other one gets a remark.
+void CasePane::handOver() {
+    const auto owner = [this](const base::Xid& xid) {
+        const auto t = m_context.feed->newest().find(xid);
+        return t ? t->claimed_by : std::string();
+    };
+    const std::string from = m_claimant;  // as the button said: "Release" never claims
+    const bool mine = from == m_context.session->actor();
+    const QString done = mine ? tr("Released: others see that it is free.") : tr("Claimed: others see that you work on it.");
+    if (from.empty()) leaveClaim();
+    if (from.empty()) return send(remarkOn(m_xid, client::Action::claim, {}, {}, 0), done);
+    auto* dialog = new HandOverDialog(m_context, m_xid, from, this);
+    connect(dialog, &HandOverDialog::decided, this, [this, owner, from, mine, done, xid = m_xid](const QString& words, qint64 reminderNs) {
+        const std::string now = owner(xid);
+        const auto action = mine ? events::OrderKind::release_claim : client::Action::claim;
+        if (now == from) return send(remarkOn(xid, action, words, {}, reminderNs), done);
+        m_context.navigator->say(named(xid, now.empty() ? tr("Not recorded. It has been released since.")
+                                                        : tr("Not recorded. %1 has claimed it since.").arg(qs(now))),
+                                 true);
+    });
+    dialog->open();
+}
+
+void CasePane::writeNote() {
+    auto* dialog = new NoteDialog(m_context, m_xid, this);
+    // What could not be recorded stands there again, as it was typed. Without an answer it may be recorded all the same: the same words are
+    // sent again as they were, with their key and their time, and are written once. What was refused is refused for good by its key.
+    auto unanswered = std::make_shared<std::map<QStringList, client::OrderRequest>>();
+    connect(dialog, &NoteDialog::written, this,
+            [this, dialog, unanswered, xid = m_xid](const QString& words, const QString& ticket, const QString& due, qint64 reminderNs) {
+                const QStringList typed{words, ticket, due};
+                const auto [sent, first] = unanswered->try_emplace(typed);
+                if (first) sent->second = remarkOn(xid, client::Action::note, words, ticket, reminderNs);
+                const auto then = [dialog = QPointer<NoteDialog>(dialog), unanswered,
+                                   typed](const base::Result<client::OrderReply>& reply) {
+                    const auto is = [&](base::ErrorCode code) { return !reply.ok() && reply.error().code == code; };
+                    if (!is(base::ErrorCode::deadline_exceeded) && !is(base::ErrorCode::unavailable)) unanswered->erase(typed);
+                    if (dialog && reply.ok()) dialog->deleteLater();
+                    if (dialog && !reply.ok()) dialog->open();
+                };
+                send(sent->second, tr("The note is in the log, under History."), then);
+            });
+    dialog->open();
+}
+
+client::OrderRequest CasePane::remarkOn(const base::Xid& xid, client::Action action, const QString& words, const QString& ticket,
+                                        qint64 reminderNs) const {
+    client::OrderRequest request;
+    request.xid = xid;
+    request.action = action;
+    request.look_again_ns = reminderNs;
+    m_context.session->sign(request, words.toStdString(), ticket.toStdString());
+    return request;
+}
+
+void CasePane::send(const client::OrderRequest& remark, const QString& done,
+                    const std::function<void(const base::Result<client::OrderReply>&)>& then) {
+    m_context.executor->run(
+        this, done, [remark](client::OperatorClient& c) { return c.order(remark); },
+        [this, xid = remark.xid, done, then](const base::Result<client::OrderReply>& reply) {
+            m_context.navigator->say(named(xid, reply.ok() ? done : tr("Not recorded. %1").arg(feed::errorText(reply.error()))),
+                                     !reply.ok());
+            if (then) then(reply);
+        });
 }
 
 }  // namespace indoubt::console::desk
