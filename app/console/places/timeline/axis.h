@@ -65,7 +65,6 @@ class Axis {
     Place end() const { return m_end; }  // the last event, or now; with what is still to come
     double length(double scale) const { return m_end.x(scale); }
     double scaleToFit(double width) const;
-    qint64 beginNs() const { return m_beginNs; }
     const std::vector<Fold>& folds() const { return m_folds; }
     std::vector<Tick> ticks(double scale, double fromX, double toX) const;
 

@@ -33,7 +33,6 @@ struct Geometry {
         return y;
     }
     double contentHeight() const { return top + (lanes - 1) * pitch + theme::grid::lane + 8; }
-    double plotLeft() const { return head; }
     double plotWidth() const { return std::max(10.0, size.width() - head); }
     // Many folds must not take the room from what is drawn to scale.
     double foldPx(std::size_t folds = 1) const {

@@ -32,7 +32,6 @@ class TimelinePane : public feed::Place {
     QList<QWidget*> regions() const override;
 
     void showPayment(const base::Xid& xid);
-    bool isPinned() const { return m_pinned; }
     void setPinned(bool pinned);
     TimelinePanel* panel() const { return m_panel; }
 

@@ -253,8 +253,6 @@ void TimelinePanel::followSelection() {
     emit eventShown(at);
 }
 
-bool TimelinePanel::tableShown() const { return m_stack && m_stack->currentIndex() == 1; }
-
 QString TimelinePanel::exportName() const {
     const auto& model = *m_payment->model();
     return model.payment ? feed::qs(events::best_reference(*model.payment)) : QStringLiteral("timeline");

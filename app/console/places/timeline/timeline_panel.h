@@ -38,7 +38,6 @@ class TimelinePanel : public QWidget {
     QString exportName() const;          // proposed, without an ending
     void setRemark(const QString& words) { m_remark = words; }  // stands in every picture: what it shows is not live
     void copyPicture();
-    bool tableShown() const;
 
   signals:
     void tableRequested();       // Large: the table is the owner's
