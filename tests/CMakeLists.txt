@@ -63,6 +63,13 @@ add_test(NAME model.service_model_test COMMAND ${model_test} --seed 26 --steps 1
 add_test(NAME model.service_model_long_test COMMAND ${model_test} --seed 100 --sequences 20 --steps 400)
 set_tests_properties(model.service_model_test PROPERTIES LABELS model TIMEOUT 900 COST 900)
 set_tests_properties(model.service_model_long_test PROPERTIES LABELS "model;nightly" TIMEOUT 7200)
+add_executable(simulated_daemon model/simulated/main.cpp model/simulated/simulated_cluster.cpp)
+target_include_directories(simulated_daemon PRIVATE ${PROJECT_SOURCE_DIR}/tests)
+target_link_libraries(simulated_daemon PRIVATE cluster simulation indoubt_settings)
+add_test(NAME model.simulated_model_test COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/model/service_model_test.py --bin ${PROJECT_BINARY_DIR}/bin --simulated --seed 1 --steps 90)
+add_test(NAME model.simulated_model_long_test COMMAND ${model_test} --simulated --seed 26 --steps 170)
+set_tests_properties(model.simulated_model_test PROPERTIES LABELS model TIMEOUT 900)
+set_tests_properties(model.simulated_model_long_test PROPERTIES LABELS "model;nightly" TIMEOUT 7200)
 # Debian's Python is the one for which python3-grpcio is installed.
 add_test(NAME compatibility.release COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/compatibility/compatibility_test.py --bin ${PROJECT_BINARY_DIR}/bin)
 set_tests_properties(compatibility.release PROPERTIES LABELS compatibility TIMEOUT 900 COST 600)

@@ -6,7 +6,7 @@ from collections import Counter
 from dataclasses import dataclass
 
 from ledger import CONTINUES, Ledger, Request, Verdict
-from service import Failure, Service
+from service import Failure
 
 BANKS = ("A", "B", "C")
 SCHEDULE_STATES = {"scheduled": "waiting", "committed": "started", "failed": "refused", "cancelled": "withdrawn"}
@@ -33,9 +33,9 @@ def expect(what, actual, expected):
 
 
 class Comparison:
-    def __init__(self, programs, directory, patience_s):
+    def __init__(self, make_service, patience_s):
         self.model = Ledger(BANKS)
-        self.service = Service(programs, directory, self.log_command)
+        self.service = make_service(self.log_command)
         self.patience_s = patience_s
         self.transcript = []
         self.seen = Counter()
@@ -63,7 +63,7 @@ class Comparison:
             except Failure:
                 if time.monotonic() > deadline:
                     raise
-            time.sleep(pause)
+            self.service.wait(pause)
             pause = min(2 * pause, 0.5)
 
     def query(self, *arguments):
@@ -125,7 +125,7 @@ class Comparison:
         """UNAVAILABLE tells the caller to ask again, for example while indexes are loaded after a start."""
         deadline = time.monotonic() + self.patience_s
         while reply.json.get("error", {}).get("code") == "UNAVAILABLE" and time.monotonic() < deadline:
-            time.sleep(0.2)
+            self.service.wait(0.2)
             reply = self.service.run(*arguments)
         return reply
 

@@ -38,8 +38,8 @@ def options(**values):
 
 
 class Sequence(Comparison):
-    def __init__(self, seed, programs, directory, patience_s):
-        super().__init__(programs, directory, patience_s)
+    def __init__(self, seed, make_service, patience_s):
+        super().__init__(make_service, patience_s)
         self.random = random.Random(seed)
         self.steps_begun = 0
         self.names = 0
@@ -88,7 +88,7 @@ class Sequence(Comparison):
             self.check_schedule()
             self.service.stop(kill=False)
         finally:
-            self.service.stop(kill=True)
+            self.service.close()
 
     def execute_rarest(self, draw):
         """Draws several commands and runs the one whose outcome has been seen least, or at times just an accepted one."""
@@ -473,7 +473,7 @@ class Sequence(Comparison):
         # On a busy machine the expiry can be past when the request arrives. Then it is tried again with a later one.
         for seconds in (2, 10, 40):
             started = time.monotonic()
-            reply = self.run_command(*command.arguments, "--expires", f"{seconds}s")
+            reply = self.run_command(*command.arguments, "--expires", self.service.expiry_in(seconds))
             if reply.exit_code == 0 or time.monotonic() - started < seconds:
                 break
         authorisation = self.compare(command, reply).payment

@@ -87,6 +87,16 @@ class Service:
             finally:
                 daemon.kill()
 
+    def close(self):
+        self.stop(kill=True)
+
+    def wait(self, seconds):
+        time.sleep(seconds)
+
+    def expiry_in(self, seconds):
+        """The value of --expires for an authorisation that expires so many seconds from now."""
+        return f"{seconds}s"
+
     def _spawn(self, arguments):
         command = [self.programs / "indoubtctl", "--json", *arguments]
         pipes = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE}

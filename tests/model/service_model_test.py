@@ -8,10 +8,12 @@ import tempfile
 import time
 import traceback
 from collections import Counter
+from functools import partial
 from pathlib import Path
 
 from sequence import Sequence
-from service import Failure
+from service import Failure, Service
+from simulated_service import SimulatedService
 
 # Each kind of step, with the outcomes that a run must have seen. The other outcomes are checked too, whenever they occur.
 OUTCOMES = {
@@ -52,7 +54,8 @@ REQUIRED = [f"{kind}: {outcome}" for kind, outcomes in OUTCOMES.items() for outc
 def run_sequence(seed, arguments, wanted):
     """Returns how often each outcome was seen, or None after a failure."""
     with tempfile.TemporaryDirectory(prefix="indoubt-model-") as directory:
-        sequence = Sequence(seed, arguments.bin, Path(directory), arguments.patience)
+        service = partial(SimulatedService, seed=seed) if arguments.simulated else Service
+        sequence = Sequence(seed, partial(service, arguments.bin, Path(directory)), arguments.patience)
         started = time.monotonic()
         try:
             sequence.run(arguments.steps, wanted)
@@ -61,7 +64,7 @@ def run_sequence(seed, arguments, wanted):
             print("The end of the log of indoubtd:", *Path(directory, "daemon.log").read_text().splitlines()[-10:], sep="\n    ")
             print(f"FAILED: seed {seed}, step {sequence.steps_begun}: {error if isinstance(error, Failure) else traceback.format_exc()}")
             replay = ["python3", "-B", __file__, "--bin", arguments.bin, "--seed", seed, "--steps", sequence.steps_begun]
-            print("Replay:", shlex.join(map(str, replay)))
+            print("Replay:", shlex.join(map(str, replay + ["--simulated"] * arguments.simulated)))
             return None
         print(f"Seed {seed}: {sequence.steps_begun} steps passed in {time.monotonic() - started:.0f} s.", flush=True)
         return sequence.seen
@@ -70,6 +73,7 @@ def run_sequence(seed, arguments, wanted):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--bin", type=lambda text: Path(text).resolve(), required=True, help="directory of indoubtd and indoubtctl")
+    parser.add_argument("--simulated", action="store_true", help="run the service over a simulated cluster and clock")
     parser.add_argument("--seed", type=int, default=1, help="seed of the first sequence")
     parser.add_argument("--sequences", type=int, default=1, help="number of sequences, with consecutive seeds")
     parser.add_argument("--steps", type=int, default=170, help="steps of each sequence")
