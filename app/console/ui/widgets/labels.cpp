@@ -7,6 +7,7 @@
 #include <QMenu>
 #include <QPainter>
 #include <QToolTip>
+#include <algorithm>
 #include <cmath>
 
 #include "ui/theme/metrics.h"
@@ -70,7 +71,8 @@ ElidedLabel::ElidedLabel(const QString& text, TextRole role, Ink ink, QWidget* p
 
 void ElidedLabel::setText(const QString& text) {
     if (m_text == text && !text.isEmpty()) return;
-    const bool sameWidth = m_text.size() == text.size();
+    // All digits have the same width, so a number that changes needs no new layout.
+    const bool sameWidth = std::ranges::equal(m_text, text, [](QChar a, QChar b) { return a == b || (a.isDigit() && b.isDigit()); });
     m_text = text;
     setAccessibleName(text);
     if (!sameWidth) updateGeometry();
