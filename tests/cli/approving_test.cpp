@@ -38,12 +38,14 @@ class ApprovingTest : public QObject {
     void a_script_learns_from_the_reason_code_that_a_request_waits() {
         tests::Daemon daemon;
         QVERIFY2(daemon.up(), qPrintable(daemon.problem()));
-        QCOMPARE(daemon.ctl({"person", "second", "100EUR"}).code, 0);
-        QCOMPARE(daemon.ctl({"fault", "add", "crash", "before", "force", "COMMIT", "at", "T"}).code, 0);
-        QCOMPARE(daemon.ctl({"submit", "--first"}).code, 1);
         const auto error = [](const Answer& answer, const char* key) {
             return answer.json().value("error").toObject().value(key).toString();
         };
+        // A payment is reported as not found only while every log can be searched.
+        QTRY_COMPARE(error(daemon.ctl({"--json", "tx", "show", "INV-NONE"}), "reason"), QString("NOT_FOUND"));
+        QCOMPARE(daemon.ctl({"person", "second", "100EUR"}).code, 0);
+        QCOMPARE(daemon.ctl({"fault", "add", "crash", "before", "force", "COMMIT", "at", "T"}).code, 0);
+        QCOMPARE(daemon.ctl({"submit", "--first"}).code, 1);
         const QStringList force{"--json",     "--as",     "Ana", "tx",       "resolve",  "INV-2042",
                                 "--rollback", "--branch", "A",   "--reason", "she waits"};
         Answer asked = daemon.ctl(force);
@@ -53,7 +55,7 @@ class ApprovingTest : public QObject {
         QCOMPARE(error(asked, "code"), QString("FAILED_PRECONDITION"));
         QVERIFY2(error(asked, "message").startsWith("the request is made"), asked.text());  // released clients rely on this prefix
         QCOMPARE(error(daemon.ctl({"--json", "--as", "Ana", "tx", "approve", "INV-2042"}), "reason"), QString("PERMISSION_DENIED"));
-        QCOMPARE(error(daemon.ctl({"--json", "tx", "show", "INV-NONE"}), "reason"), QString("NOT_FOUND"));
+        QCOMPARE(error(daemon.ctl({"--json", "tx", "show", "INV-NONE"}), "reason"), QString("UNAVAILABLE"));  // T is down
         QCOMPARE(error(daemon.ctl({"--json", "tx", "show", "--no-such-option"}), "reason"), QString("INVALID_ARGUMENT"));
         QCOMPARE(error(daemon.ctl({"--json", "--token-file", "/no/such/file", "node", "list"}), "reason"), QString("TOKEN_UNAVAILABLE"));
     }
