@@ -43,8 +43,8 @@ void ClusterStatus::showEnvironment() {
         m_band->setUnknown(tr("NOT CONNECTED"));
         m_band->setCluster(target, {});
         m_band->setPerson({}, {});
-        m_band->window()->setWindowTitle(m_cluster.choosing() ? tr("no cluster chosen yet")
-                                                              : widgets::titleText(tr("not connected to %1").arg(target)));
+        const QString title = m_cluster.choosing() ? tr("no cluster chosen yet") : tr("not connected to %1").arg(target);
+        m_band->window()->setWindowTitle(widgets::titleText(title));
         return;
     }
     QString detail;
