@@ -1,49 +1,49 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "alerts/rules/codec.h"
 
-namespace indoubt::wire {
+namespace indoubt::rules {
 
-void to_message(const rules::Rule& rule, v1::AlertRule& out) {
+void to_message(const Rule& rule, v1::AlertRule& out) {
     out.set_name(rule.name);
     out.set_filter(rule.filter);
     out.set_when(rule.when);
     out.set_within_s(static_cast<std::uint32_t>(rule.within_s));
-    for (const rules::ChannelKind channel : rule.notify_via) out.add_ring(std::string(rules::word(channel)));
+    for (const ChannelKind channel : rule.notify_via) out.add_ring(std::string(word(channel)));
 }
 
-base::Result<rules::Rule> from_message(const v1::AlertRule& message) {
-    rules::Rule rule{message.name(), message.filter(), message.when(), message.within_s(), {}};
+base::Result<Rule> from_message(const v1::AlertRule& message) {
+    Rule rule{message.name(), message.filter(), message.when(), message.within_s(), {}};
     for (const auto& name : message.ring()) {
-        const auto channel = rules::channel_of(name);
+        const auto channel = channel_of(name);
         if (!channel) return base::invalid_argument("ring: " + channel.error().message);
         rule.notify_via.push_back(*channel);
     }
     return rule;
 }
 
-void to_message(const rules::ChannelSettings& channels, v1::AlertWays& out) {
+void to_message(const ChannelSettings& channels, v1::AlertWays& out) {
     out.set_webhook(channels.webhook);
     for (const auto& address : channels.mail) out.add_mail(address);
     out.set_off(channels.off);
 }
 
-rules::ChannelSettings from_message(const v1::AlertWays& message) {
+ChannelSettings from_message(const v1::AlertWays& message) {
     return {message.webhook(), {message.mail().begin(), message.mail().end()}, message.off()};
 }
 
-void to_message(const rules::ChannelsChange& change, v1::SetRuleRequest& out) {
-    rules::ChannelSettings channels;
-    rules::change(channels, change);
+void to_message(const ChannelsChange& change, v1::SetRuleRequest& out) {
+    ChannelSettings channels;
+    change(channels, change);
     to_message(channels, *out.mutable_ways());
     if (change.webhook) out.add_changes("webhook");
     if (change.mail) out.add_changes("mail");
     if (change.off) out.add_changes("off");
 }
 
-base::Result<rules::ChannelsChange> channels_change(const v1::SetRuleRequest& request) {
-    const rules::ChannelSettings channels = from_message(request.ways());
-    if (request.changes().empty()) return rules::ChannelsChange{channels.webhook, channels.mail, {}};  // as earlier versions ask
-    rules::ChannelsChange change;
+base::Result<ChannelsChange> channels_change(const v1::SetRuleRequest& request) {
+    const ChannelSettings channels = from_message(request.ways());
+    if (request.changes().empty()) return ChannelsChange{channels.webhook, channels.mail, {}};  // as earlier versions ask
+    ChannelsChange change;
     for (const auto& field : request.changes()) {
         if (field == "webhook")
             change.webhook = channels.webhook;
@@ -57,4 +57,4 @@ base::Result<rules::ChannelsChange> channels_change(const v1::SetRuleRequest& re
     return change;
 }
 
-}  // namespace indoubt::wire
+}  // namespace indoubt::rules

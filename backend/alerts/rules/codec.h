@@ -4,13 +4,13 @@
 #include "alerts/rules/rule.h"
 #include "indoubt/v1/rules.pb.h"
 
-namespace indoubt::wire {
+namespace indoubt::rules {
 
-void to_message(const rules::Rule& rule, v1::AlertRule& out);
-base::Result<rules::Rule> from_message(const v1::AlertRule& message);  // an error: a way that this program does not know
-void to_message(const rules::ChannelSettings& channels, v1::AlertWays& out);
-rules::ChannelSettings from_message(const v1::AlertWays& message);
-void to_message(const rules::ChannelsChange& change, v1::SetRuleRequest& out);
-base::Result<rules::ChannelsChange> channels_change(const v1::SetRuleRequest& request);
+void to_message(const Rule& rule, v1::AlertRule& out);
+base::Result<Rule> from_message(const v1::AlertRule& message);  // an error: a channel that this program does not know
+void to_message(const ChannelSettings& channels, v1::AlertWays& out);
+ChannelSettings from_message(const v1::AlertWays& message);
+void to_message(const ChannelsChange& change, v1::SetRuleRequest& out);
+base::Result<ChannelsChange> channels_change(const v1::SetRuleRequest& request);
 
-}  // namespace indoubt::wire
+}  // namespace indoubt::rules

@@ -8,17 +8,16 @@
 
 #include "base/periodic_task.h"
 
-namespace indoubt::workload {
+namespace indoubt::client {
 
 namespace {
 
 using Clock = std::chrono::steady_clock;
-using client::SubmitReply;
+using SubmitReply;
 
-class PatientSession final : public client::SubmitSession {
+class PatientSession final : public SubmitSession {
   public:
-    PatientSession(std::unique_ptr<client::SubmitSession> session, Patience patience)
-        : m_session(std::move(session)), m_patience(patience) {}
+    PatientSession(std::unique_ptr<SubmitSession> session, Patience patience) : m_session(std::move(session)), m_patience(patience) {}
 
     ~PatientSession() override {
         {
@@ -31,7 +30,7 @@ class PatientSession final : public client::SubmitSession {
             order->done(base::unavailable("nothing was paid, and the session was closed before it was tried again"));
     }
 
-    void submit(const events::Payment& payment, client::Wait wait, Done done) override {
+    void submit(const events::Payment& payment, Wait wait, Done done) override {
         const auto end = Clock::now() + std::chrono::milliseconds(m_patience.end_ms);
         send(std::make_shared<Order>(Order{payment, wait, std::move(done), end, std::chrono::milliseconds(m_patience.first_ms), 1}));
     }
@@ -44,7 +43,7 @@ class PatientSession final : public client::SubmitSession {
   private:
     struct Order {
         events::Payment payment;
-        client::Wait wait;
+        Wait wait;
         Done done;
         Clock::time_point end;
         std::chrono::milliseconds pause;
@@ -89,7 +88,7 @@ class PatientSession final : public client::SubmitSession {
         }
     }
 
-    std::unique_ptr<client::SubmitSession> m_session;
+    std::unique_ptr<SubmitSession> m_session;
     const Patience m_patience;
     std::mutex m_mutex;
     std::multimap<Clock::time_point, OrderPtr> m_due;  // to be tried again
@@ -104,8 +103,8 @@ bool only_waited(const base::Result<SubmitReply>& reply) {
     return reply->refusal == events::Refusal::lock_timeout || reply->refusal == events::Refusal::too_many_waiters;
 }
 
-std::unique_ptr<client::SubmitSession> patient(std::unique_ptr<client::SubmitSession> session, Patience patience) {
+std::unique_ptr<SubmitSession> patient(std::unique_ptr<SubmitSession> session, Patience patience) {
     return std::make_unique<PatientSession>(std::move(session), patience);
 }
 
-}  // namespace indoubt::workload
+}  // namespace indoubt::client

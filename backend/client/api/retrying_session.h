@@ -7,7 +7,7 @@
 
 #include "client/api/operator_client.h"
 
-namespace indoubt::workload {
+namespace indoubt::client {
 
 struct Patience {
     std::int64_t first_ms = 50, most_ms = 2000;  // before the second try, doubled for each further one
@@ -15,8 +15,8 @@ struct Patience {
 };
 
 // It was aborted, and the answer of its money was never known: another payment kept it waiting.
-bool only_waited(const base::Result<client::SubmitReply>& reply);
+bool only_waited(const base::Result<SubmitReply>& reply);
 
-std::unique_ptr<client::SubmitSession> patient(std::unique_ptr<client::SubmitSession> session, Patience patience = {});
+std::unique_ptr<SubmitSession> patient(std::unique_ptr<SubmitSession> session, Patience patience = {});
 
-}  // namespace indoubt::workload
+}  // namespace indoubt::client

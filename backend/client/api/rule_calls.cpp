@@ -55,28 +55,28 @@ class GrpcRules final : public RuleCalls {
         if (auto done = m_target->call(&Stub::ListRules, v1::ListRulesRequest(), reply, rule_question_most); !done) return done.error();
         RuleList list;
         for (const auto& one : reply.rules()) {
-            auto rule = wire::from_message(one.rule());
+            auto rule = rules::from_message(one.rule());
             if (!rule) return rule.error();
             list.rules.push_back({std::move(rule).value(), one.since_hlc(), one.says()});
         }
-        list.channels = wire::from_message(reply.ways());
+        list.channels = rules::from_message(reply.ways());
         list.trouble = reply.trouble();
         list.coverage = from_message(reply.coverage());
         return list;
     }
     Result<rules::Rule> set(const rules::Rule& rule, const By& by) override {
         v1::SetRuleRequest request;
-        wire::to_message(rule, *request.mutable_rule());
+        rules::to_message(rule, *request.mutable_rule());
         const auto reply = set(request, by);
         if (!reply) return reply.error();
-        return wire::from_message(reply->rule());
+        return rules::from_message(reply->rule());
     }
     Result<rules::ChannelSettings> set(const rules::ChannelsChange& channels, const By& by) override {
         v1::SetRuleRequest request;
-        wire::to_message(channels, request);
+        rules::to_message(channels, request);
         const auto reply = set(request, by);
         if (!reply) return reply.error();
-        return wire::from_message(reply->ways());
+        return rules::from_message(reply->ways());
     }
     Result<> remove(const std::string& name, const By& by) override {
         v1::RemoveRuleRequest request;
@@ -89,7 +89,7 @@ class GrpcRules final : public RuleCalls {
     Result<RuleTrial> attempt(const rules::Rule& rule, std::int64_t from_hlc, const std::function<void(double)>& progress,
                               std::stop_token stop) override {
         v1::TryRuleRequest request;
-        wire::to_message(rule, *request.mutable_rule());
+        rules::to_message(rule, *request.mutable_rule());
         request.set_from_hlc(from_hlc);
         RuleTrial trial;
         bool complete = false;

@@ -110,9 +110,9 @@ class Import {
     }
 
     base::Result<> pay() {
-        Patience patience;  // it ends before ours: a payment that only waits is no lost answer
+        client::Patience patience;  // it ends before ours: a payment that only waits is no lost answer
         patience.end_ms = std::min(patience.end_ms, m_options.patience_ms / 2);
-        const auto session = patient(m_client.submit_session(), patience);
+        const auto session = client::patient(m_client.submit_session(), patience);
         begin(ImportStage::comparing);
         const auto answered = compare_with_paid(*session, m_file, m_options, m_plan);
         if (!answered) return answered.error();

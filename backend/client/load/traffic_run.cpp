@@ -132,7 +132,7 @@ TrafficRun::TrafficRun(client::OperatorClient& client, Options options) : m_shar
         pthread_setname_np(pthread_self(), "traffic");
         auto traffic = shared->prepare();
         if (traffic) {
-            const auto session = patient(shared->client->submit_session());
+            const auto session = client::patient(shared->client->submit_session());
             std::uint64_t made = 0;
             for (auto due = Clock::now(); shared->wait_for_turn(due);) {
                 if (made > 0 && made % look_every == 0) shared->look_at_accounts(*traffic);

@@ -42,7 +42,7 @@ class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
         if (m_replies.empty()) go_on(lock);
     }
     grpc::Status search() {
-        auto given = wire::from_message(m_request.rule());
+        auto given = rules::from_message(m_request.rule());
         if (!given) return to_status(given.error());
         if (given->name.empty()) given->name = "trial";
         const auto rule = rules::valid(std::move(given).value());
@@ -111,14 +111,14 @@ grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& cal
     if (!list) return to_status(list.error());
     for (const auto& one : list->rules) {
         auto& out = *reply.add_rules();
-        wire::to_message(one.rule, *out.mutable_rule());
+        rules::to_message(one.rule, *out.mutable_rule());
         out.set_rings(one.since_ns != 0);
         out.set_since_hlc(one.since_ns);
         out.set_says(one.reading);
     }
     rules::ChannelSettings channels = list->channels;
     if (!has(caller.person, Right::act)) channels.webhook = rules::server_of(channels.webhook);
-    wire::to_message(channels, *reply.mutable_ways());
+    rules::to_message(channels, *reply.mutable_ways());
     reply.set_trouble(list->trouble);
     cover(host, *reply.mutable_coverage());
     return grpc::Status::OK;
@@ -129,18 +129,18 @@ grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRe
     if (!by) return to_status(by.error());
     if (!request.has_rule() && !request.has_ways()) return to_status(base::invalid_argument("rule: name a rule, or ways, to be set"));
     if (request.has_rule()) {
-        auto given = wire::from_message(request.rule());
+        auto given = rules::from_message(request.rule());
         if (!given) return to_status(given.error());
         const auto rule = evaluator.set(std::move(given).value(), *by);
         if (!rule) return to_status(rule.error());
-        wire::to_message(*rule, *reply.mutable_rule());
+        rules::to_message(*rule, *reply.mutable_rule());
     }
     if (request.has_ways()) {
-        const auto change = wire::channels_change(request);
+        const auto change = rules::channels_change(request);
         if (!change) return to_status(change.error());
         const auto channels = evaluator.set(*change, *by);
         if (!channels) return to_status(channels.error());
-        wire::to_message(*channels, *reply.mutable_ways());
+        rules::to_message(*channels, *reply.mutable_ways());
     }
     cover(host, *reply.mutable_coverage());
     return grpc::Status::OK;

@@ -16,14 +16,14 @@ class PatientSessionTest : public QObject {
     const base::NodeId m_a = base::NodeId::of("A"), m_b = base::NodeId::of("B");
 
     // One payment of 1.00 through a patient session; how it ended.
-    base::Result<SubmitReply> pay(FakeCluster& cluster, workload::Patience patience) {
+    base::Result<SubmitReply> pay(FakeCluster& cluster, client::Patience patience) {
         const base::Currency eur = base::Currency::of("EUR");
         cluster.accounts_open = {{{m_a, "payer"}, {eur, 500}}, {{m_b, "payee"}, {eur, 0}}};
         events::Payment payment;
         payment.idempotency_key = "KEY";
         payment.legs = {{m_a, events::LegKind::debit, "payer", {100, eur}}, {m_b, events::LegKind::credit, "payee", {100, eur}}};
         std::promise<base::Result<SubmitReply>> answer;
-        auto session = workload::patient(cluster.submit_session(), patience);
+        auto session = client::patient(cluster.submit_session(), patience);
         session->submit(payment, client::Wait::decided, [&](const auto& reply) { answer.set_value(reply); });
         return answer.get_future().get();
     }
@@ -53,7 +53,7 @@ class PatientSessionTest : public QObject {
         payment.idempotency_key = "KEY";
         payment.legs = {{m_a, events::LegKind::debit, "nobody", {100, eur}}};
         int answers = 0;
-        workload::patient(cluster.submit_session())->submit(payment, client::Wait::decided, [&](const auto& reply) {
+        client::patient(cluster.submit_session())->submit(payment, client::Wait::decided, [&](const auto& reply) {
             answers += reply->refusal == events::Refusal::unknown_account;
         });
         QCOMPARE(answers, 1);
@@ -65,7 +65,7 @@ class PatientSessionTest : public QObject {
         events::Payment payment;
         payment.idempotency_key = "KEY";
         int told = 0;
-        workload::patient(cluster.submit_session(), {5'000, 5'000, 60'000})->submit(payment, client::Wait::decided, [&](const auto& reply) {
+        client::patient(cluster.submit_session(), {5'000, 5'000, 60'000})->submit(payment, client::Wait::decided, [&](const auto& reply) {
             told += !reply.ok();
         });
         QCOMPARE(told, 1);
