@@ -13,7 +13,6 @@ namespace indoubt::client {
 namespace {
 
 using Clock = std::chrono::steady_clock;
-using SubmitReply;
 
 class PatientSession final : public SubmitSession {
   public:
