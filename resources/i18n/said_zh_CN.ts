@@ -1941,7 +1941,6 @@
     </message>
     <message>
         <location filename="../../backend/service/host/act_parts.h"/>
-        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>node %1 took the order and has not answered; look again before repeating it</source>
         <translation>节点 %1 已接收指令但尚未应答；重复之前请先再看一次</translation>
     </message>
@@ -7761,7 +7760,7 @@
         <translation>银行自己的账户，用于第一笔需要它的付款</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settlement_scheduler_steps.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>nobody has set up settlement; `settle agent` names the bank where the others keep money for it</source>
         <translation>还没有人设置结算；`settle agent` 指定其他银行存放结算资金的银行</translation>
     </message>
@@ -7791,17 +7790,17 @@
         <translation>节点 %1 的日志没有说明哪个场次到期；请重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settlement_scheduler_steps.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>the cluster is busy, and what is owed is not known up to now; try again</source>
         <translation>集群繁忙，目前的欠款尚不清楚；请重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settlement_scheduler_steps.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>a window or a settlement in %1 is under way, and nobody has decided it yet; try again</source>
         <translation>%1 的一个场次或结算正在进行，尚未决定；请重试</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settlement_scheduler_steps.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>what the banks owe in %1 does not sum to zero: records of a bank were lost</source>
         <translation>各行以 %1 计的欠款之和不为零：某银行的记录已丢失</translation>
     </message>
@@ -7987,12 +7986,12 @@
         <translation>银行自己需要名称 %1，但它已被客户的账户占用</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settlement_scheduler_steps.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>put off closing the window in %1</source>
         <translation>推迟关闭 %1 的场次</translation>
     </message>
     <message>
-        <location filename="../../backend/service/settlement/settlement_scheduler_steps.cpp"/>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
         <source>%1. That has not held up the rest: look at the positions</source>
         <translation>%1。其余部分未受影响：请查看头寸</translation>
     </message>
