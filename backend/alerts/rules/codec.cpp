@@ -33,7 +33,7 @@ ChannelSettings from_message(const v1::AlertWays& message) {
 
 void to_message(const ChannelsChange& change, v1::SetRuleRequest& out) {
     ChannelSettings channels;
-    change(channels, change);
+    rules::change(channels, change);
     to_message(channels, *out.mutable_ways());
     if (change.webhook) out.add_changes("webhook");
     if (change.mail) out.add_changes("mail");
