@@ -75,6 +75,7 @@ class DeskBringBackTest : public QObject {
         // Somebody aims at T's button when C is back: it stays where it is.
         pane->setAttribute(Qt::WA_UnderMouse);
         find("T")->parentWidget()->setAttribute(Qt::WA_UnderMouse);
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);  // the advice above it may not be laid out yet
         const QPoint before = find("T")->mapTo(pane, QPoint());
         Script later = s;
         later.note(events::EventKind::resume, later.C, {}, {});
