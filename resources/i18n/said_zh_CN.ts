@@ -12184,4 +12184,12 @@
         <translation>监管要求</translation>
     </message>
 </context>
+<context>
+    <name>service</name>
+    <message>
+        <location filename="../../backend/service/settlement/settlement_scheduler.cpp"/>
+        <source>the coordinator has not answered, so it is unknown whether the settlement payment was made</source>
+        <translation>协调者没有应答，无法确定这笔结算支付是否已执行</translation>
+    </message>
+</context>
 </TS>

@@ -42,6 +42,7 @@ class SettlingHost : public tests::OnFakeClock<> {
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice>,
                           operators::ProgressCallback progress) override {
         last = std::move(payment);
+        if (silent) return base::Ok{};
         operators::Progress applied;
         applied.stage = operators::Progress::Stage::applied;
         applied.xid = {base::NodeId::of("T"), 1, ++m_count};
@@ -52,6 +53,7 @@ class SettlingHost : public tests::OnFakeClock<> {
 
     const base::NodeId a = base::NodeId::of("A"), b = base::NodeId::of("B");
     events::PaymentPtr last;
+    bool silent = false;  // the coordinator takes payments and never answers
 
   private:
     std::uint64_t m_count = 0;
@@ -100,6 +102,16 @@ class SettlementOrdersTest : public QObject {
         QVERIFY(service.scheduler.execute(order).ok());
         QCOMPARE(service.host.last->idempotency_key, std::string("funding/monday"));
         QCOMPARE(service.host.last->amount.minor, std::int64_t{500});
+    }
+
+    // This waits for the scheduler's time limit of one minute.
+    void a_payment_without_an_answer_is_not_reported_as_made() {
+        SettlingService service;
+        QVERIFY(service.scheduler.execute({.action = SettlementAction::set_agent, .bank = service.host.b}).ok());
+        service.host.silent = true;
+        const auto made = service.scheduler.execute({.action = SettlementAction::close_window, .actor = "ana"});
+        QVERIFY(!made.ok());
+        QCOMPARE(made.error().code, base::ErrorCode::unavailable);
     }
 };
 

@@ -142,7 +142,8 @@ Progress SettlementScheduler::pay(events::Payment payment, const std::string& ac
         });
     if (!sent) return failed_with(sent.error());
     std::unique_lock lock(shared->mutex);
-    shared->changed.wait_for(lock, payment_most, [&] { return shared->over; });
+    if (!shared->changed.wait_for(lock, payment_most, [&] { return shared->over; }) && shared->last.xid.empty())
+        return failed_with(base::unavailable("the coordinator has not answered, so it is unknown whether the settlement payment was made"));
     return shared->last;
 }
 
