@@ -58,18 +58,23 @@ class SimulatedHost final : public operators::Host {
     std::int64_t now_ns() const override { return m_cluster.now_ns(); }
     base::Clock& clock() const override { return m_clock; }
 
-    Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress) override {
+    Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
+                    operators::ProgressCallback progress) override {
         runtime::Submit input;
         input.payment = std::move(payment);
         input.protocol = std::move(protocol);
         return m_cluster.submit(std::move(input), std::move(progress));
     }
-    Result<> order(NodeId node, runtime::OperatorOrder order, Answer answer) override { return m_cluster.request(node, std::move(order), std::move(answer)); }
+    Result<> order(NodeId node, runtime::OperatorOrder order, Answer answer) override {
+        return m_cluster.request(node, std::move(order), std::move(answer));
+    }
     Result<> open_accounts(NodeId node, std::vector<events::AccountLine> lines, const Note& note, Answer answer) override {
         return m_cluster.request(node, runtime::OpenAccounts{0, std::move(lines), std::make_shared<const Note>(note)}, std::move(answer));
     }
-    Result<> set_account(NodeId node, const std::string& account, const events::AccountSettings& settings, const Note& note, Answer answer) override {
-        auto sent = m_cluster.request(node, runtime::SetAccount{0, account, settings, std::make_shared<const Note>(note)}, std::move(answer));
+    Result<> set_account(NodeId node, const std::string& account, const events::AccountSettings& settings, const Note& note,
+                         Answer answer) override {
+        auto sent =
+            m_cluster.request(node, runtime::SetAccount{0, account, settings, std::make_shared<const Note>(note)}, std::move(answer));
         m_cluster.notify(coordinator(), runtime::AccountChanged{node, account});
         return sent;
     }
@@ -81,7 +86,8 @@ class SimulatedHost final : public operators::Host {
     }
 
     void keep_trace(const base::Xid&) override {}  // Every event is published.
-    Result<operators::NodeFacts> control(NodeId node, operators::NodeAction action, const Note&, std::optional<base::Incarnation>) override {
+    Result<operators::NodeFacts> control(NodeId node, operators::NodeAction action, const Note&,
+                                         std::optional<base::Incarnation>) override {
         if (action != operators::NodeAction::restart) return not_simulated();
         m_cluster.restart(node);
         return m_cluster.facts(node);
@@ -110,7 +116,8 @@ class SimulatedHost final : public operators::Host {
         add_records(past, node, [&](const auto& log) { return log.account(account, most, below); });
         return past;
     }
-    PastPayments search_past(const events::SearchTerms& terms, const base::Xid& before, std::size_t most, const std::function<bool()>& stop) override {
+    PastPayments search_past(const events::SearchTerms& terms, const base::Xid& before, std::size_t most,
+                             const std::function<bool()>& stop) override {
         const auto log = m_cluster.log(coordinator());
         if (!log) return {{}, {}, false, true};
         const auto found = (*log)->search(terms, before, most, stop).value();
