@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a fault does, in a sentence. Its rule ("drop COMMIT from T to B always") is a language of its own that people type, read by
-// engine/runtime/faults.h; whoever only reads of it gets it from here, through said(). Any thread.
+// engine/runtime/faults.h; screens get its description from here, through said(). Safe to call from any thread.
 #pragma once
 #include <QString>
 

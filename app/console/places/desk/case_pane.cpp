@@ -546,7 +546,7 @@ bool CasePane::answers() const {
 
 QString CasePane::whyNotAct() const { return feed::whyNoOrder(m_context); }
 
-// What the buttons do to the payment that is selected, wherever that is shown: each by its name, for whoever types it.
+// Each button is also a named command that acts on the selected payment, so that the user can type it.
 void CasePane::addCommands() {
     enum Claimant { Nobody, Me, Other };
     const auto whyNot = [this](Claimant wanted) {

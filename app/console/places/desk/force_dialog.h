@@ -25,7 +25,7 @@ class NoteDialog : public widgets::DialogFrame {
     NoteDialog(const feed::Context& context, const base::Xid& xid, QWidget* parent);
 
   signals:
-    // `due`: as it was typed, and reminderNs as DueField reads that now. Whoever takes it ends the dialog.
+    // `due`: the typed text; reminderNs is the time that DueField reads from it now. The receiver closes the dialog.
     void written(const QString& words, const QString& ticket, const QString& due, qint64 reminderNs);
 };
 

@@ -83,7 +83,7 @@ void InformedBox::writeDown() {
     m_context.session->sign(request, events::informed_note(m_words));
     m_writing = m_xid;
     say(tr("Writing it down..."));
-    if (m_button->hasFocus()) m_informed->setFocus(Qt::ShortcutFocusReason);  // whoever types on must not write it down again
+    if (m_button->hasFocus()) m_informed->setFocus(Qt::ShortcutFocusReason);  // further keystrokes must not record the note again
     m_context.executor->run(
         this, tr("write down what the customer was told"), [request](client::OperatorClient& c) { return c.order(request); },
         [this, xid = m_xid](const base::Result<client::OrderReply>& reply) {

@@ -512,7 +512,7 @@ void QueuesPane::openCause(const QString& key) {
     forgetMany();
     if (cause->kind == view::Cause::Kind::rule) {  // it counts payments by a filter, and holds none of them up
         setFilter(feed::filterOf(m_context, key));
-        m_table->setFocus(Qt::OtherFocusReason);  // the causes give way to the search, which would take it
+        m_table->setFocus(Qt::OtherFocusReason);  // the search replaces the causes and would take the focus
         m_together = m_filter->text().trimmed();
         return chooseFound();
     }
