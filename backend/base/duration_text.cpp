@@ -10,22 +10,22 @@ namespace {
 
 struct UnitOfTime {
     std::int64_t ns;
-    const char* suffix;
+    const char* pattern;
 };
-constexpr std::array<UnitOfTime, 7> units_of_time{{{1, " ns"},
-                                                   {1'000, " us"},
-                                                   {1'000'000, " ms"},
-                                                   {1'000'000'000, " s"},
-                                                   {60'000'000'000, " min"},
-                                                   {3'600'000'000'000, " h"},
-                                                   {86'400'000'000'000, " d"}}};
+constexpr std::array<UnitOfTime, 7> units_of_time{{{1, translatable("%1 ns")},
+                                                   {1'000, translatable("%1 us")},
+                                                   {1'000'000, translatable("%1 ms")},
+                                                   {1'000'000'000, translatable("%1 s")},
+                                                   {60'000'000'000, translatable("%1 min")},
+                                                   {3'600'000'000'000, translatable("%1 h")},
+                                                   {86'400'000'000'000, translatable("%1 d")}}};
 
 const UnitOfTime& unit_of_time(TimeUnit unit) { return units_of_time.at(static_cast<std::size_t>(unit)); }
 TimeUnit next_smaller(TimeUnit unit) { return static_cast<TimeUnit>(static_cast<int>(unit) - 1); }
 
-std::string text_of_parts(const DurationParts& parts) {
-    const std::string first = parts.number + unit_of_time(parts.unit).suffix;
-    return parts.rest == 0 ? first : first + " " + std::to_string(parts.rest) + unit_of_time(next_smaller(parts.unit)).suffix;
+Text text_of_parts(const DurationParts& parts) {
+    const Text first = msg(unit_of_time(parts.unit).pattern, parts.number);
+    return parts.rest == 0 ? first : first + " " + msg(unit_of_time(next_smaller(parts.unit)).pattern, parts.rest);
 }
 
 }  // namespace
@@ -42,9 +42,9 @@ DurationParts duration_parts(std::int64_t ns) {
     return {std::to_string(tenths / 10) + "." + std::to_string(tenths % 10), unit};
 }
 
-std::string duration_text(std::int64_t ns) { return text_of_parts(duration_parts(ns)); }
+Text duration_text(std::int64_t ns) { return text_of_parts(duration_parts(ns)); }
 
-std::string short_duration_text(std::int64_t ns) {
+Text short_duration_text(std::int64_t ns) {
     if (ns < 0) return "-" + short_duration_text(-ns);
     const DurationParts parts = duration_parts(ns);
     return text_of_parts({parts.number, parts.unit});
@@ -56,11 +56,11 @@ DurationParts exact_duration_parts(std::int64_t ns) {
     return {std::to_string(ns / unit_of_time(unit).ns), unit};
 }
 
-std::string exact_duration_text(std::int64_t ns) { return text_of_parts(exact_duration_parts(ns)); }
+Text exact_duration_text(std::int64_t ns) { return text_of_parts(exact_duration_parts(ns)); }
 
 std::string duration_literal(std::int64_t ns) {
     const DurationParts parts = exact_duration_parts(ns);
-    return parts.number + (parts.unit == TimeUnit::min ? "m" : unit_of_time(parts.unit).suffix + 1);
+    return parts.number + (parts.unit == TimeUnit::h ? "h" : parts.unit == TimeUnit::min ? "m" : parts.unit == TimeUnit::s ? "s" : "ms");
 }
 
 }  // namespace indoubt::base

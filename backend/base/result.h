@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "base/check.h"
+#include "base/text.h"
 
 namespace indoubt::base {
 
@@ -33,7 +34,7 @@ enum class ReasonCode : unsigned char;  // listed in reason_code.h, so that a ne
 // `message` says what is wrong and what to do about it; it starts in lower case and has no full stop.
 struct Error {
     ErrorCode code = ErrorCode::internal;
-    std::string message;
+    Text message;
     ReasonCode reason{};  // for programs, which never parse `message`; general by default
     bool provisional = false;  // a retry may get a different answer, so this one must not be cached; it does not cross the wire
     friend bool operator==(const Error&, const Error&) = default;
@@ -78,10 +79,10 @@ class [[nodiscard]] Result {
     std::variant<T, Error> m_state;
 };
 
-inline Error invalid_argument(std::string message, ReasonCode reason = {}) { return {ErrorCode::invalid_argument, std::move(message), reason}; }
-inline Error failed_precondition(std::string message, ReasonCode reason = {}) { return {ErrorCode::failed_precondition, std::move(message), reason}; }
-inline Error not_found(std::string message, ReasonCode reason = {}) { return {ErrorCode::not_found, std::move(message), reason}; }
-inline Error unavailable(std::string message, ReasonCode reason = {}) { return {ErrorCode::unavailable, std::move(message), reason}; }
-inline Error data_loss(std::string message, ReasonCode reason = {}) { return {ErrorCode::data_loss, std::move(message), reason}; }
+inline Error invalid_argument(Text message, ReasonCode reason = {}) { return {ErrorCode::invalid_argument, std::move(message), reason}; }
+inline Error failed_precondition(Text message, ReasonCode reason = {}) { return {ErrorCode::failed_precondition, std::move(message), reason}; }
+inline Error not_found(Text message, ReasonCode reason = {}) { return {ErrorCode::not_found, std::move(message), reason}; }
+inline Error unavailable(Text message, ReasonCode reason = {}) { return {ErrorCode::unavailable, std::move(message), reason}; }
+inline Error data_loss(Text message, ReasonCode reason = {}) { return {ErrorCode::data_loss, std::move(message), reason}; }
 
 }  // namespace indoubt::base

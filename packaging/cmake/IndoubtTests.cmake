@@ -5,6 +5,7 @@
 add_library(test_paths STATIC ${PROJECT_SOURCE_DIR}/tests/support/paths.cpp)
 target_include_directories(test_paths PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(test_paths PUBLIC Qt6::Core)
+target_compile_definitions(test_paths INTERFACE INDOUBT_ENGLISH_ONLY)  # base/text.h
 target_compile_definitions(test_paths PRIVATE INDOUBT_SOURCE_DIR="${PROJECT_SOURCE_DIR}" INDOUBT_BIN_DIR="${PROJECT_BINARY_DIR}/bin")
 add_library(test_support STATIC ${PROJECT_SOURCE_DIR}/tests/support/test_main.cpp)
 target_include_directories(test_support PUBLIC ${PROJECT_SOURCE_DIR}/tests)

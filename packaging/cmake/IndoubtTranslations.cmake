@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# indoubt_translations(TARGET): every resources/i18n/indoubt_*.ts goes into TARGET as ":/i18n/indoubt_*.qm", and as it is, like said_*.ts, the
+# indoubt_translations(TARGET): every resources/i18n/indoubt_*.ts goes into TARGET as ":/i18n/indoubt_*.qm", and as it is, like messages_*.ts, the
 # sentences of the backend: Ctrl+K finds a command by its name in either language. The program calls Q_INIT_RESOURCE(indoubt_i18n). `cmake --build ... --target texts` brings both up to date with the sources
 # (resources/docs/internals/translations.md).
 function(indoubt_translations target)
@@ -14,8 +14,8 @@ function(indoubt_translations target)
     list(APPEND files ${made}/${name}.qm)
     string(APPEND list "<file>${name}.qm</file><file alias=\"${name}.ts\">${ts}</file>")
   endforeach()
-  file(GLOB said CONFIGURE_DEPENDS ${i18n}/said_*.ts)
-  foreach(ts ${said})
+  file(GLOB messages CONFIGURE_DEPENDS ${i18n}/messages_*.ts)
+  foreach(ts ${messages})
     get_filename_component(name ${ts} NAME)
     list(APPEND files ${ts})
     string(APPEND list "<file alias=\"${name}\">${ts}</file>")
@@ -33,5 +33,5 @@ function(indoubt_translations target)
   # The same call as in tests/console/translations/i18n_texts_test.cpp: the command line and the daemon speak English only.
   add_custom_target(texts COMMAND Qt6::lupdate -silent ${PROJECT_SOURCE_DIR}/app/console -I ${PROJECT_SOURCE_DIR}/app/console -locations none -no-obsolete
     -source-language en -ts ${languages}
-    COMMAND python3 ${PROJECT_SOURCE_DIR}/packaging/said_texts.py VERBATIM)
+    COMMAND python3 ${PROJECT_SOURCE_DIR}/packaging/message_catalog.py VERBATIM)
 endfunction()

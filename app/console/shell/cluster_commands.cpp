@@ -8,7 +8,7 @@
 #include "feed/text/cause_words.h"
 #include "feed/actions/may_order.h"
 #include "feed/text/reasons.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::shell {
@@ -110,7 +110,7 @@ void ClusterCommands::order(const base::Xid& xid, client::Action action, const Q
     m_context.session->sign(request, reason.toStdString());
     m_context.executor->run(this, feed::reasonText(request.reason), [request](client::OperatorClient& c) { return c.order(request); },
                             [this](const base::Result<client::OrderReply>& answer) {
-                                if (answer.ok()) m_context.navigator->say(feed::said(answer->text));
+                                if (answer.ok()) m_context.navigator->say(feed::localized(answer->text));
                                 else m_context.navigator->say(feed::errorText(answer.error()), true);
                             });
 }

@@ -4,7 +4,7 @@
 #include <QCoreApplication>
 #include <algorithm>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/command_words.h"
 #include "payments/types/type.h"
@@ -34,7 +34,7 @@ widgets::PaletteItem PaymentProvider::itemOf(const view::Transaction& t) const {
     item.detail = QStringLiteral("%1  %2  %3  %4  %5")
                       .arg(t.payment ? feed::amountText(t.payment->amount.minor, t.payment->amount.currency) : QString(), feed::partiesText(t), feed::stateWord(t),
                            t.begun_hlc ? feed::timeText(t.begun_hlc, m_context.session->zone(), feed::Precision::Seconds) : QString(), feed::qs(t.xid.short_text()));
-    if (t.payment && types::type_of(*t.payment) != types::transfer) item.detail.prepend(feed::said(types::title(t.payment->type)) + QStringLiteral("  "));
+    if (t.payment && types::type_of(*t.payment) != types::transfer) item.detail.prepend(feed::localized(types::title(t.payment->type)) + QStringLiteral("  "));
     item.glyph = theme::stateGlyph(feed::stateOf(t));
     return item;
 }

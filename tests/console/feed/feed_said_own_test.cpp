@@ -9,7 +9,7 @@
 #include "console/support/broken_life.h"
 #include "console/support/english_left.h"
 #include "feed/text/reasons.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/said_sentences.h"
 #include "shell/startup/language.h"
 #include "support/paths.h"
@@ -24,8 +24,8 @@ class FeedSaidOwnTest : public QObject {
     Q_OBJECT
 
     static void whole(const std::string& text) {
-        const QStringList left = tests::englishLeft(said(text));
-        QVERIFY2(left.isEmpty(), qPrintable(QString::fromStdString(text) + QStringLiteral("  ->  ") + said(text)));
+        const QStringList left = tests::englishLeft(localized(text));
+        QVERIFY2(left.isEmpty(), qPrintable(QString::fromStdString(text) + QStringLiteral("  ->  ") + localized(text)));
     }
 
   private slots:
@@ -51,7 +51,7 @@ class FeedSaidOwnTest : public QObject {
     void references_names_and_reasons_are_not_translated() {
         QFETCH(QString, english);
         QFETCH(QString, chinese);
-        QCOMPARE(said(english), chinese);
+        QCOMPARE(localized(english), chinese);
     }
 
     void a_reason_is_shown_as_it_was_given_or_in_the_language_of_the_console() {
@@ -68,7 +68,7 @@ class FeedSaidOwnTest : public QObject {
             for (const auto& result : checks::check_all(life.trace, {})) {
                 if (result.holds) continue;
                 ++broken;
-                QVERIFY2(tests::englishLeft(said(result.why)).isEmpty(), qPrintable(QString::fromStdString(result.why) + QStringLiteral("  ->  ") + said(result.why)));
+                QVERIFY2(tests::englishLeft(localized(result.why)).isEmpty(), qPrintable(QString::fromStdString(result.why) + QStringLiteral("  ->  ") + localized(result.why)));
             }
             QVERIFY(broken > 0);
         }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the backend says, said in Chinese: whole sentences, gaps within gaps, and every sentence that random lives of a cluster bring.
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 
 #include <QMap>
 
@@ -26,7 +26,7 @@ class FeedSaidTest : public QObject {
     // text -> what is English in it
     QMap<QString, QString> m_left;
     void hear(const std::string& text) {
-        QString rest = said(text);
+        QString rest = localized(text);
         // A person's own words stay: those of the simulation's operators.
         for (const char* own : {"the customer waits", "the decision was the other way", "the customer has changed his mind", "ana", "ben"}) rest.remove(QLatin1String(own));
         if (const QString words = tests::englishLeft(rest).join(u' '); !words.isEmpty()) m_left.insert(words, QString::fromStdString(text) + QStringLiteral("  ->  ") + rest);
@@ -93,9 +93,9 @@ class FeedSaidTest : public QObject {
     void sentences_are_said_whole() {
         QFETCH(QString, english);
         QFETCH(QString, chinese);
-        QCOMPARE(said(english), chinese);
+        QCOMPARE(localized(english), chinese);
         console::shell::speak(Language::English);
-        QCOMPARE(said(english), english);
+        QCOMPARE(localized(english), english);
     }
 
     // The reason stands in the column beside it.

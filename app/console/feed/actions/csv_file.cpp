@@ -8,7 +8,7 @@
 #include <QTimer>
 #include <atomic>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/export_dialog.h"
 #include "ui/widgets/typed_text.h"
@@ -72,7 +72,7 @@ QProgressDialog* showSaving(QWidget* parent, const std::shared_ptr<Saving>& savi
 }  // namespace
 
 view::CsvLook csvLook(const Context& context) {
-    const auto say = [](const std::string& text) { return widgets::withoutIsolates(said(text)).toStdString(); };
+    const auto say = [](const std::string& text) { return widgets::withoutIsolates(localized(text)).toStdString(); };
     return {clockOf(context.session->zone()), !context.session->unmasked(), say};
 }
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::feed {
@@ -34,7 +34,7 @@ void ManyOrders::LeftOut::add(const std::string& reason, std::size_t count) {
 
 QString ManyOrders::LeftOut::why() const {
     constexpr qsizetype named_most = 5;  // a notice has few lines
-    if (reasons.size() == 1) return said(reasons.front().first);
+    if (reasons.size() == 1) return localized(reasons.front().first);
     const auto with = [](const QString& reason, std::size_t count) {
         return ManyOrders::tr("%1 (%2)", "a reason, for how many").arg(reason, countText(count));
     };
@@ -42,7 +42,7 @@ QString ManyOrders::LeftOut::why() const {
     std::size_t others = 0;
     for (const auto& [reason, count] : reasons) {
         if (all.size() < named_most)
-            all << with(said(reason), count);
+            all << with(localized(reason), count);
         else
             others += count;
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "feed/actions/reports.h"
 
+#include "feed/text/localized.h"
 #include "feed/text/reasons.h"
-#include "feed/text/said.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/typed_text.h"
 

@@ -3,7 +3,7 @@
 
 #include <QCoreApplication>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::feed {
@@ -37,9 +37,9 @@ class Language : public widgets::FilterLanguage {
         if (!verdict.ok) {
             verdict.errorFrom = characters(utf8, error.at);
             verdict.errorLength = std::max(1, characters(utf8, error.at + error.length) - verdict.errorFrom);
-            verdict.message = said(error.message);
+            verdict.message = localized(error.message);
         } else {
-            verdict.remark = said(filter.hint());
+            verdict.remark = localized(filter.hint());
         }
         for (const auto& chip : view::filter_chips(utf8)) {
             const int from = characters(utf8, chip.from);
@@ -56,13 +56,13 @@ class Language : public widgets::FilterLanguage {
         list.replaces = {from, characters(utf8, completion.to) - from};
         const QString title = qs(completion.title);
         const auto colon = title.indexOf(QStringLiteral(": "));
-        list.subject = colon < 0 ? said(title) : title.left(colon + 1);
-        list.hint = colon < 0 ? QString() : said(title.mid(colon + 2));
+        list.subject = colon < 0 ? localized(title) : title.left(colon + 1);
+        list.hint = colon < 0 ? QString() : localized(title.mid(colon + 2));
         // What was typed narrows the list: said beside how many there are in all.
         const std::string open = utf8.substr(0, completion.from) + utf8.substr(std::min(completion.to, utf8.size()));
         list.all = static_cast<int>(std::max(view::complete_filter(open, completion.from, &m_context.feed->view()).candidates.size(), completion.candidates.size()));
         list.noun = nounOf(qs(completion.field));
-        for (const auto& candidate : completion.candidates) list.items.push_back({exact(candidate.text), {}, said(candidate.description), -1});
+        for (const auto& candidate : completion.candidates) list.items.push_back({exact(candidate.text), {}, localized(candidate.description), -1});
         return list;
     }
 
@@ -79,7 +79,7 @@ PaymentFilter compilePaymentFilter(const QString& text, const Context& context) 
     view::FilterError error;
     compiled.ok = view::Filter::parse(text.toStdString(), compiled.filter, error);
     if (!compiled.ok) {
-        compiled.error = said(error.message);
+        compiled.error = localized(error.message);
         return compiled;
     }
     if (compiled.filter.empty()) return compiled;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "feed/filter/row_language.h"
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "view/filter/account_words.h"
 
 namespace indoubt::console::feed {
@@ -21,7 +21,7 @@ class RowLanguage : public widgets::FilterLanguage {
         for (qsizetype to = text.indexOf(u' '); to >= 0 && m_problem(text.left(to).toStdString()) != problem; to = text.indexOf(u' ', from))
             from = to + 1;
         if (from == text.size()) from = 0;
-        return {false, static_cast<int>(from), static_cast<int>(text.size() - from), said(problem), {}, {}};
+        return {false, static_cast<int>(from), static_cast<int>(text.size() - from), localized(problem), {}, {}};
     }
     widgets::CompletionList complete(const QString&, int) const override { return {}; }
 

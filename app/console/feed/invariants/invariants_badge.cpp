@@ -2,7 +2,7 @@
 #include "feed/invariants/invariants_badge.h"
 
 #include "feed/invariants/invariants_sheet.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/theme.h"
@@ -46,7 +46,7 @@ void InvariantsBadge::tell() {
         setGlyph(theme::Glyph::Blocked);
         setText(dated(tr("Broken: %1").arg(name)));
         setTail(summary.broken > 1 && !m_short ? tr("and %1 more").arg(summary.broken - 1) : QString());
-        const QString why = said(summary.first.why);
+        const QString why = localized(summary.first.why);
         setToolTip(why + u'\n' + (summary.first.event ? tr("Press to see the event that broke it.") : tr("Press for the list.")));
         setAccessibleName(dated(tr("Invariant broken: %1. %2").arg(name, why)));
         return;
@@ -59,7 +59,7 @@ void InvariantsBadge::tell() {
     const QString rest = restText(summary);
     setTail(m_short && held > 0 ? QString() : rest);
     const QString whole = held > 0 ? (rest.isEmpty() ? words : listed({words, rest})) : tr("Invariants: %1").arg(rest);
-    const QString except = summary.except.empty() ? QString() : u'\n' + tr("But %1.").arg(said(summary.except));
+    const QString except = summary.except.empty() ? QString() : u'\n' + tr("But %1.").arg(localized(summary.except));
     setToolTip(whole + except + u'\n' + tr("Press for the list."));
     setAccessibleName(dated(whole + except));
 }

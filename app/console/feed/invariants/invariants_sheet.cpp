@@ -7,7 +7,7 @@
 #include <QVBoxLayout>
 
 #include "feed/invariants/invariants_badge.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/cells_model.h"
 #include "ui/widgets/data_table.h"
@@ -64,7 +64,7 @@ QString told(const char* text) { return QCoreApplication::translate("Invariants"
 
 QString invariantName(const std::string& name) {
     const Words* found = wordsOf(name);
-    return found ? told(found->shown) : said(name);
+    return found ? told(found->shown) : localized(name);
 }
 
 QString invariantRule(const std::string& name) {
@@ -73,14 +73,14 @@ QString invariantRule(const std::string& name) {
 }
 
 QString standingText(const checks::CheckResult& result) {
-    if (result.holds && !result.why.empty()) return InvariantsSheet::tr("held, except: %1").arg(said(result.why));
+    if (result.holds && !result.why.empty()) return InvariantsSheet::tr("held, except: %1").arg(localized(result.why));
     const auto untraced = InvariantsSheet::tr("%1 not traced").arg(countText(result.untraced));
     switch (checks::standing_of(result)) {
         case checks::Standing::not_exercised: return InvariantsSheet::tr("not exercised");
         case checks::Standing::not_traced: return untraced;
         case checks::Standing::in_part: return InvariantsSheet::tr("held %1 times, %2").arg(countText(result.checked), untraced);
         case checks::Standing::holds: return result.checked == 1 ? InvariantsSheet::tr("held once") : InvariantsSheet::tr("held %1 times").arg(countText(result.checked));
-        case checks::Standing::broken: return InvariantsSheet::tr("BROKEN: %1").arg(said(result.why));
+        case checks::Standing::broken: return InvariantsSheet::tr("BROKEN: %1").arg(localized(result.why));
     }
     return {};
 }
@@ -119,7 +119,7 @@ void InvariantsSheet::refresh() {
                     : rest.isEmpty()   ? tr("All %1 invariants hold").arg(checks::invariants)
                                        : (summary.holds == 1 ? tr("%1 of %2 invariants holds, %3") : tr("%1 of %2 invariants hold, %3")).arg(summary.holds).arg(checks::invariants).arg(rest));
     QString foot = verdict.payments == 1 ? tr("Judged by what this console knows of one payment.") : tr("Judged by what this console knows of %1 payments.").arg(countText(verdict.payments));
-    if (!summary.except.empty()) foot = InvariantsBadge::tr("But %1.").arg(said(summary.except)) + u' ' + foot;
+    if (!summary.except.empty()) foot = InvariantsBadge::tr("But %1.").arg(localized(summary.except)) + u' ' + foot;
     if (verdict.skipped > 0) foot += u' ' + tr("%1 more were left out: too many came at once.").arg(countText(verdict.skipped));
     foot += u' ' + tr("Not exercised: nothing has happened that could break it. Not traced: messages were sampled out, nothing is said of them.");
     m_foot->setText(foot);

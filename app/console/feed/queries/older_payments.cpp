@@ -7,7 +7,7 @@
 #include <limits>
 
 #include "feed/queries/ask_again.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "view/filter/filter.h"
 #include "view/fold/written_time.h"
@@ -188,7 +188,7 @@ void OlderPayments::take(const base::Result<client::TransactionList>& page) {
         m_missing.clear();
     }
     if (page->indexed_hlc != 0) m_indexedHlc = page->indexed_hlc;
-    if (!page->missing.empty()) m_missing = said(page->missing);
+    if (!page->missing.empty()) m_missing = localized(page->missing);
     m_request.from = page->next;
     const bool end = page->next.empty();
     m_whole = end && m_indexedHlc == 0;

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 
 namespace indoubt::console::feed {
 
@@ -71,7 +71,7 @@ void PastWindow::show(quint64 number, std::size_t cut, bool anew) {
     shown.last = m_about.last;
     shown.fromHlc = m_about.from_hlc;
     shown.untilHlc = m_about.until_hlc;
-    shown.missing = said(m_about.missing);
+    shown.missing = localized(m_about.missing);
     m_show(std::move(shown));
 }
 

@@ -11,7 +11,7 @@
 #include "events/schedule_alert_rule.h"
 #include "feed/text/evidence.h"
 #include "feed/text/fault_words.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "view/fold/cause_text.h"
 #include "view/fold/foreign.h"
 #include "view/fold/obstacles.h"
@@ -23,7 +23,7 @@ namespace indoubt::console::feed {
 namespace {
 
 // Users name their own rules. Only the name of the built-in alert is translated.
-QString ruleTitle(const std::string& rule) { return rule == events::schedule_alert_rule ? said(rule) : qs(rule); }
+QString ruleTitle(const std::string& rule) { return rule == events::schedule_alert_rule ? localized(rule) : qs(rule); }
 
 struct Causes {
     Q_DECLARE_TR_FUNCTIONS(Causes)
@@ -76,11 +76,11 @@ void fillDown(CauseWords& words, const view::View& view, const view::Cause& caus
     words.best = Causes::tr("Best next step: bring %1 back.").arg(id);
     const QString quorum = view.shape() && view.shape()->manages(cause.node) ? tooFewManagers(view) : QString();
     if (!quorum.isEmpty()) words.remark = quorum;
-    if (row && !row->why_not_started.empty()) words.remark = Causes::tr("It did not start: %1.").arg(said(row->why_not_started));
+    if (row && !row->why_not_started.empty()) words.remark = Causes::tr("It did not start: %1.").arg(localized(row->why_not_started));
     words.steps = {{Causes::tr("Restart %1").arg(id), QStringLiteral("node.restart.") + id}};
     if (!view.shape() || !view::has_databases(*view.shape())) return;
     words.best = Causes::tr("Best next step: bring that server back.");  // it is asked again every second
-    if (row) words.remark = said(row->why_down);
+    if (row) words.remark = localized(row->why_down);
     words.steps.clear();
 }
 
@@ -224,7 +224,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
     using Kind = view::Cause::Kind;
     CauseWords words;
     const bool foreign = view::is_foreign(view, cause.node);
-    const QString id = foreign ? said(view::program_name(view, cause)) : qs(cause.node.name()), peer = qs(cause.peer.name());
+    const QString id = foreign ? localized(view::program_name(view, cause)) : qs(cause.node.name()), peer = qs(cause.peer.name());
     const std::int64_t from = cause.mended_hlc ? cause.mended_hlc : cause.since_hlc;
     const view::CauseBegin begin = cause.mended_hlc ? view::CauseBegin::known : view.begin_of(cause);
     const QString since = beginText(begin, timeText(from, session.zone(), Precision::Seconds));
@@ -250,8 +250,8 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
     if (words.allSize.isEmpty()) words.allSize = words.size;
     if (cause.first_due_ns) words.due = Causes::tr("first due %1").arg(dueText(cause.first_due_ns, nowHlc, session.zone()));
     // Its log entry says what the rule read when it began to ring. The rule's own row says what it reads now.
-    const QString read = Causes::tr("%1, at %2", "what an alert rule read, and when").arg(said(cause.said), since);
-    QString sentence = cause.kind == Kind::rule ? ruleTitle(cause.rule) + QStringLiteral(": ") + read : said(view::text(view, cause));
+    const QString read = Causes::tr("%1, at %2", "what an alert rule read, and when").arg(localized(cause.said), since);
+    QString sentence = cause.kind == Kind::rule ? ruleTitle(cause.rule) + QStringLiteral(": ") + read : localized(view::text(view, cause));
     if (!sentence.isEmpty() && cause.kind != Kind::rule) sentence[0] = sentence[0].toUpper();  // a rule's name stays as it was typed
     words.sentence = cause.over() ? Causes::tr("%1, since %2.", "what is over, since when").arg(sentence, since) : Causes::tr("%1 (%2).", "what is wrong, for how long").arg(sentence, begin == view::CauseBegin::not_known ? Causes::tr("not known since when") : words.age);
     words.detail = prospectsText(prospects);
@@ -278,7 +278,7 @@ static CauseWords wordsWith(const view::View& view, const view::Cause& cause, co
             words.best = cause.late ? Causes::tr("Best next step: see what keeps %1 busy.").arg(id) : Causes::tr("Best next step: ask %1 again.").arg(id);
             words.steps = {retry(Causes::tr("Ask %1 again").arg(id))};
             if (cause.said.empty() || !cause.payments.empty()) break;
-            words.size = words.allSize = said(cause.said);  // nobody is stuck, and each payment takes long
+            words.size = words.allSize = localized(cause.said);  // nobody is stuck, and each payment takes long
             words.remark.clear();
             words.steps.clear();
             break;

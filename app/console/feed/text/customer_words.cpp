@@ -4,7 +4,7 @@
 #include <QStringList>
 
 #include "view/advice/customer.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 
 namespace indoubt::console::feed {
 
@@ -14,7 +14,7 @@ QString customerWords(const view::View& view, const view::Transaction& transacti
 
 QString saidToCustomer(const std::vector<std::string>& sentences) {
     QStringList all;
-    for (const std::string& sentence : sentences) all << said(sentence);
+    for (const std::string& sentence : sentences) all << localized(sentence);
     return all.join(u' ');
 }
 

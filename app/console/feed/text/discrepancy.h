@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "view/fold/discrepancy.h"
 
@@ -8,7 +8,7 @@ namespace indoubt::console::feed {
 
 // "120.00 EUR too much"; below zero it is too little.
 inline QString offByText(std::int64_t off, base::Currency currency) {
-    return said(view::off_by(amountText(off < 0 ? -off : off, currency).toStdString(), off > 0));
+    return localized(view::off_by(amountText(off < 0 ? -off : off, currency).toStdString(), off > 0));
 }
 
 }  // namespace indoubt::console::feed

@@ -8,16 +8,16 @@
 #include "events/legacy_notes.h"
 #include "events/notes.h"
 #include "feed/text/customer_words.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::feed {
 
 QString reasonText(const events::NoteFacts& facts, std::string_view reason) {
     if (facts.kind == events::NoteKind::expiry) return factsText(facts.expiry.changed);
-    if (facts.kind == events::NoteKind::rejection) return said(reason);  // the service wrote it
+    if (facts.kind == events::NoteKind::rejection) return localized(reason);  // the service wrote it
     if (facts.kind == events::NoteKind::alert) {
-        const QString read = said(facts.alert.text);
+        const QString read = localized(facts.alert.text);
         return facts.alert.filter.empty() ? read : QCoreApplication::translate("Reasons", "%1; it counts %2").arg(read, qs(facts.alert.filter));
     }
     if (const QString from = qs(facts.previous_owner); facts.kind == events::NoteKind::claim && !from.isEmpty())
@@ -39,14 +39,14 @@ QString reasonText(const events::NoteFacts& facts, std::string_view reason) {
 QString reasonText(std::string_view reason) { return reasonText(events::legacy_facts_of_reason(reason), reason); }
 
 QString actorText(const events::NoteFacts& facts, std::string_view actor) {
-    if (facts.kind == events::NoteKind::expiry) return said(actor);  // the cluster
+    if (facts.kind == events::NoteKind::expiry) return localized(actor);  // the cluster
     return facts.kind == events::NoteKind::alert ? QCoreApplication::translate("Reasons", "rule %1").arg(qs(facts.alert.rule)) : qs(actor);
 }
 
 // As the session says it.
 static QString rightText(const QString& word) {
     const QString text = QCoreApplication::translate("indoubt::console::feed::Session", word.toUtf8().constData());
-    return text == word ? said(word) : text;  // "look only"
+    return text == word ? localized(word) : text;  // "look only"
 }
 
 QString orderText(std::string_view action) {
@@ -57,9 +57,9 @@ QString orderText(std::string_view action) {
         rights != action.npos && (action.starts_with("add person ") || action.starts_with("set person "))) {
         QStringList words;
         for (const QString& word : qs(action.substr(rights + 2)).split(QStringLiteral(", "))) words << rightText(word);
-        return said(qs(action.substr(0, rights + 2)) + listed(words));
+        return localized(qs(action.substr(0, rights + 2)) + listed(words));
     }
-    if (!action.starts_with(pause)) return said(action);
+    if (!action.starts_with(pause)) return localized(action);
     return QCoreApplication::translate("Reasons", "suspend node %1").arg(qs(action.substr(pause.size())));
 }
 
@@ -74,7 +74,7 @@ QString factsText(std::string_view facts) {
                                        [&](const char* words) { return fact.indexOf(QLatin1String(words)) == blank; });
         const bool of_node = blank > 0 && base::NodeId::parse(fact.left(blank).toStdString()).ok() && !whole &&
                              !fact.startsWith(QLatin1String("COMMIT")) && !fact.startsWith(QLatin1String("ABORT"));
-        parts << (of_node ? fact.left(blank + 1) + said(fact.mid(blank + 1)) : said(fact));
+        parts << (of_node ? fact.left(blank + 1) + localized(fact.mid(blank + 1)) : localized(fact));
     }
     return listed(parts);
 }

@@ -38,7 +38,7 @@ static SaidSentences readOnce(const QString& file) {
     return sentences;
 }
 
-SaidSentences saidSentences(const QString& language) { return readOnce(QStringLiteral("said_") + language); }
+SaidSentences saidSentences(const QString& language) { return readOnce(QStringLiteral("messages_") + language); }
 SaidSentences consoleTexts(const QString& language) { return readOnce(QStringLiteral("indoubt_") + language); }
 
 }  // namespace indoubt::console::feed

@@ -23,7 +23,7 @@
 #include "places/desk/request_box.h"
 #include "places/desk/informed_box.h"
 #include "feed/text/reasons.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "places/desk/settle_dialog.h"
 #include "places/desk/together.h"
 #include "ui/theme/metrics.h"
@@ -562,7 +562,7 @@ void AdvicePane::send(const base::Xid& xid, client::Action action, std::optional
             if (reply.ok() && !reply->missed.empty() && m_context.session->databases()) {
                 QStringList left;
                 for (const base::NodeId server : reply->missed) left << qs(server.name());
-                const QString text = tr("Not resolved at %1 (%2).").arg(left.join(QStringLiteral(", ")), feed::said(reply->text));
+                const QString text = tr("Not resolved at %1 (%2).").arg(left.join(QStringLiteral(", ")), feed::localized(reply->text));
                 if (request.xid != m_xid) return sayOf(request.xid, text, true);
                 m_order.reset();
                 showResult(theme::Glyph::Crash, text);
@@ -570,7 +570,7 @@ void AdvicePane::send(const base::Xid& xid, client::Action action, std::optional
                 return;
             }
             if (request.xid != m_xid) {
-                return sayOf(request.xid, reply.ok() ? feed::said(reply->text) : feed::errorText(reply.error()), !reply.ok());
+                return sayOf(request.xid, reply.ok() ? feed::localized(reply->text) : feed::errorText(reply.error()), !reply.ok());
             }
             if (reply.ok()) return follow(request.action, request.branch);
             m_order.reset();
@@ -639,7 +639,7 @@ void AdvicePane::answerRequest(const base::Xid& xid, std::int64_t askedHlc, clie
     m_context.executor->run(
         this, what, [request](client::OperatorClient& c) { return c.order(request); },
         [this, xid, action](const base::Result<client::OrderReply>& reply) {
-            const QString text = reply.ok() ? feed::said(reply->text) : feed::errorText(reply.error());
+            const QString text = reply.ok() ? feed::localized(reply->text) : feed::errorText(reply.error());
             if (xid != m_xid) return sayOf(xid, text, !reply.ok());
             showResult(reply.ok() ? theme::Glyph::Check : theme::Glyph::Crash, text);
             m_resultForces = action == events::OrderKind::approve_request;
@@ -748,7 +748,7 @@ void AdvicePane::readLog(const AdviceAction& action) {
             if (!found.ok())
                 return showResult(theme::Glyph::Crash,
                                   tr("%1's log cannot be read now: %2. What is on its disk nobody can tell until then.")
-                                      .arg(T, feed::said(found.error().message)),
+                                      .arg(T, feed::localized(found.error().message)),
                                   filter);
             const QString read = tr("%1's log, read up to record %2: ").arg(T, feed::countText(found->last));
             if (found->outcome == events::Outcome::none)

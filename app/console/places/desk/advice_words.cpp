@@ -13,7 +13,7 @@
 #include "feed/text/customer_words.h"
 #include "feed/text/evidence.h"
 #include "feed/text/discrepancy.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/queries/vote_time.h"
 #include "view/fold/damage.h"
 #include "view/fold/foreign.h"
@@ -67,7 +67,7 @@ QString namesOf(const std::vector<base::NodeId>& nodes, const QString& between) 
 
 // What a majority can do or has done, as the command line and reports say it.
 QString proofOf(const commit::Advice& advice) {
-    const QString text = feed::said(advice::reason_of(advice));
+    const QString text = feed::localized(advice::reason_of(advice));
     return tr("%1.").arg(text.left(1).toUpper() + text.mid(1));
 }
 
@@ -78,7 +78,7 @@ void fillOutOfReach(AdviceWords& words, const view::View& view, const view::Tran
     words.title = tr("Undetermined");
     words.reason = proofOf(advice);
     words.reason.add(Markup::of(tr("Both endings are possible. <b>How long it has waited is not evidence.</b>")));
-    words.settles = feed::ended(feed::said(advice::settled_by(advice)));
+    words.settles = feed::ended(feed::localized(advice::settled_by(advice)));
     offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
     words.actions << AdviceAction{Act::AskCoordinator, tr("Ask again now"), t.xid.coordinator};
     words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator};
@@ -92,7 +92,7 @@ void fillLost(AdviceWords& words, const view::View& view, const view::Transactio
     words.title = tr("Undetermined");
     words.reason = tr("%1 has lost its records of that time, and no branch that answers knows the decision. Both endings are possible.").arg(T);
     if (advice.would_settle.empty()) words.settles = feed::ended(tr("a person's decision, the same at every branch"));
-    else words.settles = feed::ended(feed::said(advice::settled_by(advice)));
+    else words.settles = feed::ended(feed::localized(advice::settled_by(advice)));
     offerStart(words, view, advice::all_to_start(view, advice), faultsAllowed);
     words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), t.xid.coordinator};
     words.rule = tr("A coordinator without a record proves an abort only if its log is whole. What its customer was told may say how it was decided.");
@@ -141,7 +141,7 @@ void fillAgainst(AdviceWords& words, const view::View& view, const view::Transac
     words.title = tr("Undetermined");
     words.reason = proofOf(advice);
     if (const auto stake = advice::at_stake(t, advice); !stake.empty()) words.reason += Markup::of(tr(" <b>%1 at stake.</b>"), feed::amountsText(stake));
-    words.settles = feed::ended(feed::said(advice::settled_by(advice)));
+    words.settles = feed::ended(feed::localized(advice::settled_by(advice)));
     words.actions << AdviceAction{Act::TellMe, tr("Tell me when it is settled"), T};
     if (advice.ground == Ground::quorum_in_reach || advice.ground == Ground::one_way_left) {
         words.actions << AdviceAction{Act::AskCoordinator, tr("Ask again now"), T};
@@ -174,7 +174,7 @@ void fillOpen(AdviceWords& words, const view::View& view, const view::Transactio
     words.glyph = theme::Glyph::Undetermined;
     words.title = tr("Undetermined");
     words.reason = Markup::of(tr("Nobody we can reach knows, and both endings are possible. Every branch that answers said YES; only %1 may have decided. <b>How long it has waited is not evidence.</b>"), T);
-    words.settles = feed::ended(feed::said(advice::settled_by(advice)));
+    words.settles = feed::ended(feed::localized(advice::settled_by(advice)));
     auto start = advice::all_to_start(view, advice);
     if (start.empty() && !feed::reached(view, t.xid.coordinator)) start.push_back(t.xid.coordinator);
     offerStart(words, view, start, faultsAllowed);
@@ -316,7 +316,7 @@ void fillSettled(AdviceWords& words, const view::View& view, const view::Transac
             words.rule = tr("What was forced is all that there is. Forgetting it takes it off the lists; the log keeps it.");
         } else if (forced) words.reason = tr("What was forced agrees with the decision: no damage. %1").arg(t.forced_open() ? tr("Forget it when it has been compared.") : QString());
         else words.reason = commits ? tr("Every branch says committed. Nothing is left to do.") : tr("No branch has booked anything. Nothing is on hold for this payment.");
-        if (!commits && !t.reason.empty()) words.reason.add(tr("Reason: %1.").arg(feed::said(view::why_aborted(t))));
+        if (!commits && !t.reason.empty()) words.reason.add(tr("Reason: %1.").arg(feed::localized(view::why_aborted(t))));
     }
     for (const auto& branch : t.branches) {
         if (branch.heuristic == events::Heuristic::none || branch.phase == view::BranchPhase::forgotten || view::compensated(t, branch)) continue;

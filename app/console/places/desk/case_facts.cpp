@@ -13,7 +13,7 @@
 #include "events/notes.h"
 #include "events/references.h"
 #include "feed/text/reasons.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "places/timeline/follow_dialog.h"
 #include "view/fold/damage.h"
 #include "view/fold/foreign.h"
@@ -46,7 +46,7 @@ QString readText(const view::View& view, base::NodeId node, const feed::Session&
 // Its log may tell, and that is read elsewhere.
 CellRow foreignRow(const view::Transaction& t) {
     const auto node = t.xid.coordinator;
-    const QString kept = feed::said(advice::kept_where(t));
+    const QString kept = feed::localized(advice::kept_where(t));
     CellRow row;
     if (t.manager_log) {
         const events::ManagerLog& log = *t.manager_log;
@@ -94,7 +94,7 @@ CellRow managerRow(const view::View& view, const view::Transaction& t, const com
             says = within ? Cell{tr("cannot tell"), Tone::Text, Glyph::Undetermined} : Cell{tr("no answer"), Tone::Text, Glyph::Crash};
             record = within ? tr("no decision") : tr("not readable now");
             if (reading.lost) says.text = tr("records lost");
-            else if (within && reading.leans != Outcome::none) says.text = feed::said(commit::word(reading));
+            else if (within && reading.leans != Outcome::none) says.text = feed::localized(commit::word(reading));
             means = reading.lost ? tr("will never know") : within || !t.decided_at.empty() ? tr("does not decide alone") : tr("may have decided");
     }
     const bool muted = !within;
@@ -113,13 +113,13 @@ CellRow branchRow(const view::View& view, const view::Transaction& t, const view
             const bool commits = branch.heuristic == Heuristic::commit;
             says = {branch.damage ? tr("damage") : commits ? tr("forced COMMIT") : tr("forced ROLLBACK"), Tone::Text, branch.damage ? Glyph::Damage : Glyph::Heuristic};
             record = recordText(tr("HEURISTIC"), branch.decided_lsn);
-            means = branch.damage || against ? feed::said(view::meaning::contradicts) : branch.phase == BranchPhase::forgotten ? feed::said(view::meaning::forgotten) : feed::said(view::meaning::no_evidence);
+            means = branch.damage || against ? feed::localized(view::meaning::contradicts) : branch.phase == BranchPhase::forgotten ? feed::localized(view::meaning::forgotten) : feed::localized(view::meaning::no_evidence);
             break;
         }
         case commit::Fact::prepared:
-            says = {feed::said(branch.state()), Tone::Text, Glyph::InDoubt};
+            says = {feed::localized(branch.state()), Tone::Text, Glyph::InDoubt};
             record = branch.stand == view::Branch::Stand::none ? recordText(tr("PREPARED"), branch.prepared_lsn) : qs(branch.state()).toUpper();
-            means = feed::said(view::meaning::prepared);
+            means = feed::localized(view::meaning::prepared);
             break;
         case commit::Fact::committed:
             says = {tr("committed"), Tone::Text, Glyph::Committed};
@@ -133,7 +133,7 @@ CellRow branchRow(const view::View& view, const view::Transaction& t, const view
             break;
         case commit::Fact::refused:
             says = {tr("refused"), Tone::Text, Glyph::VoteNo};
-            record = branch.reason.empty() ? tr("REFUSED") : tr("REFUSED: %1").arg(feed::said(branch.reason));
+            record = branch.reason.empty() ? tr("REFUSED") : tr("REFUSED: %1").arg(feed::localized(branch.reason));
             means = tr("no commit is possible");
             break;
         case commit::Fact::refusing:
@@ -149,12 +149,12 @@ CellRow branchRow(const view::View& view, const view::Transaction& t, const view
         case commit::Fact::nothing:
             says = {branch.waiting ? tr("waits for a lock") : tr("has not voted"), Tone::Text, branch.waiting ? Glyph::Lock : Glyph::VotePending};
             record = tr("none");
-            if (t.open()) means = feed::said(view::meaning::not_voted);
+            if (t.open()) means = feed::localized(view::meaning::not_voted);
             break;
         default:
             says = {tr("no answer"), Tone::Text, Glyph::Crash};
             record = tr("not readable now");
-            means = feed::said(view::meaning::out_of_reach);
+            means = feed::localized(view::meaning::out_of_reach);
     }
     row.cells = {plate(branch.node), text(feed::nodeTitle(view, branch.node)), says, text(record, within ? Tone::Text : Tone::Muted), text(means, Tone::Muted),
                  text(readText(view, branch.node, session), Tone::Muted)};
@@ -201,7 +201,7 @@ QList<CellRow> moneyRows(const view::View& view, const view::Transaction& t, con
         CellRow row;
         Cell name = text(account && !account->holder.empty() ? qs(account->holder) : feed::accountText(leg.account, session));
         name.tail = feed::nodeTitle(view, leg.node);
-        row.cells = {name, text(feed::said(events::word(leg.kind)), Tone::Muted), passed ? text(tr("not booked"), Tone::Muted) : money(leg.signed_minor(), leg.amount.currency),
+        row.cells = {name, text(feed::localized(events::word(leg.kind)), Tone::Muted), passed ? text(tr("not booked"), Tone::Muted) : money(leg.signed_minor(), leg.amount.currency),
                      account ? money(account->posted_minor, account->currency) : text(tr("not known"), Tone::Muted),
                      account ? money(account->held_minor, account->currency, account->held_minor ? Tone::Text : Tone::Muted) : text({})};
         sum += passed ? 0 : leg.signed_minor();
@@ -222,8 +222,8 @@ QList<CellRow> referenceRows(const view::Transaction& t, const feed::Session& se
     };
     if (t.payment && session.databases()) {
         add(tr("its manager's name for it"), qs(t.payment->refs.reference), Tone::Reference);
-        add(tr("made by"), feed::said(advice::made_by(t)));
-        add(tr("its decision is kept"), feed::said(advice::kept_where(t)));
+        add(tr("made by"), feed::localized(advice::made_by(t)));
+        add(tr("its decision is kept"), feed::localized(advice::kept_where(t)));
         add(tr("xid"), qs(t.xid.text()), Tone::Mono);
         return rows;
     }
@@ -232,7 +232,7 @@ QList<CellRow> referenceRows(const view::Transaction& t, const feed::Session& se
     const auto& p = *t.payment;
     add(tr("pain.002 status"), qs(view::iso_text(t)));
     for (const events::ReferenceKind& kind : events::reference_kinds)
-        add(feed::said(kind.title), qs(p.refs.*kind.text),
+        add(feed::localized(kind.title), qs(p.refs.*kind.text),
             kind.text == &events::References::reference ? Tone::Reference : kind.text == &events::References::uetr ? Tone::Mono : Tone::Text);
     add(tr("debtor"), qs(p.debtor.name) + QStringLiteral("  ") + feed::accountText(p.debtor.account, session) + (p.debtor.bic.empty() ? QString() : QStringLiteral("  ") + qs(p.debtor.bic)));
     add(tr("creditor"), qs(p.creditor.name) + QStringLiteral("  ") + feed::accountText(p.creditor.account, session) + (p.creditor.bic.empty() ? QString() : QStringLiteral("  ") + qs(p.creditor.bic)));
@@ -248,7 +248,7 @@ QList<CellRow> eventRows(const std::vector<events::Event>& events, const feed::S
     int number = 0;
     for (const auto& event : events) {
         CellRow row;
-        row.cells = {text(QString::number(++number), Tone::Muted), plate(event.node), text(feed::timeText(event.hlc, session.zone()), Tone::MonoMuted), text(feed::said(events::title(event))), text(event.lsn ? tr("record %1").arg(event.lsn) : QString(), Tone::Muted)};
+        row.cells = {text(QString::number(++number), Tone::Muted), plate(event.node), text(feed::timeText(event.hlc, session.zone()), Tone::MonoMuted), text(feed::localized(events::title(event))), text(event.lsn ? tr("record %1").arg(event.lsn) : QString(), Tone::Muted)};
         rows << row;
     }
     return rows;
@@ -284,7 +284,7 @@ QList<CellRow> historyRows(const std::vector<events::Event>& events, const feed:
         if (invalidated && event.hlc > request->changed_hlc) addExpiry();
         CellRow row;
         row.cells = {text(feed::timeText(event.hlc, session.zone(), feed::Precision::Seconds), Tone::MonoMuted), text(feed::actorText(order->facts, order->actor), Tone::Reference), plate(event.node),
-                     text(refused ? tr("refused: %1").arg(feed::said(note->text)) : feed::orderText(order->action)), text(feed::reasonText(order->facts, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
+                     text(refused ? tr("refused: %1").arg(feed::localized(note->text)) : feed::orderText(order->action)), text(feed::reasonText(order->facts, order->reason) + (order->ticket.empty() ? QString() : QStringLiteral(" (") + qs(order->ticket) + u')') +
                           (order->look_again_ns > 0 ? u' ' + tr("Look again %1.").arg(feed::momentText(order->look_again_ns, event.hlc, session.zone(), feed::Precision::Minutes)) : QString()), Tone::Muted)};
         rows << row;
     }

@@ -28,7 +28,7 @@
 #include "places/desk/together.h"
 #include "places/desk/verdict_delegate.h"
 #include "places/desk/waiting_pane.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
 #include "places/timeline/follow_ups.h"

@@ -8,7 +8,7 @@
 #include <limits>
 
 #include "events/note_facts.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "places/desk/case_pane.h"
 #include "view/filter/order_filter.h"
 

@@ -3,7 +3,7 @@
 
 #include <QLineEdit>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/labels.h"
 #include "view/filter/written_due.h"

@@ -15,7 +15,7 @@
 #include "places/desk/request_box.h"
 #include "places/desk/verdict_delegate.h"
 #include "feed/text/reasons.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/queries/vote_time.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
@@ -162,7 +162,7 @@ void ForceDialog::askUsers() {
     setBusy(true, tr("Reading who has to approve this..."));
     m_context.executor->run(this, {}, [](client::OperatorClient& c) { return c.people(); }, [this](const base::Result<view::Users>& people) {
         if (!people.ok() && people.error().code != base::ErrorCode::unimplemented) {  // an older cluster asks nobody
-            setBusy(true, tr("It cannot be read who has to approve this: %1").arg(feed::said(people.error().message)));
+            setBusy(true, tr("It cannot be read who has to approve this: %1").arg(feed::localized(people.error().message)));
             return QTimer::singleShot(1000, this, &ForceDialog::askUsers);
         }
         if (people.ok()) m_context.session->setUsers(*people);

@@ -3,7 +3,7 @@
 
 #include <QStringList>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/desk/words.h"
 #include "view/fold/forced_outcomes.h"

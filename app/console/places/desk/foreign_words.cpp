@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "feed/text/evidence.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "places/desk/words.h"
 #include "view/advice/foreign.h"
 
@@ -18,7 +18,7 @@ namespace {
 QString saidTogether(const std::vector<std::string>& sentences) {
     QString all;
     for (const std::string& one : sentences) {
-        const QString text = feed::said(one);
+        const QString text = feed::localized(one);
         all += (all.isEmpty() || all.endsWith(u'。') ? QString() : QStringLiteral(" ")) + feed::ended(text.left(1).toUpper() + text.mid(1));
     }
     return all;
@@ -41,7 +41,7 @@ AdviceAction carryOut(const view::View& view, const commit::Advice& advised, boo
 void fillForeign(AdviceWords& words, const view::View& view, const view::Transaction& t, const commit::Advice& advised) {
     const auto known = advice::foreign_advice(view, t);
     const auto manager = t.xid.coordinator;
-    words.title = feed::said(known.title);
+    words.title = feed::localized(known.title);
     words.reason = saidTogether(known.reason);
     words.settles = saidTogether(known.settles);
     const AdviceAction tellMe{Act::TellMe, tr("Tell me when it is settled"), manager};

@@ -9,7 +9,7 @@
 #include <unordered_set>
 
 #include "feed/queries/vote_time.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/desk/words.h"
 #include "ui/theme/fonts.h"
@@ -41,9 +41,9 @@ QString titleOf(const batch::Group& group) {
 }
 
 QString reasonsOf(const batch::Group& group) {
-    if (group.reasons.size() == 1) return feed::said(group.reasons.front().first);
+    if (group.reasons.size() == 1) return feed::localized(group.reasons.front().first);
     QStringList reasons;
-    for (const auto& [reason, count] : group.reasons) reasons << feed::ended(tr("%1: %2").arg(countText(count), feed::said(reason)));
+    for (const auto& [reason, count] : group.reasons) reasons << feed::ended(tr("%1: %2").arg(countText(count), feed::localized(reason)));
     return reasons.join(u' ');
 }
 
@@ -73,7 +73,7 @@ bool isFine(const batch::Outcome& outcome) { return outcome.end == batch::End::d
 
 // The service says "done: delivered to B", and the column beside it says so already.
 QString textOf(const batch::Outcome& outcome) {
-    QString text = feed::said(outcome.text);
+    QString text = feed::localized(outcome.text);
     if (outcome.end != batch::End::done) return text;
     const auto colon = text.indexOf(QRegularExpression(QStringLiteral("[:：]")));
     return colon < 0 ? QString() : text.mid(colon + 1).trimmed();
@@ -259,14 +259,14 @@ QList<widgets::CellRow> paymentRows(const batch::Summary& summary, const std::ve
         if (result != results.end()) {
             const batch::Outcome& outcome = result->second->outcome;
             const bool done = outcome.end == batch::End::done;
-            stands = {byItself(outcome) ? tr("ended by itself") : feed::said(batch::word(outcome.end)),
+            stands = {byItself(outcome) ? tr("ended by itself") : feed::localized(batch::word(outcome.end)),
                       isFine(outcome) ? widgets::Tone::Text : widgets::Tone::Strong};
             why.text = once((done ? "done " : "not ") + outcome.text, [&] { return textOf(outcome); });
         } else if (place != judged.end()) {
             const batch::Group& group = *place->second.group;
             stands.text = titleOf(group);
             const std::string& reason = group.reasons[place->second.member->reason].first;
-            why.text = once(reason, [&] { return beginOf(feed::said(reason)); });
+            why.text = once(reason, [&] { return beginOf(feed::localized(reason)); });
         }
         rows.append({{{reference, widgets::Tone::Reference},
                       {amount ? widgets::amountText(*amount) : QString(), widgets::Tone::Text, theme::Glyph::None, {}, {}, amount},

@@ -8,8 +8,8 @@
 #include <algorithm>
 
 #include "feed/actions/may_order.h"
+#include "feed/text/localized.h"
 #include "feed/text/reasons.h"
-#include "feed/text/said.h"
 #include "feed/text/wording.h"
 #include "places/desk/advice_words.h"
 #include "places/desk/case_facts.h"

@@ -8,7 +8,7 @@
 #include <algorithm>
 
 #include "feed/text/evidence.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
@@ -45,7 +45,7 @@ ServersPane::ServersPane(const feed::Context& context, QWidget* parent) : QWidge
 // Why a server tells nothing, as it was said when it went silent.
 static QString silence(const view::View& view, base::NodeId server) {
     const auto* row = view.node(server);
-    const QString why = row && !row->why_down.empty() ? feed::said(row->why_down) : ServersPane::tr("the server does not answer");
+    const QString why = row && !row->why_down.empty() ? feed::localized(row->why_down) : ServersPane::tr("the server does not answer");
     return ServersPane::tr("%1 What it has prepared stays prepared.").arg(feed::ended(why.left(1).toUpper() + why.mid(1)));
 }
 
@@ -63,7 +63,7 @@ QList<ServersPane::Line> ServersPane::linesOf(const view::Transaction& t, const 
                                   : tr("asked at %1").arg(feed::timeText(there->hlc, m_context.session->zone(), feed::Precision::Seconds));
         lines << Line{Line::Kind::Server, feed::nodeTitle(view, branch.node), prepared ? asked : QString(), qs(branch.node.name())};
         if (!prepared)
-            lines << Line{Line::Kind::Words, tr("state"), feed::said(branch.state()), {}};
+            lines << Line{Line::Kind::Words, tr("state"), feed::localized(branch.state()), {}};
         else if (!reached)
             lines << Line{Line::Kind::Words, tr("state"), silence(view, branch.node), {}};
         else if (there == evidence.end())
@@ -73,8 +73,8 @@ QList<ServersPane::Line> ServersPane::linesOf(const view::Transaction& t, const 
             for (const auto& fact : advice::facts_of(one, t.decision, now - there->hlc)) {
                 using Kind = advice::ServerFact::Kind;
                 lines << Line{fact.kind == Kind::command ? Line::Kind::Command : Line::Kind::Words,
-                              feed::said(fact.name),
-                              fact.kind == Kind::words ? feed::said(fact.text) : qs(fact.text),
+                              feed::localized(fact.name),
+                              fact.kind == Kind::words ? feed::localized(fact.text) : qs(fact.text),
                               {}};
             }
         }

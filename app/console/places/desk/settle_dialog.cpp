@@ -4,7 +4,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::desk {
@@ -29,7 +29,7 @@ SettleDialog::SettleDialog(const feed::Context& context, const base::Xid& xid, e
                 addConsequence(commits ? theme::Glyph::Check : theme::Glyph::Aborted, qs(branch.node.name()),
                                commits ? tr("will keep its changes, and free its locks") : tr("will undo its changes, and free its locks"));
     if (commits && transaction && transaction->manager_log && transaction->decision != outcome)
-        addConsequence(theme::Glyph::Damage, tr("Its manager says otherwise"), feed::said(transaction->reason));
+        addConsequence(theme::Glyph::Damage, tr("Its manager says otherwise"), feed::localized(transaction->reason));
     beginRow();
     auto* reason = addField(tr("Reason: how you know"));
     reason->setObjectName(QStringLiteral("settleReason"));

@@ -6,7 +6,7 @@
 #include "base/reason_code.h"
 #include "events/stake.h"
 #include "feed/text/discrepancy.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "places/desk/case_cells.h"
 #include "places/desk/case_facts.h"
 #include "places/desk/words.h"

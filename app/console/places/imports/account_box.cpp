@@ -8,7 +8,7 @@
 #include <QLineEdit>
 
 #include "base/spelling.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "view/fold/account_choice.h"
 
@@ -70,7 +70,7 @@ void AccountBox::addAccounts(const feed::Context& context, const std::vector<vie
         addItem(QStringLiteral("%1  %2  %3  %4")
                     .arg(qs(row.node.name()), qs(row.holder), feed::accountText(view::full_name(row), *context.session),
                          row.state == events::AccountState::open ? feed::amountText(row.available_minor(), row.currency)
-                                                                 : feed::said(events::word(row.state))),
+                                                                 : feed::localized(events::word(row.state))),
                 i++);
 }
 

@@ -10,7 +10,7 @@
 #include <QVBoxLayout>
 
 #include "feed/actions/may_order.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/imports/file_cells.h"
 #include "places/imports/file_question.h"
@@ -278,7 +278,7 @@ void FilePage::showWarning() {
     // These stay while it is paid and after: the rows below do not jump.
     if (m_run.file() && (ready || m_run.busy() || m_run.stage() == Stage::Done)) {
         for (const auto& remark : m_run.file()->remarks) {
-            QString line = feed::said(remark);
+            QString line = feed::localized(remark);
             if (!line.isEmpty()) line[0] = line[0].toUpper();
             lines << line;
         }

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "feed/text/days.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/imports/file_sort.h"
 #include "ui/widgets/amount.h"
@@ -20,7 +20,9 @@ using widgets::Tone;
 namespace {
 
 // "line 14" of "line 14, PmtInf[1]/CdtTrfTxInf[2]".
-QString placeIn(const workload::PaymentOrder& order) { return feed::said(std::string_view(order.where).substr(0, order.where.find(','))); }
+QString placeIn(const workload::PaymentOrder& order) {
+    return feed::localized(std::string_view(order.where).substr(0, order.where.find(',')));
+}
 
 }  // namespace
 
@@ -131,7 +133,7 @@ QString FileRows::whyText(std::size_t order) const {
         reason.erase(0, last + 2);
     const bool withdrawn = m_run.standing(order) == Standing::Suspected && earlier && !earlier->withdrawn_by.empty();
     QString text = withdrawn ? tr("withdrawn by %1: %2").arg(qs(earlier->withdrawn_by), qs(earlier->withdrawn_reason))  // a person's words
-                             : feed::said(reason.empty() ? remark : reason);
+                             : feed::localized(reason.empty() ? remark : reason);
     const auto& one = m_run.file()->orders[order];
     for (const auto* party : {&one.debtor, &one.creditor})  // masked here, too
         if (!party->account.empty()) text.replace(qs(party->account), feed::accountText(party->account, *m_context.session));
@@ -217,7 +219,7 @@ QVariant FileRows::data(const QModelIndex& index, int role) const {
         case widgets::AmountRole:
             return column == Amount ? QVariant::fromValue(feed::amountOf(m_run.file()->orders[order].amount)) : QVariant();
         case Qt::ToolTipRole:
-            return column == Where ? QVariant(feed::said(m_run.file()->orders[order].where)) : QVariant();
+            return column == Where ? QVariant(feed::localized(m_run.file()->orders[order].where)) : QVariant();
         default:
             return {};
     }

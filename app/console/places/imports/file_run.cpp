@@ -11,7 +11,7 @@
 #include <thread>
 
 #include "client/import/status_report.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "view/queries/iso_status.h"
 

@@ -11,7 +11,7 @@
 #include <QVBoxLayout>
 
 #include "feed/invariants/invariants_badge.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/lab/protocol_page.h"
 #include "places/lab/replay_window.h"
@@ -313,14 +313,14 @@ void ExplorePage::showResult(const base::Result<Exploration>& answer, bool cance
     if (!m_found.violations.empty()) m_verdict->setText(tr("Broken: %1, after %2. %3").arg(feed::invariantName(m_found.violations.front().invariant), feed::counted(m_found.violations.front().steps.size(), tr("1 step"), tr("%1 steps")), counts));
     else if (report.complete) m_verdict->setText(tr("No violation. Complete within this budget: %1").arg(counts));
     else if (cancelled) m_verdict->setText(tr("Cancelled: NOT complete. No violation so far. %1").arg(counts));
-    else m_verdict->setText(tr("No violation so far. NOT complete: %1. %2").arg(feed::said(report.stopped), counts));
+    else m_verdict->setText(tr("No violation so far. NOT complete: %1. %2").arg(feed::localized(report.stopped), counts));
     QStringList remarks;
     if (!m_found.violations.empty())
         if (const QString rule = feed::invariantRule(m_found.violations.front().invariant); !rule.isEmpty()) remarks << tr("What should hold: %1.").arg(rule);
     if (m_found.likely_states > 0) remarks << tr("Found among %1 states along likely ways. A shorter way may exist.").arg(feed::countText(m_found.likely_states));
-    for (const auto& line : m_found.assumptions) remarks << tr("Assumed: %1").arg(feed::said(line));
+    for (const auto& line : m_found.assumptions) remarks << tr("Assumed: %1").arg(feed::localized(line));
     if (m_found.violations.empty())  // the way to one is always told state by state
-        for (const auto& line : m_found.reductions) remarks << tr("Reduced: %1").arg(feed::said(line));
+        for (const auto& line : m_found.reductions) remarks << tr("Reduced: %1").arg(feed::localized(line));
     if (!m_found.classified && m_classify->isChecked() && m_found.violations.empty()) remarks << tr("Who is blocked can be said only once all states are seen.");
     else if (m_found.classified) remarks << feed::counted(m_found.blocked_states, tr("1 state in which somebody is blocked."), tr("%1 states in which somebody is blocked."));
     if (m_found.beyond_states > 0) remarks << tr("%1 more in which somebody's decision takes a ballot above the largest that is begun; whether it comes was not searched.").arg(feed::countText(m_found.beyond_states));
@@ -330,7 +330,7 @@ void ExplorePage::showResult(const base::Result<Exploration>& answer, bool cance
         rows << CellRow{{{kind, widgets::Tone::Text, glyph}, {what}, {feed::countText(count)}}};
     };
     for (const auto& one : m_found.violations) add(theme::Glyph::Damage, tr("violation"), feed::invariantName(one.invariant), one.steps.size());
-    for (const auto& one : m_found.blocking) add(theme::Glyph::Blocked, tr("blocked"), tr("%1, freed by: %2").arg(qs(one.who), feed::said(one.freed_by)), one.states);
+    for (const auto& one : m_found.blocking) add(theme::Glyph::Blocked, tr("blocked"), tr("%1, freed by: %2").arg(qs(one.who), feed::localized(one.freed_by)), one.states);
     m_findings->setRows(rows);
     if (!rows.isEmpty()) m_findingsTable->setCurrentIndex(m_findings->index(0, 0));
     showSteps();
@@ -373,7 +373,7 @@ void ExplorePage::showSteps() {
     const QString why = !one.any || scenario ? QString() : one.steps.empty() ? tr("No way there was found near the beginning.") : QString();
     m_replay->setToolTip(why);
     m_stepsHead->setRemark(!why.isEmpty() ? why : one.shortest ? tr("a shortest one, step by step") : tr("step by step; it may not be the shortest"));
-    for (const auto& step : one.steps) rows << CellRow{{{QString::number(rows.size() + 1)}, {feed::said(step)}}};
+    for (const auto& step : one.steps) rows << CellRow{{{QString::number(rows.size() + 1)}, {feed::localized(step)}}};
     m_steps->setRows(rows);
 }
 

@@ -7,7 +7,7 @@
 #include <QToolTip>
 #include <algorithm>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/theme.h"
@@ -53,7 +53,7 @@ int rowOf(Phase phase) {
 
 }  // namespace
 
-QString phaseWord(Phase phase) { return phase == Phase::none ? PhaseCanvas::tr("no machine") : feed::said(commit::word(phase)); }
+QString phaseWord(Phase phase) { return phase == Phase::none ? PhaseCanvas::tr("no machine") : feed::localized(commit::word(phase)); }
 
 theme::Glyph phaseGlyph(Phase phase) {
     using theme::Glyph;
@@ -175,7 +175,7 @@ void PhaseCanvas::paintLabel(QPainter& painter, std::size_t step, QList<QRectF>&
     const auto& t = theme::tokensOf(this);
     const QPainterPath line = path(m_steps[step]);
     QStringList inputs;
-    for (const auto& input : m_steps[step].inputs) inputs << feed::said(input);
+    for (const auto& input : m_steps[step].inputs) inputs << feed::localized(input);
     const QString number = QString::number(m_first + static_cast<int>(step));
     const QString all = number + u' ' + feed::listed(inputs);
     const QFontMetricsF metrics(painter.font());
@@ -243,7 +243,7 @@ bool PhaseCanvas::event(QEvent* event) {
     for (std::size_t i = 0; i < m_steps.size(); ++i) {
         if (!near.createStroke(path(m_steps[i])).contains(help->pos())) continue;
         QStringList inputs;
-        for (const auto& input : m_steps[i].inputs) inputs << feed::said(input);
+        for (const auto& input : m_steps[i].inputs) inputs << feed::localized(input);
         lines << QStringLiteral("%1  %2 → %3: %4").arg(m_first + static_cast<int>(i)).arg(phaseWord(m_steps[i].from), phaseWord(m_steps[i].to), feed::listed(inputs));
     }
     if (lines.isEmpty()) QToolTip::hideText();

@@ -12,7 +12,7 @@
 #include <QVBoxLayout>
 
 #include "feed/invariants/invariants_badge.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
 #include "ui/theme/theme.h"
@@ -91,7 +91,7 @@ QComboBox* protocolBox(QWidget* parent) {
     auto* box = new WideListBox(parent);
     box->setAccessibleName(ProtocolPage::tr("Commit protocol"));
     box->setMaxVisibleItems(20);
-    for (const auto& one : commit::protocols()) box->addItem(QStringLiteral("%1  %2").arg(qs(one.name), feed::said(one.title)), qs(one.name));
+    for (const auto& one : commit::protocols()) box->addItem(QStringLiteral("%1  %2").arg(qs(one.name), feed::localized(one.title)), qs(one.name));
     const auto tell = [box] { box->setToolTip(box->currentText()); };
     QObject::connect(box, &QComboBox::currentIndexChanged, box, tell);
     tell();
@@ -246,10 +246,10 @@ void ProtocolPage::showProtocol() {
     if (!row) return;
     const auto said = [](const std::vector<std::string_view>& sentences) {
         QStringList list;
-        for (const std::string_view one : sentences) list << feed::said(one);
+        for (const std::string_view one : sentences) list << feed::localized(one);
         return list;
     };
-    m_title->setText(feed::said(row->title));
+    m_title->setText(feed::localized(row->title));
     {  // what several managers are for shows with three of them
         const QSignalBlocker quiet(m_faults);
         m_faults->setValue(row->opens || row->make_group ? 1 : 0);
@@ -260,7 +260,7 @@ void ProtocolPage::showProtocol() {
     m_blocks->setText(said(row->explained.blocks).join(u' '));
     m_found->setText(tr("Looking for it: two branches, one crash, one restart ..."));
     const QString breaks = said(row->explained.breaks).join(u' ');
-    m_breaks->setText(row->assumptions.empty() ? breaks : tr("It rests on this: %1. %2").arg(feed::said(row->assumptions), breaks));
+    m_breaks->setText(row->assumptions.empty() ? breaks : tr("It rests on this: %1. %2").arg(feed::localized(row->assumptions), breaks));
     derive();
     measure();
     lookForBlocking();
@@ -290,7 +290,7 @@ void ProtocolPage::showDiagram(const PhaseDiagram& diagram) {
     for (const bool coordinator : {true, false})
         for (const auto& step : coordinator ? diagram.coordinator : diagram.participant) {
             QStringList inputs;
-            for (const auto& input : step.inputs) inputs << feed::said(input);
+            for (const auto& input : step.inputs) inputs << feed::localized(input);
             rows << CellRow{{{QString::number(rows.size() + 1)},  // as on the arrow
                              {coordinator ? tr("coordinator") : tr("participant")},
                              {phaseWord(step.from), widgets::Tone::Text, phaseGlyph(step.from)},
@@ -311,7 +311,7 @@ void ProtocolPage::compare() {
         if (!one.payments) continue;
         const bool several = one.opens || one.make_group;
         Cell name, formula, here, alone;
-        name.text = feed::said(one.title);
+        name.text = feed::localized(one.title);
         if (qs(one.name) == protocol()) name.glyph = theme::Glyph::Check;
         formula.text = qs(one.declared.formula);
         if (const auto due = commit::cost_due(std::string(one.name), n, several ? f : 0, 0, 0)) here.text = figures(*due);
@@ -345,8 +345,8 @@ void ProtocolPage::showCosts(const base::Result<std::vector<simulation::Measured
     else if (measured->empty()) remark(tr("The table of costs has no row for it."));
     else
         for (const auto& one : *measured) {
-            const QString equal = one.equal ? tr("yes") : one.remark.empty() ? tr("NO") : tr("NO: %1").arg(feed::said(one.remark));
-            rows << CellRow{{{feed::said(one.asked.name)},
+            const QString equal = one.equal ? tr("yes") : one.remark.empty() ? tr("NO") : tr("NO: %1").arg(feed::localized(one.remark));
+            rows << CellRow{{{feed::localized(one.asked.name)},
                              {figures(one.measured)},
                              {figures(one.asked.formula)},
                              {equal, widgets::Tone::Text, one.equal ? theme::Glyph::Check : theme::Glyph::Blocked}}};
@@ -391,7 +391,7 @@ void ProtocolPage::showBlocking(const simulation::explore::Exploration& found, s
     if (found.blocking.empty() && found.beyond_states > 0) return m_found->setText(seen + u' ' + tr("Nobody is blocked there within the ballots that were searched."));
     if (found.blocking.empty()) return m_found->setText(seen + u' ' + tr("Nobody is ever blocked there."));
     QStringList who;
-    for (const auto& one : found.blocking) who << tr("%1 in %2, freed by %3").arg(qs(one.who), feed::counted(one.states, tr("1 state"), tr("%1 states")), feed::said(one.freed_by));
+    for (const auto& one : found.blocking) who << tr("%1 in %2, freed by %3").arg(qs(one.who), feed::counted(one.states, tr("1 state"), tr("%1 states")), feed::localized(one.freed_by));
     m_found->setText(seen + u' ' + tr("Blocked: %1.").arg(who.join(QStringLiteral("; "))));
 }
 

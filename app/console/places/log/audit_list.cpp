@@ -9,8 +9,8 @@
 #include <set>
 
 #include "events/event.h"
+#include "feed/text/localized.h"
 #include "feed/text/reasons.h"
-#include "feed/text/said.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/typed_text.h"
 #include "view/audit/bulk_actions.h"
@@ -63,7 +63,7 @@ view::GivenOrder headOf(const view::BulkAction& press, const view::GivenOrder& f
             .toStdString();
     if (press.results.size() == 1) return head;
     QStringList results;
-    for (const auto& [result, count] : press.results) results << Audit::tr("%1: %2").arg(feed::said(result), feed::countText(count));
+    for (const auto& [result, count] : press.results) results << Audit::tr("%1: %2").arg(feed::localized(result), feed::countText(count));
     head.result = feed::listed(results).toStdString();
     return head;
 }
@@ -207,7 +207,7 @@ AuditColumns auditColumns() {
             {{"ticket", Audit::tr("ticket"), 88}, [](const Order& order, const AuditLook&) { return qs(order.ticket); }},
             {{"node", Audit::tr("node"), 52}, [](const Order& order, const AuditLook&) { return qs(view::node_of(order).name()); }},
             {{"outcome", Audit::tr("outcome"), 120, left, Tone::Muted, false, true},
-             [](const Order& order, const AuditLook&) { return feed::said(view::shown_result(order)); }}};
+             [](const Order& order, const AuditLook&) { return feed::localized(view::shown_result(order)); }}};
 }
 
 view::CsvCells auditHeads() {

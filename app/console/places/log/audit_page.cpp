@@ -8,7 +8,7 @@
 #include <set>
 
 #include "feed/filter/filter_language.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/log/audit_model.h"
 #include "ui/theme/metrics.h"
@@ -30,7 +30,7 @@ constexpr std::size_t exportedAtOnce = 2'000;
 // "the log of A cannot be read; ...": each sentence is known by itself.
 QString saidEach(const QString& text) {
     QStringList sentences = text.split(QStringLiteral("; "), Qt::SkipEmptyParts);
-    for (QString& sentence : sentences) sentence = feed::said(sentence);
+    for (QString& sentence : sentences) sentence = feed::localized(sentence);
     QString all = sentences.join(QStringLiteral("; "));
     if (!all.isEmpty()) all[0] = all[0].toUpper();
     return all;

@@ -7,7 +7,7 @@
 #include "events/replication.h"
 #include "events/visit_payload.h"
 #include "feed/text/reasons.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "view/fold/retries.h"
 #include "view/fold/rejections.h"

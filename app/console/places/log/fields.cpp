@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/log/fields.h"
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "wire/codec.h"
 #include "wire/inspect.h"
@@ -14,7 +14,7 @@ Recorded recorded(const events::Event& event) {
     out.bytes = QByteArray(bytes.data(), static_cast<qsizetype>(bytes.size()));
     const auto fields = wire::inspect_event(bytes);
     if (!fields) {
-        out.problem = feed::said(fields.error().message);
+        out.problem = feed::localized(fields.error().message);
         return out;
     }
     using feed::qs;

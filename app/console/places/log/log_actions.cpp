@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "client/api/find_events.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/log/fact_view.h"
 #include "places/log/log_filter_bar.h"
@@ -98,7 +98,7 @@ feed::CsvTable LogActions::asTable() const {
             });
         if (!missing) return missing.error();
         QStringList sentences;
-        for (const std::string& sentence : *missing) sentences << feed::said(sentence);
+        for (const std::string& sentence : *missing) sentences << feed::localized(sentence);
         return sentences.join(QStringLiteral("; "));
     };
     return {view::event_heads(), rows};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "places/log/log_query.h"
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "view/filter/written_limit.h"
 
@@ -65,7 +65,7 @@ void LogQuery::refilter(bool periodic) {
     view::FilterError error;
     const std::string text = fullText().toStdString();
     view::Filter compiled;
-    if (!view::Filter::parse(text, compiled, error)) return emit invalid(feed::said(error.message));
+    if (!view::Filter::parse(text, compiled, error)) return emit invalid(feed::localized(error.message));
     m_filter = compiled;
     m_history.setFilter(m_filter, m_text, periodic);
     if (m_filter.empty()) {

@@ -7,7 +7,7 @@
 
 #include "feed/queries/ask_again.h"
 #include "feed/stream/feed.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "view/store/history.h"
 
@@ -155,7 +155,7 @@ void OlderEvents::take(const base::Result<Stretch>& stretch) {
     if (m_payments.use_count() > 1) m_payments = std::make_shared<PaymentsByXid>(*m_payments);
     for (const auto& [xid, payment] : stretch->payments) m_payments->emplace(xid, payment);
     if (std::exchange(m_fromTop, false)) m_missing.clear();
-    if (!stretch->missing.empty()) m_missing = feed::said(stretch->missing);
+    if (!stretch->missing.empty()) m_missing = feed::localized(stretch->missing);
     m_before = stretch->from_hlc;
     if (m_gap != 0 && (m_before <= m_gap || stretch->first)) {
         m_whole = m_then == 0;

@@ -7,7 +7,7 @@
 #include <QVBoxLayout>
 
 #include "feed/actions/may_order.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/money/account_dialogs.h"
 #include "ui/theme/metrics.h"
@@ -24,7 +24,7 @@ QString settingsText(const view::AccountRow& row) {
     line.alone = false;  // a switch tells that
     if (line == events::AccountLine{line.account, line.holder, line.currency, line.posted_minor, line.limit_minor}) return {};
     QStringList parts;
-    for (const QString& part : qs(view::settings_words(line)).split(QStringLiteral("; "))) parts << feed::said(part);
+    for (const QString& part : qs(view::settings_words(line)).split(QStringLiteral("; "))) parts << feed::localized(part);
     return feed::listed(parts);
 }
 

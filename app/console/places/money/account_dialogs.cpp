@@ -8,7 +8,7 @@
 
 #include "base/written_amount.h"
 #include "client/api/close_account.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/imports/account_box.h"
 #include "ui/widgets/labels.h"
@@ -116,7 +116,7 @@ void ChangeAccountDialog::review() {
     const auto settings = wanted();
     if (!settings) {
         m_consequence->setText({});
-        return setBlockedWhy(feed::said(settings.error().message));
+        return setBlockedWhy(feed::localized(settings.error().message));
     }
     const auto amount = [this](std::int64_t minor) { return feed::amountText(minor, m_row.currency); };
     const view::AccountRow after = [&] {

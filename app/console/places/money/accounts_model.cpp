@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/money/account_bar.h"
 #include "view/fold/account_choice.h"
@@ -78,7 +78,7 @@ static theme::Glyph stateSign(const view::AccountRow& row) {
 
 // Nothing is available of an account that pays nobody: its state stands there.
 static QString availableText(const view::AccountRow& row) {
-    if (row.state != events::AccountState::open) return feed::said(events::word(row.state));
+    if (row.state != events::AccountState::open) return feed::localized(events::word(row.state));
     return events::has_floor(row.kind) ? feed::amountText(row.available_minor(), row.currency) : AccountsModel::tr("any amount");
 }
 

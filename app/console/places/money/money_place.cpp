@@ -17,7 +17,7 @@
 #include "feed/text/discrepancy.h"
 #include "feed/filter/row_language.h"
 #include "feed/text/reasons.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/money/account_bar.h"
 #include "places/money/account_changes.h"
@@ -449,7 +449,7 @@ constexpr std::size_t shown_first = 1000, shown_ahead = 50, shown_step = 1000;  
 Line changeLine(const view::GivenOrder& change, const feed::Context& context) {
     Line line;
     line.key = QString::number(change.hlc) + u' ' + QString::number(change.lsn);
-    QStringList words{feed::said(change.action)};
+    QStringList words{feed::localized(change.action)};
     if (!change.reason.empty()) words << qs(change.reason);
     line.cells = {{feed::timeText(change.hlc, context.session->zone(), feed::Precision::Seconds),
                    Tone::MonoMuted,

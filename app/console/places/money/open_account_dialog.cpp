@@ -9,7 +9,7 @@
 #include "base/account_number.h"
 #include "base/written_amount.h"
 #include "client/api/open_account.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/segmented_control.h"
@@ -84,7 +84,7 @@ base::Result<events::AccountLine> OpenAccountDialog::wanted() const {
 void OpenAccountDialog::review() {
     if (!m_dayLimit) return;  // the fields are still being made
     const auto line = wanted();
-    setBlockedWhy(line ? QString() : feed::said(line.error().message));
+    setBlockedWhy(line ? QString() : feed::localized(line.error().message));
 }
 
 void OpenAccountDialog::carryOut() {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "events/clearing_leg.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/metrics.h"

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "feed/text/days.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/amount.h"
 #include "ui/widgets/roles.h"
@@ -89,7 +89,7 @@ ScheduledList listScheduled(const view::View& view, const std::string& filter, s
     list.filtered = !filter.empty();
     const auto wanted = view::ScheduledFilter::parse(filter);
     if (!wanted) {
-        list.problem = feed::said(wanted.error().message);
+        list.problem = feed::localized(wanted.error().message);
         return list;
     }
     view::FilterContext about;
@@ -236,7 +236,7 @@ ScheduledRows::Columns ScheduledRows::describe() const {
     const auto remark = [](const Row& row) {
         if (!row.over) return qs(row.payment()->refs.file);
         if (row.end() == events::ParkedEnd::started) return tr("begun on %1").arg(feed::dayText(row.due()));
-        const QString who = qs(row.actor()), why = feed::said(row.reason());
+        const QString who = qs(row.actor()), why = feed::localized(row.reason());
         return who.isEmpty() ? why : why.isEmpty() ? who : tr("%1: %2", "a person, and their reason").arg(who, why);
     };
     return {{{"state", tr("state"), 116}, [](const Row& row) { return scheduledWord(row.end()); }},

@@ -8,7 +8,7 @@
 #include <algorithm>
 
 #include "base/written_amount.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/dialog_frame.h"
 #include "ui/widgets/labels.h"
@@ -124,7 +124,7 @@ void SettlementActs::askAmount(widgets::DialogFrame* box, const Question& questi
         const auto minor = typed();
         QString why;
         if (!minor)
-            why = feed::said(minor.error().message);
+            why = feed::localized(minor.error().message);
         else if (*minor < 0 || (*minor == 0 && !bound && !field->text().isEmpty()))
             why = tr("Write an amount, such as 50000.00");
         else if (question.most_minor != 0 && *minor > question.most_minor)
@@ -284,7 +284,7 @@ void SettlementActs::tell(const client::SettleOrder& wanted, const client::Settl
             QStringList who;
             for (const auto& bank : payment.lacking) who << title(bank.bank);
             m_context.navigator->say(who.isEmpty() || payment.covers
-                                         ? tr("Nothing moved: %1").arg(feed::ended(feed::said(payment.text)))
+                                         ? tr("Nothing moved: %1").arg(feed::ended(feed::localized(payment.text)))
                                          : tr("Nothing moved, for %1 cannot pay.").arg(who.join(QStringLiteral(", "))),
                                      true);
         } else if (payment.covers) {

@@ -5,7 +5,7 @@
 
 #include "events/notes.h"
 #include "feed/text/reasons.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/log/facts.h"
 #include "places/timeline/axis.h"
@@ -132,7 +132,7 @@ QString EventsModel::onDisk(int row) const {
         case EventKind::ask:
         case EventKind::fault_on:
         case EventKind::vote:
-            return e.note() ? feed::said(e.note()->text) : QString();
+            return e.note() ? feed::localized(e.note()->text) : QString();
         case EventKind::order:
             return e.note() && e.note()->order ? feed::reasonText(e.note()->order->facts, events::as_given(*e.note()->order).reason) : QString();
         default:
@@ -145,7 +145,7 @@ QString EventsModel::title(const events::Event& e) const {
     if (e.kind == EventKind::crash && e.topic() == events::NoteTopic::injected_crash)
         return qs(e.note()->detail()).section(QStringLiteral(" at "), 0, 0);
     // Which votes it rests on stands beside it.
-    if (e.kind == EventKind::decide && e.note() && e.note()->outcome == events::Outcome::commit) return feed::said(qs(events::title(e)).section(QLatin1Char(':'), 0, 0));
+    if (e.kind == EventKind::decide && e.note() && e.note()->outcome == events::Outcome::commit) return feed::localized(qs(events::title(e)).section(QLatin1Char(':'), 0, 0));
     return log::titleText(e);
 }
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "base/written_amount.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "payments/types/request_limits.h"
 #include "payments/types/words.h"
@@ -20,14 +20,14 @@ namespace indoubt::console::timeline {
 using feed::qs;
 
 QString doneText(const events::Payment& payment) {
-    const QString done =
-        QStringLiteral("%1 %2").arg(feed::said(types::done_word(payment)), feed::amountText(payment.amount.minor, payment.amount.currency));
+    const QString done = QStringLiteral("%1 %2").arg(feed::localized(types::done_word(payment)),
+                                                     feed::amountText(payment.amount.minor, payment.amount.currency));
     return payment.reason_code.empty() ? done : QStringLiteral("%1 (%2)").arg(done, qs(payment.reason_code));
 }
 
 QString reasonCodeText(const std::string& code) {
     const std::string words = types::reason_words(code);
-    return words.empty() ? qs(code) : feed::listed({qs(code), feed::said(words)});
+    return words.empty() ? qs(code) : feed::listed({qs(code), feed::localized(words)});
 }
 
 // The one code that has these words, else what was typed. Four letters that could be a code are one.
@@ -46,7 +46,8 @@ static std::int64_t leftFor(const types::Type& type, const client::ChainedPaymen
 
 FollowDialog::FollowDialog(const feed::Context& context, client::ChainedPayment before, types::Type type, QWidget* parent)
     : DialogFrame(context.session->environment(), context.session->cluster(),
-                  QStringLiteral("%1: %2").arg(feed::said(types::title(type.name)), feed::referenceText(before.payment->refs)), parent),
+                  QStringLiteral("%1: %2").arg(feed::localized(types::title(type.name)), feed::referenceText(before.payment->refs)),
+                  parent),
       m_context(context),
       m_before(std::move(before)),
       m_type(std::move(type)) {
@@ -72,7 +73,7 @@ FollowDialog::FollowDialog(const feed::Context& context, client::ChainedPayment 
     m_words = addWords({});
     m_words->setObjectName(QStringLiteral("follow.fees"));
     setSafeButton(tr("Cancel"));
-    setActButton(feed::said(types::title(m_type.name)), false);
+    setActButton(feed::localized(types::title(m_type.name)), false);
     for (QLineEdit* field : {m_amount, m_code})
         if (field) connect(field, &QLineEdit::textChanged, this, &FollowDialog::review);
     connect(this, &DialogFrame::acted, this, &FollowDialog::carryOut);
@@ -119,7 +120,7 @@ void FollowDialog::review() {
     m_legs->showLegs({});
     m_words->setText(QStringLiteral(" "));  // its line stays
     const auto payment = wanted();
-    if (!payment) return setBlockedWhy(feed::said(payment.error().message), m_amount);
+    if (!payment) return setBlockedWhy(feed::localized(payment.error().message), m_amount);
     const base::Currency currency = payment->amount.currency;
     if (payment->amount.minor <= 0) return setBlockedWhy(tr("The amount must be more than nothing."), m_amount);
     if (payment->amount.minor > leftFor(m_type, m_before))
@@ -151,7 +152,7 @@ void FollowDialog::carryOut() {
             setBusy(false);
             emit answered();
             if (!answer.ok()) return setBlockedWhy(feed::errorText(answer.error()));
-            if (answer->outcome == events::Outcome::abort) return setBlockedWhy(feed::said(answer->text));
+            if (answer->outcome == events::Outcome::abort) return setBlockedWhy(feed::localized(answer->text));
             if (answer->duplicate) m_context.navigator->say(tr("The same payment had just been made. Nothing was paid a second time."));
             m_context.selection->selectPayment(answer->xid);
             accept();

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "feed/actions/may_order.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "payments/types/type.h"
 #include "payments/types/words.h"
@@ -256,7 +256,7 @@ void FollowUps::showButtons() {
         for (const auto& offer : offered) {
             // Here the customer pays: that must not read like what gives them money.
             const bool undoes = offer.first == m_xid && offer.second == "return" && payment->payment->type == "refund";
-            const QString words = undoes ? tr("Take this refund back") : feed::said(types::title(offer.second));
+            const QString words = undoes ? tr("Take this refund back") : feed::localized(types::title(offer.second));
             auto* button = widgets::secondaryButton(words, m_buttons, true);
             button->setObjectName(QStringLiteral("follow.") + qs(offer.second));
             connect(button, &QPushButton::clicked, this, [this, offer] {
@@ -282,7 +282,7 @@ void FollowUps::goOn(const base::Xid& xid, const std::string& type) {
         [this, xid, type](const base::Result<Chain>& chain) {
             if (!chain) return m_context.navigator->say(feed::errorText(chain.error()), true);
             if (const auto* before = toContinue(*chain, xid, type)) return begin(*before, type);
-            m_context.navigator->say(tr("%1: that cannot follow this payment now.").arg(feed::said(types::title(type))));
+            m_context.navigator->say(tr("%1: that cannot follow this payment now.").arg(feed::localized(types::title(type))));
         });
 }
 

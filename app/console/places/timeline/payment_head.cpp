@@ -4,7 +4,7 @@
 #include <QPainter>
 
 #include "feed/invariants/invariants_badge.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/glyphs.h"
 #include "ui/theme/theme.h"

@@ -5,7 +5,7 @@
 #include <map>
 
 #include "events/clearing_leg.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/log/facts.h"
 #include "view/fold/foreign.h"
@@ -77,7 +77,7 @@ bool isDrawn(const events::Event& e) {
 SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& model, bool down, bool databases) {
     SceneLane out;
     out.id = qs(lane.node.name());
-    out.name = feed::said(lane.title);
+    out.name = feed::localized(lane.title);
     out.muted = down;
     if (lane.node == view::own_node) {
         out.role = Words::tr("keeps the decisions");
@@ -93,7 +93,7 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
             out.word = Words::tr("no answer");
         }
     } else if (lane.role == view::LaneRole::manager) {  // has no branch, casts no vote
-        out.role = feed::said(view::word(lane.role));
+        out.role = feed::localized(view::word(lane.role));
         if (down) out.word = Words::tr("no answer");
     } else if (databases) {
         // What was done against the decision stays done, whatever is written down later.
@@ -101,7 +101,7 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
         const bool over = lane.heuristic != events::Heuristic::none || lane.outcome != events::Outcome::none;
         out.role = !over ? Words::tr("has it prepared") : commits ? Words::tr("has committed") : Words::tr("has rolled back");
     } else {
-        out.role = feed::said(view::word(lane.role));
+        out.role = feed::localized(view::word(lane.role));
         if (!lane.amount.currency.empty())
             out.amount = qs(base::decimal_text(lane.amount.minor, lane.amount.currency.minor_digits(), true));
         switch (lane.vote) {
@@ -156,7 +156,7 @@ void addStretches(const view::TimelineModel& model, Scene& scene) {
                  i < scene.events.size() && scene.events[i].hlcNs <= gap.from_hlc && joins; ++i) {
                 joins = inVain(i);
                 if (again[i] >= 0 && model.messages[static_cast<std::size_t>(again[i])].kind != events::MessageKind::undecided)
-                    last = feed::said(model.messages[static_cast<std::size_t>(again[i])].label).replace(QLatin1String(" x"), QStringLiteral(" ×"));
+                    last = feed::localized(model.messages[static_cast<std::size_t>(again[i])].label).replace(QLatin1String(" x"), QStringLiteral(" ×"));
             }
         if (!joins || last.isEmpty()) {
             scene.stretches.push_back({gap.from_hlc, gap.to_hlc, feed::ageText(gap.to_hlc - gap.from_hlc), {}});
@@ -216,11 +216,11 @@ void addSpans(const view::TimelineModel& model, Scene& scene, bool databases) {
                 break;
             case view::BandKind::heuristic:
                 span.kind = SceneSpan::Kind::Heuristic;
-                span.text = feed::said(band.label);
+                span.text = feed::localized(band.label);
                 break;
             case view::BandKind::damage:
                 span.kind = SceneSpan::Kind::Damage;
-                span.text = feed::said(band.label);
+                span.text = feed::localized(band.label);
                 break;
         }
         scene.spans.push_back(std::move(span));
@@ -252,7 +252,7 @@ void addMarks(const view::TimelineModel& model, Scene& scene) {
     const auto laneId = [&](int lane) { return lane >= 0 ? scene.lanes[static_cast<std::size_t>(lane)].id : QString(); };
     for (const view::TimelineMark& mark : model.marks) {
         if (mark.event < 0) continue;
-        QString text = feed::said(mark.label);
+        QString text = feed::localized(mark.label);
         switch (mark.kind) {
             case view::MarkKind::decide:
                 scene.marks.push_back({SceneMark::Kind::Decide, mark.event, laneId(mark.lane) + QLatin1Char(' ') + text});
@@ -363,7 +363,7 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
         out.from = m.from;
         out.to = m.to;
         out.kind = strokeOf(m.kind);
-        out.text = feed::said(m.label).replace(QLatin1String(" x"), QStringLiteral(" ×"));
+        out.text = feed::localized(m.label).replace(QLatin1String(" x"), QStringLiteral(" ×"));
         out.repeat = m.repeat;
         out.lost = m.fate == view::MessageFate::lost && m.held < 0;  // what was held back got as far as its recipient
         out.arrive = out.lost ? m.dropped : m.received;
@@ -374,7 +374,7 @@ std::shared_ptr<Scene> buildScene(const view::TimelineModel& model, const feed::
         scene->messages.push_back(out);
         for (const int arrives : m.again) {  // a copy, which may decide more than the first
             out.arrive = arrives;
-            out.text = Words::tr("%1 again").arg(feed::said(m.label));
+            out.text = Words::tr("%1 again").arg(feed::localized(m.label));
             out.repeat = true;
             out.lost = false;
             scene->messages.push_back(out);

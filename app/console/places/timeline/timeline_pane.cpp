@@ -9,7 +9,7 @@
 
 #include "feed/text/customer_words.h"
 #include "feed/invariants/invariants_badge.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/log/event_inspector.h"
 #include "ui/theme/metrics.h"
@@ -39,7 +39,7 @@ QString legsText(const events::Payment& payment) {
     for (const events::Leg& leg : payment.legs) {
         if (leg.amount.currency != payment.amount.currency) return {};
         if (leg.kind != events::LegKind::credit && leg.kind != events::LegKind::fee) continue;
-        gives << QStringLiteral("%1 %2").arg(qs(base::decimal_text(leg.amount.minor, leg.amount.currency.minor_digits(), true)), feed::said(events::word(leg.kind)));
+        gives << QStringLiteral("%1 %2").arg(qs(base::decimal_text(leg.amount.minor, leg.amount.currency.minor_digits(), true)), feed::localized(events::word(leg.kind)));
         given += leg.amount.minor;
     }
     if (gives.size() < 2 || given != payment.amount.minor) return {};
@@ -70,7 +70,7 @@ PaymentHeadText headTextOf(const view::Transaction& tx, const view::TimelineMode
     text.xid = qs(tx.xid.short_text());
     if (pays || !payment) text.protocol = protocolWords(tx.protocol, true);
     // "Committed" alone would pass an authorisation off as paid.
-    if (payment && types::type_of(*payment) != types::transfer) text.protocol.prepend(feed::said(types::title(payment->type)) + QStringLiteral("  ·  "));
+    if (payment && types::type_of(*payment) != types::transfer) text.protocol.prepend(feed::localized(types::title(payment->type)) + QStringLiteral("  ·  "));
     return text;
 }
 
@@ -81,7 +81,7 @@ Cost costOf(const view::TimelineModel& model) {
     cost.messages = {static_cast<int>(c.messages), static_cast<int>(c.messages_due), static_cast<int>(c.extra_messages)};
     cost.forced = {static_cast<int>(c.forced_writes), static_cast<int>(c.forced_writes_due), static_cast<int>(c.extra_forced)};
     cost.delays = {static_cast<int>(c.delays), static_cast<int>(c.delays_due), 0};
-    for (const auto& [name, count] : c.extra) cost.beyond << (count == 1 ? feed::said(name) : QStringLiteral("%1 %2").arg(count).arg(feed::said(name)));
+    for (const auto& [name, count] : c.extra) cost.beyond << (count == 1 ? feed::localized(name) : QStringLiteral("%1 %2").arg(count).arg(feed::localized(name)));
     return cost;
 }
 

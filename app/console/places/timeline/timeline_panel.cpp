@@ -12,7 +12,7 @@
 #include <QVBoxLayout>
 #include <cmath>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/log/facts.h"
 #include "ui/theme/fonts.h"
@@ -230,7 +230,7 @@ QString TimelinePanel::countsText() const {
         else
             text += tr("      %1 stretches folded").arg(lengths.size());
     }
-    if (m_canvas->axisKind() == AxisKind::Clock && !model.skew_note.empty()) text += QStringLiteral("      ") + feed::said(model.skew_note);
+    if (m_canvas->axisKind() == AxisKind::Clock && !model.skew_note.empty()) text += QStringLiteral("      ") + feed::localized(model.skew_note);
     return text;
 }
 

@@ -9,7 +9,7 @@
 #include <QVBoxLayout>
 
 #include "feed/actions/may_order.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/watch/rule_words.h"
 #include "ui/theme/metrics.h"
@@ -200,7 +200,7 @@ void ChannelsPane::test(qsizetype place) {
         [this, place](const base::Result<std::string>& answer) {
             m_lines[place].busy = false;
             const QString at = feed::timeText(m_context.feed->liveHlc(), m_context.session->zone(), feed::Precision::Seconds);
-            say(place, answer.ok() ? tr("%1: %2", "when a test was sent, and what came of it").arg(at, feed::said(*answer))
+            say(place, answer.ok() ? tr("%1: %2", "when a test was sent, and what came of it").arg(at, feed::localized(*answer))
                                    : tr("%1: it did not arrive. %2").arg(at, feed::errorText(answer.error())));
             showActions();
         });

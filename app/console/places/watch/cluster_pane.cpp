@@ -10,7 +10,7 @@
 #include "engine/commit/declared.h"
 #include "feed/invariants/invariants_badge.h"
 #include "feed/stream/nodes_shown.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/session/steady.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
@@ -129,7 +129,7 @@ void ClusterPane::tellBroken() {
     const auto& first = m_invariants->verdict().summary.first;
     if (first.name == m_toldBroken) return;
     m_toldBroken = first.name;
-    if (!first.name.empty()) m_context.navigator->say(tr("Invariant broken: %1. %2").arg(feed::invariantName(first.name), feed::said(first.why)), true);
+    if (!first.name.empty()) m_context.navigator->say(tr("Invariant broken: %1. %2").arg(feed::invariantName(first.name), feed::localized(first.why)), true);
 }
 
 void ClusterPane::ask() {
@@ -190,7 +190,7 @@ void ClusterPane::refresh() {
         MapNode node;
         node.node = row.node;
         node.id = qs(row.node.name());
-        node.name = row.coordinator && row.title.empty() ? tr("Coordinator") : row.title.empty() ? node.id : feed::said(row.title);
+        node.name = row.coordinator && row.title.empty() ? tr("Coordinator") : row.title.empty() ? node.id : feed::localized(row.title);
         node.coordinator = row.coordinator;
         node.leads = managers > 1 && row.node == leader;
         node.state = lost || partly ? view::NodeState::unknown : row.state;

@@ -7,7 +7,7 @@
 #include "base/limits.h"
 #include "feed/filter/cause_filter.h"
 #include "feed/text/cause_words.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "view/fold/cause_text.h"
 #include "view/queries/waited.h"

@@ -2,7 +2,7 @@
 #include "places/watch/payments_columns.h"
 
 #include "feed/text/cause_words.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "payments/types/type.h"
 #include "payments/types/words.h"
@@ -51,7 +51,7 @@ PaymentsModel::Columns referenceColumns() {
             return cell.payment.payment ? qs(cell.payment.payment->refs.*member) : QString();
         };
         columns << widgets::TextColumn<Cell>{
-            {kind.id.data(), feed::said(kind.title), width, Qt::AlignLeft, isUetr ? Tone::MonoMuted : Tone::Text, true}, text};
+            {kind.id.data(), feed::localized(kind.title), width, Qt::AlignLeft, isUetr ? Tone::MonoMuted : Tone::Text, true}, text};
     }
     return columns;
 }
@@ -70,11 +70,11 @@ PaymentsModel::Columns PaymentsModel::describe() {
     const auto parties = [](const Cell& cell) {  // the payments of a chain share their reference
         const auto& payment = cell.payment.payment;
         if (!payment || types::type_of(*payment) == types::transfer) return feed::partiesText(cell.payment);
-        return tr("%1: %2").arg(feed::said(types::title(payment->type)), feed::partiesText(cell.payment));
+        return tr("%1: %2").arg(feed::localized(types::title(payment->type)), feed::partiesText(cell.payment));
     };
     const auto last = [](const Cell& cell) {
         return cell.byCause ? feed::adviceWord(cell.context.feed->view(), cell.payment, cell.context.session->actor())
-                            : feed::said(cell.payment.last_event);
+                            : feed::localized(cell.payment.last_event);
     };
     const auto amount = ordered([](const P& p, const Cell&) { return feed::amountText(p.amount.minor, p.amount.currency); });
     const auto held = ordered([](const P& p, const Cell& cell) { return feed::amountText(cell.payment.held_minor(), p.amount.currency); });

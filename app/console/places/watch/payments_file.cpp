@@ -7,7 +7,7 @@
 #include <unordered_set>
 
 #include "feed/queries/older_payments.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::watch {
@@ -59,7 +59,7 @@ feed::CsvTable paymentsTable(const feed::Context& context, const Predicate& matc
                 if (payment && (shown.last_hlc() == 0 || payment->begun_hlc <= shown.last_hlc()) &&
                     shown.index_of(payment->xid) == view::View::npos && written.insert(payment->xid).second)
                     add(view::payment_cells(*payment, look));
-            if (const QString words = feed::said(page->missing); !words.isEmpty() && !missing.contains(words)) missing << words;
+            if (const QString words = feed::localized(page->missing); !words.isEmpty() && !missing.contains(words)) missing << words;
             if (indexed == 0) indexed = page->indexed_hlc;
             request.from = page->next;
             if (page->next.empty()) break;

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "feed/text/cause_words.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/watch/payments_columns.h"
 #include "view/fold/foreign.h"
@@ -537,7 +537,7 @@ QVariant PaymentsModel::cell(const view::Transaction& t, int column, int role) c
         case Qt::TextAlignmentRole: return alignment(column);
         case Qt::ToolTipRole:
             if (column == XidColumn) return qs(t.xid.text());
-            if (column == LastEvent && !t.reason.empty()) return feed::said(view::why_aborted(t));
+            if (column == LastEvent && !t.reason.empty()) return feed::localized(view::why_aborted(t));
             if (column == Parties && t.payment) return QStringLiteral("%1 → %2").arg(feed::accountText(t.payment->debtor.account, *m_context.session), feed::accountText(t.payment->creditor.account, *m_context.session));
             return {};
         case widgets::ToneRole: return int(column == Due && isSoon(t, feed.nowHlc()) ? Tone::Reference : m_columns[column].tone);

@@ -22,7 +22,7 @@
 #include "feed/queries/payments_begun.h"
 #include "feed/stream/nodes_shown.h"
 #include "feed/text/cause_words.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
 #include "view/fold/obstacles.h"
@@ -541,7 +541,7 @@ QString PaymentsPane::whatMayFollow() const {
     QStringList set;
     if (!m_context.feed->isPast())
         for (const view::FaultRow& fault : view::faults_at(m_context.feed->view(), m_filter.section(u':', 1).toStdString()))
-            set << feed::said(fault.rule);
+            set << feed::localized(fault.rule);
     return set.isEmpty() ? tr("\"Clear\" shows all payments.")
                          : tr("Payments may get stuck again: %1 is still set.").arg(feed::listed(set));
 }

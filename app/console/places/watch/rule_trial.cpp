@@ -6,7 +6,7 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cells_model.h"
@@ -134,7 +134,7 @@ void RuleTrial::show(const base::Result<client::RuleTrial>& answer) {
                                          : tr("It would have rung %1 times since %2.").arg(feed::countText(answer->count), since);
     words += u' ' + feed::counted(answer->payments, tr("It counts 1 payment of that time."), tr("It counts %1 payments of that time."));
     if (answer->count > answer->alerts.size()) words += u' ' + tr("The last %1 are listed.").arg(answer->alerts.size());
-    if (!answer->missing.empty()) words += u' ' + feed::said(answer->missing);
+    if (!answer->missing.empty()) words += u' ' + feed::localized(answer->missing);
     m_answer->setText(words);
     m_alerts.assign(answer->alerts.rbegin(), answer->alerts.rend());  // the newest on top, as in every list
     QList<widgets::CellRow> rows;
@@ -143,7 +143,7 @@ void RuleTrial::show(const base::Result<client::RuleTrial>& answer) {
             lasted{alert.until_hlc == 0 ? tr("still", "it rings") : feed::ageText(alert.until_hlc - alert.from_hlc)};
         began.number = alert.from_hlc;
         lasted.number = (alert.until_hlc == 0 ? now : alert.until_hlc) - alert.from_hlc;
-        rows << widgets::CellRow{{began, lasted, {feed::said(alert.text)}}, widgets::RowTint::None, QString::number(alert.from_hlc)};
+        rows << widgets::CellRow{{began, lasted, {feed::localized(alert.text)}}, widgets::RowTint::None, QString::number(alert.from_hlc)};
     }
     m_rows->setRows(rows);
     m_table->setVisible(!rows.isEmpty());

@@ -8,7 +8,7 @@
 
 #include "alerts/rules/suggested.h"
 #include "feed/actions/may_order.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/watch/channels_pane.h"
 #include "places/watch/rule_editor.h"
@@ -129,7 +129,7 @@ void RulesPage::take(const base::Result<client::RuleList>& answer) {
     if (answer.ok()) {
         m_list = *answer;
         if (m_chosen.empty() && !m_list->rules.empty()) m_chosen = m_list->rules.front().rule.name;
-        m_channels->setChannels(m_list->channels, feed::said(m_list->trouble));
+        m_channels->setChannels(m_list->channels, feed::localized(m_list->trouble));
         m_editor->setKept(*m_list);
     }
     showList();
@@ -158,7 +158,7 @@ void RulesPage::showList() {
                                        {},
                                        {},
                                        since},
-                                      {feed::said(says)},
+                                      {feed::localized(says)},
                                       {limitText(rule)},
                                       {rule.filter.empty() ? tr("all", "payments") : feed::qs(rule.filter),
                                        rule.filter.empty() ? widgets::Tone::Muted : widgets::Tone::Mono},

@@ -5,7 +5,7 @@
 #include <QPushButton>
 
 #include "feed/actions/may_order.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "places/watch/rule_words.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/labels.h"
@@ -37,7 +37,7 @@ void SuggestedRules::offer(const std::vector<rules::Rule>& rules) {
         button->setObjectName(QStringLiteral("suggested.") + QString::fromStdString(rule.when).section(u'>', 0, 0));
         m_line->insertWidget(m_line->count() - 1, button);
         m_buttons << button;
-        rule.name = feed::said(rule.name).toStdString();
+        rule.name = feed::localized(rule.name).toStdString();
         connect(button, &QPushButton::clicked, this, [this, rule] { emit chosen(rule); });
     }
     setVisible(!rules.empty());

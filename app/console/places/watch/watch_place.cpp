@@ -11,7 +11,7 @@
 #include "feed/filter/cause_filter.h"
 #include "feed/text/cause_words.h"
 #include "feed/actions/may_order.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "places/imports/file_page.h"
 #include "places/imports/file_run.h"
 #include "ui/theme/metrics.h"

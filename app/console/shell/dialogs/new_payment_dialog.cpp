@@ -13,7 +13,7 @@
 #include "base/written_amount.h"
 #include "engine/commit/machine.h"
 #include "feed/text/days.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "places/imports/account_box.h"
 #include "shell/dialogs/day_field.h"
@@ -100,7 +100,7 @@ NewPaymentDialog::NewPaymentDialog(const feed::Context& context, const events::P
     m_type = new QComboBox(this);
     m_type->setObjectName(QStringLiteral("newPayment.type"));
     m_type->setAccessibleName(tr("Type of payment"));
-    m_type->addItem(feed::said(types::title("transfer")));
+    m_type->addItem(feed::localized(types::title("transfer")));
     m_from = new imports::AccountBox(tr("From account"), this);
     m_from->setObjectName(QStringLiteral("newPayment.from"));
     m_to = new imports::AccountBox(tr("To account"), this);
@@ -274,12 +274,12 @@ NewPaymentDialog::Accounts NewPaymentDialog::accounts() const {
 void NewPaymentDialog::fillProtocols() {
     QString own = qs(m_usual.name);
     for (const auto& one : commit::protocols())
-        if (one.name == m_usual.name) own = feed::said(one.title);
+        if (one.name == m_usual.name) own = feed::localized(one.title);
     if (m_usual.cooperative) own += tr(", branches ask each other");
     m_protocol->addItem(tr("as the cluster: %1").arg(own), QString());
     for (const auto& one : commit::protocols()) {
         if (!one.payments || one.make_group || one.name == m_usual.name) continue;
-        m_protocol->addItem(QStringLiteral("%1  (%2)").arg(feed::said(one.title), qs(std::string(one.name))), qs(std::string(one.name)));
+        m_protocol->addItem(QStringLiteral("%1  (%2)").arg(feed::localized(one.title), qs(std::string(one.name))), qs(std::string(one.name)));
     }
 }
 
@@ -290,7 +290,7 @@ void NewPaymentDialog::askTypes() {
         for (const auto& type : *known) {
             if (!type.after.empty() || (type.name == "transfer" && !type.loaded)) continue;
             m_types.push_back(type);
-            m_type->addItem(feed::said(types::title(type.name)), qs(type.name));
+            m_type->addItem(feed::localized(types::title(type.name)), qs(type.name));
             m_type->setItemData(m_type->count() - 1, qs(type.line), Qt::ToolTipRole);
         }
     });
@@ -331,7 +331,7 @@ QString NewPaymentDialog::warning(const PaymentDraft& draft) const {
     using State = events::AccountState;
     const auto* other = type();
     const auto stopped = [](const view::AccountRow& row) {
-        return tr("The account of %1 is marked \"%2\": the participant will probably refuse.").arg(qs(row.holder), feed::said(events::word(row.state)));
+        return tr("The account of %1 is marked \"%2\": the participant will probably refuse.").arg(qs(row.holder), feed::localized(events::word(row.state)));
     };
     const auto takesNothing = [](const view::AccountRow& row) { return row.state != State::open && row.state != State::no_payments_out; };
     if (!m_from->isHidden() && draft.from.state != State::open) return stopped(draft.from);
@@ -374,7 +374,7 @@ void NewPaymentDialog::review() {
         if (text.empty()) return;
         const auto amount = base::typed_amount(text, draft.from.currency);
         if (amount.ok()) minor = amount->minor;
-        else if (problem.isEmpty()) problem = tr("%1: %2").arg(what, feed::said(amount.error().message));
+        else if (problem.isEmpty()) problem = tr("%1: %2").arg(what, feed::localized(amount.error().message));
     };
     if (other && !other->asks_payer) draft.from.currency = draft.to.currency;
     read(m_amount, draft.amountMinor, tr("Amount"));
@@ -418,7 +418,7 @@ void NewPaymentDialog::review() {
     else if (problem.isEmpty() && draft.day.empty() && (!other || other->asks_payer) && events::has_floor(draft.from.kind) && draft.amountMinor > draft.from.available_minor())
         m_problem->setText(tr("%1 has %2 available: the participant will probably refuse.").arg(qs(draft.from.holder), feed::amountText(draft.from.available_minor(), currency)));
     else m_problem->setText(problem);
-    if (!m_busy) m_pay->setText(!draft.day.empty() ? tr("Keep until %1").arg(feed::dayShort(draft.day)) : other ? widgets::buttonText(feed::said(types::title(other->name))) : tr("Pay"));
+    if (!m_busy) m_pay->setText(!draft.day.empty() ? tr("Keep until %1").arg(feed::dayShort(draft.day)) : other ? widgets::buttonText(feed::localized(types::title(other->name))) : tr("Pay"));
     m_pay->setEnabled(problem.isEmpty() && !m_busy);
     m_pay->setProperty("payment", QVariant());
     if (payment.ok() && problem.isEmpty()) m_pay->setProperty("payment", QVariant::fromValue(std::make_shared<events::Payment>(*payment)));

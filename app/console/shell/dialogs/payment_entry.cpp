@@ -3,7 +3,7 @@
 
 #include <QTimer>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/frame/action_notice.h"
 #include "shell/frame/place_stack.h"
@@ -44,7 +44,7 @@ void PaymentEntry::reportOutcome(const base::Xid& xid) {
         if (!t || (t->open() && t->decision != events::Outcome::abort && !stuck)) return;
         disconnect(m_context.feed, nullptr, waiting, nullptr);
         waiting->deleteLater();
-        const QString reference = feed::referenceText(*t), why = feed::said(view::why_aborted(*t));
+        const QString reference = feed::referenceText(*t), why = feed::localized(view::why_aborted(*t));
         if (t->decision == events::Outcome::abort || t->state == view::PaymentState::aborted)
             report(why.isEmpty() ? tr("%1 was aborted.").arg(reference) : tr("%1 was aborted: %2.").arg(reference, why),
                    theme::Glyph::Aborted);

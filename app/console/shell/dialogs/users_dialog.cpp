@@ -10,7 +10,7 @@
 
 #include "base/written_amount.h"
 #include "feed/actions/may_order.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "ui/theme/metrics.h"
 #include "ui/widgets/cells_model.h"
@@ -113,7 +113,7 @@ void UsersDialog::review() {
     if (!off.isEmpty()) return setBlockedWhy(off);
     const auto wanted = typed();
     const bool known = base::Currency::parse(m_currency->text().trimmed().toUpper().toStdString()).ok();
-    if (!wanted) return setBlockedWhy(feed::said(wanted.error().message), known ? m_amount : m_currency);
+    if (!wanted) return setBlockedWhy(feed::localized(wanted.error().message), known ? m_amount : m_currency);
     const auto& limits = m_context.session->people().second_above;
     const bool holds = wanted->minor < 0
                            ? std::none_of(limits.begin(), limits.end(), [&](const auto& one) { return one.currency == wanted->currency; })

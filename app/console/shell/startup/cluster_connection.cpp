@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "feed/queries/vote_time.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/startup/start_page.h"
 #include "view/fold/foreign.h"
@@ -103,7 +103,7 @@ void ClusterConnection::nameCluster() {
     const auto& info = m_host->info();
     m_parts.session.setEndsWithWindow(bundled());
     feed::setVoteTime(m_parts.session, info.prepare_timeout_ms);
-    m_parts.session.setCluster(environmentOf(info.shape.environment), feed::said(info.shape.name), info.faults_allowed);
+    m_parts.session.setCluster(environmentOf(info.shape.environment), feed::localized(info.shape.name), info.faults_allowed);
 }
 
 void ClusterConnection::attach() {

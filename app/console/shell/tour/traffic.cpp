@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "feed/actions/may_order.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "client/load/traffic_run.h"
 
@@ -33,9 +33,9 @@ Traffic::Traffic(const feed::Context& context, QObject* parent) : QObject(parent
     connect(context.feed, &feed::Feed::secondPassed, this, [this] {
         if (!m_run) return;
         const auto counts = m_run->counts();
-        if (!counts.problem.empty() && !m_saidProblem) m_context.navigator->say(tr("Traffic: %1").arg(feed::said(counts.problem)), true);
+        if (!counts.problem.empty() && !m_saidProblem) m_context.navigator->say(tr("Traffic: %1").arg(feed::localized(counts.problem)), true);
         m_saidProblem = !counts.problem.empty();
-        if (!counts.held_up.empty() && !m_saidHeldUp) m_context.navigator->say(tr("Traffic: %1. Watch says what keeps them.").arg(feed::said(counts.held_up)), true);
+        if (!counts.held_up.empty() && !m_saidHeldUp) m_context.navigator->say(tr("Traffic: %1. Watch says what keeps them.").arg(feed::localized(counts.held_up)), true);
         m_saidHeldUp = !counts.held_up.empty();
         if (m_run->finished()) {
             m_context.navigator->say(tr("The traffic is done: %1 committed, %2 aborted.").arg(feed::countText(counts.committed), feed::countText(counts.aborted)));

@@ -10,7 +10,7 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "ui/widgets/labels.h"
 #include "xa/databases/address.h"
 #include "xa/databases/attaching.h"
@@ -150,9 +150,9 @@ void AttachDialog::attach() {
     if (wanted == m_allTheSame) return keep(wanted);
     m_allTheSame = {};
     auto attached = Attached::read(Attached::file());
-    if (!attached) return say(feed::said(attached.error().message), false);
+    if (!attached) return say(feed::localized(attached.error().message), false);
     const auto others = attached->servers();
-    if (const auto added = attached->add(wanted); !added) return say(feed::said(added.error().message), false);
+    if (const auto added = attached->add(wanted); !added) return say(feed::localized(added.error().message), false);
     // Without one the server is asked again at once, too: a file may have it by now, or it was typed before.
     if (const auto typed = m_password->text().toStdString(); typed.empty())
         TypedPasswords::here().try_again(wanted.uri);
@@ -172,7 +172,7 @@ void AttachDialog::judge(const AttachedServer& server, const databases::Candidat
         m_form->labelForField(m_password)->show();
         m_password->setFocus();
         m_password->selectAll();
-        const QString why = feed::said(found.asked.look.error().message);
+        const QString why = feed::localized(found.asked.look.error().message);
         if (!m_password->text().isEmpty()) return say(tr("The server does not take this password: %1").arg(why), false);
         return say(tr("%1. Type it here: this window keeps it in memory alone, and asks again when you open it the next time.")
                        .arg(why.left(1).toUpper() + why.mid(1)),
@@ -183,8 +183,8 @@ void AttachDialog::judge(const AttachedServer& server, const databases::Candidat
             tr("This server is attached already, as %1. All its databases are shown there.").arg(QString::fromStdString(found.same_as)),
             false);
     QStringList flaws;
-    if (!found.asked.look) flaws << tr("It does not answer: %1").arg(feed::said(found.asked.look.error().message));
-    for (const auto& remark : found.remarks) flaws << feed::said(remark);
+    if (!found.asked.look) flaws << tr("It does not answer: %1").arg(feed::localized(found.asked.look.error().message));
+    for (const auto& remark : found.remarks) flaws << feed::localized(remark);
     if (flaws.isEmpty()) return keep(server);
     m_allTheSame = server;
     say(flaws.join(u'\n'), false);
@@ -192,9 +192,9 @@ void AttachDialog::judge(const AttachedServer& server, const databases::Candidat
 
 void AttachDialog::keep(const AttachedServer& server) {
     auto attached = Attached::read(Attached::file());
-    if (!attached) return say(feed::said(attached.error().message), false);
-    if (const auto added = attached->add(server); !added) return say(feed::said(added.error().message), false);
-    if (const auto written = attached->write(); !written) return say(feed::said(written.error().message), false);
+    if (!attached) return say(feed::localized(attached.error().message), false);
+    if (const auto added = attached->add(server); !added) return say(feed::localized(added.error().message), false);
+    if (const auto written = attached->write(); !written) return say(feed::localized(written.error().message), false);
     m_environment = QString::fromStdString(server.environment);
     accept();
 }
@@ -207,9 +207,9 @@ void AttachDialog::practise() {
         QMetaObject::invokeMethod(
             this,
             [this, started] {
-                if (!*started) return say(feed::said(started->error().message), false);
+                if (!*started) return say(feed::localized(started->error().message), false);
                 m_practice = std::move(**started);
-                if (const auto listed = m_practice->list(); !listed) return say(feed::said(listed.error().message), false);
+                if (const auto listed = m_practice->list(); !listed) return say(feed::localized(listed.error().message), false);
                 m_environment = QStringLiteral("drill");
                 accept();
             },

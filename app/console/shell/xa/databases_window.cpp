@@ -8,7 +8,7 @@
 #include <QStandardPaths>
 #include <algorithm>
 
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "shell/xa/attach_dialog.h"
 #include "ui/widgets/typed_text.h"
 #include "xa/databases/decisions.h"
@@ -83,7 +83,7 @@ void DatabasesWindow::look() {
     for (const auto& wanted : TypedPasswords::here().wanted())
         for (const auto& server : m_shown)
             if (server.uri == wanted.uri && !m_notNow.contains(QString::fromStdString(wanted.uri)))
-                return ask(server, QString::fromStdString(wanted.whose), feed::said(wanted.refused));
+                return ask(server, QString::fromStdString(wanted.whose), feed::localized(wanted.refused));
 }
 
 void DatabasesWindow::ask(const AttachedServer& server, const QString& whose, const QString& refused) {
@@ -122,10 +122,10 @@ QString DatabasesWindow::readDecisions(QWidget* window) {
     const QString directory = QFileDialog::getExistingDirectory(window, tr("Where does the transaction manager keep its decisions?"));
     if (directory.isEmpty()) return {};
     auto all = Attached::read(Attached::file());
-    if (!all) return feed::said(all.error().message);
-    if (const auto found = databases::Decisions::read(directory.toStdString()); !found) return feed::said(found.error().message);
+    if (!all) return feed::localized(all.error().message);
+    if (const auto found = databases::Decisions::read(directory.toStdString()); !found) return feed::localized(found.error().message);
     all->add_decisions(directory.toStdString());
-    if (const auto written = all->write(); !written) return feed::said(written.error().message);
+    if (const auto written = all->write(); !written) return feed::localized(written.error().message);
     return tr("These decisions are read from now on. What is decided shows within seconds.");
 }
 
@@ -148,10 +148,10 @@ QString DatabasesWindow::detach(QWidget* window) {
     if (!chosen) return {};
     const std::string called = name.section(u',', 0, 0).toStdString();
     auto all = Attached::read(Attached::file());
-    if (!all) return feed::said(all.error().message);
+    if (!all) return feed::localized(all.error().message);
     const auto before = all->servers();
-    if (const auto removed = all->remove(called); !removed) return feed::said(removed.error().message);
-    if (const auto written = all->write(); !written) return feed::said(written.error().message);
+    if (const auto removed = all->remove(called); !removed) return feed::localized(removed.error().message);
+    if (const auto written = all->write(); !written) return feed::localized(written.error().message);
     for (const auto& server : before)
         if (server.name == called) TypedPasswords::here().forget(server.uri);
     m_reported = attached();

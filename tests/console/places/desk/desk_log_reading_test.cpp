@@ -7,7 +7,7 @@
 #include "console/feed/feed_support.h"
 #include "places/desk/advice_pane.h"
 #include "places/desk/log_reading.h"
-#include "feed/text/said.h"
+#include "feed/text/localized.h"
 #include "shell/startup/language.h"
 #include "support/test_main.h"
 
@@ -48,7 +48,7 @@ class DeskLogReadingTest : public QObject {
         // In another language it is said so, too: the reason is composed by the cluster.
         console::shell::speak(console::shell::Language::Chinese);
         const auto english = qScopeGuard([] { console::shell::speak(console::shell::Language::English); });
-        QCOMPARE(tests::englishLeft(console::feed::said(down.error().message)), QStringList());
+        QCOMPARE(tests::englishLeft(console::feed::localized(down.error().message)), QStringList());
 
         const auto none = console::desk::findDecision(client, base::NodeId::of("A"), stuck, 1);
         QVERIFY(none.ok());
