@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/text.h"
+
 namespace indoubt::channels {
 
 namespace {
@@ -62,7 +64,7 @@ base::Result<> Notifier::send(rules::ChannelKind channel, const Message& message
     return base::Ok{};
 }
 
-base::Result<std::string> Notifier::test(rules::ChannelKind channel, const Message& message) {
+base::Result<Text> Notifier::test(rules::ChannelKind channel, const Message& message) {
     rules::ChannelSettings settings;
     {
         std::lock_guard lock(m_mutex);
@@ -85,7 +87,7 @@ base::Result<std::string> Notifier::test(rules::ChannelKind channel, const Messa
     return std::string();
 }
 
-std::string Notifier::trouble() const {
+Text Notifier::trouble() const {
     std::lock_guard lock(m_mutex);
     std::string all;
     for (const auto& [channel, text] : m_trouble)

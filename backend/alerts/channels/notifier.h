@@ -12,6 +12,7 @@
 
 #include "alerts/channels/send.h"
 #include "base/periodic_task.h"
+#include "base/text.h"
 
 namespace indoubt::channels {
 
@@ -30,9 +31,9 @@ class Notifier {
     // Queues the message on these channels, and drops the rule's pending messages on all channels.
     void dispatch(const Message& message, const std::vector<rules::ChannelKind>& channels);
     // Sends once, blocking, and describes the result.
-    base::Result<std::string> test(rules::ChannelKind channel, const Message& message);
+    base::Result<Text> test(rules::ChannelKind channel, const Message& message);
     // Describes the failure of each channel whose last attempt failed. Empty if there is none.
-    std::string trouble() const;
+    Text trouble() const;
 
     static constexpr int tries_when_over = 15;  // attempts to report a resolved alert, about an hour
 
@@ -57,7 +58,7 @@ class Notifier {
     rules::ChannelSettings m_settings;
     std::uint64_t m_count = 0;
     std::map<rules::ChannelKind, Jobs> m_waiting;
-    std::map<rules::ChannelKind, std::string> m_trouble;  // each channel's last error, cleared by a success
+    std::map<rules::ChannelKind, Text> m_trouble;  // each channel's last error, cleared by a success
     std::map<rules::ChannelKind, base::PeriodicTask> m_senders;
 };
 

@@ -6,6 +6,7 @@
 
 #include "base/check.h"
 #include "base/duration_text.h"
+#include "base/text.h"
 
 namespace indoubt::rules {
 
@@ -178,7 +179,7 @@ std::uint64_t Gauge::excess() const {
     return 0;
 }
 
-std::string Gauge::reading() const {
+Text Gauge::reading() const {
     const std::string span = base::exact_duration_text(m_rule.within_s * ns_of_second), payments = count_text(m_span.payments),
                       share = share_text(m_span.hits, m_span.payments);
     const bool none = m_span.payments == 0;
@@ -207,7 +208,7 @@ std::string Gauge::reading() const {
 }
 
 // This text stands in the log and beside the alert for as long as it rings. An age would be wrong a second later.
-std::string Gauge::firing_reason() const {
+Text Gauge::firing_reason() const {
     return m_limit.measure == Measure::age ? "a payment is open for longer than " + more_than_text(m_limit) : reading();
 }
 

@@ -11,6 +11,7 @@
 #include <unordered_map>
 
 #include "alerts/rules/rule.h"
+#include "base/text.h"
 #include "view/filter/filter.h"
 
 namespace indoubt::rules {
@@ -40,8 +41,8 @@ class Gauge {
         bool firing = true;         // false: it is over
         std::int64_t since_ns = 0;  // since when it rings or rang: with the rule's name, which alert
         std::int64_t at_ns = 0;
-        std::string text;   // why it begins, in words that stay true while it rings; at the end, what the gauge reads now
-        std::string worst;  // at the end: the most that it read
+        Text text;   // why it begins, in words that stay true while it rings; at the end, what the gauge reads now
+        Text worst;  // at the end: the most that it read
     };
     using Tell = std::function<void(const Turn&)>;
     // Everything that ended before `watermark_ns` has been taken. Judges each second up to there.
@@ -50,8 +51,8 @@ class Gauge {
     // It rang before this process began, or before the stretch of logs that is read.
     void resume(std::int64_t since_ns) { m_since_ns = since_ns; }
     std::int64_t firing_since_ns() const { return m_since_ns; }  // 0: it does not
-    std::string reading() const;                                 // in words
-    const std::string& worst() const { return m_worst_text; }    // the most that it has read while it rings; empty: it does not
+    Text reading() const;                                        // in words
+    const Text& worst() const { return m_worst_text; }           // the most that it has read while it rings; empty: it does not
     std::uint64_t counted() const { return m_counted; }          // payments that matched and ended since it judges
 
   private:
@@ -81,7 +82,7 @@ class Gauge {
     void judge(std::int64_t second, const Tell& tell);
     bool passes() const;
     std::uint64_t excess() const;  // how bad it is, to know the worst
-    std::string firing_reason() const;
+    Text firing_reason() const;
 
     Rule m_rule;
     Limit m_limit;
@@ -95,7 +96,7 @@ class Gauge {
     std::set<std::pair<std::int64_t, base::Xid>> m_closing;  // of them, by the second in which they ended: open until that is judged
     std::int64_t m_since_ns = 0, m_well_since = 0;           // well: the second; 0: it is not
     std::uint64_t m_counted = 0, m_worst = 0;
-    std::string m_worst_text;
+    Text m_worst_text;
 };
 
 }  // namespace indoubt::rules

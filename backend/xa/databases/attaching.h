@@ -4,14 +4,15 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "xa/databases/survey.h"
 
 namespace indoubt::databases {
 
 struct Candidate {
     Surveyed asked;
-    std::string same_as;               // this very server is attached already, by that name; empty: it is a new one
-    std::vector<std::string> remarks;  // in words: it is a replica, rights or settings are missing
+    std::string same_as;        // this very server is attached already, by that name; empty: it is a new one
+    std::vector<Text> remarks;  // in words: it is a replica, rights or settings are missing
 };
 // `password` is asked for the new server alone.
 Candidate try_out(const AttachedServer& server, const std::vector<AttachedServer>& attached, const Password& password = {});

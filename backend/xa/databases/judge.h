@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "xa/databases/decisions.h"
 #include "xa/databases/global.h"
 
@@ -13,9 +14,9 @@ namespace indoubt::databases {
 
 // Where a manager writes its decision down, in words.
 struct Keeping {
-    std::string where;      // "in its object store, as the file ..."
-    std::string absent;     // what it means that nothing stands there
-    std::string by_itself;  // when the manager settles the branch without anybody's help; empty: it does not
+    Text where;      // "in its object store, as the file ..."
+    Text absent;     // what it means that nothing stands there
+    Text by_itself;  // when the manager settles the branch without anybody's help; empty: it does not
 };
 Keeping keeping(const Maker& maker);
 // "ana with payroll from 10.0.0.7". Nobody here knows whether a manager still runs, but a session that is connected is a sign of it.
@@ -29,7 +30,7 @@ struct Judgement {
         leave_alone  // a machinery settles it by itself
     } sure = Sure::unknown;
     std::optional<Resolution> resolution = {};
-    std::string why;
+    Text why;
     bool conflict = false;   // decisions are known, and they contradict each other
     std::string place = {};  // the log that a certain or likely judgement rests on
 

@@ -8,6 +8,7 @@
 #include <thread>
 #include <utility>
 
+#include "base/text.h"
 #include "xa/databases/query_values.h"
 
 namespace indoubt::databases {
@@ -281,7 +282,7 @@ Result<MariadbServer::Before> MariadbServer::look_before(const Branch& branch) {
                   .at = std::chrono::steady_clock::now()};
 }
 
-std::optional<std::string> MariadbServer::refuses(const Branch& branch) {
+std::optional<Text> MariadbServer::refuses(const Branch& branch) {
     auto before = look_before(branch);
     m_before.reset();
     if (!before) return before.error().message;

@@ -10,6 +10,7 @@
 #include <set>
 #include <string>
 
+#include "base/text.h"
 #include "xa/databases/mariadb_connection.h"
 #include "xa/databases/server.h"
 
@@ -22,7 +23,7 @@ class MariadbServer : public Server {
     const About& about() const override { return m_about; }
     Result<Look> look() override;
     Result<Held> held(const Branch& branch) override;
-    std::optional<std::string> refuses(const Branch& branch) override;
+    std::optional<Text> refuses(const Branch& branch) override;
     Settled settle(const Branch& branch, Resolution resolution) override;
     Settled ended(const Branch& branch) override;
     std::string command(const Branch& branch, Resolution resolution) const override;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "base/text.h"
 #include "xa/databases/query_values.h"
 
 namespace indoubt::databases {
@@ -265,7 +266,7 @@ Result<PostgresServer::Privileges> PostgresServer::rights(const Branch& branch) 
     return Privileges{.takes_role = text(row, 1) != "t"};
 }
 
-std::optional<std::string> PostgresServer::refuses(const Branch& branch) {
+std::optional<Text> PostgresServer::refuses(const Branch& branch) {
     const auto may = rights(branch);
     return may ? std::nullopt : std::optional(may.error().message);
 }

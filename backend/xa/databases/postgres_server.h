@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "base/text.h"
 #include "xa/databases/postgres_connection.h"
 #include "xa/databases/server.h"
 
@@ -17,7 +18,7 @@ class PostgresServer : public Server {
     const About& about() const override { return m_about; }
     Result<Look> look() override;
     Result<Held> held(const Branch& branch) override;
-    std::optional<std::string> refuses(const Branch& branch) override;
+    std::optional<Text> refuses(const Branch& branch) override;
     Settled settle(const Branch& branch, Resolution resolution) override;
     Settled ended(const Branch& branch) override { return read_back(branch, Resolution::commit, {}, 0); }
     std::string command(const Branch& branch, Resolution resolution) const override;

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "base/text.h"
 #include "xa/databases/maker.h"
 
 namespace indoubt::databases {
@@ -45,10 +46,10 @@ struct Look {
 
 struct About {
     Engine engine = Engine::postgresql;
-    std::string version;                // "15.18"
-    std::string identity;               // the same for every way to reach the server; empty: it does not tell
-    std::vector<std::string> warnings;  // in words: known bugs of this version, settings and rights that are missing
-    std::string running = {};           // the same for every way to reach this very server, and another one for its replicas
+    std::string version;         // "15.18"
+    std::string identity;        // the same for every way to reach the server; empty: it does not tell
+    std::vector<Text> warnings;  // in words: known bugs of this version, settings and rights that are missing
+    std::string running = {};    // the same for every way to reach this very server, and another one for its replicas
 };
 
 // What a branch has locked, and who waits for it.
@@ -70,7 +71,7 @@ struct Held {
     std::vector<Table> tables;
     std::vector<Waiter> waiters;
     std::vector<Session> connected;
-    std::vector<std::string> missing;  // in words: what could not be told, and the grant that would help
+    std::vector<Text> missing;  // in words: what could not be told, and the grant that would help
 };
 
 struct Settled {
@@ -82,7 +83,7 @@ struct Settled {
         unknown,  // the answer was lost and could not be read back
     } end = End::unknown;
     std::optional<Resolution> resolution = {};
-    std::string text = {};  // what the server says for it, or why not
+    Text text = {};  // what the server says for it, or why not
 };
 
 class Server {
@@ -92,7 +93,7 @@ class Server {
     virtual Result<Look> look() = 0;
     virtual Result<Held> held(const Branch& branch) = 0;
     // Why it would not settle that branch now: rights, a connection that still has it. Nothing: as far as it can tell, it would.
-    virtual std::optional<std::string> refuses(const Branch& branch) = 0;
+    virtual std::optional<Text> refuses(const Branch& branch) = 0;
     // Settles the branch that was looked at, and no other one that has its name by now. Then reads back what came of it.
     virtual Settled settle(const Branch& branch, Resolution resolution) = 0;
     virtual Settled ended(const Branch& branch) = 0;  // of one that is no longer listed: `before`, and how, if the server can tell

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "xa/databases/server.h"
 
 namespace indoubt::databases {
@@ -20,7 +21,7 @@ class TypedPasswords {
 
     struct Wanted {
         std::string uri, whose;  // "ana at db1"
-        std::string refused;     // what the server said to the one that it was told; empty: none was known
+        Text refused;            // what the server said to the one that it was told; empty: none was known
     };
     std::vector<Wanted> wanted() const;
     void give(const std::string& uri, const std::string& password);
