@@ -12,9 +12,9 @@ QString customerWords(const view::View& view, const view::Transaction& transacti
     return saidToCustomer(advice::customer_words(view, transaction));
 }
 
-QString saidToCustomer(const std::vector<std::string>& sentences) {
+QString saidToCustomer(const std::vector<Text>& sentences) {
     QStringList all;
-    for (const std::string& sentence : sentences) all << localized(sentence);
+    for (const Text& sentence : sentences) all << localized(sentence);
     return all.join(u' ');
 }
 

@@ -8,6 +8,6 @@
 namespace indoubt::console::feed {
 
 QString customerWords(const view::View& view, const view::Transaction& transaction);
-QString saidToCustomer(const std::vector<std::string>& sentences);
+QString saidToCustomer(const std::vector<Text>& sentences);
 
 }  // namespace indoubt::console::feed

@@ -9,6 +9,8 @@
 namespace indoubt::console::feed {
 
 QString localized(const Text& text);
+// The same, but the message with the given pattern is shown with the pattern `replacement`, which is translatable().
+QString localizedAs(const Text& text, std::string_view pattern, const char* replacement);
 // Joins clauses, names or amounts with the comma of that language.
 QString listed(const QStringList& parts);
 

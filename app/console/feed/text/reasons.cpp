@@ -43,40 +43,8 @@ QString actorText(const events::NoteFacts& facts, std::string_view actor) {
     return facts.kind == events::NoteKind::alert ? QCoreApplication::translate("Reasons", "rule %1").arg(qs(facts.alert.rule)) : qs(actor);
 }
 
-// As the session says it.
-static QString rightText(const QString& word) {
-    const QString text = QCoreApplication::translate("indoubt::console::feed::Session", word.toUtf8().constData());
-    return text == word ? localized(word) : text;  // "look only"
-}
+QString orderText(const Text& action) { return localizedAs(action, "pause node %1", translatable("suspend node %1")); }
 
-QString orderText(std::string_view action) {
-    constexpr std::string_view pause = "pause node ";
-    if (const auto facts = events::legacy_facts({{}, {}, {}, std::string(action), {}}); facts.kind == events::NoteKind::rejection)
-        return QCoreApplication::translate("Reasons", "refused: %1").arg(orderText(facts.rejection.action));
-    if (const auto rights = action.rfind(": ");
-        rights != action.npos && (action.starts_with("add person ") || action.starts_with("set person "))) {
-        QStringList words;
-        for (const QString& word : qs(action.substr(rights + 2)).split(QStringLiteral(", "))) words << rightText(word);
-        return localized(qs(action.substr(0, rights + 2)) + listed(words));
-    }
-    if (!action.starts_with(pause)) return localized(action);
-    return QCoreApplication::translate("Reasons", "suspend node %1").arg(qs(action.substr(pause.size())));
-}
-
-QString factsText(std::string_view facts) {
-    QStringList parts;
-    for (QString fact : qs(facts).split(QStringLiteral(", "), Qt::SkipEmptyParts)) {
-        if (const auto at = fact.indexOf(QLatin1String(" after start ")); at >= 0) fact.truncate(at);  // which start says nothing to people
-        const int blank = static_cast<int>(fact.indexOf(u' '));
-        // Whether a node can be reached is a sentence of its own, in which its name has a place.
-        constexpr const char* sentences[] = {" is ", " came back", " went down", " was suspended"};
-        const bool whole = std::any_of(std::begin(sentences), std::end(sentences),
-                                       [&](const char* words) { return fact.indexOf(QLatin1String(words)) == blank; });
-        const bool of_node = blank > 0 && base::NodeId::parse(fact.left(blank).toStdString()).ok() && !whole &&
-                             !fact.startsWith(QLatin1String("COMMIT")) && !fact.startsWith(QLatin1String("ABORT"));
-        parts << (of_node ? fact.left(blank + 1) + localized(fact.mid(blank + 1)) : localized(fact));
-    }
-    return listed(parts);
-}
+QString factsText(const Text& facts) { return localizedAs(facts, "%1 down after start %2", translatable("%1 down")); }
 
 }  // namespace indoubt::console::feed

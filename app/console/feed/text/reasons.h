@@ -5,6 +5,7 @@
 #include <QString>
 #include <string_view>
 
+#include "base/text.h"
 #include "events/note_facts.h"
 
 namespace indoubt::console::feed {
@@ -26,9 +27,9 @@ QString reasonText(std::string_view reason);
 QString actorText(const events::NoteFacts& facts, std::string_view actor);
 
 // What was ordered, as a screen says it. Logs call it "pause" when a node is suspended; here a pause is one of the view.
-QString orderText(std::string_view action);
+QString orderText(const Text& action);
 
 // What has changed since somebody asked for a forced outcome, or what it rests on: "T came back, A prepared".
-QString factsText(std::string_view facts);
+QString factsText(const Text& facts);
 
 }  // namespace indoubt::console::feed
