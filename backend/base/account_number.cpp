@@ -107,14 +107,13 @@ bool means_iban(std::string_view number, std::string_view bank) {
     return country.empty() || iban_length(country) > 0;
 }
 
-std::string number_fault(std::string_view number) {
-    if (shortened(number)) return "it is a number that a spreadsheet has shortened";
-    if (!looks_like_iban(number)) return "";
+Text number_fault(std::string_view number) {
+    if (shortened(number)) return msg("it is a number that a spreadsheet has shortened");
+    if (!looks_like_iban(number)) return {};
     const int length = iban_length(number.substr(0, 2));
     if (number.size() != static_cast<std::size_t>(length))
-        return "it has " + std::to_string(number.size()) + " characters, and an IBAN of " + std::string(number.substr(0, 2)) + " has " +
-               std::to_string(length);
-    return remainder_of(number) == 1 ? "" : "its check digits are wrong";
+        return msg("it has %1 characters, and an IBAN of %2 has %3", number.size(), number.substr(0, 2), length);
+    return remainder_of(number) == 1 ? Text() : msg("its check digits are wrong");
 }
 
 std::string make_iban(const std::string& country, const std::string& rest) {

@@ -10,6 +10,8 @@
 #include <string>
 #include <string_view>
 
+#include "base/text.h"
+
 namespace indoubt::base {
 
 // Groups, hyphens and other signs between the characters of an IBAN go, and "IBAN" in front of it; any other number stays as it was
@@ -24,7 +26,7 @@ bool means_iban(std::string_view number, std::string_view bank);
 bool begins_like_iban(std::string_view number);  // of whatever country, and of whatever length
 bool shortened(std::string_view number);         // 6.22202E+18: a spreadsheet took it for an amount, and the rest of its digits is gone
 // Why nobody can have this account number, as the end of a sentence; empty: it may be right.
-std::string number_fault(std::string_view number);
+Text number_fault(std::string_view number);
 
 int iban_length(std::string_view country);  // 0: the country has none
 std::string make_iban(const std::string& country, const std::string& rest);

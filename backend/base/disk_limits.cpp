@@ -5,14 +5,15 @@
 
 namespace indoubt::base {
 
-std::string no_room(int error_number) {
+Text no_room(int error_number) {
     switch (error_number) {
         case ENOSPC:
-            return "the disk is full; free some space";
+            return msg("the disk is full; free some space");
         case EDQUOT:
-            return "your disk quota is used up; delete files of yours there, or ask for a larger quota";
+            return msg("your disk quota is used up; delete files of yours there, or ask for a larger quota");
         case EFBIG:
-            return "no file of this process may become that large; start it with a higher limit (ulimit -f, or LimitFSIZE= of a service)";
+            return msg(
+                "no file of this process may become that large; start it with a higher limit (ulimit -f, or LimitFSIZE= of a service)");
         default:
             return {};
     }

@@ -57,14 +57,14 @@ constexpr auto digits_of = [] {
 
 Result<Currency> Currency::parse(std::string_view code) {
     for (const Withdrawn& one : withdrawn)
-        if (one.code == code) return invalid_argument(std::string(code) + " is no currency any more; " + std::string(one.successor) + " took its place");
+        if (one.code == code) return invalid_argument(msg("%1 is no currency any more; %2 took its place", code, one.successor));
     return parse_any(code);
 }
 
 Result<Currency> Currency::parse_any(std::string_view code) {
     const std::size_t place = code.size() == 3 ? place_of(code[0], code[1], code[2]) : not_a_code;
     if (place != not_a_code && digits_of[place] != unlisted) return of(code);
-    return invalid_argument("\"" + std::string(beginning(code, 16)) + "\" is not an ISO 4217 currency code such as EUR, JPY or KWD");
+    return invalid_argument(msg("\"%1\" is not an ISO 4217 currency code such as EUR, JPY or KWD", beginning(code, 16)));
 }
 
 std::string Currency::code() const {
@@ -100,17 +100,17 @@ Result<Amount> parse_amount(std::string_view decimal, Currency currency) {
             after_point = 0;
             continue;
         }
-        if (c < '0' || c > '9') return invalid_argument("the amount " + quoted + " is not a plain decimal number such as 120.00");
+        if (c < '0' || c > '9') return invalid_argument(msg("the amount %1 is not a plain decimal number such as 120.00", quoted));
         if (after_point >= 0 && ++after_point > digits) {
-            return invalid_argument("the amount " + quoted + " has more decimals than " + currency.code() + " allows (" + std::to_string(digits) + ")");
+            return invalid_argument(msg("the amount %1 has more decimals than %2 allows (%3)", quoted, currency.code(), digits));
         }
-        if (minor > (most - 9) / 10) return invalid_argument("the amount " + quoted + " is too large");
+        if (minor > (most - 9) / 10) return invalid_argument(msg("the amount %1 is too large", quoted));
         minor = minor * 10 + (c - '0');
         ++seen;
     }
-    if (seen == 0) return invalid_argument("the amount " + quoted + " is not a plain decimal number such as 120.00");
+    if (seen == 0) return invalid_argument(msg("the amount %1 is not a plain decimal number such as 120.00", quoted));
     for (int i = std::max(after_point, 0); i < digits; ++i) {
-        if (minor > most / 10) return invalid_argument("the amount " + quoted + " is too large");
+        if (minor > most / 10) return invalid_argument(msg("the amount %1 is too large", quoted));
         minor *= 10;
     }
     return Amount{minor, currency};

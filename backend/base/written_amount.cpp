@@ -91,8 +91,8 @@ Result<Amount> typed_amount(std::string_view written, Currency currency) {
     for (int behind = 3; behind > digits && decimal.ends_with('0'); --behind) decimal.pop_back();
     if (decimal.ends_with('.')) decimal.pop_back();
     if (const auto small = parse_amount(decimal, currency); !small)
-        return invalid_argument(small.error().message + "; if thousands are meant, write " + whole);
-    return invalid_argument(std::string(text) + " can be read in two ways: write " + whole + " or " + decimal);
+        return invalid_argument(msg("%1; if thousands are meant, write %2", small.error().message, whole));
+    return invalid_argument(msg("%1 can be read in two ways: write %2 or %3", text, whole, decimal));
 }
 
 }  // namespace indoubt::base
