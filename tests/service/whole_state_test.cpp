@@ -19,7 +19,7 @@ class Reader : public client::EventSink {
         const std::lock_guard lock(m_mutex);
         m_events += batch.size();
     }
-    void connection(const std::string&) override {}
+    void connection(const Text&) override {}
     void whole(bool all) override {
         const std::lock_guard lock(m_mutex);
         m_delivered.emplace_back(all, m_events);

@@ -37,7 +37,7 @@ class FoldingSink : public client::EventSink {
         for (const auto& event : batch) m_view.fold(event);
         m_events.insert(m_events.end(), std::make_move_iterator(batch.begin()), std::make_move_iterator(batch.end()));
     }
-    void connection(const std::string& text) override {
+    void connection(const Text& text) override {
         std::lock_guard lock(m_mutex);
         m_trouble = text;
     }

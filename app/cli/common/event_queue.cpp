@@ -28,7 +28,7 @@ void EventQueue::events(std::vector<events::Event>&& batch) {
     m_came.notify_one();
 }
 
-void EventQueue::connection(const std::string& text) {
+void EventQueue::connection(const Text& text) {
     const std::lock_guard lock(m_mutex);
     m_trouble = text;
     m_came.notify_one();

@@ -20,7 +20,7 @@ void tell_unreadable(Context& context, const std::vector<events::Event>& events)
 class EventQueue : public client::EventSink {
   public:
     void events(std::vector<events::Event>&& batch) override;
-    void connection(const std::string& text) override;
+    void connection(const Text& text) override;
     // What came, waiting at most so long. `trouble`: the state of the connection; `lost`: events that came faster than we took them.
     std::vector<events::Event> take(std::chrono::milliseconds most, std::string& trouble, std::uint64_t& lost);
 

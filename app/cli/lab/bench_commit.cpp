@@ -38,7 +38,7 @@ class Counter : public client::EventSink {
         // A gap in one payment's trace comes of sampling. The others say that the hub or this subscriber fell behind.
         for (const auto& event : batch) m_gaps += event.kind == events::EventKind::gap && event.xid.empty() ? 1 : 0;
     }
-    void connection(const std::string&) override {}
+    void connection(const Text&) override {}
     Heard since(const Heard& before) const { return {m_events - before.events, m_gaps - before.gaps}; }
 
   private:

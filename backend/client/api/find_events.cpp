@@ -83,8 +83,8 @@ class Judge {
 
 }  // namespace
 
-Result<std::vector<std::string>> find_events(OperatorClient& client, const EventQuestion& question, const NextEvent& on_event,
-                                             const EventFound& found) {
+Result<std::vector<Text>> find_events(OperatorClient& client, const EventQuestion& question, const NextEvent& on_event,
+                                      const EventFound& found) {
     const auto info = client.info();
     if (!info) return info.error();
     auto span = client.history_span();

@@ -10,6 +10,7 @@
 #include <unordered_set>
 #include <vector>
 
+#include "base/text.h"
 #include "client/api/operator_client.h"
 #include "view/filter/filter.h"
 
@@ -30,7 +31,7 @@ using EventFound = std::function<bool(const events::Event& event, const view::Pa
 
 // Payments are judged by what became of them, as far as the next ten thousand events tell. Returns a sentence for each log that could not
 // be read to its end.
-Result<std::vector<std::string>> find_events(OperatorClient& client, const EventQuestion& question, const NextEvent& on_event,
-                                             const EventFound& found);
+Result<std::vector<Text>> find_events(OperatorClient& client, const EventQuestion& question, const NextEvent& on_event,
+                                      const EventFound& found);
 
 }  // namespace indoubt::client

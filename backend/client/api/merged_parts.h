@@ -49,7 +49,7 @@ class Several : public Subscription {
             if (!m_says) wait(false);
             m_all.m_sink.events(std::move(batch));
         }
-        void connection(const std::string& text) override {
+        void connection(const Text& text) override {
             std::lock_guard lock(m_all.m_mutex);
             m_all.m_sink.connection(text);
             if (!text.empty()) m_says = false;

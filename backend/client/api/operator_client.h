@@ -15,6 +15,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/text.h"
 #include "events/account_settings.h"
 #include "events/event.h"
 #include "events/order.h"
@@ -59,7 +60,7 @@ struct SubmitReply {
     Xid xid;
     events::Outcome outcome = events::Outcome::none;  // none: unknown as yet, and shown so
     events::Refusal refusal = events::Refusal::none;
-    std::string text;
+    Text text;
     bool duplicate = false;             // the key was known: this is the first outcome
     bool applied = false;
     std::int64_t decided_us = 0, applied_us = 0;  // measured at the service
@@ -70,7 +71,7 @@ struct SubmitReply {
 struct ScheduledList {                     // by day
     std::vector<ParkedPayment> payments;
     std::uint64_t matched = 0;          // before the limit
-    std::string missing;                // in words: what may not be in it, for records of whoever keeps them are lost
+    Text missing;                // in words: what may not be in it, for records of whoever keeps them are lost
     Coverages coverage;
 };
 struct WithdrawOrder {
@@ -90,7 +91,7 @@ struct OrderRequest {
     std::int64_t look_again_ns = 0;     // note, claim, release: when somebody should look at the payment again; 0: as it was, -1: never
 };
 struct OrderReply {
-    std::string text;                   // "done: ..." in words
+    Text text;                   // "done: ..." in words
     Coverages coverage;
     std::vector<NodeId> missed = {};    // it was meant for these too, and was not carried out there
 };
@@ -104,7 +105,7 @@ struct OrderQuestion {
 struct OrderList {
     std::vector<view::GivenOrder> orders;  // newest first
     bool more = false;                  // older ones match too
-    std::string missing;                // in words: what may not be in it, for a log could not be asked or is not indexed yet
+    Text missing;                // in words: what may not be in it, for a log could not be asked or is not indexed yet
     Coverages coverage;
 };
 
@@ -127,7 +128,7 @@ struct TransactionList {
     Coverages coverage;
     bool complete = true;               // false: `matched` is only a lower bound, or a log could not be searched
     std::int64_t indexed_hlc = 0;       // payments begun later, and no longer in the service's memory, cannot be found yet; 0: all can
-    std::string missing = {};           // in words: which logs could not be asked; empty: all were
+    Text missing = {};           // in words: which logs could not be asked; empty: all were
     // Of a page():
     std::string next = {};              // there may be more, and this asks for them; empty: that was all
     std::int64_t looked_back_hlc = 0;   // the logs were searched back to payments that began then; 0: no log was, or all of them were
@@ -161,7 +162,7 @@ struct PointInTime {                               // a stretch of the cluster's
     std::vector<events::Event> events;        // in the one order; records, and what happened to nodes
     std::int64_t from_hlc = 0, until_hlc = 0; // what `events` covers
     bool first = false, last = false;         // nothing older, nothing newer is on disk
-    std::string missing = {};                 // in words: what of it could not be read; empty: nothing
+    Text missing = {};                 // in words: what of it could not be read; empty: nothing
     Coverages coverage = {};
 };
 struct HistorySpan {
@@ -186,7 +187,7 @@ class EventSink {
     // A batch in causal order (hlc, node, incarnation, seq). A gap arrives as an event of kind gap.
     virtual void events(std::vector<events::Event>&& batch) = 0;
     // The stream broke (text says why) or came back (empty text). It resumes by itself from where it was.
-    virtual void connection(const std::string& text) = 0;
+    virtual void connection(const Text& text) = 0;
     // `all`: everything that was so when the stream began has been told. false comes first, before the stream's first events, and says that
     // true will come. An older service says neither.
     virtual void whole(bool all) { static_cast<void>(all); }
@@ -240,7 +241,7 @@ class OperatorClient {
     virtual Result<Xid> resolve_reference(const std::string& text) = 0;  // whole or short xid, or a reference that fits one payment
     // The payments whose whole XID, short XID, idempotency key or reference is `text`, newest first. NOT_FOUND if there is none.
     virtual Result<std::vector<Xid>> exact_matches(const std::string& /*text*/) {
-        return base::Error{base::ErrorCode::unimplemented, "this source cannot look up payments"};
+        return base::Error{base::ErrorCode::unimplemented, msg("this source cannot look up payments")};
     }
     virtual Result<view::TransactionPtr> show(const Xid& xid, Coverages* coverage = nullptr) = 0;
     virtual Result<std::vector<events::Event>> timeline(const Xid& xid, Coverages* coverage = nullptr) = 0;
@@ -274,11 +275,11 @@ class OperatorClient {
     virtual Result<> keep_trace(const Xid& xid) = 0;
 
     // Who has a token of their own, and whose token this client has. An older service knows nobody: UNIMPLEMENTED.
-    virtual Result<view::Users> people() { return base::Error{base::ErrorCode::unimplemented, "this cluster knows no people"}; }
+    virtual Result<view::Users> people() { return base::Error{base::ErrorCode::unimplemented, msg("this cluster knows no people")}; }
     // The answer is the token of whoever was added or gets a new one: it is told here and nowhere else.
     virtual Result<std::string> change_users(const view::UserChange& order) {
         static_cast<void>(order);
-        return base::Error{base::ErrorCode::unimplemented, "this cluster knows no people"};
+        return base::Error{base::ErrorCode::unimplemented, msg("this cluster knows no people")};
     }
 
     // Nobody waits for answers any more: calls under way, and all that come later, end at once with UNAVAILABLE. What a service has

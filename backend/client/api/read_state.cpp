@@ -26,7 +26,7 @@ class StateReader final : public EventSink {
         // On a busy computer whoever is woken for nothing takes the processor from whoever reads.
         if (!std::exchange(m_answers, true) || !m_says || m_whole) m_came.notify_one();
     }
-    void connection(const std::string& text) override {
+    void connection(const Text& text) override {
         const std::lock_guard lock(m_mutex);
         m_trouble = text;
         m_answers = m_answers || text.empty();

@@ -112,7 +112,7 @@ class GrpcRules final : public RuleCalls {
         if (!complete) return base::unavailable("the answer of " + m_target->name() + " broke off; try again");
         return trial;
     }
-    Result<std::string> test(rules::ChannelKind channel, const By& by) override {
+    Result<Text> test(rules::ChannelKind channel, const By& by) override {
         v1::TestWayRequest request;
         request.set_way(std::string(rules::word(channel)));
         sign(request, by);
@@ -176,7 +176,7 @@ class NoRules final : public RuleCalls {
     Result<RuleTrial> attempt(const rules::Rule&, std::int64_t, const std::function<void(double)>&, std::stop_token) override {
         return none();
     }
-    Result<std::string> test(rules::ChannelKind, const By&) override { return none(); }
+    Result<Text> test(rules::ChannelKind, const By&) override { return none(); }
 
   private:
     static base::Error none() { return {base::ErrorCode::unimplemented, "there are no alert rules here; they need a running cluster"}; }

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "alerts/rules/rule.h"
+#include "base/text.h"
 #include "client/api/operator_client.h"
 
 namespace indoubt::client {
@@ -17,25 +18,25 @@ namespace indoubt::client {
 struct RuleState {
     rules::Rule rule;
     std::int64_t since_hlc = 0;  // since when it rings; 0: it does not
-    std::string says;            // now, in words
+    Text says;                   // now, in words
 };
 struct RuleList {
     std::vector<RuleState> rules;  // by name
     rules::ChannelSettings channels;
-    std::string trouble;  // the last alert that did not reach somebody, and why; empty: none
+    Text trouble;  // the last alert that did not reach somebody, and why; empty: none
     Coverages coverage;
 };
 
 struct PastAlert {
     std::int64_t from_hlc = 0, until_hlc = 0;  // until: 0, it would ring now
-    std::string text;                          // the worst that it would have said
+    Text text;                                 // the worst that it would have said
 };
 struct RuleTrial {
     std::vector<PastAlert> alerts;             // the newest, oldest first
     std::uint64_t count = 0;                   // of all
     std::int64_t from_hlc = 0, until_hlc = 0;  // what was looked at
     std::uint64_t payments = 0;                // that match the filter and ended there
-    std::string missing;                       // in words: what could not be looked at; empty: all was
+    Text missing;                              // in words: what could not be looked at; empty: all was
     Coverages coverage;
 };
 
@@ -64,10 +65,10 @@ class RuleCalls {
     // UNAVAILABLE.
     virtual Result<RuleTrial> attempt(const rules::Rule& rule, std::int64_t from_hlc, const std::function<void(double)>& progress = {},
                                       std::stop_token stop = {}) = 0;
-    virtual Result<std::string> test(rules::ChannelKind channel, const By& by) = 0;  // what came of it, in words
+    virtual Result<Text> test(rules::ChannelKind channel, const By& by) = 0;  // what came of it, in words
     // As the service itself has judged it, of the nodes that it serves. An older one: UNIMPLEMENTED.
-    virtual Result<WhatIsWrong> what_is_wrong() {  // untranslated: whoever hears it asks for all events
-        return base::Error{base::ErrorCode::unimplemented, "this cluster does not say what is wrong"};
+    virtual Result<WhatIsWrong> what_is_wrong() {
+        return base::Error{base::ErrorCode::unimplemented, base::verbatim("this cluster does not say what is wrong")};
     }
     virtual TypeCalls& types();  // of payments; a source that has none says so at every call
 };

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "client/api/operator_client.h"
 
 namespace indoubt::client {
@@ -61,7 +62,7 @@ struct SettlementPayment {
     std::string window;
     base::Amount amount;
     events::Outcome outcome = events::Outcome::none;
-    std::string text;                   // why it was aborted
+    Text text;                          // why it was aborted
     std::vector<BankPosition> lacking;  // who cannot pay what is due
     bool covers = false;                // the guarantee fund pays for them with it
 };

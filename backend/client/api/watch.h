@@ -31,7 +31,7 @@ class WatchThread : public Subscription {
     using Life = std::pair<base::NodeId, base::Incarnation>;
     std::map<Life, std::uint64_t> m_seen;    // highest seq of each life
     std::map<Life, std::uint64_t> m_before;  // what was seen from the service's stream before this one
-    std::string m_trouble;                   // as last told to the sink
+    Text m_trouble;                   // as last told to the sink
     bool m_told = false;
     std::string m_refused;  // the token that was turned away; empty: none
     std::mutex m_mutex;

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "client/batch/summary.h"
 #include "client/batch/surroundings.h"
 
@@ -32,7 +33,7 @@ std::string_view word(End end);  // "done", "refused", ...
 
 struct Outcome {
     End end = End::not_tried;
-    std::string text;
+    Text text;
     bool ended = false;                                 // changed: it was over before its turn, and nothing is left to do
     events::Outcome by_itself = events::Outcome::none;  // ended: so, and by nobody's order
     std::optional<base::Error> error = {};              // the call that failed, if that is why it ended so

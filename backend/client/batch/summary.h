@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/text.h"
 #include "client/api/operator_client.h"
 #include "events/stake.h"
 #include "view/advice/remedy.h"
@@ -35,7 +36,7 @@ struct Judgement {
     std::optional<advice::Remedy> order;  // nothing: it is left out
     Left left = Left::no;
     commit::Verdict verdict = commit::Verdict::undetermined;
-    std::string reason;
+    Text reason;
     std::optional<advice::Remedy> instead = {};  // another order than the one that was asked for would help
     bool for_a_person = false;                   // undetermined, and no answer may ever tell how it ends
     base::NodeId start = {};                     // left out until this node, which is down, is back; empty: no node would help
@@ -55,8 +56,8 @@ struct Group {  // the same is to be done about all of them
     std::optional<advice::Remedy> order;
     Left left = Left::no;
     commit::Verdict verdict = commit::Verdict::undetermined;
-    std::vector<std::pair<std::string, std::size_t>> reasons = {};  // and for how many each holds
-    std::vector<Member> payments = {};                              // in the order they came
+    std::vector<std::pair<Text, std::size_t>> reasons = {};  // and for how many each holds
+    std::vector<Member> payments = {};                       // in the order they came
     events::Sums money = {};
     std::optional<advice::Remedy> instead = {};
     std::vector<base::NodeId> start_first = {};  // they are down, and without them no order changes anything
@@ -77,7 +78,7 @@ class Summary {
 
     std::size_t over_before = 0;    // they fit the filter too, and were over before anybody looked: they are in no group
     bool over_before_exact = true;  // false: over_before is a lower bound
-    std::string missing;            // in words: who could not be asked for further payments; empty: all were
+    Text missing;                   // in words: who could not be asked for further payments; empty: all were
 
   private:
     Wanted m_wanted;

@@ -235,7 +235,7 @@ base::Result<> place_accounts(client::OperatorClient& client, const PaymentFile&
     return base::Ok{};
 }
 
-std::vector<std::string> doubtful_accounts(const PaymentFile& file) {
+std::vector<Text> doubtful_accounts(const PaymentFile& file) {
     std::vector<std::string> doubts;
     for (const PaymentOrder& order : file.orders) {
         const auto look = [&](const events::Party& party, NumberKind kind, const char* whose) {

@@ -6,6 +6,7 @@
 // An alias means the account that has it. No account is ever opened for an alias or for a full card number.
 // Blocking; any thread.
 #pragma once
+#include "base/text.h"
 #include "client/api/operator_client.h"
 #include "client/import/mapping.h"
 #include "payments/files/payment_file.h"
@@ -22,6 +23,6 @@ std::string shown_account(const std::string& name);
 std::string bank_of(const events::Party& party, NumberKind kind);
 
 // What no bank can have given out, as far as the file alone tells: "line 3: the creditor's account LU47...: its check digits are wrong".
-std::vector<std::string> doubtful_accounts(const PaymentFile& file);
+std::vector<Text> doubtful_accounts(const PaymentFile& file);
 
 }  // namespace indoubt::workload

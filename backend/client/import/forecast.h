@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "client/api/operator_client.h"
 #include "client/import/import_plan.h"
 
@@ -18,7 +19,7 @@ struct Forecast {
     enum class Result : std::uint8_t { paid, rejected, unknown };
     Result result = Result::paid;
     events::Refusal refusal = events::Refusal::none;  // rejected: the cause; unknown: the possible cause
-    std::string reason;
+    Text reason;
     bool ordered = false;  // it uses an account whose funds or limits do not cover all rows in every order
     bool waits = false;    // it must not begin before the earlier ordered rows have finished
     // Rejected, and not to be submitted: until the abort arrives, its other bank would reserve funds or limits that later rows need.

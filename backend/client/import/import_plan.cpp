@@ -252,7 +252,7 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& 
     return answered;
 }
 
-OrderResult rejection_of(const PaymentOrder& order, std::string_view code, std::string reason) {
+OrderResult rejection_of(const PaymentOrder& order, std::string_view code, Text reason) {
     OrderResult result;
     result.position = order.position;
     result.outcome = OrderOutcome::rejected;
@@ -303,7 +303,7 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
     return result;
 }
 
-std::string remark_on_twin(const Plan& plan, const PaymentFile& file, std::size_t order) {
+Text remark_on_twin(const Plan& plan, const PaymentFile& file, std::size_t order) {
     const auto twin = plan.again.find(order);
     if (twin == plan.again.end()) return "";
     return "paid too, though end-to-end id, parties and amount are those of " + file.orders[twin->second].where;

@@ -9,6 +9,7 @@
 #include <optional>
 #include <vector>
 
+#include "base/text.h"
 #include "client/import/importer.h"
 
 namespace indoubt::workload {
@@ -20,7 +21,7 @@ struct Plan {
     std::vector<std::optional<events::Payment>> payments;  // beside the file's orders: what is to be submitted
     std::vector<OrderResult> results;                      // beside them, of the others: why not
     std::map<std::size_t, OrderResult> allowed;            // suspected duplicates that are paid all the same
-    std::map<std::size_t, std::string> tries;              // of orders that were tried before: what came of it
+    std::map<std::size_t, Text> tries;                     // of orders that were tried before: what came of it
     Openings to_open;                                      // nobody has them yet
     std::map<std::size_t, std::size_t> again;              // orders that name the same payment as an earlier one of the file, and that one
     // The existing accounts that the payments name, by participant and events::Leg::name.
@@ -43,10 +44,10 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& 
                                                          const ImportOptions& options, Plan& plan);
 
 // The result of a row that is rejected without being submitted.
-OrderResult rejection_of(const PaymentOrder& order, std::string_view code, std::string reason);
+OrderResult rejection_of(const PaymentOrder& order, std::string_view code, Text reason);
 // What became of a payment that was submitted or compared.
 OrderResult result_of(const events::Payment& payment, std::uint32_t position, const base::Result<client::SubmitReply>& reply);
 // "paid too, though end-to-end id, parties and amount are those of line 2"; empty: the file names it once.
-std::string remark_on_twin(const Plan& plan, const PaymentFile& file, std::size_t order);
+Text remark_on_twin(const Plan& plan, const PaymentFile& file, std::size_t order);
 
 }  // namespace indoubt::workload

@@ -20,6 +20,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "client/api/operator_client.h"
 #include "client/import/mapping.h"
 #include "payments/files/payment_file.h"
@@ -40,7 +41,7 @@ struct OrderResult {
     OrderOutcome outcome = OrderOutcome::unknown;
     bool duplicate = false;  // it was paid before this import
     bool suspected = false;  // it may have been; rejected for that, unless the options allow it
-    std::string reason, remark;
+    Text reason, remark;
     std::string code;  // ISO 20022 status reason: AM04, AC01, ...
     std::optional<client::EarlierPayment> earlier = {};  // duplicate or suspected: the payment that it repeats
     bool booked = false;  // committed, and every branch has booked it; known only with ImportOptions::booked_ms

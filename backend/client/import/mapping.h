@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "base/text.h"
 #include "events/record.h"
 
 namespace indoubt::view {
@@ -41,7 +42,7 @@ class Mapping {
     struct Place {
         base::NodeId node;
         std::string bank;
-        std::string refusal;  // no payment can name this account, and why: as the end of a sentence
+        Text refusal;  // no payment can name this account, and why: as the end of a sentence
         std::shared_ptr<const view::AccountRow> account = nullptr;  // null: nobody has it yet
         std::string number = {};  // if books have it in another way than the file: 6222000099990001234 for "6222 0000 9999 0001 234"
         bool by_alias = false;    // the file gives another name for `number`

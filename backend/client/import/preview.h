@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/text.h"
 #include "client/import/importer.h"
 #include "events/stake.h"
 
@@ -31,8 +32,9 @@ std::string_view word(Fate fate);  // "refused", "not clear", "suspected duplica
 struct PreviewRow {
     std::uint32_t position = 0;  // in the file, from 1
     Fate fate = Fate::now;
-    std::string code, reason;                            // refused, suspected: ISO 20022 reason code, and in words. unknown: in words
-    std::string remark;                                  // of what is paid: "execution date 2010-11-25 is past: paid today"
+    std::string code;                                    // refused, suspected: the ISO 20022 reason code
+    Text reason;                                         // refused, suspected, unknown
+    Text remark;                                         // of what is paid: "execution date 2010-11-25 is past: paid today"
     std::string paid_on;                                 // ahead: "2027-01-03"
     std::optional<client::EarlierPayment> earlier = {};  // paid_before, suspected: the payment that it repeats
     bool waits = false;                                  // ahead: an earlier import has brought it, and it waits for its day

@@ -6,14 +6,15 @@
 #include <memory>
 #include <string>
 
+#include "base/text.h"
 #include "client/api/operator_client.h"
 
 namespace indoubt::workload {
 
 struct TrafficCounts {
     std::uint64_t sent = 0, committed = 0, aborted = 0, failed = 0, in_flight = 0;
-    std::string problem;  // the last error, in words; empty while all is well
-    std::string held_up;  // why it sends less than it should: payments that wait have taken all its places
+    Text problem;  // the last error, in words; empty while all is well
+    Text held_up;  // why it sends less than it should: payments that wait have taken all its places
 };
 
 class TrafficRun {

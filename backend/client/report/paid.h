@@ -2,6 +2,7 @@
 // All payments of a stretch of time, as they stand now. Every number and chart of a report is counted from them, so that they agree and a
 // longer stretch never has fewer.
 #pragma once
+#include "base/text.h"
 #include "client/report/words.h"
 
 namespace indoubt::report {
@@ -11,7 +12,7 @@ struct Paid {
     std::vector<view::TransactionPtr> before;  // that were open when it began
     std::int64_t since_hlc = 0;                // all that began from here on are there: its begin, or later if there were too many
     bool complete = true;                      // false: `begun` may lack payments
-    std::vector<std::string> missing;          // a sentence each: what could not be read
+    std::vector<Text> missing;                 // a sentence each: what could not be read
 };
 
 // `open_before`: payments that were open when it began, and others to look up.

@@ -4,13 +4,14 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "view/fold/view.h"
 
 namespace indoubt::report {
 
 struct PastCause {
     view::Cause cause;
-    std::string text;
+    Text text;
     std::int64_t since_hlc = 0, until_hlc = 0;  // until 0: it lasts
     std::vector<base::Xid> payments;            // that waited for it
     events::Sums money = {};                    // of those payments

@@ -7,7 +7,7 @@
 
 namespace indoubt::report {
 
-std::string pause_text(const Paid& paid, Span span, bool lasts, view::Zone zone) {
+Text pause_text(const Paid& paid, Span span, bool lasts, view::Zone zone) {
     constexpr std::int64_t noticed_ns = 3'000'000'000;
     const std::int64_t known_from = std::max(span.from_hlc, paid.since_hlc);
     std::int64_t first = span.until_hlc, last = known_from;

@@ -2,6 +2,7 @@
 // One payment, so that a colleague can take over: who pays whom, where it stands and since when, what to do about it and why, what to
 // tell the customer, what happened, what each node has on disk, and who did what. A report and a ticket come from here alike.
 #pragma once
+#include "base/text.h"
 #include "client/report/words.h"
 #include "view/advice/at_server.h"
 #include "view/advice/other_attempts.h"
@@ -15,7 +16,7 @@ struct KnownPayment {
     view::Broken broken;                                       // what stands in its way now
     std::vector<events::Event> marks;                          // what befell the nodes, from before its begin
     client::OrderList orders;                                  // for this payment, newest first
-    std::vector<std::string> missing;                          // a sentence each: what could not be read
+    std::vector<Text> missing;                                 // a sentence each: what could not be read
     std::vector<advice::ServerEvidence> server_evidence = {};  // where databases are shown: what their servers tell
     std::vector<events::Event> events = {};                    // ...and its own events, whose records name its branches there
     advice::OtherAttempts attempts = {};

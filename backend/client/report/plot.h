@@ -8,18 +8,20 @@
 #include <utility>
 #include <vector>
 
+#include "base/text.h"
+
 namespace indoubt::report {
 
 struct Series {
     enum class Look : unsigned char { full, hollow, line, dashed };  // the first two are bars, which stand on each other
-    std::string name;
+    Text name;
     Look look = Look::full;
     std::vector<double> values;  // below 0: there is none
 };
 
 struct Plot {
-    std::string title;
-    std::vector<std::string> caption;  // a sentence each, with the numbers
+    Text title;
+    std::vector<Text> caption;  // a sentence each, with the numbers
     std::int64_t from_s = 0, bucket_s = 1;
     std::vector<Series> series;  // of the same length
     struct Mark {
@@ -28,7 +30,7 @@ struct Plot {
     };
     std::vector<Mark> ticks;                               // times below
     std::vector<std::pair<double, double>> troubles = {};  // grey behind the rest
-    std::string trouble = {};                              // what that means: "something was wrong"
+    Text trouble = {};                                     // what that means: "something was wrong"
     bool durations = false;                                // values in ms, drawn by their powers of ten
 };
 

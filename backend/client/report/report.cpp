@@ -164,13 +164,15 @@ constexpr const char* on_screen = "<style>@media screen { body { max-width: 700p
 
 }  // namespace
 
-void translate(Report& report, const Say& say, const Say& reason) {
-    const auto change = [&](std::string& text, Of of = Of::words) {
-        const Say& by = of == Of::reason ? reason : say;
-        if (!text.empty() && by && (of == Of::words || of == Of::reason)) text = by(text);
+void translate(Report& report, const std::function<std::string(const Text&)>& render,
+               const std::function<std::string(const std::string&)>& reason) {
+    const auto change = [&](Text& text, Of of = Of::words) {
+        if (text.empty()) return;
+        if (of == Of::words) text = base::verbatim(render(text));
+        if (of == Of::reason && reason) text = base::verbatim(reason(text.english()));
     };
     change(report.title);
-    for (std::string& sentence : report.summary) change(sentence);
+    for (Text& sentence : report.summary) change(sentence);
     for (Fact& fact : report.facts) {
         change(fact.name);
         change(fact.text, fact.of);
@@ -178,12 +180,12 @@ void translate(Report& report, const Say& say, const Say& reason) {
     for (Plot& plot : report.plots) {
         change(plot.title);
         change(plot.trouble);
-        for (std::string& sentence : plot.caption) change(sentence);
+        for (Text& sentence : plot.caption) change(sentence);
         for (Series& one : plot.series) change(one.name);
     }
     for (Table& table : report.tables) {
         change(table.title);
-        for (std::string& sentence : table.remarks) change(sentence);
+        for (Text& sentence : table.remarks) change(sentence);
         for (auto& row : table.rows)
             for (std::size_t i = 0; i < row.size(); ++i) change(row[i], table.columns[i].of);
         for (Column& column : table.columns) change(column.title);

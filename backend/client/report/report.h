@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "client/report/plot.h"
 
 namespace indoubt::report {
@@ -15,35 +16,35 @@ namespace indoubt::report {
 enum class Of : unsigned char { words, as_is, number, reason, count };
 
 struct Fact {
-    std::string name, text;  // without a name it goes on with the fact before it
+    Text name, text;  // without a name it goes on with the fact before it
     Of of = Of::words;
 };
 
 struct Column {
-    std::string title;
+    Text title;
     Of of = Of::words;  // numbers stand at the right
 };
 
 struct Table {
-    std::string title;
+    Text title;
     std::vector<Column> columns;
-    std::vector<std::vector<std::string>> rows;
-    std::vector<std::string> remarks = {};  // below it, a sentence each: what was left out, or why it is empty
+    std::vector<std::vector<Text>> rows;
+    std::vector<Text> remarks = {};  // below it, a sentence each: what was left out, or why it is empty
 };
 
 struct Report {
-    std::string title, subject;        // "Payment", "INV-2042, 120.00 EUR"; the second may be typed
-    std::vector<std::string> summary;  // a sentence each
-    std::vector<Fact> facts;           // one without a text is left out
-    std::vector<Table> tables;         // one without rows and remark too
-    std::vector<Plot> plots = {};      // before the tables
-    std::string language = "en";       // as HTML names it
+    Text title;                    // "Payment"
+    std::string subject;           // "INV-2042, 120.00 EUR"; may be typed
+    std::vector<Text> summary;     // a sentence each
+    std::vector<Fact> facts;       // one without a text is left out
+    std::vector<Table> tables;     // one without rows and remark too
+    std::vector<Plot> plots = {};  // before the tables
+    std::string language = "en";   // as HTML names it
 };
 
-using Say = std::function<std::string(const std::string&)>;
-
-// Every text of the program's own through `say`; reasons through `reason`, which knows those of the program.
-void translate(Report& report, const Say& say, const Say& reason = {});
+// Replaces each text by its rendering. `reason` gets the cells of Of::reason, which are stored without ids.
+void translate(Report& report, const std::function<std::string(const Text&)>& render,
+               const std::function<std::string(const std::string&)>& reason = {});
 std::string heading(const Report& report);     // "Payment INV-2042, 120.00 EUR"
 std::string plain_text(const Report& report);  // for a ticket or a mail
 

@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "base/text.h"
 #include "client/report/past_cause.h"
 
 namespace indoubt::report {
@@ -14,7 +15,7 @@ namespace indoubt::report {
 struct Kept {
     view::Cause::Kind kind = view::Cause::Kind::not_known;
     base::NodeId node;                          // empty: nobody knows who
-    std::string reason;                         // of an abort, in its own words
+    Text reason;                                // of an abort, in its own words
     std::int64_t since_hlc = 0, until_hlc = 0;  // until 0: it waits still
     bool votes_on_disk = false;                 // all of them, and no record tells why the decision did not come
 };

@@ -3,6 +3,7 @@
 // told by payments and orders: so a cause has the same begin and end in every report that it is in, and only payments are counted for the
 // stretch alone: each beside all that held it up in that time.
 #pragma once
+#include "base/text.h"
 #include "client/report/paid.h"
 #include "client/report/past_cause.h"
 #include "client/report/reading.h"
@@ -13,7 +14,7 @@ struct Waited {
     std::vector<PastCause> causes;               // as they began
     std::vector<view::TransactionPtr> payments;  // as they stand now: forced ones first, then open ones
     Paid paid;                                   // and all others of that time
-    std::vector<std::string> missing;            // a sentence each: what could not be read
+    std::vector<Text> missing;                   // a sentence each: what could not be read
     std::size_t for_several = 0;                 // payments that waited for more than one cause
 };
 

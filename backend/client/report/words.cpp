@@ -75,7 +75,7 @@ static std::string harm_text(const view::Transaction& t) {
     return view::forced_text(t);
 }
 
-std::string state_text(const view::Transaction& t) {
+Text state_text(const view::Transaction& t) {
     std::string text(view::word(t.state));
     std::replace(text.begin(), text.end(), '-', ' ');
     if (t.contradictory()) text = "ended both ways";
@@ -89,7 +89,7 @@ void add_reader(Report& report, const std::string& cluster, const Reader& reader
     if (!reader.unmasked) report.summary.emplace_back("Account numbers are shortened.");
 }
 
-std::vector<std::string> not_reached(const client::Coverages& coverage, view::Zone zone) {
+std::vector<Text> not_reached(const client::Coverages& coverage, view::Zone zone) {
     std::vector<std::string> sentences;
     for (const auto& one : coverage) {
         if (one.reached) continue;
@@ -100,7 +100,7 @@ std::vector<std::string> not_reached(const client::Coverages& coverage, view::Zo
     return sentences;
 }
 
-std::string name_in(const view::View& view, base::NodeId node) {
+Text name_in(const view::View& view, base::NodeId node) {
     const auto* row = view.node(node);
     return row && !row->title.empty() && row->title != node.name() ? node.name() + " (" + row->title + ")" : node.name();
 }

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/text.h"
 #include "client/api/operator_client.h"
 #include "client/report/report.h"
 #include "view/fold/written_time.h"
@@ -34,17 +35,17 @@ std::string joined(const std::vector<std::string>& parts, const std::string& bet
 std::string account_text(std::string_view account, const Reader& reader);
 std::string party_text(const events::Party& party, const Reader& reader);           // "Mara Lindholm, DE37 .. 1108, HAFBDEH0XXX"
 std::string party_name(const events::Party& party, const Reader& reader);           // "Mara Lindholm"
-std::string state_text(const view::Transaction& transaction);                       // "in doubt", "committed, damage of 120.00 EUR"
+Text state_text(const view::Transaction& transaction);                              // "in doubt", "committed, damage of 120.00 EUR"
 void add_reader(Report& report, const std::string& cluster, const Reader& reader);  // of what, when and for whom it was made
-std::string name_in(const view::View& view, base::NodeId node);                     // "B (Banque du Lac)"
+Text name_in(const view::View& view, base::NodeId node);                            // "B (Banque du Lac)"
 // A sentence for each node that did not answer.
-std::vector<std::string> not_reached(const client::Coverages& coverage, view::Zone zone);
+std::vector<Text> not_reached(const client::Coverages& coverage, view::Zone zone);
 
 // Something that happened, in a few words.
 struct Step {
     std::int64_t hlc = 0;
     base::NodeId node;
-    std::string text;
+    Text text;
     std::uint64_t record = 0;  // of the node's log; 0: none
 };
 // Crashes, suspensions, returns and faults of that time, out of all that the history has (client::HistorySpan::marks).

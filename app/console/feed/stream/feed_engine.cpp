@@ -72,7 +72,7 @@ void FeedEngine::events(std::vector<events::Event>&& batch) {
     m_something.notify_one();
 }
 
-void FeedEngine::connection(const std::string& text) {
+void FeedEngine::connection(const Text& text) {
     {
         const std::lock_guard lock(m_mutex);
         m_connection = text;

@@ -55,7 +55,7 @@ class FeedEngine : public client::EventSink {
     ~FeedEngine() override;
 
     void events(std::vector<events::Event>&& batch) override;   // any thread, never blocks
-    void connection(const std::string& text) override;
+    void connection(const Text& text) override;
     void whole(bool all) override;
     void told(const base::Xid& xid, std::vector<events::Event>&& events);  // all of a payment, because somebody asked; any thread
     void restart();                                             // forget everything
