@@ -7,6 +7,7 @@
 #pragma once
 #include <string>
 
+#include "base/text.h"
 #include "engine/commit/declared.h"
 #include "events/record.h"
 
@@ -14,7 +15,7 @@ namespace indoubt::commit {
 
 // One thing to run: all say YES but `noes`, and `readers` only read.
 struct CostCase {
-    std::string name;             // "commit, as built"
+    Text name;                    // "commit, as built"
     Convention convention = Convention::as_built;
     std::uint32_t noes = 0, readers = 0;
     CostFigures formula;

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "base/text.h"
+
 namespace indoubt::commit {
 
 struct CostFigures {
@@ -52,9 +54,9 @@ struct Declared {
     std::optional<CostFigures> (*cost)(const CostQuestion&) = nullptr;
 };
 
-// In plain sentences: what it does, what blocks it, what breaks it. English; a screen translates each sentence.
+// In plain sentences: what it does, what blocks it, what breaks it.
 struct Explained {
-    std::vector<std::string_view> rules, blocks, breaks;
+    std::vector<Text> rules, blocks, breaks;
 };
 
 // A counter-example: the smallest set-up in which exploring finds what is wrong with it.

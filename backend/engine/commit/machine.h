@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "engine/commit/declared.h"
 #include "events/event.h"
 #include "events/order.h"
@@ -45,7 +46,7 @@ struct Begin {                   // coordinator only
     std::uint64_t term = 0;      // of the Raft group that this node leads; 0: no such group
 };
 struct Timeout { TimerKind kind;  friend bool operator==(const Timeout&, const Timeout&) = default; };
-struct LocalVote { Vote vote; Refusal refusal = Refusal::none; std::string text = {};  friend bool operator==(const LocalVote&, const LocalVote&) = default; };  // the ledger's answer to AskVote
+struct LocalVote { Vote vote; Refusal refusal = Refusal::none; Text text = {};  friend bool operator==(const LocalVote&, const LocalVote&) = default; };  // the ledger's answer to AskVote
 struct Order {                   // an operator's, already recorded; a retry also the core's own, once a peer is back
     OrderKind kind;
     std::shared_ptr<const events::OperatorNote> note;
@@ -79,8 +80,8 @@ struct CancelTimer { TimerKind kind;  friend bool operator==(const CancelTimer&,
 struct AskVote { PaymentPtr payment;  friend bool operator==(const AskVote&, const AskVote&) = default; };  // participant: check and lock the legs; LocalVote follows, at once or later
 struct Apply { friend bool operator==(const Apply&, const Apply&) = default; };                          // participant: post the legs, release the locks
 struct Undo { friend bool operator==(const Undo&, const Undo&) = default; };                           // participant: release holds and locks
-struct Decide { Outcome outcome; Refusal refusal = Refusal::none; std::string text = {}; std::vector<NodeId> quorum = {};  friend bool operator==(const Decide&, const Decide&) = default; };  // coordinator: reached (not yet durable)
-struct Answer { Outcome outcome; Refusal refusal = Refusal::none; std::string text = {}; bool applied = false;  friend bool operator==(const Answer&, const Answer&) = default; };  // to the client; applied: after the last ACK
+struct Decide { Outcome outcome; Refusal refusal = Refusal::none; Text text = {}; std::vector<NodeId> quorum = {};  friend bool operator==(const Decide&, const Decide&) = default; };  // coordinator: reached (not yet durable)
+struct Answer { Outcome outcome; Refusal refusal = Refusal::none; Text text = {}; bool applied = false;  friend bool operator==(const Answer&, const Answer&) = default; };  // to the client; applied: after the last ACK
 struct Observe {                          // heuristic, damage, ask, forget, vote...: an event and nothing else
     events::EventKind kind;
     events::Note note;
@@ -157,7 +158,7 @@ struct Leadership {
 // One row of the registry: adding a protocol is one folder and one such row (engine/commit/registry.cpp).
 struct Protocol {
     std::string_view name;    // what people type: "2pc-pa"
-    std::string_view title;   // "presumed abort"
+    std::string_view title;   // "presumed abort"; a table entry for base::term(), like `assumptions`
     bool payments = true;     // false: counter-example, refused for live payments
     MachineValue (*make_coordinator)(const Context&, const Xid&, const ProtocolChoice&) = nullptr;
     MachineValue (*make_participant)(const Context&, const Xid&, const ProtocolChoice&) = nullptr;

@@ -32,6 +32,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "base/text.h"
 #include "events/record.h"
 #include "engine/ledger/account.h"
 
@@ -49,7 +50,7 @@ using events::Vote;
 struct Verdict {
     Vote vote = Vote::none;  // none: it waits for a lock
     Refusal refusal = Refusal::none;
-    std::string text;
+    Text text;
     std::string account;       // waiting: the account, and whose decision it waits for
     std::vector<Xid> blockers;  // at most blockers_max of them
     std::size_t blocking = 0;   // how many there are

@@ -15,6 +15,7 @@
 #include <variant>
 #include <vector>
 
+#include "base/text.h"
 #include "engine/commit/machine.h"
 #include "events/account_settings.h"
 #include "events/losses.h"
@@ -112,7 +113,7 @@ struct OutAnswer {  // to a client or operator
     events::Outcome outcome = events::Outcome::none;
     events::Refusal refusal = events::Refusal::none;
     base::ErrorCode code = base::ErrorCode::ok;  // an order or payment turned away
-    std::string text;
+    Text text;
     bool duplicate = false;  // the idempotency key was known: first outcome
     bool applied = false;    // false: decided and durable; true: the last ACK is in
     std::string parked_until = {};  // it is kept, and begins on this day
@@ -232,7 +233,7 @@ class Core {
     enum class KeyState : std::uint8_t { unused, under_way, answered };
     KeyState look_up(const Submit& submit, const base::Digest128& digest, OutAnswer& answer);
     void inform(const events::Message& asked, events::Message& reply) const;
-    void refuse_prepare(const events::Message& prepare, events::Refusal refusal, std::string text, std::uint64_t token, Outputs& outputs, events::AgreementPtr says = nullptr);
+    void refuse_prepare(const events::Message& prepare, events::Refusal refusal, Text text, std::uint64_t token, Outputs& outputs, events::AgreementPtr says = nullptr);
     void presume(const events::Message& message, std::uint64_t token, Outputs& outputs);
     // ---- halves at managers other than the one that began, and the Raft group: core_managers.cpp ----
     void over(const Xid& xid, events::Outcome outcome);

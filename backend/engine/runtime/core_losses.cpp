@@ -80,7 +80,7 @@ bool Core::may_have_known(const events::Message& message, const Key& key, std::u
     }
 }
 
-void Core::refuse_prepare(const events::Message& prepare, events::Refusal refusal, std::string text, std::uint64_t token, Outputs& outputs,
+void Core::refuse_prepare(const events::Message& prepare, events::Refusal refusal, Text text, std::uint64_t token, Outputs& outputs,
                           events::AgreementPtr says) {
     // These two reasons pass, and a copy of this PREPARE may come when they have. It must find a NO: its payment is over by then, and
     // where COMMIT is presumed, that would be the answer to a YES. Lazy, for a later life refuses it anyway.

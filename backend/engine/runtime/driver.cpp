@@ -470,7 +470,7 @@ bool Driver::crash(const FaultVerdict& verdict) {
     return false;
 }
 
-void Driver::crash_now(const std::string& why) {
+void Driver::crash_now(const Text& why) {
     if (m_crashed) return;
     read_clock();
     auto note = std::make_shared<events::Note>();

@@ -15,6 +15,7 @@
 #include <variant>
 #include <vector>
 
+#include "base/text.h"
 #include "engine/runtime/core.h"
 #include "engine/runtime/faults.h"
 #include "engine/runtime/paid_lookup.h"
@@ -26,7 +27,7 @@ struct Synced { std::uint64_t lsn; std::int64_t duration_ns; std::uint64_t recor
 struct Released { events::Envelope envelope; };  // a held message goes on
 struct FaultNotice { bool on = true; std::uint64_t id = 0; std::string text; std::shared_ptr<const events::OperatorNote> order = nullptr; };
 struct Lost { events::Envelope envelope; std::uint64_t fault = 0; };  // a held message whose recipient is gone: the event, nothing else
-struct Suspension { bool on = true; std::string text; };  // the shell suspends this node, or it goes on: the event, nothing else
+struct Suspension { bool on = true; Text text; };  // the shell suspends this node, or it goes on: the event, nothing else
 struct Seen { Xid xid; std::shared_ptr<const events::ServerReport> report; };  // the shell has looked at something outside, for whoever reads of this payment: the event, nothing else
 struct Kept { ports::PaidList list; };  // the index has it on disk
 struct AskNow { NodeId coordinator; };  // it can be reached again: branches in doubt need not wait for their back-off
@@ -40,7 +41,7 @@ struct Ports {
     ports::Observer& observer;
     FaultBox& faults;
     std::function<void(const OutAnswer&)> answer;       // to clients; called on the loop thread
-    std::function<void(const std::string& why)> crash;  // the shell must drop this driver; nothing is done after the call
+    std::function<void(const Text& why)> crash;  // the shell must drop this driver; nothing is done after the call
 };
 
 struct DriverStats {
@@ -72,7 +73,7 @@ class Driver {
     std::optional<std::int64_t> next_timer_ns() const;
 
     // The shell kills this node (an operator's order, a stop): emits the crash event, after which the driver must be dropped.
-    void crash_now(const std::string& why);
+    void crash_now(const Text& why);
     bool crashed() const { return m_crashed; }
     bool announced() const { return m_announced; }  // its events are published
     std::int64_t last_hlc() const { return m_hlc; }

@@ -9,7 +9,7 @@ namespace indoubt::runtime {
 
 using events::RecordKind;
 
-std::string lacking(const base::Xid& xid, Stands stands, bool ended) {
+Text lacking(const base::Xid& xid, Stands stands, bool ended) {
     const std::string payment = "payment " + xid.short_text();
     if (stands == Stands::unheard) return "it has no record of " + payment + ", which was committed on its vote";
     if (stands == Stands::in_doubt && ended)
@@ -39,7 +39,7 @@ base::Incarnation Expected::life(base::NodeId node) const {
     return named == m_named.end() ? 0 : named->second.life;
 }
 
-std::string Expected::lacking(base::NodeId node, std::uint64_t last_lsn, base::Incarnation life) const {
+Text Expected::lacking(base::NodeId node, std::uint64_t last_lsn, base::Incarnation life) const {
     const auto found = m_named.find(node);
     if (found == m_named.end()) return {};
     const Named& named = found->second;

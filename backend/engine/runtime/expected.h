@@ -6,6 +6,7 @@
 #include <map>
 #include <string>
 
+#include "base/text.h"
 #include "events/record.h"
 
 namespace indoubt::runtime {
@@ -14,7 +15,7 @@ namespace indoubt::runtime {
 enum class Stands : std::uint8_t { unheard, in_doubt, over };
 // What it lacks of one that was committed on its vote. `ended`: and its coordinator has heard from all that they had booked it. Empty:
 // nothing, as far as this shows.
-std::string lacking(const base::Xid& xid, Stands stands, bool ended);
+Text lacking(const base::Xid& xid, Stands stands, bool ended);
 // Is the END of a coordinator proof that every branch had booked the commit? Not where nobody acknowledges it.
 bool proves_bookings(const events::Record& end);
 
@@ -24,7 +25,7 @@ class Expected {
     void hear(base::NodeId writer, const events::Record& record);
     base::Incarnation life(base::NodeId node) const;  // the last that was heard of; 0: none
     // Of a log that ends with record `last_lsn`, while the last life of its node that is known to have begun is `life`.
-    std::string lacking(base::NodeId node, std::uint64_t last_lsn, base::Incarnation life) const;
+    Text lacking(base::NodeId node, std::uint64_t last_lsn, base::Incarnation life) const;
 
   private:
     struct Named {

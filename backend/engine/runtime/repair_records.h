@@ -12,6 +12,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "base/text.h"
 #include "engine/ports/ports.h"
 
 namespace indoubt::runtime {
@@ -24,7 +25,7 @@ std::int64_t whole_until(const ports::Recovered& log);
 
 // What is known of the records that a log has lost, and the LOST record by which its node remembers that (events/losses.h).
 struct Loss {
-    std::string what;
+    Text what;
     std::uint64_t durable_lsn = 0;        // the last that is known to have been on disk; 0: nobody knows
     base::Incarnation last_life = 0;      // of the node, that is known to have begun
     std::vector<base::Xid> newest;        // of each manager, that the node may have known

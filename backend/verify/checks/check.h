@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/text.h"
 #include "events/event.h"
 
 namespace indoubt::checks {
@@ -28,7 +29,7 @@ struct CheckResult {
     std::uint64_t untraced = 0;     // payments that had some, of which the trace does not tell enough
     bool holds = true;              // of those
     std::optional<EventRef> event;  // the first one that breaks it
-    std::string why;                // how it is broken, or what it does not speak of although it holds
+    Text why;                       // how it is broken, or what it does not speak of although it holds
 };
 
 // How the run labelled one branch at one moment, and who could really exchange messages then.

@@ -12,7 +12,7 @@ class Finding {
     explicit Finding(std::string_view name) { m_result.name = name; }
     void exercised() { ++m_result.checked; }
     void untraced() { ++m_result.untraced; }
-    void broken(const Trace& trace, Index at, std::string why) {
+    void broken(const Trace& trace, Index at, Text why) {
         if (m_result.checked == 0) m_result.checked = 1;
         if (!m_result.holds) return;
         m_result.holds = false;
@@ -20,7 +20,7 @@ class Finding {
         m_result.why = std::move(why);
     }
     // It holds, but whoever reads that has to know this, too.
-    void except(std::string why) {
+    void except(Text why) {
         if (m_result.holds) m_result.why = std::move(why);
     }
     CheckResult take() { return std::move(m_result); }

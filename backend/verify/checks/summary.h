@@ -19,7 +19,7 @@ Standing standing_of(const CheckResult& result);
 struct Summary {
     int holds = 0, in_part = 0, not_traced = 0, not_exercised = 0, broken = 0;  // of all
     CheckResult first;                                                          // the first broken one; its name is empty if none is
-    std::string except;                                                         // what one that holds does not speak of; empty: nothing
+    Text except;                                                                // what one that holds does not speak of; empty: nothing
 };
 Summary summarize(const std::vector<CheckResult>& results);
 std::string text(const Summary& summary);  // "10 invariants hold, 9 not exercised"; "BROKEN: Commit validity. ..."

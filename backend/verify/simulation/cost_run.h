@@ -10,7 +10,7 @@ struct MeasuredCost {
     commit::CostCase asked;
     commit::CostFigures measured;
     bool equal = false;           // in all that the formula names
-    std::string remark;           // why not: what was not as the case wants it
+    Text remark;                  // why not: what was not as the case wants it
 };
 
 // Every row of the protocol's table for this size, none where the table has none. Errors: an unknown protocol, sizes that do not fit it.

@@ -138,7 +138,7 @@ void World::introduce(NodeId who, NodeId to, base::Incarnation incarnation) {
     });
 }
 
-void World::crash(NodeId id, const std::string& why) {
+void World::crash(NodeId id, const Text& why) {
     Node& node = at(id);
     if (!node.driver) return;
     node.driver->crash_now(why);

@@ -98,7 +98,7 @@ void Manager::judge(Effects& effects) {
         decide(Outcome::abort, chosen, Refusal::terminated, "the instance of " + no->node.name() + " chose aborted in ballot " + std::to_string(m_ballot), effects);
 }
 
-void Manager::decide(Outcome outcome, const Votes& votes, Refusal refusal, const std::string& text, Effects& effects) {
+void Manager::decide(Outcome outcome, const Votes& votes, Refusal refusal, const Text& text, Effects& effects) {
     std::vector<NodeId> rests_on;
     for (const InstanceVote& v : votes)
         if (v.vote != Vote::none) rests_on.push_back(v.node);
@@ -232,7 +232,7 @@ void Manager::tell_managers(bool ended, Effects& effects) const {
     }
 }
 
-void Manager::finish(Effects& effects, Refusal refusal, const std::string& text) {
+void Manager::finish(Effects& effects, Refusal refusal, const Text& text) {
     const Outcome outcome = m_phase == Phase::committing ? Outcome::commit : Outcome::abort;
     if (outcome == Outcome::commit) {
         m_phase = Phase::committed;

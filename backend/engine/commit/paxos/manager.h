@@ -48,13 +48,13 @@ class Manager final : public Machine {
     void on_2b(const Message& message, Effects& effects);
     bool note_report(const Message& message);
     void judge(Effects& effects);
-    void decide(Outcome outcome, const Votes& votes, Refusal refusal, const std::string& text, Effects& effects);
+    void decide(Outcome outcome, const Votes& votes, Refusal refusal, const Text& text, Effects& effects);
     void note_commit(NodeId from, Effects& effects);
     void on_learned(const Message& message, Effects& effects);
     void on_ack(const Message& message, Effects& effects);
     void on_inquiry(const Message& message, Effects& effects);
     void tell_managers(bool ended, Effects& effects) const;
-    void finish(Effects& effects, Refusal refusal = Refusal::none, const std::string& text = {});
+    void finish(Effects& effects, Refusal refusal = Refusal::none, const Text& text = {});
 
     void arm(std::int64_t delay_ms, Effects& effects);
     void enroll(const std::vector<Enrolled>& enrolled);

@@ -74,7 +74,7 @@ std::optional<CostFigures> faster_cost(const CostQuestion& q) {
     return q.colocated ? CostFigures{(n - 1) * (2 * f + 3), 3, n + f + 1} : CostFigures{n * (2 * f + 3) - 1, 4, n + f + 1};
 }
 
-Explained explained(std::string_view who_tells) {
+Explained explained(const Text& who_tells) {
     Explained words;
     words.rules = {"Each branch's vote is a consensus of its own among 2F+1 acceptors: ballot 0 belongs to the branch. The payment commits when every branch's vote was chosen as prepared.", who_tells,
                    "When the leader is silent another takes over with a higher ballot; where it hears of no vote at F+1 acceptors it proposes aborted. With F = 0 it is two-phase commit, message for message."};

@@ -48,7 +48,7 @@ class Participant final : public two_phase::Participant {
     void request_states(Effects& effects);
     void go_on(bool over, Effects& effects);
     void move_all(bool to_commit, Effects& effects);
-    void end(Outcome outcome, const std::string& why, Effects& effects);
+    void end(Outcome outcome, const Text& why, Effects& effects);
     void take_over_when_first(Effects& effects);
     void end_when_all_are_back(Effects& effects);
     void heard_from(const Message& message);

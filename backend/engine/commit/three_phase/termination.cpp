@@ -154,7 +154,7 @@ void Participant::move_all(bool to_commit, Effects& effects) {
     if (const Report* own = report_of(m_id.context.self); own && needs(*own)) move(m_id.context.self);
 }
 
-void Participant::end(Outcome outcome, const std::string& why, Effects& effects) {
+void Participant::end(Outcome outcome, const Text& why, Effects& effects) {
     std::vector<NodeId> grounds;
     for (std::size_t i = 0; i < m_updaters.size(); ++i)
         if ((m_reports[i].here || m_reports[i].moved) && m_updaters[i].node != m_id.context.self) grounds.push_back(m_updaters[i].node);

@@ -44,14 +44,14 @@ std::optional<CostFigures> cost(const CostQuestion& q) {
 
 Declared declared(Declared::Termination termination, Keepers keepers) { return {.termination = termination, .delays = 5, .keepers = keepers, .formula = "6N / 5 / 3N+2", .cost = cost}; }
 
-Explained explained(std::vector<std::string_view> own, std::vector<std::string_view> blocks, std::vector<std::string_view> breaks) {
+Explained explained(std::vector<Text> own, std::vector<Text> blocks, std::vector<Text> breaks) {
     own.insert(own.begin(), "Votes as in two-phase commit. After the last YES the coordinator first tells all to pre-commit, and commits once they have acknowledged: between \"may still abort\" and \"has committed\" lies a phase that all must pass.");
     return {std::move(own), std::move(blocks), std::move(breaks)};
 }
 
-constexpr std::string_view elects = "When the coordinator is silent the sites elect another, which asks all where they stand. It may move them towards commit or towards abort, and finishes only with a quorum on that side.";
-constexpr std::string_view waits = "A group without a quorum waits: so does every group where the sites split evenly. A quorum that can talk to itself decides.";
-constexpr std::string_view survives = "Crashes, losses and partitions do not, and a failure detector that is wrong does not. A disk that loses what it reported as written does.";
+Text elects() { return msg("When the coordinator is silent the sites elect another, which asks all where they stand. It may move them towards commit or towards abort, and finishes only with a quorum on that side."); }
+Text waits() { return msg("A group without a quorum waits: so does every group where the sites split evenly. A quorum that can talk to itself decides."); }
+Text survives() { return msg("Crashes, losses and partitions do not, and a failure detector that is wrong does not. A disk that loses what it reported as written does."); }
 
 template <const Rules& rules>
 Protocol row(std::string_view title) {
@@ -83,16 +83,16 @@ Protocol classic_protocol() {
 Protocol quorum_protocol() {
     Protocol protocol = row<majority>("three-phase commit by quorum");
     protocol.declared = declared(Declared::quorum, Keepers::branches);
-    protocol.explained = explained({elects, "Who has pre-committed never turns to pre-aborted, nor back."},
-                                   {waits, "Unless earlier attempts have left some pre-committed and some pre-aborted: then even a quorum may have to wait."}, {survives});
+    protocol.explained = explained({elects(), "Who has pre-committed never turns to pre-aborted, nor back."},
+                                   {waits(), "Unless earlier attempts have left some pre-committed and some pre-aborted: then even a quorum may have to wait."}, {survives()});
     return protocol;
 }
 
 Protocol e3pc_protocol() {
     Protocol protocol = row<e3pc>("enhanced three-phase commit");
     protocol.declared = declared(Declared::elected, Keepers::branches);
-    protocol.explained = explained({elects, "Two counters per site, of the last election and of the last attempt, let a site change its side in a later attempt: a quorum that meets again always decides, whatever earlier attempts left behind."},
-                                   {waits}, {survives});
+    protocol.explained = explained({elects(), "Two counters per site, of the last election and of the last attempt, let a site change its side in a later attempt: a quorum that meets again always decides, whatever earlier attempts left behind."},
+                                   {waits()}, {survives()});
     return protocol;
 }
 

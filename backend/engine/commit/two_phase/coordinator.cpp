@@ -89,7 +89,7 @@ void Coordinator::weigh_votes(Effects& effects) {
     if (said(Vote::none) == 0) agreed(effects);
 }
 
-void Coordinator::commit(const std::string& text, std::vector<NodeId> quorum, Effects& effects) {
+void Coordinator::commit(const Text& text, std::vector<NodeId> quorum, Effects& effects) {
     effects.push_back(CancelTimer{TimerKind::prepare});
     std::vector<Enrolled> updaters;
     for (const Branch& branch : m_branches)
@@ -112,7 +112,7 @@ void Coordinator::commit(const std::string& text, std::vector<NodeId> quorum, Ef
     effects.push_back(SetTimer{TimerKind::retry, m_id.context.retry_first_ms, true});
 }
 
-void Coordinator::abort(Refusal refusal, const std::string& text, Effects& effects) {
+void Coordinator::abort(Refusal refusal, const Text& text, Effects& effects) {
     m_phase = Phase::aborting;
     effects.push_back(CancelTimer{TimerKind::prepare});
     effects.push_back(Decide{Outcome::abort, refusal, text, voters()});

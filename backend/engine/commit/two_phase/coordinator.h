@@ -33,7 +33,7 @@ class Coordinator : public Machine {
         bool acked = false;
         Heuristic heuristic = Heuristic::none;
         Refusal refusal = Refusal::none;
-        std::string text;
+        Text text;
         friend bool operator==(const Branch&, const Branch&) = default;
     };
 
@@ -50,8 +50,8 @@ class Coordinator : public Machine {
     void on_vote(const Message& message, Effects& effects);
     void on_ack(const Message& message, Effects& effects);
     void weigh_votes(Effects& effects);
-    void commit(const std::string& text, std::vector<NodeId> quorum, Effects& effects);
-    void abort(Refusal refusal, const std::string& text, Effects& effects);
+    void commit(const Text& text, std::vector<NodeId> quorum, Effects& effects);
+    void abort(Refusal refusal, const Text& text, Effects& effects);
     bool waits_for(const Branch& branch) const;
     void send_decision(const Branch& branch, bool repeat, Effects& effects) const;
     void send_prepare(const Branch& branch, bool repeat, Effects& effects) const;
@@ -64,7 +64,7 @@ class Coordinator : public Machine {
     PaymentPtr m_payment;  // not part of the state's value: it never changes after Begin
     std::vector<Branch> m_branches;
     Refusal m_refusal = Refusal::none;  // of an abort; for those who are told, so no part of the value
-    std::string m_text;
+    Text m_text;
     bool m_tells_late = false;  // this abort is on a NO. Says only what is sent a second time, so no part of the value
 };
 

@@ -212,7 +212,7 @@ void Participant::send_vote(events::MessageKind kind, bool repeat, Effects& effe
     send_to_voted(m_id.to_coordinator(kind), repeat, effects);
 }
 
-void Participant::send_no(Refusal refusal, std::string text, Effects& effects) const {
+void Participant::send_no(Refusal refusal, Text text, Effects& effects) const {
     Message no = m_id.to_coordinator(MessageKind::vote_no);
     no.refusal = refusal;
     no.text = std::move(text);

@@ -56,7 +56,7 @@ class Participant : public Machine {
     bool may_refuse(const std::vector<Enrolled>& enrolled) const;
     void refuse(Effects& effects, const events::OperatorNote* asked_by = nullptr);  // null: whoever asked for the outcome
     void send_vote(events::MessageKind kind, bool repeat, Effects& effects) const;
-    void send_no(Refusal refusal, std::string text, Effects& effects) const;
+    void send_no(Refusal refusal, Text text, Effects& effects) const;
     void send_to_voted(Message vote, bool repeat, Effects& effects) const;
 
     const Policy* m_policy;  // one of those in policy.h; named by the protocol

@@ -18,10 +18,10 @@ Protocol row(std::string_view title) {
 }
 
 // Two-phase commit in sentences, with what sets the variant apart.
-Explained explained(std::vector<std::string_view> own);
+Explained explained(std::vector<Text> own);
 Explained explained_presumed_abort();
 Explained explained_presumed_commit();
 // A counter-example: `change` is what is wrong with `base`, `breaks` what comes of it.
-Explained refuted(Explained base, std::string_view change, std::string_view breaks);
+Explained refuted(Explained base, const Text& change, const Text& breaks);
 
 }  // namespace indoubt::commit::two_phase

@@ -35,7 +35,7 @@ std::optional<CostFigures> presumed_commit_cost(const CostQuestion& q) {
 
 }  // namespace
 
-Explained explained(std::vector<std::string_view> own) {
+Explained explained(std::vector<Text> own) {
     Explained words;
     words.rules = {"The coordinator asks every branch to prepare. A branch that says YES has forced its PREPARED record first, and may then no longer decide alone.",
                    "All YES: commit. One NO, or a time-out while votes are collected: abort. The decision to commit is on the coordinator's disk before anybody hears of it."};
@@ -53,7 +53,7 @@ Explained explained_presumed_commit() {
     return explained({"Presumed commit: the names of the branches are forced before the first PREPARE. A commit needs no acknowledgement: nothing known means COMMIT. An abort of branches that voted YES is kept until they have acknowledged it."});
 }
 
-Explained refuted(Explained base, std::string_view change, std::string_view breaks) {
+Explained refuted(Explained base, const Text& change, const Text& breaks) {
     base.rules.push_back(change);
     base.breaks = {breaks, "Explore finds a way there. Never used for payments."};
     return base;

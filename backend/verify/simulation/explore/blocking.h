@@ -12,10 +12,10 @@ namespace indoubt::simulation::explore {
 // A prepared branch that no sequence of deliveries, time-outs, votes and syncs frees, and the least that would.
 struct Blocking {
     std::string who;           // "B"
-    std::string freed_by;      // "restart of T"; "more than one restart"; "nothing within this budget"
+    Text freed_by;             // "restart of T"; "more than one restart"; "nothing within this budget"
     std::uint64_t states = 0;  // in how many states
     // A nearest one of them, and how it comes to that (blocked_way.h); empty: none was found, or no scenario can begin so.
-    std::vector<std::string> steps = {};
+    std::vector<Text> steps = {};
     std::string scenario = {};
 };
 // "restart of T or A", of whichever frees it at once; else how it stands.

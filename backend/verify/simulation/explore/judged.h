@@ -9,7 +9,7 @@ namespace indoubt::simulation::explore {
 struct Judged {
     std::uint64_t walks = 0;        // taken again
     std::string invariant;          // broken; empty: none
-    std::string why;                // the checker's reason
+    Text why;                       // the checker's reason
     std::vector<std::uint32_t> way;
 };
 

@@ -15,7 +15,7 @@ using commit::Phase;
 class Collecting final : public Model {
   public:
     Collecting(const ClusterSetup& setup, const std::function<bool()>& go_on) : m_model(setup), m_go_on(go_on) {}
-    std::map<std::tuple<bool, bool, Phase, Phase>, std::set<std::string>> arrows;  // coordinator, restarted, from, to
+    std::map<std::tuple<bool, bool, Phase, Phase>, std::set<Text>> arrows;  // coordinator, restarted, from, to
 
     std::size_t words() const override { return m_model.words(); }
     std::uint64_t memory_bytes() const override { return m_model.memory_bytes(); }
@@ -114,7 +114,7 @@ base::Result<PhaseDiagram> phase_diagram(const PhaseWalk& walk, const std::funct
     const auto found = commit::find_protocol(walk.protocol.name);
     if (!found) return found.error();
     PhaseDiagram diagram;
-    std::map<std::tuple<bool, bool, Phase, Phase>, std::set<std::string>> arrows;
+    std::map<std::tuple<bool, bool, Phase, Phase>, std::set<Text>> arrows;
     // One branch shows what a payment can do, read-only too; two what branches do to each other; more managers who takes over.
     ClusterSetup one = small_cluster(walk.protocol, **found), two = one, managers = one;
     one.participants = managers.participants = 1;

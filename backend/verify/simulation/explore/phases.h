@@ -16,7 +16,7 @@ namespace indoubt::simulation::explore {
 struct PhaseStep {
     commit::Phase from = commit::Phase::none, to = commit::Phase::none;
     bool restarted = false;
-    std::set<std::string> inputs;  // "payment", "YES", "time-out (prepare)", "own vote NO", "failure report", "record on disk"
+    std::set<Text> inputs;  // "payment", "YES", "time-out (prepare)", "own vote NO", "failure report", "record on disk"
 };
 
 struct PhaseDiagram {

@@ -27,8 +27,8 @@ base::Result<> fits(const ExploreOptions& options) {
     return base::Ok{};
 }
 
-std::vector<std::string> assumptions_of(const ClusterSetup& setup) {
-    std::vector<std::string> list;
+std::vector<Text> assumptions_of(const ClusterSetup& setup) {
+    std::vector<Text> list;
     list.push_back("one payment; votes are any of YES" + std::string(setup.no_votes ? ", NO" : "") + (setup.read_only_votes && setup.participants == 1 ? ", READ-ONLY" : "") +
                    (setup.slow_timers ? "; votes may be late, and other timers run out once nothing is under way" : "; timers may run out at any time"));
     if (setup.read_only_votes && setup.participants > 1)
@@ -66,7 +66,7 @@ void search_exactly(ClusterModel& model, const ExploreOptions& options, const Sc
         result.violations.push_back(told(model, found.invariant, found.actions));
         result.violations.back().shortest = result.violations.size() == 1;
     }
-    if (result.violations.empty() && !result.report.complete && result.report.stopped != "cancelled" && scout.finding()) {
+    if (result.violations.empty() && !result.report.complete && !result.report.cancelled && scout.finding()) {
         result.violations.push_back(scout.finding()->violation);
         result.likely_states = scout.finding()->states;
     }
@@ -91,7 +91,7 @@ void describe(const Quotient& quotient, const Symmetry& symmetry, std::size_t st
 }
 
 bool cancelled(Exploration& result) {
-    result.report.stopped = "cancelled";
+    result.report.cancel();
     result.reduced = true;
     return true;
 }
@@ -193,13 +193,13 @@ void prove_advisor(const ExploreOptions& options, Exploration& result, const std
     if (options.advisor_states_max == 0) result.advisor.why_not = "it was not asked for";
     else if (options.setup.read_only_votes && options.setup.participants > 1 && options.setup.readers == options.setup.participants) result.advisor.why_not = "every branch only reads: nothing rests on the outcome";
     else if (!result.violations.empty()) result.advisor.why_not = "the protocol breaks " + result.violations.front().invariant + ": no advice is safe";
-    else if (result.report.stopped == "cancelled") result.advisor.why_not = "cancelled";
+    else if (result.report.cancelled) result.advisor.why_not = "cancelled";
     else result.advisor = check_advisor(options.setup, bounds, {.exact = !result.reduced}, commit::advise, progress);
 }
 
 }  // namespace
 
-Violation told(ClusterModel& model, const std::string& invariant, const std::vector<std::uint32_t>& way) {  // untranslated: the title of a scenario
+Violation told(ClusterModel& model, const Text& invariant, const std::vector<std::uint32_t>& way) {  // untranslated: the title of a scenario
     return {invariant, way_words(model, way), way, scenario_text(model, way, invariant + " is broken")};
 }
 
@@ -224,7 +224,7 @@ base::Result<Exploration> explore(const ExploreOptions& asked, const Teller& pro
     if (model->wanted_more_ballots())
         result.assumptions.push_back("no ballot above " + std::to_string(setup.max_ballot) + " is begun: where somebody would go on with one and a quorum is up for it, nobody counts as blocked");
     if (model->spared_overtaking()) result.assumptions.push_back("while a node waits for its disk, nothing overtakes a message that it has sent to itself");
-    if (options.walks.walks > 0 && result.violations.empty() && result.report.stopped != "cancelled") {
+    if (options.walks.walks > 0 && result.violations.empty() && !result.report.cancelled) {
         result.walks = walk(*model, options.walks);
         if (!result.walks.invariant.empty()) {
             result.violations.push_back(told(*model, result.walks.invariant, result.walks.way));
@@ -235,7 +235,7 @@ base::Result<Exploration> explore(const ExploreOptions& asked, const Teller& pro
         }
     }
     model.reset();  // its tables make room
-    if (options.ways && result.violations.empty() && result.report.stopped != "cancelled") show_ways(options.setup, result.blocking, 30'000, progress);
+    if (options.ways && result.violations.empty() && !result.report.cancelled) show_ways(options.setup, result.blocking, 30'000, progress);
     prove_advisor(options, result, progress);
     result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
     return result;

@@ -28,23 +28,23 @@ struct ExploreOptions {
 };
 
 struct Violation {
-    std::string invariant;
-    std::vector<std::string> steps;  // a way to it, in words; none: it is known that there is one, and it was not found within the bounds
+    Text invariant;
+    std::vector<Text> steps;         // a way to it, in words; none: it is known that there is one, and it was not found within the bounds
     std::vector<std::uint32_t> actions;
     std::string scenario;            // that `indoubtctl simulate` takes; empty: the way was not found
     bool shortest = false;           // no way to any violation is shorter; else that is not known
 };
-Violation told(ClusterModel& model, const std::string& invariant, const std::vector<std::uint32_t>& way);
+Violation told(ClusterModel& model, const Text& invariant, const std::vector<std::uint32_t>& way);
 
 struct Exploration {
     Report report;
     double seconds = 0;                    // in all: what single nodes can do, the search, who is blocked, walks
     std::uint64_t likely_states = 0;       // looked at along likely ways, if the violation is told by one of those; else 0
     bool reduced = false;
-    std::vector<std::string> reductions;   // what was taken together, or why nothing was, in words
+    std::vector<Text> reductions;          // what was taken together, or why nothing was, in words
     std::uint64_t states_unrenamed = 0;    // what `report.states` stand for without symmetry; 0: there is none
     std::vector<Violation> violations;
-    std::vector<std::string> assumptions;  // what this run took for granted, in words
+    std::vector<Text> assumptions;         // what this run took for granted, in words
     bool classified = false;               // only a complete search can be; blocked states are counted without symmetry
     std::uint64_t blocked_states = 0;      // with at least one blocked branch
     std::uint64_t beyond_states = 0;       // where nobody is, and somebody's decision takes a ballot above the largest that is begun

@@ -119,7 +119,7 @@ class Run {
         if (m_seen.size() >= m_bounds.states_max) m_report.stopped = "the bound of " + std::to_string(m_bounds.states_max) + " states was reached";
         else if (memory >= m_bounds.memory_bytes_max) m_report.stopped = "the bound of " + std::to_string(m_bounds.memory_bytes_max >> 20) + " MiB was reached";
         else if (m_bounds.known_broken && m_bounds.known_broken(m_seen.size())) m_report.stopped = "a violation was found along a likely way";
-        else if (!m_progress.tell({m_seen.size(), m_generated, m_seen.size() - m_filed, memory, depth_of(m_filed)})) m_report.stopped = "cancelled";
+        else if (!m_progress.tell({m_seen.size(), m_generated, m_seen.size() - m_filed, memory, depth_of(m_filed)})) m_report.cancel();
         return m_report.stopped.empty();
     }
 

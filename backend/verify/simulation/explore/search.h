@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "verify/simulation/explore/state_set.h"
 
 namespace indoubt::simulation::explore {
@@ -102,8 +103,13 @@ struct Report {
     std::uint32_t depth = 0;      // of the deepest state expanded
     double seconds = 0;
     bool complete = false;        // every reachable state was expanded
-    std::string stopped;          // why not, in words
+    bool cancelled = false;       // by `progress`
+    Text stopped;                 // why it is not complete
     std::vector<Found> violations;
+    void cancel() {
+        cancelled = true;
+        stopped = msg("cancelled");
+    }
 };
 
 // `seen` keeps every state afterwards, for questions about all of them.

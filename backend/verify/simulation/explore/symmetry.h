@@ -18,7 +18,7 @@ struct Renaming {
 struct Symmetry {
     std::vector<Renaming> renamings;                   // a group, the identity first
     std::vector<std::vector<std::string>> alike;       // names of the participants that are interchangeable, two and more
-    std::vector<std::string> refused;                  // "A and B are not alike: ..."
+    std::vector<Text> refused;                         // "A and B are not alike: ..."
 };
 
 // `model`: that which the quotient was made from.

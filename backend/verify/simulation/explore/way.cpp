@@ -117,8 +117,8 @@ std::vector<std::uint32_t> shortened(ClusterModel& model, std::vector<std::uint3
     return way;
 }
 
-std::vector<std::string> way_words(ClusterModel& model, const std::vector<std::uint32_t>& way) {
-    std::vector<std::string> words;
+std::vector<Text> way_words(ClusterModel& model, const std::vector<std::uint32_t>& way) {
+    std::vector<Text> words;
     State state = start_of(model);
     std::set<std::uint32_t> delivered;
     for (const std::uint32_t packed : way) {

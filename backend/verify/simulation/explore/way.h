@@ -17,7 +17,7 @@ std::optional<Broken> follow(ClusterModel& model, const std::vector<std::uint32_
 std::vector<std::uint32_t> shortened(ClusterModel& model, std::vector<std::uint32_t> way, const std::string& invariant);
 
 // Each step in words: "A receives PREPARE from T", "T: its retry timer runs out", "B: PREPARED is on disk".
-std::vector<std::string> way_words(ClusterModel& model, const std::vector<std::uint32_t>& way);
+std::vector<Text> way_words(ClusterModel& model, const std::vector<std::uint32_t>& way);
 
 // As a text file; `what` it comes to: "Stability is broken", "B is blocked".
 std::string scenario_text(ClusterModel& model, const std::vector<std::uint32_t>& way, const std::string& what);
