@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Conversions between base::Error and grpc::Status. The reason code travels in the status details as a google.rpc.Status with one
-// google.rpc.ErrorInfo, which is the format that gRPC client libraries read.
+// google.rpc.ErrorInfo, which is the format that gRPC client libraries read. A second detail holds the ids of the message.
 #pragma once
 #include <grpcpp/support/status.h>
 
