@@ -9,7 +9,7 @@
 namespace indoubt::operators {
 
 struct ActionReply {
-    std::string text;
+    Text text;
     std::vector<NodeId> nodes = {};   // the nodes that the reply concerns
     std::vector<NodeId> missed = {};  // those of them that did not execute their step
 };

@@ -198,7 +198,7 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
     return plan;
 }
 
-std::string done_text(Action action, const std::vector<OrderStep>& steps) {
+Text done_text(Action action, const std::vector<OrderStep>& steps) {
     std::string where;
     for (std::size_t i = 0; i < steps.size(); ++i) where += (i == 0 ? "" : i + 1 == steps.size() ? " and " : ", ") + steps[i].node.name();
     const bool ruled = !steps.empty() && forces_outcome(action) && steps.front().proof_lsn > 0;

@@ -36,6 +36,6 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
                              const std::vector<NodeFacts>& nodes);
 
 // "A, B and C": what was done there, in words.
-std::string done_text(Action action, const std::vector<OrderStep>& steps);
+Text done_text(Action action, const std::vector<OrderStep>& steps);
 
 }  // namespace indoubt::operators

@@ -387,7 +387,7 @@ Result<std::unique_ptr<OperatorServer>> OperatorServer::start(Host& host, grpc::
 }
 
 Result<std::string> OperatorServer::serve_metrics(const std::string& listen) { return m_parts->service.serve_metrics(listen); }
-std::string OperatorServer::rules_unreadable() { return m_parts->service.rules_unreadable(); }
+Text OperatorServer::rules_unreadable() { return m_parts->service.rules_unreadable(); }
 
 void OperatorServer::stop(int deadline_ms) {
     if (!m_parts || !m_parts->server) return;

@@ -21,7 +21,7 @@ class OperatorServer {
     // Where Prometheus may ask, with the same token (alerts/channels/metrics_server.h). The address, with the port that it has.
     Result<std::string> serve_metrics(const std::string& listen);
     // Why no alert rule is watched: their file is damaged. Empty: they are.
-    std::string rules_unreadable();
+    Text rules_unreadable();
 
     // Ends every stream, lets running calls answer for `deadline_ms`, then cuts them off. Callbacks that still arrive are ignored.
     void stop(int deadline_ms = 300);

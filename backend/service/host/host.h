@@ -37,10 +37,11 @@ struct Progress {
     events::Outcome outcome = events::Outcome::none;
     events::Refusal refusal = events::Refusal::none;
     base::ErrorCode code = base::ErrorCode::ok;  // failed
-    std::string text;
+    Text text;
     bool duplicate = false;
     std::shared_ptr<const events::EarlierPayment> earlier = nullptr;  // that a row of a file repeats
     std::string parked_until = {};  // applied, without an outcome: it is kept, and begins on this day
+    base::ReasonCode reason = {};   // failed
 };
 using ProgressCallback = std::function<void(const Progress&)>;
 using AnswerCallback = std::function<void(const runtime::OutAnswer&)>;

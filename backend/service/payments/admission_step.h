@@ -15,11 +15,11 @@ using NextStep = std::function<Result<>(events::PaymentPtr, std::optional<events
 
 // The final answer for a request that could not be processed.
 inline Progress failed_with(const base::Error& error) {
-    return {.stage = Progress::Stage::failed, .xid = {}, .code = error.code, .text = error.message};
+    return {.stage = Progress::Stage::failed, .xid = {}, .code = error.code, .text = error.message, .reason = error.reason};
 }
 
 // The final answer for a valid payment that is aborted before it reaches a coordinator.
-inline Progress aborted_with(events::Refusal refusal, std::string why) {
+inline Progress aborted_with(events::Refusal refusal, Text why) {
     return {.stage = Progress::Stage::applied, .xid = {}, .outcome = events::Outcome::abort, .refusal = refusal, .text = std::move(why)};
 }
 
