@@ -2,9 +2,9 @@
 // What database servers tell of a transaction that is stuck there (events/at_server.h), in words: the Desk, a report and the terminal say
 // the same. Any thread.
 #pragma once
-#include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "events/at_server.h"
 #include "events/event.h"
 
@@ -20,8 +20,8 @@ std::vector<ServerEvidence> evidence_at_servers(const std::vector<events::Event>
 
 struct ServerFact {
     enum class Kind { words, data, command } kind = Kind::words;  // data: a name, in no language; command: to be typed at that server
-    std::string name;                                             // "has locked"; empty: that of the line before
-    std::string text;                                             // "orders, 2 rows"
+    Text name;                                                    // "has locked"; empty: that of the line before
+    Text text;                                                    // "orders, 2 rows"
 };
 // The statement that contradicts `decision` is left out. `later_ns`: since the server was asked; the branch has grown older by that.
 std::vector<ServerFact> facts_of(const events::AtServer& branch, events::Outcome decision, std::int64_t later_ns);

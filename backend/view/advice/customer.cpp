@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/text.h"
 #include "view/advice/evidence.h"
 #include "view/advice/other_attempts.h"
 #include "view/fold/damage.h"
@@ -13,7 +14,7 @@ namespace indoubt::advice {
 
 namespace {
 
-using Sentences = std::vector<std::string>;
+using Sentences = std::vector<Text>;
 
 // The payer's bank. Where no leg names the payer's account, every bank that takes something is one.
 bool takes_from_payer(const events::Payment& payment, base::NodeId node) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "view/fold/given_order.h"
 
 namespace indoubt::advice {
@@ -13,7 +14,7 @@ namespace indoubt::advice {
 struct CustomerInformed {
     std::string by;
     std::int64_t hlc = 0;
-    std::vector<std::string> sentences;
+    std::vector<Text> sentences;
 };
 std::optional<CustomerInformed> last_informed(const std::vector<view::GivenOrder>& orders);  // of one payment, in any order
 

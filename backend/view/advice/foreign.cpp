@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "base/text.h"
 #include "events/at_server.h"
 #include "view/advice/evidence.h"
 
@@ -53,9 +54,9 @@ std::vector<std::string> where_it_stands(const Kept& kept) {
 
 }  // namespace
 
-std::string made_by(const view::Transaction& t) { return t.payment ? t.payment->debtor.name : t.xid.coordinator.name(); }
+Text made_by(const view::Transaction& t) { return t.payment ? t.payment->debtor.name : t.xid.coordinator.name(); }
 
-std::string kept_where(const view::Transaction& t) { return kept_of(t).where; }
+Text kept_where(const view::Transaction& t) { return kept_of(t).where; }
 
 ForeignAdvice foreign_advice(const view::View& view, const view::Transaction& t) {
     const Kept kept = kept_of(t);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "view/fold/view.h"
 
 namespace indoubt::advice {
@@ -21,16 +22,16 @@ struct ForeignAdvice {
         over,
     } ending = Ending::not_known;
     std::string by_word_at;  // over: this server does not remember how it ended, and a person has said so; empty: all servers know
-    std::string title;
+    Text title;
     // Sentences. What was read in a log, or typed, has neither a capital letter nor a full stop.
-    std::vector<std::string> reason;
-    std::vector<std::string> settles;  // where the decision stands, and who may carry it out; empty: that is known
+    std::vector<Text> reason;
+    std::vector<Text> settles;  // where the decision stands, and who may carry it out; empty: that is known
 };
 ForeignAdvice foreign_advice(const view::View& view, const view::Transaction& transaction);
 
 // "Atomikos, shop-1"
-std::string made_by(const view::Transaction& transaction);
+Text made_by(const view::Transaction& transaction);
 // Where its manager writes a decision down: "in its files tmlog*.log, ..."; empty: not known.
-std::string kept_where(const view::Transaction& transaction);
+Text kept_where(const view::Transaction& transaction);
 
 }  // namespace indoubt::advice

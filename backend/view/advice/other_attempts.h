@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What to tell the customer when the view was assembled for one payment and does not show the whole cluster. Any thread.
 #pragma once
-#include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "view/fold/view.h"
 
 namespace indoubt::advice {
@@ -15,6 +15,6 @@ struct OtherAttempts {
 };
 
 // As in view/advice/customer.h.
-std::vector<std::string> customer_words(const view::View& view, const view::Transaction& transaction, const OtherAttempts& attempts);
+std::vector<Text> customer_words(const view::View& view, const view::Transaction& transaction, const OtherAttempts& attempts);
 
 }  // namespace indoubt::advice

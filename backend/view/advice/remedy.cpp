@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "view/advice/evidence.h"
 #include "view/fold/damage.h"
 
@@ -76,14 +77,14 @@ std::string ground_text(const commit::Advice& advice, bool with_record) {  // tr
 
 }  // namespace
 
-std::string reason_of(const commit::Advice& advice, bool with_record) {
+Text reason_of(const commit::Advice& advice, bool with_record) {
     const std::string ground = ground_text(advice, with_record);
     if (advice.against.empty()) return ground;
     return ground + "; what was forced at " + together(advice.against) +
            (advice.toward == events::Outcome::none ? " may be damage then" : " would be damage then");
 }
 
-std::string settled_by(const commit::Advice& advice) {
+Text settled_by(const commit::Advice& advice) {
     const auto& nodes = advice.would_settle;
     if (nodes.empty()) return {};
     if (nodes.size() == 1) return "an answer from " + together(nodes);
@@ -94,7 +95,7 @@ std::string settled_by(const commit::Advice& advice) {
     return answer + (others.size() == 1 ? ", or a refusal at " : ", or a refusal at any of ") + together(others);
 }
 
-std::string verdict_text(const commit::Advice& advice, const ForcedAgainst& against) {  // translated: reports show it
+Text verdict_text(const commit::Advice& advice, const ForcedAgainst& against) {  // translated: reports show it
     if (!against.branches.empty() && advice.verdict == Verdict::safe_to_commit) return "commits with damage";
     if (!against.branches.empty() && advice.verdict == Verdict::safe_to_roll_back) return "rolls back with damage";
     return std::string(commit::word(advice.verdict));

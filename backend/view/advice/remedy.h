@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "engine/commit/advisor.h"
 #include "events/order.h"
 #include "events/stake.h"
@@ -15,10 +16,10 @@ namespace indoubt::advice {
 struct ForcedAgainst;
 
 // "T has decided COMMIT (record 14)". Of many payments the records differ and are left out.
-std::string reason_of(const commit::Advice& advice, bool with_record = true);
+Text reason_of(const commit::Advice& advice, bool with_record = true);
 
 // "safe to roll back"; "rolls back with damage" where the other way was forced somewhere.
-std::string verdict_text(const commit::Advice& advice, const ForcedAgainst& against);
+Text verdict_text(const commit::Advice& advice, const ForcedAgainst& against);
 
 // What was forced at these is damage if the payment ends the other way, and it still may: behind the next step (Advice::against), or
 // because nobody in reach knows how it was decided, and whoever comes back may bring either. Empty: nothing was forced, or the outcome is
@@ -28,7 +29,7 @@ std::vector<base::NodeId> forced_at_risk(const view::Transaction& transaction, c
 events::Sums at_stake(const view::Transaction& transaction, const commit::Advice& advice);
 
 // Whose answer would end the doubt: "an answer from T, or a refusal at C". Empty: nobody's.
-std::string settled_by(const commit::Advice& advice);
+Text settled_by(const commit::Advice& advice);
 
 struct Remedy {
     events::OrderKind order = events::OrderKind::retry;

@@ -9,16 +9,17 @@
 #include <utility>
 #include <vector>
 
+#include "base/text.h"
 #include "view/fold/given_order.h"
 
 namespace indoubt::view {
 
 struct BulkAction {
-    std::vector<std::uint32_t> orders;                         // places in the list, as it has them; each node that was told has one
-    std::size_t payments = 0;                                  // that are listed; 0: an order that stands for itself
-    std::size_t all = 0;                                       // with those that are not written down
-    std::vector<base::Amount> money;                           // of these payments, by currency
-    std::vector<std::pair<std::string, std::size_t>> results;  // "done" of 4,990 payments, "without effect" of 10; the most first
+    std::vector<std::uint32_t> orders;                  // places in the list, as it has them; each node that was told has one
+    std::size_t payments = 0;                           // that are listed; 0: an order that stands for itself
+    std::size_t all = 0;                                // with those that are not written down
+    std::vector<base::Amount> money;                    // of these payments, by currency
+    std::vector<std::pair<Text, std::size_t>> results;  // "done" of 4,990 payments, "without effect" of 10; the most first
 };
 
 // Every order is in one of them. They stand where their first order stood.

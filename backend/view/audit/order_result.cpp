@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "base/text.h"
 #include "events/order.h"
 #include "view/audit/past_requests.h"
 #include "view/filter/order_filter.h"
@@ -146,7 +147,7 @@ Became paid_result(const Transaction& payment) {
 
 }  // namespace
 
-std::string result_of(const GivenOrder& order, const TransactionPtr& payment, const std::function<std::vector<events::Event>()>& events) {
+Text result_of(const GivenOrder& order, const TransactionPtr& payment, const std::function<std::vector<events::Event>()>& events) {
     if (is_refused(order)) return word(Became::refused);
     // Of a payment that is long over the view may know one remark: that says nothing of how it ended.
     if (!order.xid.empty() && needs_payment(order) && (!payment || !payment->payment)) return word(Became::not_known);

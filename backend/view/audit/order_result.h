@@ -2,9 +2,9 @@
 // What became of an order itself, which says another thing than how its payment ended: a refused order may be of one that was paid.
 #pragma once
 #include <functional>
-#include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "view/fold/given_order.h"
 #include "view/fold/view.h"
 
@@ -13,9 +13,9 @@ namespace indoubt::view {
 // "done", "refused" (its reason says why), "waits for a second person", "without effect", "not known". `payment`: that of the order, as it
 // stands; null: there is none, or nobody knows it. `events`: what is known of it one by one, asked for only where the payment itself does
 // not say enough.
-std::string result_of(const GivenOrder& order, const TransactionPtr& payment, const std::function<std::vector<events::Event>()>& events);
+Text result_of(const GivenOrder& order, const TransactionPtr& payment, const std::function<std::vector<events::Event>()>& events);
 
 // For people: an older service tells only what has become of the payment.
-inline const std::string& shown_result(const GivenOrder& order) { return order.result.empty() ? order.outcome : order.result; }
+inline const Text& shown_result(const GivenOrder& order) { return order.result.empty() ? order.outcome : order.result; }
 
 }  // namespace indoubt::view

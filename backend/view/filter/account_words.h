@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/text.h"
 #include "view/filter/row_filter.h"
 #include "view/fold/text_match.h"
 #include "view/fold/view.h"
@@ -18,13 +19,14 @@ namespace indoubt::view {
 class AccountWords {
   public:
     explicit AccountWords(std::string_view typed);
-    const std::string& problem() const { return m_problem; }  // why nothing fits; empty: it was understood
+    const Text& problem() const { return m_problem; }  // why nothing fits; empty: it was understood
     // `shown`: the number as whoever asks may see it.
     bool fit(const AccountRow& row, std::string_view shown) const;
     bool fit(const AccountRow& row) const { return fit(row, row.account); }
 
   private:
-    std::string m_number, m_problem;
+    std::string m_number;
+    Text m_problem;
     std::optional<RowFilter> m_terms;
     std::vector<Needle> m_words;
 };

@@ -22,6 +22,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "base/text.h"
 #include "view/store/event_store.h"
 #include "view/fold/view.h"
 #include "view/fold/written_time.h"
@@ -30,7 +31,7 @@ namespace indoubt::view {
 
 struct FilterError {
     std::size_t at = 0, length = 1;   // bytes in the text
-    std::string message;              // "no field is called \"stat\"; did you mean state?"
+    Text message;                     // "no field is called \"stat\"; did you mean state?"
 };
 
 // A piece of the text, for painting.
@@ -69,7 +70,7 @@ class Filter {
     // The filter asks for properties of events (kind:), which a payment has not.
     bool needs_events() const;
     std::string to_text() const;                           // canonical; parses to an equal filter
-    std::string hint() const;                              // "amount without a currency means any"; empty: nothing to say
+    Text hint() const;                                     // "amount without a currency means any"; empty: nothing to say
     friend bool operator==(const Filter& a, const Filter& b) { return a.to_text() == b.to_text(); }
 
     // Top-level conjuncts, each as a filter of its own; without(i) is the rest.
@@ -87,11 +88,11 @@ class Filter {
 std::vector<FilterSpan> filter_spans(std::string_view text);
 std::vector<FilterChip> filter_chips(std::string_view text);
 
-struct FilterCandidate { std::string text, description; };
+struct FilterCandidate { std::string text; Text description; };
 struct FilterCompletion {
     std::size_t from = 0, to = 0;          // what a candidate replaces
     std::string field;                     // whose values these are; empty: fields
-    std::string title;                     // "kind: one or more, separated by commas"
+    Text title;                            // "kind: one or more, separated by commas"
     std::vector<FilterCandidate> candidates;
 };
 // `view` gives nodes and names; null: the fixed ones only.

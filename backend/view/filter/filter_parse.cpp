@@ -2,6 +2,7 @@
 // Grammar of the filter language: or binds weaker than and, and weaker than not.
 #include <algorithm>
 
+#include "base/text.h"
 #include "view/filter/filter_node.h"
 
 namespace indoubt::view {
@@ -260,7 +261,7 @@ base::Result<Filter> Filter::parse(std::string_view text) {
 
 bool Filter::needs_events() const { return m_root && asks_for_events(*m_root); }
 std::string Filter::to_text() const { return m_root ? text_of(*m_root, 0) : std::string(); }
-std::string Filter::hint() const { return m_root && without_currency(*m_root) ? "amount without a currency means any" : ""; }
+Text Filter::hint() const { return m_root && without_currency(*m_root) ? "amount without a currency means any" : ""; }
 
 std::vector<Filter> Filter::conjuncts() const {
     std::vector<Filter> all;

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/text.h"
 #include "view/fold/view.h"
 
 namespace indoubt::view {
@@ -28,7 +29,7 @@ std::string full_name(const AccountRow& row);
 
 struct ChosenAccount {
     std::optional<AccountRow> row;  // none: nobody has such an account, or `unclear` says why it cannot be told
-    std::string unclear;
+    Text unclear;
 };
 // Of accounts with one number, the one at `bank`; without a bank the only one there is.
 ChosenAccount choose_account(const std::vector<AccountRow>& of_number, std::string_view bank);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/fold/account_line.h"
+#include "base/text.h"
 
 #include <algorithm>
 
@@ -44,7 +45,7 @@ std::vector<std::string_view> aliases_of(std::string_view aliases) {
     return list;
 }
 
-std::string settings_words(const events::AccountLine& line) {
+Text settings_words(const events::AccountLine& line) {
     std::string all;
     const auto add = [&all](const std::string& words) { all += all.empty() ? words : "; " + words; };
     const auto amount = [&line](std::int64_t minor) { return base::text({minor, line.currency}); };

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What records say of an account, and what lists show of it: the same settings. Whoever adds one finds here where it is copied.
 #pragma once
-#include <string>
 #include <string_view>
 #include <vector>
 
+#include "base/text.h"
 #include "view/fold/view.h"
 
 namespace indoubt::view {
@@ -18,6 +18,6 @@ bool has_settings(const AccountRow& row, const events::AccountLine& line);
 std::vector<std::string_view> aliases_of(std::string_view aliases);
 
 // What is special about it, one after another with "; " between them: "frozen; credit line 500.00 EUR".
-std::string settings_words(const events::AccountLine& line);
+Text settings_words(const events::AccountLine& line);
 
 }  // namespace indoubt::view

@@ -5,6 +5,7 @@
 #include <cctype>
 #include <set>
 
+#include "base/text.h"
 #include "view/fold/causes.h"
 #include "view/fold/foreign.h"
 #include "view/fold/obstacles.h"
@@ -52,7 +53,7 @@ std::string over_text(const std::string& name, const Cause& cause) {
 
 }  // namespace
 
-std::string text(const View& view, const Cause& cause) {
+Text text(const View& view, const Cause& cause) {
     using Kind = Cause::Kind;
     const bool foreign = is_other_program(view, cause.node);
     const std::string name = foreign ? program_name(view, cause) : name_in(view, cause.node);
@@ -213,7 +214,7 @@ std::string cause_id(std::string_view written) {
     return std::string(word(root(Cause::Kind::not_delivered))).append(written.substr(kind.size()));
 }
 
-std::string cut_text(const CutLink& cut) {
+Text cut_text(const CutLink& cut) {
     const std::string from = cut.from.name(), to = cut.to.name();
     return cut.both_ways ? "the link between " + from + " and " + to + " is cut: both are up and cannot talk"
                          : "the link from " + from + " to " + to + " is cut: " + to + " does not hear " + from;

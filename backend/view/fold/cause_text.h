@@ -5,12 +5,13 @@
 #include <string_view>
 #include <vector>
 
+#include "base/text.h"
 #include "view/fold/view.h"
 
 namespace indoubt::view {
 
 // "Coordinator T does not answer", "what T sends does not reach B: the link is cut in that direction".
-std::string text(const View& view, const Cause& cause);
+Text text(const View& view, const Cause& cause);
 // A payment is listed under one cause. Of one that lists none: others wait for its node, too, and are listed under what else keeps them.
 bool waited_for_besides(const View& view, const Cause& cause, std::int64_t now_hlc);
 // not_delivered: what is missing is no decision but votes, of a node that answers other payments.
@@ -34,7 +35,7 @@ std::size_t still_collected(const View& view, const Cause& cause);
 // "not-delivered.A" is "no-answer.A".
 std::string cause_id(std::string_view written);
 // "the link from T to B is cut: B does not hear T"
-std::string cut_text(const CutLink& cut);
+Text cut_text(const CutLink& cut);
 // "T -> B", "T - B": a cut link by its ends, and by its direction if it is cut in one only.
 std::string text(const CutLink& cut);
 

@@ -3,11 +3,13 @@
 #pragma once
 #include <string>
 
+#include "base/text.h"
+
 namespace indoubt::view {
 
 // "120.00 EUR too much". `amount` is without a sign, written as its reader writes amounts.
-inline std::string off_by(const std::string& amount, bool has_too_much) {
-    return has_too_much ? amount + " too much" : amount + " too little";
+inline Text off_by(const std::string& amount, bool has_too_much) {
+    return has_too_much ? msg("%1 too much", amount) : msg("%1 too little", amount);
 }
 
 }  // namespace indoubt::view

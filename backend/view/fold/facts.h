@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 
+#include "base/text.h"
 #include "events/record.h"
 
 namespace indoubt::view {
@@ -17,7 +18,7 @@ struct NodeFacts {
     std::uint64_t last_lsn = 0, synced_lsn = 0, forced_writes = 0, syncs = 0, checkpoint_syncs = 0, messages = 0;
     std::uint64_t in_doubt = 0, instances = 0;
     std::uint64_t leads_term = 0;  // Raft: the term in which it leads; 0: it does not
-    std::string problem;           // why it is down, if not by order: "disk full", "database damaged at record 812"
+    Text problem;                  // why it is down, if not by order: "disk full", "database damaged at record 812"
 };
 
 struct ClusterFacts {
@@ -41,7 +42,8 @@ struct ParkedPayment {
     std::int64_t parked_ns = 0;  // since when, UTC
     std::string state;           // waiting, started, refused, withdrawn, expired
     base::Xid xid;               // started, or refused by a bank: the transaction that it was
-    std::string actor, reason;   // withdrawn: by whom and why; refused, expired: why
+    std::string actor;           // withdrawn: by whom
+    Text reason;                 // withdrawn, refused, expired: why
     std::int64_t over_ns = 0;    // since when it waits no more; 0: it waits
 };
 

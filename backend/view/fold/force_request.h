@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "events/record.h"
 
 namespace indoubt::view {
@@ -26,7 +27,7 @@ struct ForceRequest {
     enum class End : std::uint8_t { none, approved, declined } end = End::none;
     std::string ended_by, ended_reason;
     std::int64_t ended_hlc = 0;
-    std::string changed;  // the first fact that is no longer as it was: "T has decided COMMIT"; empty: all are
+    Text changed;  // the first fact that is no longer as it was: "T has decided COMMIT"; empty: all are
     std::int64_t changed_hlc = 0;
     events::NoteFacts facts;                                                              // of the note that asked
     enum class Change : std::uint8_t { none, records, reach } changed_in = Change::none;  // what `changed` is about

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "view/fold/damage.h"
 
 namespace indoubt::view {
@@ -48,7 +49,7 @@ static std::string outcomes_text(const std::vector<ForcedOutcome>& outcomes) {
     return outcomes.front().outcome == Outcome::commit ? "COMMIT was forced at " + first : "ROLLBACK was forced at " + first;
 }
 
-std::string forced_text(const Transaction& tx) {
+Text forced_text(const Transaction& tx) {
     const std::vector<ForcedOutcome> outcomes = forced_outcomes(tx);
     if (outcomes.empty()) return {};
     const std::string forced = outcomes_text(outcomes), committed = named(unforced(tx, BranchPhase::committed)),

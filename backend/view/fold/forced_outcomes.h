@@ -2,9 +2,9 @@
 // What people forced at the branches of a payment, and what its other branches did: two facts. Transaction::heuristic sums both up in the
 // words of XA, where "mixed" may come of a single forced COMMIT. Any thread.
 #pragma once
-#include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "view/fold/transaction.h"
 
 namespace indoubt::view {
@@ -19,6 +19,6 @@ std::vector<ForcedOutcome> forced_outcomes(const Transaction& transaction);  // 
 std::int64_t forced_since(const Transaction& transaction);                   // the first outcome of those that stands; 0: none does
 
 // "COMMIT was forced at B; A and C rolled back"; empty: nothing was forced.
-std::string forced_text(const Transaction& transaction);
+Text forced_text(const Transaction& transaction);
 
 }  // namespace indoubt::view

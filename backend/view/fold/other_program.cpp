@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "view/fold/other_program.h"
+#include "base/text.h"
 
 #include <algorithm>
 
@@ -9,7 +10,7 @@ static std::string subscription() {  // translated: lists show it, and a longer 
     return "PostgreSQL subscription";
 }
 
-std::string program_name(const View& view, const Cause& cause) {
+Text program_name(const View& view, const Cause& cause) {
     for (const Xid& xid : cause.payments) {
         const TransactionPtr tx = view.find(xid);
         if (!tx || !tx->payment || tx->payment->debtor.name.empty()) continue;

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "base/duration_text.h"
+#include "base/text.h"
 #include "view/fold/causes.h"
 
 namespace indoubt::view {
@@ -52,7 +53,7 @@ NodeId kept_by(const Transaction& tx) {
 
 }  // namespace
 
-std::string pace_text(const Episode& episode) {
+Text pace_text(const Episode& episode) {
     if (episode.took_ns == 0) return {};
     const std::string now = base::short_duration_text(episode.took_ns);
     return episode.usual_ns == 0 ? "payments take " + now

@@ -2,8 +2,8 @@
 // Detects payments that complete, but slowly, before any of them is stuck.
 #pragma once
 #include <map>
-#include <string>
 
+#include "base/text.h"
 #include "view/fold/cause_history.h"
 #include "view/fold/node_table.h"
 
@@ -30,6 +30,6 @@ class PaceMonitor {
     std::int64_t m_usual_ns = 0;                              // The moving average of normal commits; 0 if unknown.
 };
 
-std::string pace_text(const Episode& episode);  // "payments take 1.2 s, usually 5 ms"; empty unless the episode is one of slow payments.
+Text pace_text(const Episode& episode);  // "payments take 1.2 s, usually 5 ms"; empty unless the episode is one of slow payments.
 
 }  // namespace indoubt::view

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "base/text.h"
 #include "view/fold/cause_text.h"
 
 namespace indoubt::view {
@@ -20,11 +21,11 @@ bool turns_payments_away(const View& view, const Cause& cause) {
     });
 }
 
-std::string text_at_the_door(const View& view, const Cause& cause) {
+Text text_at_the_door(const View& view, const Cause& cause) {
     return text(view, cause) + (turns_payments_away(view, cause) ? "; new payments are turned away" : "");
 }
 
-events::Event rejected_at(NodeId node, std::uint64_t payments, const std::string& why, std::int64_t hlc) {
+events::Event rejected_at(NodeId node, std::uint64_t payments, const Text& why, std::int64_t hlc) {
     auto note = std::make_shared<events::Note>();
     note->text = why;
     note->count = payments;
@@ -41,7 +42,7 @@ std::uint64_t turned_away(const events::Event& event) {
     return of_nobody ? event.note()->count : 0;
 }
 
-TransactionPtr rejected_payment(PaymentPtr payment, const events::ProtocolChoice& protocol, NodeId node, const std::string& why,
+TransactionPtr rejected_payment(PaymentPtr payment, const events::ProtocolChoice& protocol, NodeId node, const Text& why,
                                 std::int64_t hlc) {
     auto refused = std::make_shared<Transaction>();
     refused->xid.coordinator = node;

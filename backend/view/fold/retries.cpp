@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "base/hash.h"
+#include "base/text.h"
 
 namespace indoubt::view {
 
@@ -104,7 +105,7 @@ std::optional<events::MessageKind> message_tried_again(const Event& event) {
     return std::nullopt;
 }
 
-std::string gap_label(const Event& gap) {
+Text gap_label(const Event& gap) {
     const events::Note* note = gap.note();
     if (!note) return "events missing";
     const std::string_view what = tried_again(gap);

@@ -5,10 +5,10 @@
 #pragma once
 #include <cstddef>
 #include <optional>
-#include <string>
 #include <string_view>
 #include <vector>
 
+#include "base/text.h"
 #include "events/event.h"
 
 namespace indoubt::view {
@@ -24,6 +24,6 @@ void leave_out_tries(std::vector<events::Event>& events);
 std::string_view tried_again(const events::Event& event);
 std::optional<events::MessageKind> message_tried_again(const events::Event& event);
 // Of any gap, for a diagram: "411 times more: COMMIT to B", "3 events missing".
-std::string gap_label(const events::Event& gap);
+Text gap_label(const events::Event& gap);
 
 }  // namespace indoubt::view

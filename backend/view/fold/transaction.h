@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "events/event.h"
 #include "events/lock_blockers.h"
 #include "events/stake.h"
@@ -39,7 +40,7 @@ struct Branch {
     Vote vote = Vote::none;            // as the branch cast it, a YES once it is on disk; else as the coordinator received it
     bool vote_received = false;        // the coordinator has it
     Refusal refusal = Refusal::none;
-    std::string reason;
+    Text reason;
     BranchPhase phase = BranchPhase::none;
     enum class Stand : std::uint8_t { none, pre_committed, pre_aborted } stand = Stand::none;  // three-phase commit, while prepared
     Heuristic heuristic = Heuristic::none;   // what an operator forced here
@@ -91,7 +92,7 @@ struct Transaction {
     std::uint64_t pre_committed_lsn = 0;     // there
     bool decision_on_disk = false;           // its record is; a decided ABORT stands without one
     Refusal refusal = Refusal::none;
-    std::string reason;                      // of an abort, in words
+    Text reason;                             // of an abort, in words
     Heuristic heuristic = Heuristic::none;   // summed over branches: commit, rollback, mixed, hazard
     bool damage = false;
     std::int64_t damage_minor = 0;           // at stake, in the payment's currency; damages() has all

@@ -11,6 +11,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "base/text.h"
 #include "events/account_settings.h"
 #include "view/fold/transaction.h"
 
@@ -29,8 +30,8 @@ struct NodeRow {
     NodeState state = NodeState::unknown;
     Incarnation incarnation = 0;
     std::int64_t since_hlc = 0;               // of the state
-    std::string why_down;                     // as it was said when it went down, or did not start; empty: it is not down
-    std::string why_not_started;              // the error, if it is down because it could not be started
+    Text why_down;                            // as it was said when it went down, or did not start; empty: it is not down
+    Text why_not_started;                     // the error, if it is down because it could not be started
     std::int64_t last_hlc = 0;                // last event from it
     std::uint64_t synced_lsn = 0, last_lsn = 0;
     std::uint64_t events = 0, syncs = 0, forced = 0, sends = 0;
@@ -87,7 +88,7 @@ struct ScheduledRow {
     const std::string& due() const { return scheduled->parking->due; }  // not before this day, YYYY-MM-DD
     events::ParkedEnd end() const { return over ? over->parking->end : events::ParkedEnd::none; }
     Xid xid() const { return over ? over->parking->xid : Xid{}; }    // started, or refused by a bank: the transaction that it was
-    std::string reason() const { return over ? over->text : std::string(); }  // why it was refused or withdrawn
+    Text reason() const { return over ? over->text : Text(); }  // why it was refused or withdrawn
     std::string actor() const { return over && over->order ? over->order->actor : std::string(); }  // who withdrew it
 };
 
@@ -143,7 +144,9 @@ struct Cause {
     std::vector<Xid> payments;                // oldest due first
     std::map<Currency, std::int64_t> held_minor;
     std::int64_t first_due_ns = 0;            // 0 = none
-    std::string rule = {}, said = {}, filter = {};  // rule: its name, why it rings, and which payments it counts
+    std::string rule = {};                    // rule: its name,
+    Text said = {};                           // why it rings,
+    std::string filter = {};                  // and which payments it counts
     // What broke, where, since which event: "cut-link.T.B.1700000000000000000". It stays while the cause lasts, whoever asks and however often
     // payments come and go; what comes back after it was over has another one.
     std::string id() const;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/money.h"
+#include "base/text.h"
 #include "events/refusal_details.h"
 #include "view/fold/cause_text.h"
 #include "view/fold/damage.h"
@@ -94,7 +95,7 @@ bool blocked(const Transaction& tx, const Branch& branch) {
     return branch.blocked || (tx.state == PaymentState::blocked && branch.in_doubt() && branch.asked_hlc != 0);
 }
 
-std::string why_aborted(const Transaction& tx) {
+Text why_aborted(const Transaction& tx) {
     const auto late = events::missing_voters(tx.refusal, tx.reason);
     const bool voted = std::any_of(tx.branches.begin(), tx.branches.end(), [&](const Branch& branch) {
         return branch.vote != Vote::none && std::find(late.begin(), late.end(), branch.node.name()) != late.end();
@@ -102,7 +103,7 @@ std::string why_aborted(const Transaction& tx) {
     return voted ? tx.xid.coordinator.name() + " heard " + tx.reason : tx.reason;  // it was cast, and came too late or never
 }
 
-std::string why(const Transaction& tx, const Broken& broken) {  // untranslated: the command line says this
+Text why(const Transaction& tx, const Broken& broken) {  // untranslated: the command line says this
     const std::string coordinator = tx.xid.coordinator.name();
     if (compensated(tx)) return "a forced outcome contradicted the decision; the damage is compensated";
     if (tx.damage) return "a forced outcome contradicts the decision";
@@ -126,7 +127,7 @@ std::string why(const Transaction& tx, const Broken& broken) {  // untranslated:
     return "waits for the decision of " + coordinator;
 }
 
-std::string why(const Transaction& tx, const Branch& branch, const Broken& broken) {  // untranslated: the command line says this
+Text why(const Transaction& tx, const Branch& branch, const Broken& broken) {  // untranslated: the command line says this
     if (compensated(tx, branch)) return "what was forced contradicted the decision; it is compensated";
     if (branch.damage) {
         const events::Sums stake = tx.payment ? events::stake_of(*tx.payment, branch.node) : events::Sums{};

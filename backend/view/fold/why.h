@@ -2,28 +2,28 @@
 // Why a payment waits, in words, from nothing but what a client was told of it: for the command line, and for the Desk where they
 // say the same. Any thread.
 #pragma once
-#include <string>
 #include <utility>
 #include <vector>
 
+#include "base/text.h"
 #include "view/fold/view.h"
 
 namespace indoubt::view {
 
 // What a branch's reading means; also the last column of the Desk's evidence.
 namespace meaning {
-inline constexpr const char* prepared = "may not decide alone";
-inline constexpr const char* not_voted = "may still refuse";
-inline constexpr const char* out_of_reach = "may have voted, not known";
-inline constexpr const char* contradicts = "contradicts the decision";
-inline constexpr const char* no_evidence = "no evidence of the decision";
-inline constexpr const char* forgotten = "forgotten";
+inline constexpr const char* prepared = translatable("may not decide alone");
+inline constexpr const char* not_voted = translatable("may still refuse");
+inline constexpr const char* out_of_reach = translatable("may have voted, not known");
+inline constexpr const char* contradicts = translatable("contradicts the decision");
+inline constexpr const char* no_evidence = translatable("no evidence of the decision");
+inline constexpr const char* forgotten = translatable("forgotten");
 }  // namespace meaning
 
 // A node that nobody can ask now, and how that is said: "T is down".
 struct LostNode {
     NodeId node;
-    std::string text;
+    Text text;
     std::int64_t since_hlc = 0;  // 0: not known
 };
 using LostNodes = std::vector<LostNode>;
@@ -45,10 +45,10 @@ bool past_due(const Transaction& transaction, std::int64_t now_hlc);
 // In doubt, and nobody permitted to can tell it. A payment that another process describes says so of the payment alone.
 bool blocked(const Transaction& transaction, const Branch& branch);
 // Why it was aborted, as a reader needs it who sees the votes beside it; empty: it was not.
-std::string why_aborted(const Transaction& transaction);
+Text why_aborted(const Transaction& transaction);
 // One cause for the payment; empty: nothing holds it up, or it is over.
-std::string why(const Transaction& transaction, const Broken& broken);
+Text why(const Transaction& transaction, const Broken& broken);
 // What this branch waits for, why it refused, or what was done to it; empty: nothing is to be said.
-std::string why(const Transaction& transaction, const Branch& branch, const Broken& broken);
+Text why(const Transaction& transaction, const Branch& branch, const Broken& broken);
 
 }  // namespace indoubt::view

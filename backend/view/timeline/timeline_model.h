@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/text.h"
 #include "view/fold/transaction.h"
 
 namespace indoubt::view {
@@ -30,7 +31,7 @@ struct TimelineLane {
     Outcome outcome = Outcome::none;       // durable here
     Heuristic heuristic = Heuristic::none;
     bool damage = false;
-    std::string reason;                    // of a NO
+    Text reason;                           // of a NO
     std::int64_t skew_ns = 0;              // its clock minus the host's, as seen in its events
 };
 
@@ -45,7 +46,7 @@ struct TimelineMessage {
     int duplicates = 0;                    // deliveries beyond the first
     std::vector<int> again = {};           // and where they arrive
     bool injected = false;                 // a fault made its fate
-    std::string label;                     // "PREPARE", "COMMIT x2", "asks T"
+    Text label;                            // "PREPARE", "COMMIT x2", "asks T"
 };
 
 enum class BandKind : std::uint8_t { in_doubt, blocked, waiting, down, suspended, heuristic, damage };
@@ -55,7 +56,7 @@ struct TimelineBand {
     int lane = 0;
     int begin = -1, end = -1;              // events; end -1: still so
     std::int64_t from_hlc = 0, to_hlc = 0; // to: of the end event, or `now`
-    std::string label;                     // "in doubt 2.9 ms", "blocked 41 s", "T down 43.1 s"
+    Text label;                            // "in doubt 2.9 ms", "blocked 41 s", "T down 43.1 s"
 };
 
 struct TimelineWrite {
@@ -64,7 +65,7 @@ struct TimelineWrite {
     bool forced = false, lost = false;
     bool surplus = false;                  // of a takeover or a termination: no part of the fault-free protocol
     std::uint64_t lsn = 0;
-    std::string label;                     // "PREPARED"
+    Text label;                            // "PREPARED"
 };
 
 struct TimelineLock {
@@ -80,7 +81,7 @@ struct TimelineMark {
     MarkKind kind = MarkKind::timer;
     int lane = 0;
     int event = -1;
-    std::string label;                     // "decides COMMIT", "FAULT drop COMMIT to B", "restart, reads record 14", "END"
+    Text label;                            // "decides COMMIT", "FAULT drop COMMIT to B", "restart, reads record 14", "END"
     bool injected = false;
 };
 
@@ -88,7 +89,7 @@ struct TimelineMark {
 struct TimelineBreak {
     int before = -1, after = -1;           // events on both sides; after -1: up to now
     std::int64_t from_hlc = 0, to_hlc = 0;
-    std::string label;                     // "41 s"
+    Text label;                            // "41 s"
 };
 
 struct TimelineCost {
@@ -128,7 +129,7 @@ struct TimelineModel {
     double folded_width = 0;               // of everything up to now
     std::int64_t begin_hlc = 0, end_hlc = 0;  // first event; last event, or `now` while it is open
     std::int64_t age_ns = 0;                  // Transaction::age_ns as of end_hlc: what follows the settling is drawn, and no part of it
-    std::string skew_note;                 // "B's clock is 120 ms behind"; empty: clocks agree within 1 ms
+    Text skew_note;                        // "B's clock is 120 ms behind"; empty: clocks agree within 1 ms
     TimelineCost cost;
     PaymentState state = PaymentState::active;
     std::uint32_t untraced = 0;            // messages that must have been, of which no event was kept
