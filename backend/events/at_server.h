@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
+
 namespace indoubt::events {
 
 // One branch; an application may have several at a server.
@@ -31,7 +33,7 @@ struct AtServer {
     std::vector<Waiter> waiters;         // an event names the first of them
     std::uint64_t more_wait = 0;         // besides those
     std::vector<std::string> connected;  // sessions of its owner: its application may still be at it
-    std::vector<std::string> missing;    // in words: what the server did not tell, and what would help
+    std::vector<Text> missing;    // in words: what the server did not tell, and what would help
     std::string commit, rollback;        // what settles it in the server's own client; empty: it is to be left alone
     friend bool operator==(const AtServer&, const AtServer&) = default;
 };
@@ -44,7 +46,7 @@ struct ServerReport {
 // Names the first waiting sessions of each branch, and counts the others.
 ServerReport report_of(std::vector<AtServer> branches);
 
-std::string text(const std::vector<AtServer>& branches);
+Text text(const std::vector<AtServer>& branches);
 
 // The text without what changes by itself while time passes.
 std::string without_ages(const std::vector<AtServer>& branches);

@@ -71,7 +71,7 @@ enum class NoteTopic : std::uint8_t {
 struct ServerReport;
 
 struct Note {
-    std::string text;
+    Text text;
     std::string account;
     Amount amount;
     std::int64_t balance_minor = 0;
@@ -91,7 +91,7 @@ struct Note {
     std::shared_ptr<const OperatorNote> order;
     std::vector<Xid> others;           // wait: everybody in the way, `other` the first of them; empty: it alone
     std::shared_ptr<const ServerReport> at_server;  // note: what a database server reports (events/at_server.h)
-    std::string_view detail() const;   // the text after its first ": "
+    Text detail() const;               // the text after its first ": "
     friend bool operator==(const Note& a, const Note& b);
 };
 
@@ -132,7 +132,7 @@ bool same_content(const Event& a, const Event& b);  // payloads by value
 std::uint64_t hash_value(const Event& event);       // for trace hashes
 
 // One line for a person: "append PREPARED", "send YES to T", "receive COMMIT from T", "lock DE37 .. 1108".
-std::string title(const Event& event);
+Text title(const Event& event);
 // Records and operator acts are always kept; the rest is trace (sampled or all).
 // Trace: send, receive, durable, lock, unlock, apply, undo, timer, submit, answer, decide COMMIT, vote YES. All else is always published.
 bool is_trace(const Event& event);

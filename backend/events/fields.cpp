@@ -16,7 +16,7 @@ static_assert(whole<Message>);
 static_assert(whole<Envelope>);
 static_assert(whole<AccountLine> && whole<ClusterShape::Member> && whole<ClusterShape> && whole<OperatorNote> && whole<Span> &&
               whole<Parking>);
-static_assert(whole<ApprovalRequest> && whole<Expiry> && whole<Rejection> && whole<Alert> && whole<ManagerLog> && whole<NoteFacts, 1>);
+static_assert(whole<ApprovalRequest> && whole<Expiry> && whole<Rejection> && whole<Alert> && whole<ManagerLog> && whole<NoteFacts, 2>);
 static_assert(whole<EvidenceFact> && whole<AtServer::Table> && whole<AtServer::Waiter> && whole<AtServer> && whole<ServerReport, 1>);
 static_assert(whole<Record>);
 static_assert(whole<Note>);

@@ -9,6 +9,8 @@
 // that may be longer: older programs read its beginning, and skip the rest), text (free text), texts (a list of them), bytes,
 // optional (a varint that may be absent), part (left out when it equals a fresh T), list, shared (left out when null), payload. A function
 // behind a field says when it is written although it could be left out.
+//
+// A Text is listed twice: name, text or texts stands for its English rendering, and ids for its message ids (base/text.h).
 #pragma once
 #include <type_traits>
 
@@ -117,6 +119,7 @@ constexpr void visit_fields(V& v, In<V, Payment>& x) {
     v.name(13, "follows", x.follows);
     v.name(14, "reason_code", x.reason_code);
     v.fixed(15, "expires_at_ns", x.expires_at_ns);
+    v.ids(16, "remark_ids", x.remark);
 }
 
 template <class V>
@@ -173,6 +176,7 @@ constexpr void visit_fields(V& v, In<V, Message>& x) {
     v.flag(18, "to_manager", x.to_manager);
     v.shared(19, "agreement", x.agreement);
     v.flag(20, "lost", x.lost);
+    v.ids(21, "text_ids", x.text);
 }
 
 template <class V>
@@ -232,12 +236,14 @@ constexpr void visit_fields(V& v, In<V, EvidenceFact>& x) {
     v.word(2, "kind", x.kind, 255);
     v.node(3, "node", x.node);
     v.number(4, "incarnation", x.incarnation);
+    v.ids(5, "text_ids", x.text);
 }
 
 template <class V>
 constexpr void visit_fields(V& v, In<V, Expiry>& x) {
     v.fixed(1, "asked_hlc", x.asked_hlc);
     v.text(2, "changed", x.changed);
+    v.ids(3, "changed_ids", x.changed);
 }
 
 template <class V>
@@ -245,6 +251,7 @@ constexpr void visit_fields(V& v, In<V, Rejection>& x) {
     v.name(1, "action", x.action);
     v.number(2, "number", x.number);
     v.flag(3, "bulk", x.bulk);
+    v.ids(4, "action_ids", x.action);
 }
 
 template <class V>
@@ -254,6 +261,7 @@ constexpr void visit_fields(V& v, In<V, Alert>& x) {
     v.flag(3, "firing", x.firing);
     v.text(4, "text", x.text);
     v.text(5, "filter", x.filter);
+    v.ids(6, "text_ids", x.text);
 }
 
 template <class V>
@@ -275,6 +283,7 @@ constexpr void visit_fields(V& v, In<V, NoteFacts>& x) {
     v.part(9, "alert", x.alert);
     v.part(10, "manager_log", x.manager_log);
     v.list(11, "evidence", x.evidence, entries_most);
+    v.ids(12, "comment_ids", x.comment);
 }
 
 template <class V>
@@ -289,6 +298,10 @@ constexpr void visit_fields(V& v, In<V, OperatorNote>& x) {
     v.flag(8, "owner", x.owner);
     v.fixed(9, "look_again_ns", x.look_again_ns);
     v.part(10, "facts", x.facts);
+    const auto own = [&] { return !x.facts.restored_ids; };
+    v.ids(11, "reason_ids", x.reason, own);
+    v.ids(12, "action_ids", x.action, own);
+    v.ids(13, "evidence_ids", x.evidence, own);
 }
 
 template <class V>
@@ -331,6 +344,7 @@ constexpr void visit_fields(V& v, In<V, Record>& x) {
     v.fixed(22, "at_ns", x.at_ns);
     v.shared(23, "agreement", x.agreement);
     v.shared(24, "parking", x.parking);
+    v.ids(25, "text_ids", x.text);
 }
 
 template <class V>
@@ -362,6 +376,7 @@ constexpr void visit_fields(V& v, In<V, AtServer>& x) {
     v.texts(11, "missing", x.missing);
     v.text(12, "commit", x.commit);
     v.text(13, "rollback", x.rollback);
+    v.ids(14, "missing_ids", x.missing);
 }
 
 template <class V>
@@ -391,6 +406,7 @@ constexpr void visit_fields(V& v, In<V, Note>& x) {
     v.list(18, "others", x.others, base::limits::lock_waiters_max);
     v.shared(19, "at_server", x.at_server);
     v.word(20, "topic", x.topic, 255);  // a newer version may add topics
+    v.ids(21, "text_ids", x.text);
 }
 
 template <class V>
@@ -429,11 +445,11 @@ inline void blank(Event& x) { x.kind = EventKind{}; }
 
 // Older logs and daemons have only the sentences, so the typed facts are inferred from them.
 inline void after_decoding(OperatorNote& x) {
-    if (x.facts == NoteFacts{}) x.facts = legacy_facts(x);
+    if (x.facts == NoteFacts{}) infer_facts(x);
 }
 inline void after_decoding(Note& x) {
-    if (!x.at_server && !x.text.empty()) x.at_server = legacy_server_report(x.text);
-    if (x.topic == NoteTopic::none && !x.text.empty()) x.topic = legacy_topic(x.text);
+    if (!x.at_server && !x.text.empty()) x.at_server = legacy_server_report(x.text.english());
+    if (x.topic == NoteTopic::none && !x.text.empty()) x.topic = legacy_topic(x.text.english());
 }
 
 // The first required field that is missing after a decode; null: none.
@@ -464,6 +480,7 @@ struct ByType {
     constexpr void name(int number, const char* name, auto& x) { self().field(number, name, x); }
     constexpr void beginning(int number, const char* name, auto& x) { self().field(number, name, x); }
     constexpr void rest(int, const char*, auto&) {}
+    constexpr void ids(int, const char*, auto&, const auto&...) {}
     constexpr void text(int number, const char* name, auto& x) { self().field(number, name, x); }
     constexpr void texts(int number, const char* name, auto& x) { self().field(number, name, x); }
     constexpr void optional(int number, const char* name, auto& x) { self().field(number, name, x); }

@@ -13,7 +13,9 @@ namespace indoubt::events {
 
 // The facts that the strings of a note express, whether it is in its stored form or as_given(). The result is marked as inferred.
 NoteFacts legacy_facts(const OperatorNote& note);
-// The same for a reason whose action is not known. The kind is `claim` for a take-over, `remark` if it informs a customer, else `action`.
+// Sets those facts in a note without any, and restores the message ids of the sentences that were rendered from them.
+void infer_facts(OperatorNote& note);
+// The facts of a reason whose action is not known. The kind is `claim` for a take-over, `remark` if it informs a customer, else `action`.
 NoteFacts legacy_facts_of_reason(std::string_view reason);
 // Whether the sentence about an expired request says that a node came back or went away.
 bool legacy_changed_reach(std::string_view changed);

@@ -16,6 +16,6 @@ struct LockBlockers {
 };
 LockBlockers lock_blockers(const Note& wait);
 // "7f3a..91c2", "7f3a..91c2 and 11aa..0921", "7f3a..91c2, 11aa..0921 and 812 more": the first eight by name.
-std::string text(const LockBlockers& them);
+Text text(const LockBlockers& them);
 
 }  // namespace indoubt::events

@@ -138,7 +138,7 @@ struct Message {
     std::vector<Enrolled> enrolled;
     PaymentPtr payment;
     Refusal refusal = Refusal::none;
-    std::string text;                // the reason in words: "4711 08 has 80.00 EUR available"
+    Text text;                       // the reason in words: "4711 08 has 80.00 EUR available"
     Knowledge knowledge = Knowledge::unknown;
     Heuristic heuristic = Heuristic::none;
     std::uint64_t proof_lsn = 0;     // 0: none

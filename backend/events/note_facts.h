@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/ids.h"
+#include "base/text.h"
 #include "events/message.h"
 #include "events/order.h"
 
@@ -36,7 +37,7 @@ struct ApprovalRequest {
 // One fact on which a request for approval rests: what is on disk of the payment, or which node cannot be asked.
 struct EvidenceFact {
     enum class Kind : std::uint8_t { recorded = 0, forced_commit = 1, forced_rollback = 2, forgotten = 3, down = 4, suspended = 5 };
-    std::string text = {};  // "A prepared", "T down after start 1"; it identifies the fact
+    Text text = {};  // "A prepared", "T down after start 1"; it identifies the fact
     Kind kind = Kind::recorded;
     base::NodeId node = {};             // every kind but `recorded`
     base::Incarnation incarnation = 0;  // down: the last one before it went down
@@ -47,12 +48,12 @@ using Evidence = std::vector<EvidenceFact>;
 // An expiry is recorded so that the request stays expired after a restart, when the evidence may be the same again.
 struct Expiry {
     std::int64_t asked_hlc = 0;  // identifies the request, since there may be a newer one
-    std::string changed = {};    // "T came back"
+    Text changed = {};    // "T came back"
     friend bool operator==(const Expiry&, const Expiry&) = default;
 };
 
 struct Rejection {
-    std::string action = {};   // what was attempted: "restart node B"
+    Text action = {};   // what was attempted: "restart node B"
     std::uint64_t number = 0;  // if not all rejections are recorded, how many there have been; otherwise 0
     bool bulk = false;         // `number` counts within one bulk action, not within the actor's last hour
     friend bool operator==(const Rejection&, const Rejection&) = default;
@@ -63,7 +64,7 @@ struct Alert {
     std::string rule = {};      // the rule's name
     std::int64_t since_ns = 0;  // hlc; together with the name, it identifies the alert
     bool firing = true;         // false: it has resolved
-    std::string text = {};      // "63 % of 412 payments were refused within 5 min"
+    Text text = {};      // "63 % of 412 payments were refused within 5 min"
     std::string filter = {};    // the payments that the rule counts; empty: all
     friend bool operator==(const Alert&, const Alert&) = default;
 };
@@ -77,7 +78,7 @@ struct ManagerLog {
 
 struct NoteFacts {
     NoteKind kind = NoteKind::none;
-    std::string comment = {};                // the reason in the operator's own words; of a rejection, the error message
+    Text comment = {};                // the reason in the operator's own words; of a rejection, the error message
     ApprovalRequest request = {};            // request
     std::string approved_by = {};            // action; empty: it needed no approval
     std::string previous_owner = {};         // claim, release; empty: the payment was not claimed
@@ -91,6 +92,7 @@ struct NoteFacts {
     // The facts were read from the sentences of an older note (events/legacy_notes.h). They are never encoded, so that the note keeps its
     // bytes. Equality is that of the encoded form: inferred facts are equal to absent ones.
     bool inferred = false;
+    bool restored_ids = false;  // the ids of the note's texts were inferred too, so they are not encoded either
     friend bool operator==(const NoteFacts& a, const NoteFacts& b);
 };
 

@@ -13,7 +13,7 @@ namespace indoubt::events {
 OperatorNote with_facts(OperatorNote note, NoteFacts facts);
 inline OperatorNote note_of(const Alert& alert) { return with_facts({}, {.kind = NoteKind::alert, .alert = alert}); }
 
-std::string text(const Evidence& evidence);  // "A prepared, T down after start 1"
+Text text(const Evidence& evidence);  // "A prepared, T down after start 1"
 
 // False if the stored facts contradict the sentences. The hash chain covers only the sentences, because released versions verify it too.
 bool facts_match_sentences(const OperatorNote& note);
@@ -29,6 +29,6 @@ std::shared_ptr<const OperatorNote> as_given(const std::shared_ptr<const Operato
 std::string informed_note(const std::vector<std::string>& sentences);
 std::string forced_and_informed(const std::string& reason, const std::string& words);
 // The reason of a request or a forced outcome without its approver.
-std::string requester_words(const NoteFacts& facts);
+Text requester_words(const NoteFacts& facts);
 
 }  // namespace indoubt::events

@@ -10,6 +10,7 @@
 #include "base/hash.h"
 #include "base/ids.h"
 #include "base/money.h"
+#include "base/text.h"
 
 namespace indoubt::events {
 
@@ -65,7 +66,7 @@ struct Payment {
     Amount amount;           // what the debtors pay: the debit legs in its currency, summed; nothing moves: 0, or what is checked
     std::vector<Leg> legs;   // sum to zero per currency; in a PREPARE only the legs of that branch
     std::int64_t due_at_ns = 0;  // 0 = none
-    std::string remark;      // e.g. "execution date 2010-11-25 is past: paid today"
+    Text remark;             // e.g. "execution date 2010-11-25 is past: paid today"
     std::string execution_date = {};  // the day the payer asked for, YYYY-MM-DD; empty: none was named
     // In a PREPARE only: the legs of the other branches. Whoever keeps it can tell a node that has lost its log what it had booked.
     std::vector<Leg> elsewhere = {};

@@ -115,9 +115,13 @@ std::string_view word(ClusterShape::Role role);  // "by place", "manager", ...
 
 // What an operator ordered: who, why, on what ticket. `previous` is the hash of the previous order record of this node.
 struct OperatorNote {
-    std::string actor, reason, ticket, action, idempotency_key;
+    std::string actor;
+    Text reason;
+    std::string ticket;
+    Text action;
+    std::string idempotency_key;
     std::uint64_t previous = 0;
-    std::string evidence = {};  // what was on disk of the payment when a forced outcome was asked for or approved (view/fold/force_request.h)
+    Text evidence = {};         // what was on disk of the payment when a forced outcome was asked for or approved (view/fold/force_request.h)
     bool owner = false;         // asked for or approved with the cluster's own token, whatever name it gave
     std::int64_t look_again_ns = 0;  // a remark: when somebody should look at the payment again; 0: as it was, look_no_more: never
     NoteFacts facts = {};            // what programs read; the strings above are rendered from it (events/notes.h). Not hashed
@@ -142,7 +146,7 @@ struct Record {
     Outcome outcome = Outcome::none;
     Refusal refusal = Refusal::none;
     Heuristic heuristic = Heuristic::none;
-    std::string text;
+    Text text;
     std::string idempotency_key;
     std::uint64_t low_water = 0;
     std::uint64_t proof_lsn = 0;

@@ -76,8 +76,7 @@ Result<T> decode(std::string_view bytes, const char* what, Origin origin) {
 template <class T>
 Result<T> decode_bounded(std::string_view bytes, const char* what) {
     if (bytes.size() > base::limits::message_bytes_max)
-        return base::invalid_argument(std::string(what) + " has " + std::to_string(bytes.size()) + " bytes, at most " +
-                                      std::to_string(base::limits::message_bytes_max) + " are allowed");
+        return base::invalid_argument(msg("%1 has %2 bytes, at most %3 are allowed", what, bytes.size(), base::limits::message_bytes_max));
     return decode<T>(bytes, what, Origin::stranger);
 }
 
@@ -121,8 +120,6 @@ Result<std::vector<events::Event>> decode_events(std::string_view batch, Origin 
 
 namespace {
 
-constexpr std::string_view unreadable = "this event cannot be read: ";
-
 // The next event's bytes; false: there is none, or (`batch` is not empty) the framing is broken.
 bool take_encoded(std::string_view& batch, std::string_view& event) {
     if (batch.size() < 2 || batch[0] != '\x0a') return false;
@@ -156,7 +153,7 @@ events::Event in_place_of(std::string_view bytes, const base::Error& why, const 
     }
     auto note = std::make_shared<events::Note>();
     note->count = 1;
-    note->text = std::string(unreadable) + why.message;
+    note->text = msg("this event cannot be read: %1", why.message);
     note->topic = events::NoteTopic::unreadable;
     gap.kind = events::EventKind::gap;
     gap.payload = std::shared_ptr<const events::Note>(std::move(note));

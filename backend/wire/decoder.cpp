@@ -5,7 +5,7 @@
 
 namespace indoubt::wire {
 
-void Decoder::fail(const char* name, std::string what) {
+void Decoder::fail(const char* name, Text what) {
     if (m_field != failed) {
         m_failure.path = name != nullptr ? name : "";
         m_failure.what = std::move(what);
@@ -42,7 +42,7 @@ void Decoder::next_of_any_length() {
         return;
     }
     std::uint64_t tag = 0;
-    if (!read_varint(tag) || tag >> 3 == 0 || tag >> 32 != 0) return fail(nullptr, "is not a message: a field tag is broken");
+    if (!read_varint(tag) || tag >> 3 == 0 || tag >> 32 != 0) return fail(nullptr, msg("is not a message: a field tag is broken"));
     m_field = static_cast<std::uint32_t>(tag >> 3);
     m_wire = static_cast<std::uint32_t>(tag & 7);
 }
@@ -52,29 +52,29 @@ void Decoder::skip() {
     std::string_view view;
     switch (m_wire) {
         case 0:
-            if (!read_varint(ignored)) return fail(nullptr, "has a broken unknown field");
+            if (!read_varint(ignored)) return fail(nullptr, msg("has a broken unknown field"));
             return next();
         case 1:
         case 5: {
             const std::ptrdiff_t width = m_wire == 1 ? 8 : 4;
-            if (m_end - m_at < width) return fail(nullptr, "has a broken unknown field");
+            if (m_end - m_at < width) return fail(nullptr, msg("has a broken unknown field"));
             m_at += width;
             return next();
         }
         case 2:
             if (take_length(nullptr, view)) next();
             return;
-        default: return fail(nullptr, "has an unknown field of wire type " + std::to_string(m_wire));
+        default: return fail(nullptr, msg("has an unknown field of wire type %1", m_wire));
     }
 }
 
 bool Decoder::take_varint(const char* name, std::uint64_t& value) {
     if (m_wire != 0) {
-        fail(name, "has the wrong wire type");
+        fail(name, msg("has the wrong wire type"));
         return false;
     }
     if (!read_varint(value)) {
-        fail(name, "is cut short");
+        fail(name, msg("is cut short"));
         return false;
     }
     next();
@@ -84,11 +84,11 @@ bool Decoder::take_varint(const char* name, std::uint64_t& value) {
 bool Decoder::take_length(const char* name, std::string_view& value) {
     std::uint64_t length = 0;
     if (m_wire != 2) {
-        fail(name, "has the wrong wire type");
+        fail(name, msg("has the wrong wire type"));
         return false;
     }
     if (!read_varint(length) || length > static_cast<std::uint64_t>(m_end - m_at)) {
-        fail(name, "is cut short");
+        fail(name, msg("is cut short"));
         return false;
     }
     value = {m_at, static_cast<std::size_t>(length)};
@@ -103,7 +103,7 @@ void Decoder::take_node(const char* name, base::NodeId& value) {
         value = base::NodeId::of(view);
     } else {
         auto parsed = base::NodeId::parse(view.substr(0, 9));
-        if (!parsed.ok()) return fail(name, base::valid_utf8(view) ? parsed.error().message : "is no node name");
+        if (!parsed.ok()) return fail(name, base::valid_utf8(view) ? parsed.error().message : msg("is no node name"));
         value = *parsed;
     }
     next();
@@ -116,7 +116,7 @@ void Decoder::take_currency(const char* name, base::Currency& value) {
         value = base::Currency::of(view);
     } else {
         const base::Result<base::Currency> parsed = base::Currency::parse_any(view.substr(0, 4));
-        if (!parsed.ok()) return fail(name, base::valid_utf8(view) ? parsed.error().message : "is no currency code");
+        if (!parsed.ok()) return fail(name, base::valid_utf8(view) ? parsed.error().message : msg("is no currency code"));
         value = *parsed;
     }
     next();
@@ -126,10 +126,25 @@ void Decoder::take_text(const char* name, std::string& value, std::size_t most) 
     std::string_view view;
     if (!take_length(name, view)) return;
     if (!m_own) {
-        if (view.size() > most) return fail(name, "has " + std::to_string(view.size()) + " bytes, at most " + std::to_string(most) + " are allowed");
-        if (!base::valid_utf8(view)) return fail(name, "is not valid UTF-8");
+        if (view.size() > most) return fail(name, msg("has %1 bytes, at most %2 are allowed", view.size(), most));
+        if (!base::valid_utf8(view)) return fail(name, msg("is not valid UTF-8"));
     }
     value.assign(view);
+    next();
+}
+
+void Decoder::take_text(const char* name, Text& value, std::size_t most) {
+    std::string english;
+    take_text(name, english, most);
+    value = Text::decoded(std::move(english), value.ids());
+}
+
+// Ids only serve translation, so unusable ones leave the text in English and never fail the message.
+void Decoder::take_ids(Text& value) {
+    if (m_wire != 2) return skip();
+    std::string_view view;
+    if (!take_length(nullptr, view)) return;
+    if (view.size() <= ids_bytes_max) value = Text::decoded(value.english(), std::string(view));
     next();
 }
 

@@ -16,7 +16,7 @@ namespace indoubt::wire {
 
 struct Failure {
     std::string path;  // "record.payment.legs[2].amount"
-    std::string what;
+    Text what;
     void inside(const char* field) { path = path.empty() ? field : path.front() == '[' ? field + path : std::string(field) + "." + path; }
     void inside(std::size_t index) { path = "[" + std::to_string(index) + "]" + (path.empty() ? "" : "." + path); }
 };
@@ -33,6 +33,7 @@ class Decoder {
   public:
     static constexpr bool fills = true;
     static constexpr std::size_t free_text_bytes_max = 8 * base::limits::reason_bytes_max;  // reasons, and what nodes say about them
+    static constexpr std::size_t ids_bytes_max = 4096;  // of one text; about 200 messages
     static constexpr int nested_max = 24;  // a record may lie in an agreement, and that in a record: nobody means more than once
 
     // `own`: our own bytes behind a good checksum; bounds and spellings were checked when they came in.
@@ -49,7 +50,7 @@ class Decoder {
             if (m_at == before && m_field != nothing && m_field != failed) skip();
         }
         if (m_field == failed) return false;
-        if (const char* name = missing(value)) fail(name, "is missing");
+        if (const char* name = missing(value)) fail(name, msg("is missing"));
         after_decoding(value);
         return m_field != failed;
     }
@@ -71,7 +72,7 @@ class Decoder {
         while (m_field == number) {
             std::uint64_t wide = 0;
             if (!take_varint(name, wide)) return;
-            if (wide > 0xffffffffu) return fail(name, "does not fit in 32 bits");
+            if (wide > 0xffffffffu) return fail(name, msg("does not fit in 32 bits"));
             value = static_cast<std::uint32_t>(wide);
         }
     }
@@ -91,8 +92,8 @@ class Decoder {
     void fixed(std::uint32_t number, const char* name, T& value) {
         static_assert(sizeof(T) == 8);
         while (m_field == number) {
-            if (m_wire != 1) return fail(name, "has the wrong wire type");
-            if (m_end - m_at < 8) return fail(name, "is cut short");
+            if (m_wire != 1) return fail(name, msg("has the wrong wire type"));
+            if (m_end - m_at < 8) return fail(name, msg("is cut short"));
             std::memcpy(&value, m_at, 8);
             m_at += 8;
             next();
@@ -110,7 +111,7 @@ class Decoder {
     void currency(std::uint32_t number, const char* name, base::Currency& value) {
         while (m_field == number) take_currency(name, value);
     }
-    void name(std::uint32_t number, const char* name, std::string& value) {
+    void name(std::uint32_t number, const char* name, auto& value) {
         while (m_field == number) take_text(name, value, base::limits::text_bytes_max);
     }
     void beginning(std::uint32_t number, const char* name, std::string& value) { this->name(number, name, value); }
@@ -121,14 +122,22 @@ class Decoder {
             value += behind;
         }
     }
-    void text(std::uint32_t number, const char* name, std::string& value) {
+    void text(std::uint32_t number, const char* name, auto& value) {
         while (m_field == number) take_text(name, value, free_text_bytes_max);
     }
-    void texts(std::uint32_t number, const char* name, std::vector<std::string>& values) {
+    void texts(std::uint32_t number, const char* name, auto& values) {
         while (m_field == number) {
-            if (values.size() >= events::entries_most) return fail(name, "has more than " + std::to_string(events::entries_most) + " entries");
+            if (values.size() >= events::entries_most) return fail(name, msg("has more than %1 entries", events::entries_most));
             take_text(name, values.emplace_back(), free_text_bytes_max);
         }
+    }
+    void ids(std::uint32_t number, const char*, Text& value, const auto&...) {
+        while (m_field == number) take_ids(value);
+    }
+    void ids(std::uint32_t number, const char*, std::vector<Text>& values) {
+        for (Text& value : values)
+            if (m_field == number) take_ids(value);
+        while (m_field == number) skip();
     }
     template <class T>
     void optional(std::uint32_t number, const char* name, std::optional<T>& value) {
@@ -159,7 +168,7 @@ class Decoder {
     void list(std::uint32_t number, const char* name, std::vector<T>& values, std::size_t most) {
         if (m_field == number && values.empty()) values.reserve(std::min({in_a_row(), most, reserved_max}));
         while (m_field == number) {
-            if (values.size() >= most) return fail(name, "has more than " + std::to_string(most) + " entries");
+            if (values.size() >= most) return fail(name, msg("has more than %1 entries", most));
             if (!take_nested(nullptr, values.emplace_back())) {
                 m_failure.inside(values.size() - 1);
                 m_failure.inside(name);
@@ -199,20 +208,22 @@ class Decoder {
     void next_of_any_length();
     std::size_t in_a_row() const;  // how often the field at hand comes from here on
     void skip();
-    void fail(const char* name, std::string what);
+    void fail(const char* name, Text what);
     bool read_varint(std::uint64_t& value);
     bool take_varint(const char* name, std::uint64_t& value);
     bool take_length(const char* name, std::string_view& value);  // leaves next() to the caller
     void take_node(const char* name, base::NodeId& value);
     void take_currency(const char* name, base::Currency& value);
     void take_text(const char* name, std::string& value, std::size_t most);
+    void take_text(const char* name, Text& value, std::size_t most);
+    void take_ids(Text& value);
 
     template <class E>
     void enumeration(const char* name, E& value, int least, int most) {
         std::uint64_t raw = 0;
         if (!take_varint(name, raw)) return;
         if (raw < static_cast<std::uint64_t>(least) || raw > static_cast<std::uint64_t>(most))
-            return fail(name, "has the unknown value " + std::to_string(raw) + "; this program knows " + std::to_string(least) + " to " + std::to_string(most));
+            return fail(name, msg("has the unknown value %1; this program knows %2 to %3", raw, least, most));
         value = static_cast<E>(raw);
     }
     template <class T>
@@ -220,7 +231,7 @@ class Decoder {
         std::string_view inner;
         if (!take_length(name, inner)) return false;
         if (m_nested >= nested_max) {
-            fail(name, "is nested too deeply");
+            fail(name, msg("is nested too deeply"));
             return false;
         }
         Decoder decoder(inner, m_failure, m_own, m_nested + 1);

@@ -3,6 +3,7 @@
 // bytes (fields ascending, shortest varints), as a generated class would write them. For .cpp files: compiled anew for every struct.
 // Format: https://protobuf.dev/programming-guides/encoding
 #pragma once
+#include <algorithm>
 #include <cstring>
 #include <optional>
 #include <string>
@@ -77,6 +78,19 @@ class Encoder {
     void text(std::uint32_t number, const char*, const std::string& value) { string_field(number, value); }
     void texts(std::uint32_t number, const char*, const std::vector<std::string>& values) {
         for (const std::string& value : values) write_string(number, value);
+    }
+    void name(std::uint32_t number, const char*, const Text& value) { string_field(number, value.english()); }
+    void text(std::uint32_t number, const char*, const Text& value) { string_field(number, value.english()); }
+    void texts(std::uint32_t number, const char*, const std::vector<Text>& values) {
+        for (const Text& value : values) write_string(number, value.english());
+    }
+    void ids(std::uint32_t number, const char*, const Text& value) { string_field(number, value.ids()); }
+    void ids(std::uint32_t number, const char*, const Text& value, const auto& wanted) {
+        if (wanted()) string_field(number, value.ids());
+    }
+    void ids(std::uint32_t number, const char*, const std::vector<Text>& values) {  // one for each text, or none at all
+        if (std::all_of(values.begin(), values.end(), [](const Text& value) { return value.ids().empty(); })) return;
+        for (const Text& value : values) write_string(number, value.ids());
     }
     template <class T>
     void optional(std::uint32_t number, const char*, const std::optional<T>& value) {

@@ -44,9 +44,11 @@ class RandomFields : public events::ByType<RandomFields> {
         x = some_text(maybe() ? base::limits::text_bytes_max : base::limits::reference_bytes_max);
     }
     void text(int, const char*, std::string& x) { x = some_text(base::limits::reason_bytes_max); }
-    void texts(int, const char*, std::vector<std::string>& x) {
+    void name(int, const char*, Text& x) { x = some_message(base::limits::text_bytes_max); }
+    void text(int, const char*, Text& x) { x = some_message(base::limits::reason_bytes_max); }
+    void texts(int number, const char* field, auto& x) {
         x.resize(m_random.below(3));
-        for (std::string& one : x) one = some_text(base::limits::text_bytes_max);
+        for (auto& one : x) name(number, field, one);
     }
     template <class T>
     void optional(int, const char*, std::optional<T>& x) {
@@ -138,6 +140,10 @@ class RandomFields : public events::ByType<RandomFields> {
     void set(base::Currency& x) {
         static constexpr std::string_view codes[] = {"EUR", "USD", "JPY", "KWD"};
         x = base::Currency::of(codes[m_random.below(std::size(codes))]);
+    }
+    Text some_message(std::size_t most) {
+        const std::string english = some_text(most);
+        return english.size() % 2 == 0 ? base::verbatim(english) : msg("%1", english);
     }
     std::string some_text(std::size_t most) {
         static constexpr std::string_view pieces[] = {"a",    "Z",          "0",  " ",  "-",  "Müller", "ß",           "€",

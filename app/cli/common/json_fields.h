@@ -60,6 +60,7 @@ struct JsonFields : events::ByType<JsonFields> {
     void field(int, const char* name, const std::string& x) {
         if (all || !x.empty()) json[name] = x;
     }
+    void field(int number, const char* name, const Text& x) { field(number, name, x.english()); }
     // The JSON output has these as sentences, under the keys that scripts already read.
     void field(int, const char*, const events::NoteFacts&) {}
     void field(int, const char*, const std::shared_ptr<const events::ServerReport>&) {}

@@ -128,6 +128,10 @@ class Held : public events::ByType<Held> {
         constexpr std::size_t within = 15;  // characters that need no memory of their own
         if (text.capacity() > within) sum += text.capacity() + 1 + sizeof(void*);
     }
+    void add(const Text& text) {
+        add(text.english());
+        add(text.ids());
+    }
     template <class T>
     void add(const std::vector<T>& list) {
         sum += list.capacity() * sizeof(T);

@@ -124,6 +124,12 @@ struct PayloadCodec::Writer : events::ByType<Writer> {
         varint(x.size());
         out += x;
     }
+    void put(const Text& x, const Text&) {
+        rare = rare || x.size() > 4096;
+        varint(x.size() << 1 | (x.ids().empty() ? 0 : 1));
+        out += x.english();
+        if (!x.ids().empty()) put(x.ids(), std::string());
+    }
     template <class T>
     void put(const std::vector<T>& list, const std::vector<T>&) {
         rare = rare || kept_as_it_is<T> || list.size() > base::limits::raft_batch_entries_max;
@@ -231,6 +237,13 @@ struct PayloadCodec::Reader : events::ByType<Reader> {
         const std::size_t size = varint();
         x.assign(at, size);
         at += size;
+    }
+    void get(Text& x) {
+        const std::uint64_t head = varint();
+        std::string english(at, head >> 1), ids;
+        at += english.size();
+        if (head & 1) get(ids);
+        x = Text::decoded(std::move(english), std::move(ids));
     }
     template <class T>
     void get(std::vector<T>& list) {
