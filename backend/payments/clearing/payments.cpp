@@ -116,7 +116,7 @@ events::Payment pay_in(const Guarantee& fund, std::int64_t minor, const std::str
 }
 
 events::Payment cover(const Guarantee& fund, const Positions& lacking, const std::string& key) {
-    std::string reference = "COVER";  // untranslated: a reference
+    std::string reference = "COVER";
     if (lacking.size() == 1) reference += " " + lacking.begin()->first.name();
     return with_guarantee(between_banks(cover_type, key, reference, {to_pay(lacking), fund.currency}), fund, lacking);
 }

@@ -16,6 +16,7 @@
 
 #include "base/utf8.h"
 #include "payments/files/encoding_guess.h"
+#include "payments/files/text.h"
 
 namespace indoubt::workload {
 
@@ -111,8 +112,8 @@ const Encoding* find_encoding(std::string_view name) {
     return found == std::end(encodings) ? nullptr : found;
 }
 
-std::string line_of(std::string_view text, std::size_t offset) {
-    return "line " + std::to_string(1 + std::count(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(offset), '\n')) + ": ";
+std::size_t line_of(std::string_view text, std::size_t offset) {
+    return 1 + static_cast<std::size_t>(std::ranges::count(text.substr(0, offset), '\n'));
 }
 
 // Opening one loads a library, which takes longer than to convert a small file: each thread keeps those that it has used.
@@ -154,23 +155,23 @@ bool converted(std::string_view bytes, const char* encoding, std::string& out, s
     return true;
 }
 
-Result<DecodedText> as_utf8(std::string_view bytes, std::string_view declared) {
+Result<DecodedText> as_utf8(std::string_view bytes, const Text& declared = {}) {
     if (base::valid_utf8(bytes)) return DecodedText{std::string(bytes), "UTF-8", ""};
     std::size_t from = 0;
     for (std::size_t end = 0; end < bytes.size(); from = end + 1) {
         end = std::min(bytes.find('\n', from), bytes.size());
         if (!base::valid_utf8(bytes.substr(from, end - from))) break;
     }
-    return invalid_argument(line_of(bytes, from) + "not valid UTF-8" +
-                            (declared.empty() ? "" : " (declared " + std::string(declared.substr(0, 40)) + ")"));
+    return error_at(line_of(bytes, from),
+                    declared.empty() ? msg("not valid %1", "UTF-8") : msg("not valid %1 (declared %2)", "UTF-8", declared));
 }
 
 Result<DecodedText> as_wide(std::string_view bytes, const char* encoding, const char* name) {
     DecodedText text{"", name, ""};
     std::size_t bad_at = 0;
     if (!converted(bytes, encoding, text.utf8, bad_at))
-        return invalid_argument(line_of(text.utf8, text.utf8.size()) + "the file is " + name +
-                                " text that is broken here or cut short; save it as UTF-8");
+        return error_at(line_of(text.utf8, text.utf8.size()),
+                        msg("the file is %1 text that is broken here or cut short; save it as UTF-8", name));
     if (text.utf8.starts_with("\xef\xbb\xbf")) text.utf8.erase(0, 3);
     return text;
 }
@@ -178,7 +179,7 @@ Result<DecodedText> as_wide(std::string_view bytes, const char* encoding, const 
 // Decoded if the first bytes, or zero bytes, tell how; else nothing.
 std::optional<Result<DecodedText>> decode_marked(std::string_view bytes) {
     using namespace std::string_view_literals;
-    if (bytes.starts_with("\xef\xbb\xbf")) return as_utf8(bytes.substr(3), "by its first bytes");
+    if (bytes.starts_with("\xef\xbb\xbf")) return as_utf8(bytes.substr(3), msg("by its first bytes"));
     if (bytes.starts_with("\xff\xfe\0\0"sv)) return as_wide(bytes, "UTF-32LE", "UTF-32");
     if (bytes.starts_with("\0\0\xfe\xff"sv)) return as_wide(bytes, "UTF-32BE", "UTF-32");
     if (bytes.starts_with("\xff\xfe")) return as_wide(bytes, "UTF-16LE", "UTF-16");
@@ -189,29 +190,26 @@ std::optional<Result<DecodedText>> decode_marked(std::string_view bytes) {
     for (std::size_t i = 0; i < bytes.size(); ++i) zeros[i % 2] += bytes[i] == '\0';
     if (zeros[1] > bytes.size() / 16 && zeros[1] / 4 > zeros[0]) return as_wide(bytes, "UTF-16LE", "UTF-16");
     if (zeros[0] > bytes.size() / 16 && zeros[0] / 4 > zeros[1]) return as_wide(bytes, "UTF-16BE", "UTF-16");
-    return Result<DecodedText>(
-        invalid_argument(line_of(bytes, bytes.find('\0')) + "the file is not text: it holds zero bytes; save it as UTF-8 text"));
+    return error_at(line_of(bytes, bytes.find('\0')), msg("the file is not text: it holds zero bytes; save it as UTF-8 text"));
 }
 
 }  // namespace
 
 Result<DecodedText> decode_declared(std::string_view bytes, std::string_view declared) {
     if (auto marked = decode_marked(bytes)) return std::move(*marked);
-    if (declared.empty()) return as_utf8(bytes, declared);
+    if (declared.empty()) return as_utf8(bytes);
+    const Text named = base::verbatim(declared.substr(0, 40));
     const Encoding* encoding = find_encoding(declared);
-    if (!encoding)
-        return invalid_argument("line 1: the encoding \"" + std::string(declared.substr(0, 40)) +
-                                "\" is not known; save the file as UTF-8");
+    if (!encoding) return error_at(1, msg("the encoding \"%1\" is not known; save the file as UTF-8", named));
     // Without a zero byte it is no UTF-16, whatever it says: some programs declare how they hold text in memory.
-    if (std::string_view(encoding->iconv).starts_with("UTF-")) return as_utf8(bytes, declared);
+    if (std::string_view(encoding->iconv).starts_with("UTF-")) return as_utf8(bytes, named);
     const char* source = encoding->iconv;
     const bool windows = encoding->name == std::string_view("ISO-8859-1") &&
                          std::any_of(bytes.begin(), bytes.end(), [](char c) { return (c & 0xe0) == 0x80; });
     DecodedText text{"", windows ? "windows-1252" : encoding->name, ""};  // 0x80 to 0x9f are letters there, and nothing in ISO-8859-1
     std::size_t bad_at = 0;
     if (converted(bytes, windows ? "CP1252" : source, text.utf8, bad_at)) return text;
-    return invalid_argument(line_of(bytes, bad_at) + "not valid " + text.encoding + " (declared " + std::string(declared.substr(0, 40)) +
-                            "); save the file as UTF-8");
+    return error_at(line_of(bytes, bad_at), msg("not valid %1 (declared %2); save the file as UTF-8", text.encoding, named));
 }
 
 Result<DecodedText> decode_guessed(std::string_view bytes) {
@@ -221,7 +219,7 @@ Result<DecodedText> decode_guessed(std::string_view bytes) {
     const std::string sample = lines_beyond_ascii(bytes);
     const bool chinese = looks_chinese(sample);
     if (partly_utf8(sample, chinese))
-        return invalid_argument(as_utf8(bytes, "").error().message + ", though other lines are; save the whole file as UTF-8");
+        return invalid_argument(msg("%1, though other lines are; save the whole file as UTF-8", as_utf8(bytes).error().message));
     std::vector<std::pair<std::int64_t, const Encoding*>> likely;
     // Old Macs end lines in their own way. Elsewhere their letters are rare, and an apostrophe of Windows would be one: "Jan's".
     const bool old_mac = bytes.find('\n') == bytes.npos && bytes.find('\r') != bytes.npos;
@@ -243,8 +241,8 @@ Result<DecodedText> decode_guessed(std::string_view bytes) {
         text.guessed_by = first_word_beyond_ascii(text.utf8);
         return text;
     }
-    const std::string where = as_utf8(bytes, "").error().message;  // "line 3: not valid UTF-8"
-    return invalid_argument(where + ", and in no other encoding that is tried do its letters make words; save the file as UTF-8");
+    const Text where = as_utf8(bytes).error().message;  // "line 3: not valid UTF-8"
+    return invalid_argument(msg("%1, and in no other encoding that is tried do its letters make words; save the file as UTF-8", where));
 }
 
 }  // namespace indoubt::workload

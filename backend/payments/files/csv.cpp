@@ -42,10 +42,6 @@ std::string message_id_of(std::string_view content) {
     return id;
 }
 
-bool has_control_character(std::string_view text) {
-    return std::any_of(text.begin(), text.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20; });
-}
-
 // "6,222,020" and "12345678.0": an account number that a spreadsheet shows as an amount. Points alone part groups of some account numbers.
 bool is_shown_as_amount(const std::string& account) {
     if (account.find_first_not_of("0123456789,.'") != std::string::npos) return false;
@@ -86,7 +82,7 @@ class CsvReader {
             if (!row) return row.error();
             if (auto taken = take(*row); !taken) return taken;
         }
-        if (m_file.orders.empty()) return CsvRows::error(m_header.line + 1, "the file holds no payment below its header");
+        if (m_file.orders.empty()) return error_at(m_header.line + 1, msg("the file holds no payment below its header"));
         if (auto settled = settle_open_cells(m_header, m_rows, readings, m_file, m_refusal); !settled) return settled;
         name_message();
         tell_unused();
@@ -102,10 +98,10 @@ class CsvReader {
         const std::size_t width = m_header.written.size(), fields = row.fields.size();
         const auto behind = row.fields.begin() + static_cast<std::ptrdiff_t>(std::min(width, fields));
         if (const std::string split = split_amount(row); !split.empty())
-            return CsvRows::error(row.line, "the amount " + split + " has a comma in it, and needs quotes around it");
+            return error_at(row.line, msg("the amount %1 has a comma in it, and needs quotes around it", split));
         if (std::any_of(behind, row.fields.end(), [](const std::string& field) { return !collapse(field).empty(); }))
-            return CsvRows::error(
-                row.line, counted(fields) + (m_table.separator() == ',' ? "; a field with a comma in it needs quotes around it" : ""));
+            return error_at(
+                row.line, m_table.separator() == ',' ? msg("%1; a field with a comma in it needs quotes around it", counted(fields)) : counted(fields));
         row.fields.resize(width);
         if (is_header_again(row)) return base::Ok{};
         const bool account = names_account(row), empty = cell(row, amount).empty();
@@ -113,14 +109,14 @@ class CsvReader {
         if (!surely && take_footer(row)) return base::Ok{};
         if (!account && empty) {
             if (is_remark_below(row)) return base::Ok{};
-            if (fields < width) return CsvRows::error(row.line, counted(fields));
-            return CsvRows::error(row.line, "has neither an account nor an amount; delete it if it is no payment");
+            if (fields < width) return error_at(row.line, counted(fields));
+            return error_at(row.line, msg("has neither an account nor an amount; delete it if it is no payment"));
         }
         if (const std::string text = cell(row, creditor_account); !account && !text.empty())
-            return CsvRows::error(row.line, m_header.name_of(creditor_account) + ": \"" + fitted(text, 40) + "\" is not an account");
+            return error_at(row.line, msg("%1: %2", m_header.name_of(creditor_account), msg("\"%1\" is not an account", fitted(text, 40))));
         if (m_file.orders.size() == static_cast<std::size_t>(limits::import_payments_max))
-            return CsvRows::error(row.line,
-                                  "a file may hold at most " + std::to_string(limits::import_payments_max) + " payments; split it");
+            return error_at(row.line,
+                                  msg("a file may hold at most %1 payments; split it", limits::import_payments_max));
         PaymentOrder order;
         OpenCells open;
         if (!read_order(row, order, open)) return *m_error;
@@ -138,9 +134,9 @@ class CsvReader {
         return !is_footer_text(text) && !(sentence && cell(row, amount).empty());
     }
 
-    std::string counted(std::size_t fields) const {
-        return "has " + std::to_string(fields) + (fields == 1 ? " field" : " fields") + ", the header has " +
-               std::to_string(m_header.written.size());
+    Text counted(std::size_t fields) const {
+        const std::size_t width = m_header.written.size();
+        return fields == 1 ? msg("has %1 field, the header has %2", fields, width) : msg("has %1 fields, the header has %2", fields, width);
     }
 
     // 12,50 without quotes is two fields: then one too many is there, or one that no name stands above.
@@ -188,25 +184,22 @@ class CsvReader {
     }
 
     void tell_left_out(std::size_t line, const std::string& written) {
-        m_file.remarks.push_back("no payment: line " + std::to_string(line) + ", \"" + fitted(written, 60) + "\"");
+        m_file.remarks.push_back(msg("no payment: line %1, \"%2\"", line, fitted(written, 60)));
     }
 
     std::string cell(const CsvRow& row, CsvColumn column) const {
         return m_header.has(column) ? collapse(row.fields[m_header.at[column].front()]) : std::string();
     }
 
-    bool fail(const CsvRow& row, CsvColumn column, const std::string& what, const char* code = "FF01") {
+    bool fail(const CsvRow& row, CsvColumn column, const Text& what, const char* code = "FF01") {
         m_refusal.code = code;
-        m_error = CsvRows::error(row.line, m_header.name_of(column) + ": " + what);
+        m_error = error_at(row.line, msg("%1: %2", m_header.name_of(column), what));
         return false;
     }
 
     bool is_within(const CsvRow& row, CsvColumn column, const std::string& text, std::size_t characters_most) {
-        if (has_control_character(text)) return fail(row, column, "holds a control character");
-        const std::size_t characters = utf8_length(text);
-        return characters <= characters_most ||
-               fail(row, column,
-                    "has " + std::to_string(characters) + " characters, at most " + std::to_string(characters_most) + " are allowed");
+        const Text fault = field_fault(text, characters_most);
+        return fault.empty() || fail(row, column, fault);
     }
 
     bool get(const CsvRow& row, CsvColumn column, std::string& out, std::size_t characters_most) {
@@ -233,24 +226,24 @@ class CsvReader {
         if (!get(row, column, text, kNameCharacters)) return false;
         out = base::account_number(text);
         if (const std::string before = compact_account(text); before != out) written = before;
-        if (out.empty()) return column == debtor_account || fail(row, column, "is empty");
+        if (out.empty()) return column == debtor_account || fail(row, column, msg("is empty"));
         if (out.front() == '#')
-            return fail(row, column, "\"" + fitted(out, 40) + "\" is what a spreadsheet writes where a cell has an error or is too narrow",
+            return fail(row, column, msg("\"%1\" is what a spreadsheet writes where a cell has an error or is too narrow", fitted(out, 40)),
                         "AC01");
         if (base::shortened(out))
             return fail(row, column,
-                        out + " is a number that a spreadsheet has shortened; make the column text there, and export the file again",
+                        msg("%1 is a number that a spreadsheet has shortened; make the column text there, and export the file again", out),
                         "AC01");
         if (is_shown_as_amount(out))
             return fail(row, column,
-                        out + " is a number that a spreadsheet shows as an amount; make the column text there, and export the file again",
+                        msg("%1 is a number that a spreadsheet shows as an amount; make the column text there, and export the file again", out),
                         "AC01");
         if (out.size() > kExactDigits + 1 && out.find_first_not_of("0123456789") == out.npos &&
             out.find_first_not_of('0', kExactDigits) == out.npos)
             m_rounded.push_back(row.line);
         const std::size_t most = out.find_first_of(":@") == out.npos ? kAccountMost : limits::text_bytes_max;  // an alias may be longer
         return out.size() <= most ||
-               fail(row, column, "has " + std::to_string(out.size()) + " bytes, at most " + std::to_string(most) + " are allowed");
+               fail(row, column, msg("has %1 bytes, at most %2 are allowed", out.size(), most));
     }
 
     // `branch`: the column with a national bank code, which tells apart accounts of one number that are no IBANs.
@@ -258,7 +251,7 @@ class CsvReader {
         if (!get(row, column, party.bic, kNameCharacters)) return false;
         if (stands_for_nothing(party.bic)) party.bic.clear();
         if (!party.bic.empty() && !base::looks_like_bank(party.bic))
-            return fail(row, column, "\"" + fitted(party.bic, 40) + "\" does not have the form of a BIC (8 or 11 characters)");
+            return fail(row, column, msg("\"%1\" does not have the form of a BIC (8 or 11 characters)", fitted(party.bic, 40)));
         std::string code = base::bank_code(cell(row, branch));
         if (party.bic.empty() && !code.empty() && !base::looks_like_iban(party.account))
             party.bic = (code.starts_with(system) ? "" : std::string(system)) + code;
@@ -297,18 +290,17 @@ class CsvReader {
             !get(row, execution_date, open.date_written, 60) || !get(row, charge_bearer, order.charge_bearer, 4))
             return false;
         if (refs.end_to_end_id.empty()) {
-            if (m_header.own_ids) return fail(row, end_to_end_id, "is empty");
+            if (m_header.own_ids) return fail(row, end_to_end_id, msg("is empty"));
             refs.end_to_end_id = kNoId;
         }
-        if (open.amount_written.empty()) return fail(row, amount, "is empty", "AM12");
+        if (open.amount_written.empty()) return fail(row, amount, msg("is empty"), "AM12");
         open.amount = read_amount(open.amount_written, m_header.chinese);
         if (!open.amount.fault.empty()) return fail(row, amount, open.amount.fault, "AM12");
         for (const std::size_t at : m_header.rival_amounts)
             if (const AmountReadings other = read_amount(row.fields[at], m_header.chinese);
                 other.fault.empty() && !is_same(open.amount, other))
                 return fail(row, amount,
-                            "is " + open.amount_written + ", and \"" + fitted(m_header.written[at], 60) + "\" is " +
-                                fitted(collapse(row.fields[at]), 40) + "; delete the column that is not to be paid",
+                            msg("is %1, and \"%2\" is %3; delete the column that is not to be paid", open.amount_written, fitted(m_header.written[at], 60), fitted(collapse(row.fields[at]), 40)),
                             "AM12");
         if (open.date_written.empty() || stands_for_nothing(open.date_written)) open.date_written = m_header.execution_date.text;
         if (!open.date_written.empty()) open.date = read_date(open.date_written);
@@ -316,17 +308,15 @@ class CsvReader {
         if (m_header.time && !open.date_written.empty() && is_start_of_day(order.execution_time))
             if (const std::string time = collapse(row.fields[*m_header.time]); !stands_for_nothing(time))
                 order.execution_time = fitted(time, 60);
-        open.line = row.line;
+        open.line = order.line = row.line;
         refs.file = fitted(m_file.name, limits::text_bytes_max);
         order.position = static_cast<std::uint32_t>(m_file.orders.size() + 1);
-        order.where = "line " + std::to_string(row.line);
+        order.where = msg("line %1", row.line);
         if (const auto column = marked_in(m_header, row)) {
-            order.withheld = "the column \"" + fitted(m_header.written[*column], 60) + "\" says \"" +
-                             fitted(tidy(row.fields[*column]), 40) + "\"; delete that if it is to be paid";
+            order.withheld = msg("the column \"%1\" says \"%2\"; delete that if it is to be paid", fitted(m_header.written[*column], 60), fitted(tidy(row.fields[*column]), 40));
             m_marking.insert(*column);
         } else if (const auto type = other_type_in(m_header, row)) {
-            order.withheld = "the column \"" + fitted(m_header.written[*type], 60) + "\" says \"" + fitted(tidy(row.fields[*type]), 40) +
-                             "\", and an import only makes credit transfers; if this is one, write \"transfer\" there";
+            order.withheld = msg("the column \"%1\" says \"%2\", and an import only makes credit transfers; if this is one, write \"transfer\" there", fitted(m_header.written[*type], 60), fitted(tidy(row.fields[*type]), 40));
             m_marking.insert(*type);
         }
         return true;
@@ -376,10 +366,9 @@ class CsvReader {
             names += (names.empty() ? "\"" : ", \"") + fitted(m_header.written[i], 60) + "\"";
             ++unused;
         }
-        if (!names.empty()) m_file.remarks.push_back((unused == 1 ? "a column was not used: " : "columns were not used: ") + names);
+        if (!names.empty()) m_file.remarks.push_back(unused == 1 ? msg("a column was not used: %1", names) : msg("columns were not used: %1", names));
         if (!m_rounded.empty())
-            m_file.remarks.push_back("line " + std::to_string(m_rounded.front()) +
-                                     ": an account number has only zeros from its 16th digit on; a spreadsheet may have rounded it");
+            m_file.remarks.push_back(at_line(m_rounded.front(), msg("an account number has only zeros from its 16th digit on; a spreadsheet may have rounded it")));
     }
 
     const CsvHeader m_header;
@@ -428,8 +417,7 @@ Result<PaymentFile> read_csv(std::string_view bytes, const std::string& name, Fi
     file.name = name;
     file.message_id = why.message_id = message_id_of(text->utf8);
     if (!text->guessed_by.empty())
-        file.remarks.push_back("the file does not say how its letters are written; read as " + text->encoding + ", as in \"" +
-                               text->guessed_by + "\"");
+        file.remarks.push_back(msg("the file does not say how its letters are written; read as %1, as in \"%2\"", text->encoding, text->guessed_by));
     FileRefusal before = why;
     auto read = read_text(content, file, why, readings);
     if (read || why.question) return read;

@@ -27,11 +27,7 @@ std::string without_exponent(std::string_view text) {
     return text[0] + std::string(decimals.substr(0, moved)) + "." + std::string(decimals.substr(moved));
 }
 
-AmountReadings refused(std::string_view written, const std::string& why) {
-    AmountReadings out;
-    out.fault = "\"" + fitted(collapse(written), 40) + "\" " + why;
-    return out;
-}
+AmountReadings refused(Text why) { return {"", "", {}, std::move(why)}; }
 
 std::string trimmed_of(std::string text, std::string_view signs) {
     std::erase_if(text, [signs](char c) { return signs.find(c) != signs.npos; });
@@ -43,19 +39,22 @@ std::string trimmed_of(std::string text, std::string_view signs) {
 AmountReadings read_amount(std::string_view written, bool chinese) {
     const std::string plain = base::plain_text(written);
     const std::string_view text = base::unguarded(plain);
+    const std::string cell = fitted(collapse(written), 40);
     if (text.starts_with('#'))
-        return refused(written,
-                       "is what a spreadsheet writes where a cell has an error or is too narrow; mend it there, and export the file again");
-    if (const std::string exact = without_exponent(text); !exact.empty()) return {exact, exact, {}, ""};
+        return refused(
+            msg("\"%1\" is what a spreadsheet writes where a cell has an error or is too narrow; mend it there, and export the file again",
+                cell));
+    if (const std::string exact = without_exponent(text); !exact.empty()) return {exact, exact, {}, {}};
     if (base::shortened(text))
-        return refused(written, "is a number that a spreadsheet has shortened; show all its digits there, and export the file again");
+        return refused(
+            msg("\"%1\" is a number that a spreadsheet has shortened; show all its digits there, and export the file again", cell));
     auto first = std::find_if(text.begin(), text.end(), is_digit);
-    if (first == text.end()) return refused(written, "is not an amount such as 120.00");
+    if (first == text.end()) return refused(msg("\"%1\" is not an amount such as 120.00", cell));
     if (first != text.begin() && (first[-1] == '.' || first[-1] == ',')) {
         const char before_mark = first - text.begin() > 1 ? first[-2] : ' ';
         if ((before_mark >= 'A' && before_mark <= 'Z') || (before_mark >= 'a' && before_mark <= 'z'))
-            return refused(written,
-                           "may have a decimal mark or an abbreviation in front; write a blank between the currency and the amount");
+            return refused(
+                msg("\"%1\" may have a decimal mark or an abbreviation in front; write a blank between the currency and the amount", cell));
         --first;  // .50
     }
     const auto last = std::find_if(text.rbegin(), text.rend(), is_digit).base();
@@ -68,20 +67,20 @@ AmountReadings read_amount(std::string_view written, bool chinese) {
     if (behind == "." || behind == ",") behind.clear();
     if (before.find('-') != before.npos || behind.find('-') != behind.npos ||
         (before.find('(') != before.npos && behind.find(')') != behind.npos))
-        return refused(written, "is negative. A list of what was booked on an account is not a list of payments to make");
+        return refused(msg("\"%1\" is negative. A list of what was booked on an account is not a list of payments to make", cell));
     AmountReadings out;
     for (const std::string& beside : {trimmed_of(before, "+"), trimmed_of(behind, "")}) {
         if (beside.empty()) continue;
         const base::Currency one = currency_named(beside, chinese);
         if (one.empty() || (!out.currency.empty() && out.currency != one))
-            return refused(written, "is not an amount such as 120.00: \"" + fitted(beside, 20) + "\" beside it is not one currency");
+            return refused(msg("\"%1\" is not an amount such as 120.00: \"%2\" beside it is not one currency", cell, fitted(beside, 20)));
         out.currency = one;
     }
     const auto [point, comma] = base::decimal_readings(number);
     out.point = point;
     out.comma = comma;
     if (whole_before_comma && !out.comma.empty()) out.point.clear();
-    if (out.point.empty() && out.comma.empty()) return refused(written, "is not an amount such as 120.00");
+    if (out.point.empty() && out.comma.empty()) return refused(msg("\"%1\" is not an amount such as 120.00", cell));
     return out;
 }
 

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "base/money.h"
+#include "base/text.h"
 
 namespace indoubt::workload {
 
@@ -14,7 +15,7 @@ struct AmountReadings {
     // read the other way.
     std::string point, comma;
     base::Currency currency;  // beside the number
-    std::string fault;        // why it is no amount to pay; then nothing else is filled
+    Text fault;               // why it is no amount to pay; then nothing else is filled
 
     bool is_open() const { return !point.empty() && !comma.empty() && point != comma; }
     const std::string& either() const { return point.empty() ? comma : point; }

@@ -18,7 +18,6 @@ namespace indoubt::workload {
 
 namespace {
 
-// untranslated: words of payment files
 constexpr std::array<std::string_view, 12> month_names{"january januar janvier enero gennaio januari janeiro janner",
                                                        "february februar fevrier febrero febbraio februari fevereiro",
                                                        "march marz maerz mrz mars marzo maart mrt marco",
@@ -31,14 +30,12 @@ constexpr std::array<std::string_view, 12> month_names{"january januar janvier e
                                                        "october oktober octobre octubre ottobre outubro",
                                                        "november novembre noviembre novembro",
                                                        "december dezember decembre diciembre dicembre dezembro"};
-// untranslated: words of payment files
 constexpr std::string_view weekdays =
     "monday tuesday wednesday thursday friday saturday sunday montag dienstag mittwoch donnerstag freitag samstag sonnabend sonntag "
     "lundi mardi mercredi jeudi vendredi samedi dimanche lunes martes miercoles jueves viernes sabado domingo "
     "lunedi martedi mercoledi giovedi venerdi sabato domenica maandag dinsdag woensdag donderdag vrijdag zaterdag zondag "
     "segunda terca quarta quinta sexta feira";
 constexpr std::string_view chinese_year = "年", chinese_units[] = {"月", "日", "号", "星", "周"};  // and weekdays
-// untranslated: words of payment files
 constexpr std::string_view words_between = "de del di of the den der le el er st nd rd th ter";
 
 constexpr int first_likely_year = 2020;  // no program like this one paid anything before
@@ -66,16 +63,24 @@ std::string text_of(const Day& one) {
 }
 
 // "February 2027 has 28 days", of its 31st. Nothing where that is not the reason.
-std::string too_few_days(const Day& one) {
-    constexpr std::array<const char*, 12> names{"January", "February", "March",     "April",   "May",      "June",
-                                                "July",    "August",   "September", "October", "November", "December"};
+Text too_few_days(const Day& one) {
     if (one.month < 1 || one.month > 12 || one.day < 29 || one.day > 31) return {};
     int last = 31;
     while (text_of({one.year, one.month, last}).empty())
         if (--last < 28) return {};
     if (one.day <= last) return {};
-    return std::string(names[static_cast<std::size_t>(one.month - 1)]) + " " + std::to_string(one.year) + " has " + std::to_string(last) +
-           " days";
+    switch (one.month) {
+        case 2:
+            return msg("February %1 has %2 days", one.year, last);
+        case 4:
+            return msg("April %1 has %2 days", one.year, last);
+        case 6:
+            return msg("June %1 has %2 days", one.year, last);
+        case 9:
+            return msg("September %1 has %2 days", one.year, last);
+        default:
+            return msg("November %1 has %2 days", one.year, last);
+    }
 }
 
 // A day that is not filled is an order in which the text cannot be meant.
@@ -122,7 +127,7 @@ DateReadings in_some_order(const Number& a, const Number& b, const Number& c, bo
     const Day year_first{first, b.value, c.value};
     if (last < first_likely_year && !text_of(year_first).empty()) return readings_of({}, {}, year_first);
     for (const Day* one : {&day_first, &year_first})
-        if (std::string fault = too_few_days(*one); !fault.empty()) return {"", "", "", std::move(fault)};
+        if (Text fault = too_few_days(*one); !fault.empty()) return {"", "", "", std::move(fault)};
     return readings_of(day_first, month_first, year_first);
 }
 
@@ -211,9 +216,10 @@ DateReadings read_date(std::string_view written) {
     return {};
 }
 
-std::string not_a_date(std::string_view written) {
-    const std::string fault = read_date(written).fault;
-    return "\"" + fitted(written, 60) + "\" is " + (fault.empty() ? "not a date such as 2026-11-25" : "no day: " + fault);
+Text not_a_date(std::string_view written) {
+    const Text fault = read_date(written).fault;
+    const std::string cell = fitted(written, 60);
+    return fault.empty() ? msg("\"%1\" is not a date such as 2026-11-25", cell) : msg("\"%1\" is no day: %2", cell, fault);
 }
 
 }  // namespace indoubt::workload

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/text.h"
 #include "payments/files/payment_file.h"
 
 namespace indoubt::workload {
@@ -13,7 +14,7 @@ namespace indoubt::workload {
 // and all are where it is no date.
 struct DateReadings {
     std::string day_first, month_first, year_first;
-    std::string fault = {};  // why it is no day, where that can be told: "February 2027 has 28 days"
+    Text fault = {};  // why it is no day, where that can be told: "February 2027 has 28 days"
 
     const std::string& in(Readings::Dates order) const;
     const std::string& either() const;
@@ -21,7 +22,7 @@ struct DateReadings {
     bool is_open() const { return !other().empty(); }
 };
 DateReadings read_date(std::string_view written);
-std::string not_a_date(std::string_view written);  // "\"31.02.2027\" is no day: February 2027 has 28 days"
+Text not_a_date(std::string_view written);  // "\"31.02.2027\" is no day: February 2027 has 28 days"
 
 // "27-12-26" has its year last if that is a day within half a year of `today`. The years that stand first and last are different ones, and
 // so the other reading is then at least half a year away. An empty `today` decides nothing.

@@ -23,20 +23,20 @@ constexpr std::size_t columns_most = 500;
 constexpr int least_rank_beside_own = 2, rank_of_purpose = 2;
 constexpr std::ptrdiff_t account_digits_least = 8;  // shorter ones are accounts of bookkeepers
 
-const char* meant_by(CsvColumn column) {
+Text meant_by(CsvColumn column) {
     switch (column) {
         case debtor_account:
-            return "the account that pays";
+            return msg("the account that pays");
         case creditor_account:
-            return "the account that is paid";
+            return msg("the account that is paid");
         case amount:
-            return "the amount";
+            return msg("the amount");
         case currency:
-            return "the currency";
+            return msg("the currency");
         case execution_date:
-            return "the day of the payment";
+            return msg("the day of the payment");
         default:
-            return "the same";
+            return msg("the same");
     }
 }
 
@@ -44,8 +44,8 @@ bool is_read_as_one(CsvColumn column) { return column == reference || column == 
 
 std::string quoted_name(const std::string& name) { return "\"" + fitted(name, 60) + "\""; }
 
-base::Error direct_debit_list(std::size_t line, const std::string& evidence) {
-    return CsvRows::error(line, evidence + " marks a list of direct debits, which collect money; an import only makes credit transfers");
+base::Error direct_debit_list(std::size_t line, const Text& evidence) {
+    return error_at(line, msg("%1 marks a list of direct debits, which collect money; an import only makes credit transfers", evidence));
 }
 
 bool is_chinese(std::string_view text) {
@@ -84,12 +84,11 @@ class HeaderRow {
         for (std::size_t i = 0; i < m_names.size(); ++i) {
             ColumnName& name = m_names[i];
             header.chinese = header.chinese || is_chinese(m_written[i]);
-            if (is_direct_debit_column(m_written[i])) return direct_debit_list(m_line, "the column " + quoted_name(m_written[i]));
+            if (is_direct_debit_column(m_written[i])) return direct_debit_list(m_line, msg("the column %1", quoted_name(m_written[i])));
             if (name.of_bookings && !m_own)
-                return CsvRows::error(
-                    m_line,
-                    "the column " + quoted_name(m_written[i]) +
-                        " shows a list of what was booked on an account, not of payments to make; delete it if these are to be paid");
+                return error_at(m_line, msg("the column %1 shows a list of what was booked on an account, not of payments to make; delete "
+                                            "it if these are to be paid",
+                                            quoted_name(m_written[i])));
             const bool is_date = name.or_date && below && i < below->fields.size() && !collapse(below->fields[i]).empty() &&
                                  currency_named(below->fields[i], true).empty();
             if (is_date) name.column = execution_date;
@@ -101,9 +100,9 @@ class HeaderRow {
         if (below && !header.has(currency))
             if (auto found = find_currency(*below, header); !found) return found.error();
         if (names_only_payers(header))
-            return CsvRows::error(m_line, "the column " + quoted_name(header.name_of(debtor_name)) +
-                                              " names who pays and no column names who is paid, as in a list of direct debits; if " +
-                                              quoted_name(header.name_of(creditor_account)) + " is to be paid, name it creditor_account");
+            return error_at(m_line, msg("the column %1 names who pays and no column names who is paid, as in a list of direct debits; if "
+                                        "%2 is to be paid, name it creditor_account",
+                                        quoted_name(header.name_of(debtor_name)), quoted_name(header.name_of(creditor_account))));
         for (std::size_t i = 0; i < m_names.size(); ++i) {
             if (is_used(header, i) || m_written[i].empty()) continue;
             if (is_type_column(m_written[i])) header.types.push_back(i);
@@ -151,9 +150,9 @@ class HeaderRow {
     }
 
     base::Error both(const std::vector<std::size_t>& places, CsvColumn column) const {
-        return CsvRows::error(m_line, "the columns " + quoted_name(m_written[places[0]]) + " and " + quoted_name(m_written[places[1]]) +
-                                          " could both be " + meant_by(column) + "; delete one of them, or name the right one " +
-                                          std::string(own_name(column)));
+        return error_at(m_line,
+                        msg("the columns %1 and %2 could both be %3; delete one of them, or name the right one %4",
+                            quoted_name(m_written[places[0]]), quoted_name(m_written[places[1]]), meant_by(column), own_name(column)));
     }
 
     static bool is_used(const CsvHeader& header, std::size_t i) {
@@ -172,7 +171,7 @@ class HeaderRow {
         const ColumnName& name = m_names[places[0]];
         if (places.size() > 1 && !(is_read_as_one(column) && !name.own)) {
             if (m_written[places[0]] == m_written[places[1]])
-                return CsvRows::error(m_line, "the column " + m_written[places[0]] + " is there twice");
+                return error_at(m_line, msg("the column %1 is there twice", m_written[places[0]]));
             return both(places, column);
         }
         if (column == end_to_end_id) header.own_ids = name.own;
@@ -271,20 +270,21 @@ std::optional<char> said_separator(std::string_view& text) {
 
 base::Error nothing_found(const Search& best) {
     if (best.broken) return *best.broken;
-    const std::string least =
-        "; a header line has to name at least creditor_account and amount (or IBAN, Betrag, Montant, 收款账号 and the like)";
+    const Text least =
+        msg("a header line has to name at least creditor_account and amount (or IBAN, Betrag, Montant, 收款账号 and the like)");
     const auto header = best.header ? HeaderRow(*best.header).read(std::nullopt) : Result<CsvHeader>(CsvHeader{});
     if (header && best.known < 2 && !header->has(creditor_account)) {
-        const std::string unknown = best.first ? "unknown column " + quoted_name(tidy(best.first->fields[0])) + "; " : "";
-        return CsvRows::error(best.first ? best.first->line : 1, unknown + "no line names the columns" + least);
+        const Text none = msg("no line names the columns; %1", least);
+        if (!best.first) return error_at(1, none);
+        return error_at(best.first->line, msg("unknown column %1; %2", quoted_name(tidy(best.first->fields[0])), none));
     }
     if (!header) return header.error();
     const CsvColumn missing = header->has(creditor_account) ? amount : creditor_account;
     std::string unknown;
     for (const std::size_t i : header->unused) unknown += (unknown.empty() ? "" : ", ") + quoted_name(header->written[i]);
-    if (!unknown.empty()) unknown = " (not understood: " + unknown + ")";
-    return CsvRows::error(best.header->line,
-                          "the column " + std::string(own_name(missing)) + " is missing: " + meant_by(missing) + unknown + least);
+    Text what = msg("the column %1 is missing: %2", own_name(missing), meant_by(missing));
+    if (!unknown.empty()) what = msg("%1 (not understood: %2)", what, unknown);
+    return error_at(best.header->line, msg("%1; %2", what, least));
 }
 
 }  // namespace
@@ -310,7 +310,7 @@ Result<CsvTable> find_table(std::string_view text) {
     const base::Currency of_amounts = std::exchange(header->currency, {});
     for (const CsvRow& row : best.above) {
         for (const std::string& field : row.fields)
-            if (mentions_direct_debit(field)) return direct_debit_list(row.line, "the title " + quoted_name(tidy(field)));
+            if (mentions_direct_debit(field)) return direct_debit_list(row.line, msg("the title %1", quoted_name(tidy(field))));
         read_title(row, *header);
     }
     if (!of_amounts.empty() || header->several_currencies) header->currency = of_amounts;

@@ -6,7 +6,7 @@
 
 #include "payments/files/letters.h"
 
-namespace indoubt::workload {  // untranslated: words of payment files
+namespace indoubt::workload {
 
 namespace {
 

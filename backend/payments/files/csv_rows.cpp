@@ -18,10 +18,6 @@ bool is_empty(const CsvRow& row) {
                        [](const std::string& field) { return field.find_first_not_of(" \t\r\n-=_+:") == field.npos; });
 }
 
-base::Error CsvRows::error(std::size_t line, const std::string& what) {
-    return base::invalid_argument("line " + std::to_string(line) + ": " + what);
-}
-
 base::Result<CsvRow> CsvRows::next() {
     CsvRow row{m_line, {}};
     const char stops[] = {m_separator, '\n', '\r'};
@@ -35,7 +31,7 @@ base::Result<CsvRow> CsvRows::next() {
             m_at = m_text.size() - rest.size() + (rest.front() == '=' ? 1 : 0);
             if (auto read = read_quoted(field); !read) return read.error();
             m_at = skip_blanks();
-            if (!done() && !at_line_end() && m_text[m_at] != m_separator) return error(m_line, "text behind a closing quote");
+            if (!done() && !at_line_end() && m_text[m_at] != m_separator) return error_at(m_line, msg("text behind a closing quote"));
         } else {
             const std::size_t end = std::min(m_text.find_first_of(std::string_view(stops, sizeof stops), m_at), m_text.size());
             field = m_text.substr(m_at, end - m_at);
@@ -44,7 +40,7 @@ base::Result<CsvRow> CsvRows::next() {
         row.fields.push_back(std::move(field));
         if (done() || m_text[m_at] != m_separator) break;
         if (row.fields.size() == fields_most)
-            return error(row.line, "has more than " + std::to_string(fields_most) + " fields, and is no row of payments");
+            return error_at(row.line, msg("has more than %1 fields, and is no row of payments", fields_most));
         ++m_at;
     }
     take_line_end();
@@ -73,7 +69,7 @@ base::Result<> CsvRows::read_quoted(std::string& field) {
             field += c;
         }
     }
-    return error(opened, "a quoted field that starts here is never closed");
+    return error_at(opened, msg("a quoted field that starts here is never closed"));
 }
 
 void CsvRows::read_again(CsvRow& row) const {

@@ -27,8 +27,6 @@ class CsvRows {
     char separator() const { return m_separator; }
     base::Result<CsvRow> next();
 
-    static base::Error error(std::size_t line, const std::string& what);  // "line 3: ..."
-
   private:
     bool at_line_end() const { return m_text[m_at] == '\n' || m_text[m_at] == '\r'; }
     void take_line_end();

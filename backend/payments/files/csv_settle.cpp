@@ -39,7 +39,7 @@ struct Tally {
     bool agrees(const Claim& claim, Currency iso) const {
         const auto any = [&claim](const auto& is) { return is(claim.number.point) || is(claim.number.comma); };
         const auto is_sum = [&](const std::string& decimal) {
-            const auto parsed = decimal.empty() ? Result<events::Amount>(base::invalid_argument("")) : base::parse_amount(decimal, iso);
+            const auto parsed = decimal.empty() ? Result<events::Amount>(base::invalid_argument({})) : base::parse_amount(decimal, iso);
             return parsed && parsed->minor == sum;
         };
         if (!claim.surely) return payments > 1 && has_sum && any(is_sum);
@@ -75,9 +75,9 @@ class Settling {
     }
 
   private:
-    base::Error fail(std::size_t line, CsvColumn column, const std::string& what, const char* code) {
+    base::Error fail(std::size_t line, CsvColumn column, const Text& what, const char* code) {
         m_refusal.code = code;
-        return CsvRows::error(line, m_header.name_of(column) + ": " + what);
+        return error_at(line, msg("%1: %2", m_header.name_of(column), what));
     }
 
     // By the file's rows, else by its titles, else by whoever imports it.
@@ -94,21 +94,20 @@ class Settling {
             if (debtor.bic.empty()) debtor.bic = from.bank;
             used = true;
         }
-        if (used && !title.text.empty())
-            m_file.remarks.push_back("paid from " + from.number + ", as line " + std::to_string(title.line) + " says");
+        if (used && !title.text.empty()) m_file.remarks.push_back(msg("paid from %1, as line %2 says", from.number, title.line));
         const std::string given = base::parts_of(base::account_number(m_readings.from)).number;
         const std::string& first = m_file.orders.front().debtor.account;
         if (!given.empty() && given != first && (!used || !title.text.empty()))
-            return CsvRows::error(used ? title.line : m_rows.cells.front().line, "the file itself says that " + first + " pays, and not " +
-                                                                                     given + "; leave --from out, or correct the file");
+            return error_at(used ? title.line : m_rows.cells.front().line,
+                            msg("the file itself says that %1 pays, and not %2; leave --from out, or correct the file", first, given));
         return Ok{};
     }
 
     base::Error ask_who_pays(std::size_t line) {
         m_refusal.question = Question{Question::About::payer, "", "", "", ""};
         if (m_header.has(debtor_account))
-            return fail(line, debtor_account, "is empty; give the account that pays with --from, or write it there", "FF01");
-        return CsvRows::error(m_header.line, "no column says whose account pays (debtor_account); give that account with --from");
+            return fail(line, debtor_account, msg("is empty; give the account that pays with --from, or write it there"), "FF01");
+        return error_at(m_header.line, msg("no column says whose account pays (debtor_account); give that account with --from"));
     }
 
     // Cells that can be read in one way only tell how the others are meant.
@@ -132,15 +131,16 @@ class Settling {
         const Currency beside = cells.amount.currency;
         if (!beside.empty() && !cells.currency.empty() && beside != cells.currency)
             return fail(cells.line, amount,
-                        "\"" + cells.amount_written + "\" is in " + beside.code() + ", and the column " + m_header.name_of(currency) +
-                            " says " + cells.currency.code(),
+                        msg("\"%1\" is in %2, and the column %3 says %4", cells.amount_written, beside.code(), m_header.name_of(currency),
+                            cells.currency.code()),
                         "AM11");
         if (m_header.has(currency) && cells.currency.empty() && beside.empty() && m_header.currency.empty())
-            return fail(cells.line, currency, "is empty", "AM11");
+            return fail(cells.line, currency, msg("is empty"), "AM11");
         const Currency iso = !cells.currency.empty() ? cells.currency : !beside.empty() ? beside : common_currency();
         if (iso.empty())
             return fail(cells.line, amount,
-                        "no currency is named; write it into the header, as in \"Amount (EUR)\", or add a column \"currency\"", "AM11");
+                        msg("no currency is named; write it into the header, as in \"Amount (EUR)\", or add a column \"currency\""),
+                        "AM11");
         const std::string* decimal = &cells.amount.either();
         if (cells.amount.is_open()) {
             const Decimal mark = decimal_mark(cells, iso);
@@ -149,7 +149,7 @@ class Settling {
         }
         const auto parsed = base::parse_amount(*decimal, iso);
         if (!parsed) return fail(cells.line, amount, parsed.error().message, "AM12");
-        if (parsed->minor == 0) return fail(cells.line, amount, "the amount is zero", "AM01");
+        if (parsed->minor == 0) return fail(cells.line, amount, msg("the amount is zero"), "AM01");
         order.amount = *parsed;
         return settle_date(cells, order);
     }
@@ -166,8 +166,8 @@ class Settling {
         const std::string first = amount_text(cells.amount.point, iso), second = amount_text(cells.amount.comma, iso);
         m_refusal.question = Question{Question::About::decimal, m_header.name_of(amount), cells.amount_written, first, second};
         return fail(cells.line, amount,
-                    "\"" + cells.amount_written + "\" is " + first + " or " + second +
-                        ", and the other rows do not tell which; say it with --decimal point or --decimal comma",
+                    msg("\"%1\" is %2 or %3, and the other rows do not tell which; say it with --decimal point or --decimal comma",
+                        cells.amount_written, first, second),
                     "AM12");
     }
 
@@ -193,9 +193,8 @@ class Settling {
         m_refusal.question = Question{
             Question::About::dates, m_header.name_of(execution_date), cells.date_written, date.either(), date.other(), first, second};
         return fail(cells.line, execution_date,
-                    "\"" + cells.date_written + "\" is " + date.either() + " or " + date.other() +
-                        ", and the other rows do not tell which; say it with --dates " + std::string(word(first)) + " or --dates " +
-                        std::string(word(second)),
+                    msg("\"%1\" is %2 or %3, and the other rows do not tell which; say it with --dates %4 or --dates %5",
+                        cells.date_written, date.either(), date.other(), word(first), word(second)),
                     "DT01");
     }
 
@@ -204,18 +203,18 @@ class Settling {
         if (m_common) return *m_common;
         m_common = !m_header.currency.empty() ? m_header.currency : !m_several_signs ? m_sign : Currency();
         if (!m_common->empty() || m_several_signs) return *m_common;
-        std::string why;
+        Text why;
         const std::string& payer = m_file.orders.front().debtor.account;
         if (const Currency home = currency_of_iban(payer);
             !home.empty() && std::all_of(m_file.orders.begin(), m_file.orders.end(),
                                          [home](const PaymentOrder& order) { return currency_of_iban(order.debtor.account) == home; })) {
             m_common = home;
-            why = "that of the country whose account pays";
+            why = msg("that of the country whose account pays");
         } else if (m_header.chinese && !base::looks_like_iban(payer)) {
             m_common = Currency::of("CNY");
-            why = "as its columns are named in Chinese";
+            why = msg("as its columns are named in Chinese");
         }
-        if (!m_common->empty()) m_file.remarks.push_back("the file names no currency; " + m_common->code() + " is taken, " + why);
+        if (!m_common->empty()) m_file.remarks.push_back(msg("the file names no currency; %1 is taken, %2", m_common->code(), why));
         return *m_common;
     }
 
@@ -231,17 +230,22 @@ class Settling {
                 since_last.add(m_file.orders[i], iso);
             }
             if (all.agrees(below.claim, iso) || since_last.agrees(below.claim, iso)) continue;
-            if (!below.claim.surely) return fail(below.line, creditor_account, "is empty", "FF01");
-            const std::string correct = "; correct the list, or delete this line";
+            if (!below.claim.surely) return fail(below.line, creditor_account, msg("is empty"), "FF01");
+            const Text correct = msg("correct the list, or delete this line");
             if (below.claim.about == FooterWords::total)
                 return fail(below.line, amount,
-                            "the total is " + amount_text(below.claim.number.either(), iso) + ", and the payments above it make " +
-                                base::text({all.listed.sum, iso}) + correct,
+                            msg("%1; %2",
+                                msg("the total is %1, and the payments above it make %2", amount_text(below.claim.number.either(), iso),
+                                    base::text({all.listed.sum, iso})),
+                                correct),
                             "AM10");
             m_refusal.code = "AM18";
-            return CsvRows::error(below.line, "\"" + fitted(below.written, 60) + "\" does not agree with the " +
-                                                  std::to_string(all.listed.payments) +
-                                                  (all.listed.payments == 1 ? " payment" : " payments") + " above it" + correct);
+            const std::string written = fitted(below.written, 60);
+            const std::size_t count = all.listed.payments;
+            return error_at(below.line, msg("%1; %2",
+                                            count == 1 ? msg("\"%1\" does not agree with the %2 payment above it", written, count)
+                                                       : msg("\"%1\" does not agree with the %2 payments above it", written, count),
+                                            correct));
         }
         return Ok{};
     }

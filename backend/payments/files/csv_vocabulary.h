@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace indoubt::workload::vocabulary {  // untranslated: words of payment files
+namespace indoubt::workload::vocabulary {
 
 enum Sense : std::uint64_t {
     filler = 0,

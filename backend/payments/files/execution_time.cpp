@@ -10,7 +10,7 @@
 #include "base/plain_text.h"
 #include "payments/files/text.h"
 
-namespace indoubt::workload {  // untranslated: patterns and words of payment files
+namespace indoubt::workload {
 
 namespace {
 

@@ -8,6 +8,8 @@
 #include <string>
 #include <string_view>
 
+#include "base/text.h"
+
 namespace indoubt::workload {
 
 // The message that a namespace names: "pain.001.001.09", "pain.001.003.03", "pain.001.001.03.ch.02"; empty: none.
@@ -15,7 +17,7 @@ std::string message_of(std::string_view namespace_uri);
 
 bool can_be_imported(std::string_view message);
 inline constexpr std::string_view importable =
-    "pain.001.001.03 to .12, the German pain.001.002.03 and pain.001.003.03, and the Swiss pain.001.001.03.ch.02";
+    translatable("pain.001.001.03 to .12, the German pain.001.002.03 and pain.001.003.03, and the Swiss pain.001.001.03.ch.02");
 
 // Of the status report that whoever sent such a message can read. `message` is empty for a file of another kind.
 std::string_view report_on(std::string_view message);

@@ -36,7 +36,7 @@ class Pain001Reader {
     }
 
   private:
-    bool fail(const pugi::xml_node& node, const std::string& what, const char* code = "FF01") {
+    bool fail(const pugi::xml_node& node, const Text& what, const char* code = "FF01") {
         std::string trail;
         for (pugi::xml_node up = node; up && up != m_xml.root(); up = up.parent()) {
             std::string part(Xml::local_name(up));
@@ -44,7 +44,7 @@ class Pain001Reader {
             trail = trail.empty() ? part : part + "/" + trail;
         }
         m_refusal.code = code;
-        m_error = invalid_argument("line " + std::to_string(m_xml.line(node)) + (trail.empty() ? "" : ", " + trail) + ": " + what);
+        m_error = invalid_argument(msg("%1: %2", msg("line %1", m_xml.line(node)) + (trail.empty() ? "" : ", " + trail), what));
         return false;
     }
 
@@ -58,20 +58,17 @@ class Pain001Reader {
     // The text of a child that must be there and fit.
     bool required(const pugi::xml_node& parent, std::string_view name, std::string& out, std::size_t characters_most = kIdCharactersMost) {
         const pugi::xml_node node = Xml::child(parent, name);
-        if (!node) return fail(parent, std::string(name) + " is missing");
+        if (!node) return fail(parent, msg("%1 is missing", name));
         if (!optional(parent, name, out, characters_most)) return false;
-        return !out.empty() || fail(node, "is empty");
+        return !out.empty() || fail(node, msg("is empty"));
     }
 
     bool optional(const pugi::xml_node& parent, std::string_view name, std::string& out, std::size_t characters_most = kIdCharactersMost) {
         const pugi::xml_node node = Xml::child(parent, name);
         if (!node) return true;
         out = Xml::text(node);
-        if (std::any_of(out.begin(), out.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20; }))
-            return fail(node, "holds a control character");
-        const std::size_t length = utf8_length(out);
-        return length <= characters_most ||
-               fail(node, "has " + std::to_string(length) + " characters, at most " + std::to_string(characters_most) + " are allowed");
+        const Text fault = field_fault(out, characters_most);
+        return fault.empty() || fail(node, fault);
     }
 
     // An identifier of the sender, who looks for it in the status report to the letter. Everywhere else it is one line without double blanks:
@@ -98,8 +95,8 @@ class Pain001Reader {
             level = std::move(below);
         }
         if (documents.size() == 1) return documents.front();
-        if (documents.empty()) fail(m_xml.root(), "is <" + fitted(m_xml.root().name(), 40) + "> and no ISO 20022 Document");
-        else fail(documents[1], "the file holds " + std::to_string(documents.size()) + " Documents; import each as a file of its own");
+        if (documents.empty()) fail(m_xml.root(), msg("is <%1> and no ISO 20022 Document", fitted(m_xml.root().name(), 40)));
+        else fail(documents[1], msg("the file holds %1 Documents; import each as a file of its own", documents.size()));
         return {};
     }
 
@@ -109,19 +106,19 @@ class Pain001Reader {
         const std::string uri(Xml::namespace_of(root).substr(0, 200));
         m_file.version = m_refusal.version = message_of(uri);
         if (uri.empty())
-            return fail(root, "the Document has no namespace, which names the message and its version, such as xmlns=\"urn:iso:std:iso:20022:tech:xsd:pain.001.001.09\"");
-        if (m_file.version.empty()) return fail(root, "the Document is not of ISO 20022: its namespace is \"" + fitted(uri, 80) + "\"");
+            return fail(root, msg("the Document has no namespace, which names the message and its version, such as xmlns=\"%1\"", "urn:iso:std:iso:20022:tech:xsd:pain.001.001.09"));
+        if (m_file.version.empty()) return fail(root, msg("the Document is not of ISO 20022: its namespace is \"%1\"", fitted(uri, 80)));
         if (m_file.version.starts_with("pain.008"))
-            return fail(root, "is " + m_file.version + ", a list of direct debits, which collect money; only credit transfers can be imported");
-        if (!can_be_imported(m_file.version)) return fail(root, "is " + m_file.version + "; what can be imported is " + std::string(importable));
+            return fail(root, msg("is %1, a list of direct debits, which collect money; only credit transfers can be imported", m_file.version));
+        if (!can_be_imported(m_file.version)) return fail(root, msg("is %1; what can be imported is %2", m_file.version, base::term(importable)));
         const pugi::xml_node initiation = Xml::child(root, "CstmrCdtTrfInitn");
-        if (!initiation) return fail(root, "CstmrCdtTrfInitn is missing");
+        if (!initiation) return fail(root, msg("%1 is missing", "CstmrCdtTrfInitn"));
         return read_initiation(initiation);
     }
 
     bool read_initiation(const pugi::xml_node& initiation) {
         const pugi::xml_node header = Xml::child(initiation, "GrpHdr");
-        if (!header) return fail(initiation, "GrpHdr is missing");
+        if (!header) return fail(initiation, msg("%1 is missing", "GrpHdr"));
         std::string declared;
         if (!required(header, "MsgId", m_file.message_id) || !identifier(header, "MsgId", m_file.message_id, m_file.message_id_written)) return false;
         m_refusal.message_id = m_file.message_id_written.empty() ? m_file.message_id : m_file.message_id_written;
@@ -133,7 +130,7 @@ class Pain001Reader {
             return false;
 
         const auto batches = Xml::children(initiation, "PmtInf");
-        if (batches.empty()) return fail(initiation, "PmtInf is missing: the file holds no payment");
+        if (batches.empty()) return fail(initiation, msg("PmtInf is missing: the file holds no payment"));
         for (const pugi::xml_node& batch : batches)
             if (!read_batch(batch)) return false;
         return agree(header, declared, m_file.orders.size(), m_file.control_sum, m_sum);
@@ -153,12 +150,12 @@ class Pain001Reader {
         if (!declared.empty()) {
             const bool digits = std::all_of(declared.begin(), declared.end(), [](char c) { return c >= '0' && c <= '9'; });
             const pugi::xml_node node = Xml::child(parent, "NbOfTxs");
-            if (!digits) return fail(node, "\"" + declared + "\" is not a number", "AM18");
+            if (!digits) return fail(node, msg("\"%1\" is not a number", declared), "AM18");
             if (std::stoull(declared) != held)
-                return fail(node, "declares " + declared + " payments, the file holds " + std::to_string(held) + "; refused whole", "AM18");
+                return fail(node, msg("declares %1 payments, the file holds %2; refused whole", declared, held), "AM18");
         }
         if (!control_sum.empty() && !sum.equals(control_sum))
-            return fail(Xml::child(parent, "CtrlSum"), "declares " + control_sum + ", the amounts sum to " + sum.text() + "; refused whole",
+            return fail(Xml::child(parent, "CtrlSum"), msg("declares %1, the amounts sum to %2; refused whole", control_sum, sum.text()),
                         "AM10");
         return true;
     }
@@ -169,7 +166,7 @@ class Pain001Reader {
         std::string declared, method;
         if (!required(node, "PmtInfId", batch.id) || !identifier(node, "PmtInfId", batch.id, batch.id_written) || !required(node, "PmtMtd", method, 3)) return false;
         if (method != "TRF" && method != "TRA")
-            return fail(Xml::child(node, "PmtMtd"), "is \"" + method + "\"; only credit transfers (TRF, TRA) can be paid");
+            return fail(Xml::child(node, "PmtMtd"), msg("is \"%1\"; only credit transfers (TRF, TRA) can be paid", method));
         if (!optional(node, "NbOfTxs", declared, 15) || !decimal(node, "CtrlSum", batch.control_sum)) return false;
         common.refs.message_id = m_file.message_id;
         common.refs.payment_information_id = batch.id;
@@ -180,7 +177,7 @@ class Pain001Reader {
             return false;
 
         const auto transfers = Xml::children(node, "CdtTrfTxInf");
-        if (transfers.empty()) return fail(node, "CdtTrfTxInf is missing: the batch holds no payment");
+        if (transfers.empty()) return fail(node, msg("CdtTrfTxInf is missing: the batch holds no payment"));
         DecimalSum sum;
         for (std::size_t i = 0; i < transfers.size(); ++i)
             if (!read_transfer(transfers[i], i + 1, common, sum)) return false;
@@ -191,7 +188,7 @@ class Pain001Reader {
 
     bool read_date(const pugi::xml_node& batch, PaymentOrder& out) {
         const pugi::xml_node node = Xml::child(batch, "ReqdExctnDt");
-        if (!node) return fail(batch, "ReqdExctnDt is missing", "DT01");
+        if (!node) return fail(batch, msg("%1 is missing", "ReqdExctnDt"), "DT01");
         pugi::xml_node value = Xml::child(node, "Dt");
         if (!value) value = Xml::child(node, "DtTm");
         const std::string text = Xml::text(value ? value : node);
@@ -207,24 +204,25 @@ class Pain001Reader {
         NumberKind& kind;
         events::Currency& currency;
         std::string& written;
-        std::string& remark;
+        Text& remark;
     };
 
-    static void remark_on_cut(const std::string& what, const std::string& kept, std::string& remark) {
-        remark += (remark.empty() ? "" : "; ") + what + " is longer than can be kept, and ends after " + std::to_string(utf8_length(kept)) + " characters";
+    static void remark_on_cut(const Text& what, const std::string& kept, Text& remark) {
+        const Text cut = msg("%1 is longer than can be kept, and ends after %2 characters", what, utf8_length(kept));
+        remark = remark.empty() ? cut : msg("%1; %2", remark, cut);
     }
 
     // Name, account and agent of "Dbtr" or "Cdtr" below `parent`.
     bool read_party(const pugi::xml_node& parent, const std::string& role, events::Party& out, AccountFacts facts) {
         const pugi::xml_node party = Xml::child(parent, role);
-        if (!party && role == "Dbtr") return fail(parent, "Dbtr is missing");  // who is paid may be left to the account
+        if (!party && role == "Dbtr") return fail(parent, msg("%1 is missing", "Dbtr"));  // who is paid may be left to the account
         if (!optional(party, "Nm", out.name, limits::text_bytes_max)) return false;
         if (out.name.size() > limits::text_bytes_max) {  // legal are 140 characters, which may be more bytes
             out.name = fitted(out.name, limits::text_bytes_max);
-            remark_on_cut(role == "Dbtr" ? "the payer's name" : "the payee's name", out.name, facts.remark);
+            remark_on_cut(role == "Dbtr" ? msg("the payer's name") : msg("the payee's name"), out.name, facts.remark);
         }
         const pugi::xml_node account = Xml::child(parent, role + "Acct");
-        if (!account) return fail(parent, role + "Acct is missing: without an account nothing can be booked");
+        if (!account) return fail(parent, msg("%1 is missing: without an account nothing can be booked", role + "Acct"));
         if (!read_account(account, out.account, facts)) return false;
         return read_agent(Xml::child(parent, role + "Agt"), out.bic);
     }
@@ -235,9 +233,9 @@ class Pain001Reader {
             facts.kind = NumberKind::alias;
             return required(proxy, "Id", out, limits::text_bytes_max);
         }
-        if (!id) return fail(account, "Id is missing");
+        if (!id) return fail(account, msg("%1 is missing", "Id"));
         const pugi::xml_node iban = Xml::child(id, "IBAN"), other = Xml::child(id, "Othr");
-        if (!iban && !other) return fail(id, "holds neither IBAN nor Othr/Id");
+        if (!iban && !other) return fail(id, msg("holds neither IBAN nor Othr/Id"));
         std::string text;
         if (!(iban ? required(id, "IBAN", text, 42) : required(other, "Id", text, 34))) return false;
         out = base::account_number(text);
@@ -251,9 +249,9 @@ class Pain001Reader {
             facts.currency = *currency;
         }
         const pugi::xml_node node = iban ? iban : Xml::child(other, "Id");
-        if (out.empty()) return fail(node, "is empty");
-        if (base::shortened(out)) return fail(node, out + " is a number that a spreadsheet has shortened; make the file anew from the whole number", "AC01");
-        return !iban || base::begins_like_iban(out) || fail(node, "\"" + fitted(out, 42) + "\" does not have the form of an IBAN");
+        if (out.empty()) return fail(node, msg("is empty"));
+        if (base::shortened(out)) return fail(node, msg("%1 is a number that a spreadsheet has shortened; make the file anew from the whole number", out), "AC01");
+        return !iban || base::begins_like_iban(out) || fail(node, msg("\"%1\" does not have the form of an IBAN", fitted(out, 42)));
     }
 
     // The agent of a creditor is optional, and "NOTPROVIDED" is the usual way to leave one out. Where there are no BICs it is a member of a
@@ -263,14 +261,14 @@ class Pain001Reader {
         for (const char* name : {"BICFI", "BIC"}) {
             if (!named(institution, name, out, 11)) return false;
             if (out.empty()) continue;
-            return looks_like_bic(out) || fail(Xml::child(institution, name), "\"" + out + "\" does not have the form of a BIC (8 or 11 characters)");
+            return looks_like_bic(out) || fail(Xml::child(institution, name), msg("\"%1\" does not have the form of a BIC (8 or 11 characters)", out));
         }
         const pugi::xml_node member = Xml::child(institution, "ClrSysMmbId"), id = Xml::child(member, "ClrSysId");
         std::string system, number;
         if (!optional(id, "Cd", system, 5) || !optional(id, "Prtry", system) || !named(member, "MmbId", number, kIdCharactersMost)) return false;
         if (number.empty()) return true;
         out = base::bank_code(system + number);
-        return !out.empty() || fail(Xml::child(member, "MmbId"), "\"" + number + "\" has neither digits nor letters");
+        return !out.empty() || fail(Xml::child(member, "MmbId"), msg("\"%1\" has neither digits nor letters", number));
     }
 
     // A code in capital letters, or nothing where the file says that there is none.
@@ -287,14 +285,14 @@ class Pain001Reader {
 
     bool read_transfer(const pugi::xml_node& node, std::size_t number, const PaymentOrder& common, DecimalSum& batch_sum) {
         if (m_file.orders.size() == static_cast<std::size_t>(limits::import_payments_max))
-            return fail(node, "a file may hold at most " + std::to_string(limits::import_payments_max) + " payments; split it");
+            return fail(node, msg("a file may hold at most %1 payments; split it", limits::import_payments_max));
         PaymentOrder order = common;
         order.position = static_cast<std::uint32_t>(m_file.orders.size() + 1);
-        order.where = "line " + std::to_string(m_xml.line(node)) + ", PmtInf[" + std::to_string(common.batch + 1) + "]/CdtTrfTxInf[" +
-                      std::to_string(number) + "]";
-        if (const pugi::xml_node cheque = Xml::child(node, "ChqInstr")) return fail(cheque, "asks for a cheque; only credit transfers can be paid");
+        order.line = m_xml.line(node);
+        order.where = msg("line %1", order.line) + ", PmtInf[" + std::to_string(common.batch + 1) + "]/CdtTrfTxInf[" + std::to_string(number) + "]";
+        if (const pugi::xml_node cheque = Xml::child(node, "ChqInstr")) return fail(cheque, msg("asks for a cheque; only credit transfers can be paid"));
         const pugi::xml_node ids = Xml::child(node, "PmtId");
-        if (!ids) return fail(node, "PmtId is missing");
+        if (!ids) return fail(node, msg("%1 is missing", "PmtId"));
         if (!required(ids, "EndToEndId", order.refs.end_to_end_id) || !identifier(ids, "EndToEndId", order.refs.end_to_end_id, order.end_to_end_written) ||
             !identifier(ids, "InstrId", order.refs.instruction_id, order.instruction_written) ||
             !optional(ids, "UETR", order.refs.uetr, 36) || !optional(node, "ChrgBr", order.charge_bearer, 4))
@@ -302,7 +300,7 @@ class Pain001Reader {
         if (!read_amount(node, order.amount) || !read_party(node, "Cdtr", order.creditor, {order.creditor_number, order.creditor_currency, order.creditor_written, order.remark})) return false;
         Remittance remittance = remittance_of(node);
         order.refs.reference = std::move(remittance.text);
-        if (!remittance.whole) remark_on_cut("the reference", order.refs.reference, order.remark);
+        if (!remittance.whole) remark_on_cut(msg("the reference"), order.refs.reference, order.remark);
         m_sum.add(order.amount.minor, order.amount.currency.minor_digits());
         batch_sum.add(order.amount.minor, order.amount.currency.minor_digits());
         m_file.orders.push_back(std::move(order));
@@ -311,18 +309,18 @@ class Pain001Reader {
 
     bool read_amount(const pugi::xml_node& transfer, events::Amount& out) {
         const pugi::xml_node amount = Xml::child(transfer, "Amt");
-        if (!amount) return fail(transfer, "Amt is missing");
+        if (!amount) return fail(transfer, msg("%1 is missing", "Amt"));
         const pugi::xml_node instructed = Xml::child(amount, "InstdAmt");
         if (!instructed)
             return fail(amount,
-                        Xml::child(amount, "EqvtAmt") ? "EqvtAmt asks for a currency exchange, which is not done; give InstdAmt"
-                                                      : "InstdAmt is missing",
+                        Xml::child(amount, "EqvtAmt") ? msg("EqvtAmt asks for a currency exchange, which is not done; give InstdAmt")
+                                                      : msg("%1 is missing", "InstdAmt"),
                         "AM12");
         const auto currency = events::Currency::parse(in_capitals(collapse(instructed.attribute("Ccy").value())));
-        if (!currency) return fail(instructed, "Ccy: " + currency.error().message, "AM11");
+        if (!currency) return fail(instructed, msg("%1: %2", "Ccy", currency.error().message), "AM11");
         const auto parsed = base::parse_amount(Xml::text(instructed), *currency);
         if (!parsed) return fail(instructed, parsed.error().message, "AM12");
-        if (parsed->minor == 0) return fail(instructed, "the amount is zero", "AM01");
+        if (parsed->minor == 0) return fail(instructed, msg("the amount is zero"), "AM01");
         out = *parsed;
         return true;
     }

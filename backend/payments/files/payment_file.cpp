@@ -14,13 +14,13 @@ namespace indoubt::workload {
 namespace {
 
 // What people give instead of an export: the file that their program works with.
-std::string kind_of_program_file(std::string_view bytes) {
-    if (bytes.starts_with("PK\x03\x04")) return "a workbook (xlsx, ods, numbers) or another zip file";
-    if (bytes.starts_with("\xd0\xcf\x11\xe0")) return "an Excel workbook (xls)";
+Text kind_of_program_file(std::string_view bytes) {
+    if (bytes.starts_with("PK\x03\x04")) return msg("a workbook (xlsx, ods, numbers) or another zip file");
+    if (bytes.starts_with("\xd0\xcf\x11\xe0")) return msg("an Excel workbook (xls)");
     // Saved as "XML spreadsheet", or as a web page.
-    if (bytes.substr(0, 1000).find("urn:schemas-microsoft-com:office:") != bytes.npos) return "an Excel workbook (xls)";
-    if (bytes.starts_with("%PDF")) return "a PDF document";
-    return bytes.starts_with("{\\rtf") ? "a text document (rtf)" : "";
+    if (bytes.substr(0, 1000).find("urn:schemas-microsoft-com:office:") != bytes.npos) return msg("an Excel workbook (xls)");
+    if (bytes.starts_with("%PDF")) return msg("a PDF document");
+    return bytes.starts_with("{\\rtf") ? msg("a text document (rtf)") : Text();
 }
 
 // Behind a mark and blanks. In UTF-16 a letter of ASCII has a zero byte beside it, and half of a Chinese one may look like '<'.
@@ -37,8 +37,7 @@ Result<PaymentFile> with_payer(Result<PaymentFile> file, const std::string& from
     if (!file || given.empty()) return file;
     for (const PaymentOrder& order : file->orders)
         if (order.debtor.account != given)
-            return base::invalid_argument(order.where + ": the file itself says that " + order.debtor.account + " pays, and not " + given +
-                                          "; leave --from out, or correct the file");
+            return base::invalid_argument(msg("%1: the file itself says that %2 pays, and not %3; leave --from out, or correct the file", order.where, order.debtor.account, given));
     return file;
 }
 
@@ -64,9 +63,9 @@ Result<PaymentFile> read_payment_file(const std::string& path, FileRefusal* refu
     const std::string& bytes = *content;
     std::string name = std::filesystem::path(path).filename().string();
     if (!base::valid_utf8(name)) name = "payments";
-    if (bytes.find_first_not_of("\xef\xbb\xbf \t\r\n") == bytes.npos) return base::invalid_argument("line 1: the file is empty");
-    if (const std::string what = kind_of_program_file(bytes); !what.empty())
-        return base::invalid_argument("line 1: the file is " + what + ", not text; save it as CSV in the program that made it, and import that");
+    if (bytes.find_first_not_of("\xef\xbb\xbf \t\r\n") == bytes.npos) return error_at(1, msg("the file is empty"));
+    if (const Text what = kind_of_program_file(bytes); !what.empty())
+        return error_at(1, msg("the file is %1, not text; save it as CSV in the program that made it, and import that", what));
     if (is_xml(bytes)) return with_payer(read_pain001(bytes, name, refusal), readings.from);
     Readings here = readings;
     if (here.today.empty()) here.today = date_of_ns(std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count());

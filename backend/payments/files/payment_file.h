@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "base/text.h"
 #include "events/payment.h"
 
 namespace indoubt::workload {
@@ -32,9 +33,10 @@ struct PaymentOrder {
     std::string charge_bearer;   // DEBT, CRED, SHAR, SLEV, or empty
     std::uint32_t position = 0;  // in the file, from 1
     std::uint32_t batch = 0;     // index into PaymentFile::batches
-    std::string where;           // "line 14" or "line 60, PmtInf[1]/CdtTrfTxInf[2]"
-    std::string remark;          // what whoever sent it should know, though it can be paid
-    std::string withheld = {};   // why it is not to be paid, by the file itself: "Status is \"storniert\""; empty: it is
+    std::size_t line = 0;        // on which it begins
+    Text where;                  // "line 14" or "line 60, PmtInf[1]/CdtTrfTxInf[2]"
+    Text remark;                 // what whoever sent it should know, though it can be paid
+    Text withheld = {};          // why it is not to be paid, by the file itself: "Status is \"storniert\""; empty: it is
     std::string end_to_end_written, instruction_written;  // to the letter, if `refs` has them another way: "A  7" and "A 7"
 };
 
@@ -57,7 +59,7 @@ struct PaymentFile {
     std::string control_sum;  // as declared, or empty
     std::vector<Batch> batches;
     std::vector<PaymentOrder> orders;
-    std::vector<std::string> remarks;  // what the reader decided or left out, for whoever pays to see: "not used: the column \"Department\""
+    std::vector<Text> remarks;  // what the reader decided or left out, for whoever pays to see: "not used: the column \"Department\""
 };
 
 // What whoever imports a file says of it, where the file leaves it open.

@@ -8,8 +8,15 @@
 
 #include "base/account_number.h"
 #include "base/result.h"
+#include "base/text.h"
 
 namespace indoubt::workload {
+
+// "line 3: ..."
+Text at_line(std::size_t line, const Text& what);
+base::Error error_at(std::size_t line, const Text& what);
+// Why a field cannot be taken: it has a control character or too many characters. Empty if it can.
+Text field_fault(std::string_view text, std::size_t characters_max);
 
 // Characters, not bytes.
 std::size_t utf8_length(std::string_view text);

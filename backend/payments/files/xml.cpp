@@ -58,8 +58,7 @@ Result<std::string> decoded(std::string_view bytes) {
     // Not what it says, or says nothing and is no UTF-8. Names of people depend on what it is instead, so nobody guesses; a hint helps.
     const auto likely = decode_guessed(bytes);
     if (!likely || likely->guessed_by.empty()) return text.error();
-    return invalid_argument(text.error().message + ". It was probably saved as " + likely->encoding + ", and has the word \"" + first_word(likely->utf8) +
-                            "\" then: save it as UTF-8, or name that encoding in its first line");
+    return invalid_argument(msg("%1. It was probably saved as %2, and has the word \"%3\" then: save it as UTF-8, or name that encoding in its first line", text.error().message, likely->encoding, first_word(likely->utf8)));
 }
 
 // "#233", "#xe9": a character that XML allows. pugixml decodes any number, also halves of surrogate pairs and zero, and what it
@@ -88,15 +87,13 @@ Result<> Xml::load(std::string_view bytes) {
     // First of all, and even in a file that is broken later on: a document type is where entity bombs and outside references live.
     for (const pugi::xml_node& node : m_document.children())
         if (node.type() == pugi::node_doctype)
-            return invalid_argument("line " + std::to_string(line(node)) +
-                                    ": the file has a DOCTYPE; payment files have none, and entities of a file's own are refused");
+            return error_at(line(node), msg("the file has a DOCTYPE; payment files have none, and entities of a file's own are refused"));
     if (!parsed) {
-        return invalid_argument("line " + std::to_string(line_at(static_cast<std::size_t>(std::max<std::ptrdiff_t>(parsed.offset, 0)))) +
-                                ": broken XML: " + parsed.description());
+        return error_at(line_at(static_cast<std::size_t>(std::max<std::ptrdiff_t>(parsed.offset, 0))), msg("broken XML: %1", parsed.description()));
     }
     int roots = 0;
     for (const pugi::xml_node& node : m_document.children()) roots += node.type() == pugi::node_element;
-    if (roots != 1) return invalid_argument("line 1: broken XML: " + std::to_string(roots) + " root elements instead of one");
+    if (roots != 1) return error_at(1, msg("broken XML: %1 root elements instead of one", roots));
     return refuse_unknown_entities();
 }
 
@@ -116,11 +113,10 @@ Result<> Xml::refuse_unknown_entities() const {
         if (bytes[i] != '&') continue;
         const std::string_view name = bytes.substr(i + 1, std::min(bytes.find(';', i), i + 32) - i - 1);
         if (name.starts_with('#') && !character_reference(name))
-            return invalid_argument(std::string("line ").append(std::to_string(line_at(i))).append(": broken XML: \"&").append(fitted(name, 20)).append(";\" is no character"));
+            return error_at(line_at(i), msg("broken XML: \"&%1;\" is no character", fitted(name, 20)));
         const bool known = name == "amp" || name == "lt" || name == "gt" || name == "quot" || name == "apos" || name.starts_with('#');
         if (!known)
-            return invalid_argument("line " + std::to_string(line_at(i)) + ": broken XML: unknown entity \"&" +
-                                    fitted(name, 20) + "\"");
+            return error_at(line_at(i), msg("broken XML: unknown entity \"&%1\"", fitted(name, 20)));
     }
     return Ok{};
 }

@@ -6,7 +6,7 @@
 
 #include "events/clearing_leg.h"
 
-namespace indoubt::types {  // untranslated: names
+namespace indoubt::types {
 
 namespace {
 

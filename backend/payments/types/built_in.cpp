@@ -8,7 +8,7 @@ namespace indoubt::types {
 
 // A capture gives back at once what is left of the authorisation; one of a part leaves it for further captures. Interchange for consumers'
 // debit cards in the EU is at most 0.2 %.
-std::string_view built_in_text() {  // untranslated: the language of the file
+std::string_view built_in_text() {
     return "transfer         debit payer amount; credit payee amount\n"
            "top-up           debit payer amount; credit payee amount\n"
            "withdraw         debit payer amount; fee payer.bank/fees 1%; credit payee rest\n"

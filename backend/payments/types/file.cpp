@@ -14,11 +14,10 @@
 #include "base/written_amount.h"
 #include "payments/types/bank_books.h"
 
-namespace indoubt::types {  // untranslated: the command line reads the file, and says this
+namespace indoubt::types {
 
 namespace {
 
-using base::invalid_argument;
 using events::LegKind;
 using Of = Place::Of;
 using Is = Share::Is;
@@ -70,7 +69,10 @@ std::vector<std::string> split(std::string_view text, std::string_view signs, bo
     return parts;
 }
 
-std::string quoted(std::string_view text) { return "\"" + std::string(text) + "\""; }
+// Only the command line loads a file of types, so these errors are not translated.
+base::Error bad_types(const std::string& why) { return base::invalid_argument(base::verbatim(why)); }
+
+std::string in_quotes(std::string_view text) { return "\"" + std::string(text) + "\""; }
 
 bool is_name(std::string_view text) {  // in any script
     const auto letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || (c & 0x80) != 0; };
@@ -86,8 +88,8 @@ base::Result<LegKind> read_kind(const std::string& word) {
         known.emplace_back(events::word(kind));
     }
     const std::string near = base::nearest(base::spelled(word), known);
-    return invalid_argument(quoted(word) + " is no kind of leg" + (near.empty() ? "" : ", but " + near + " is") +
-                            "; there are debit, credit, fee, check, own-out and own-in");
+    return bad_types(in_quotes(word) + " is no kind of leg" + (near.empty() ? "" : ", but " + near + " is") +
+                     "; there are debit, credit, fee, check, own-out and own-in");
 }
 
 base::Result<Place> read_place(const std::string& word) {
@@ -97,19 +99,18 @@ base::Result<Place> read_place(const std::string& word) {
     const bool at_bank = person != people.end() && (person->second == Of::payer_bank || person->second == Of::payee_bank);
     if (slash == word.npos) {
         if (person != people.end() && !at_bank) return Place{person->second, {}, {}};
-        return invalid_argument(quoted(word) +
-                                " is no account: write payer, payee, or an account of a bank such as payer.bank/fees or C/fees");
+        return bad_types(in_quotes(word) + " is no account: write payer, payee, or an account of a bank such as payer.bank/fees or C/fees");
     }
     const std::string own = word.substr(slash + 1);
     if (own.empty() || own.find('/') != own.npos || own.size() > name_bytes_max)
-        return invalid_argument(quoted(word) + " names no account of a bank; write one such as payer.bank/fees");
+        return bad_types(in_quotes(word) + " names no account of a bank; write one such as payer.bank/fees");
     if (is_for_settlement(own))
-        return invalid_argument(quoted(word) + " is an account that only settlement books on; write one such as payer.bank/fees");
+        return bad_types(in_quotes(word) + " is an account that only settlement books on; write one such as payer.bank/fees");
     if (at_bank) return Place{person->second, {}, own};
     if (person != people.end())
-        return invalid_argument(quoted(word) + " has an account, and no accounts of its own: write " + whose + ".bank/" + own);
+        return bad_types(in_quotes(word) + " has an account, and no accounts of its own: write " + whose + ".bank/" + own);
     const auto node = base::NodeId::parse(whose);
-    if (!node) return invalid_argument(quoted(word) + ": " + node.error().message);
+    if (!node) return bad_types(in_quotes(word) + ": " + node.error().message.english());
     return Place{Of::named, *node, own};
 }
 
@@ -123,12 +124,12 @@ base::Result<Share> read_part(const std::string& number, const std::string& writ
             continue;
         }
         if (c < '0' || c > '9' || value > whole_part || decimals == part_digits)
-            return invalid_argument(quoted(written) + " is no share; write one such as 0.2%, with at most 4 decimals");
+            return bad_types(in_quotes(written) + " is no share; write one such as 0.2%, with at most 4 decimals");
         value = value * 10 + (c - '0');
         if (decimals >= 0) ++decimals;
     }
     for (int i = std::max(decimals, 0); i < part_digits; ++i) value *= 10;
-    if (number.empty() || value <= 0 || value > whole_part) return invalid_argument(quoted(written) + " is no share between 0 and 100 %");
+    if (number.empty() || value <= 0 || value > whole_part) return bad_types(in_quotes(written) + " is no share between 0 and 100 %");
     return Share{Is::part, value, {}};
 }
 
@@ -148,17 +149,17 @@ base::Result<Share> read_share(const std::string& written) {
         const auto amount =
             base::typed_amount(from == written.begin() ? std::string(to, written.end()) : std::string(written.begin(), from), *currency);
         if (!amount) return amount.error();
-        if (amount->minor <= 0) return invalid_argument(quoted(written) + " moves nothing");
+        if (amount->minor <= 0) return bad_types(in_quotes(written) + " moves nothing");
         return Share{Is::fixed, amount->minor, *currency};
     }
-    return invalid_argument(quoted(written) + " is no amount; write amount, left, rest, a share such as 0.2% or a sum such as 0.25EUR");
+    return bad_types(in_quotes(written) + " is no amount; write amount, left, rest, a share such as 0.2% or a sum such as 0.25EUR");
 }
 
 base::Result<LegRule> read_leg(const std::string& text) {
     const auto words = split(text, " ");
     if (words.size() < 3) {
-        const std::string leg = words.empty() ? std::string("a leg") : quoted(text.substr(text.find_first_not_of(' ')));
-        return invalid_argument(leg + " is not whole: a leg is a kind, an account and an amount, such as \"debit payer amount\"");
+        const std::string leg = words.empty() ? std::string("a leg") : in_quotes(text.substr(text.find_first_not_of(' ')));
+        return bad_types(leg + " is not whole: a leg is a kind, an account and an amount, such as \"debit payer amount\"");
     }
     auto kind = read_kind(words[0]);
     if (!kind) return kind.error();
@@ -179,7 +180,7 @@ base::Result<> balances(const Type& type) {
     bool takes = false, gives = false, checks = false;
     for (const LegRule& leg : type.legs) {
         if (leg.share.is == Is::left && type.begins())
-            return invalid_argument("\"left\" is of the payment that is continued, and this type continues none; begin with \"after\"");
+            return bad_types("\"left\" is of the payment that is continued, and this type continues none; begin with \"after\"");
         takes = takes || leg.kind == LegKind::debit;
         gives = gives || events::gives(leg.kind);
         checks = checks || leg.kind == LegKind::check;
@@ -189,12 +190,11 @@ base::Result<> balances(const Type& type) {
         sums[{leg.share.is, leg.share.currency.packed()}] += events::takes(leg.kind) ? -weight : weight;
     }
     if (!takes)
-        return invalid_argument(checks && !gives ? "a type moves money: it needs a debit and a credit"
-                                                 : "nobody pays: a type needs a debit");
-    if (!gives) return invalid_argument("nobody is paid: a type needs a credit or a fee");
-    if (rests > 1) return invalid_argument("only one leg can take the rest");
+        return bad_types(checks && !gives ? "a type moves money: it needs a debit and a credit" : "nobody pays: a type needs a debit");
+    if (!gives) return bad_types("nobody is paid: a type needs a credit or a fee");
+    if (rests > 1) return bad_types("only one leg can take the rest");
     const bool zero = std::all_of(sums.begin(), sums.end(), [](const auto& one) { return one.second == 0; });
-    if (rests == 0 && !zero) return invalid_argument("the legs do not sum to zero; let one of them take the \"rest\"");
+    if (rests == 0 && !zero) return bad_types("the legs do not sum to zero; let one of them take the \"rest\"");
     return base::Ok{};
 }
 
@@ -205,17 +205,16 @@ base::Result<Type> read_type(const std::string& line) {
     const std::string name = line.substr(name_from, name_to - name_from);
     type.name = type_name(name);
     if (!is_name(type.name) || type.name == any_type || type.name == "after")
-        return invalid_argument(quoted(name) + " is no name for a type; use letters, digits and hyphens, at most 35 bytes");
-    if (is_settlement_type(type.name))
-        return invalid_argument(quoted(name) + " is a type of settlement between banks; choose another name");
+        return bad_types(in_quotes(name) + " is no name for a type; use letters, digits and hyphens, at most 35 bytes");
+    if (is_settlement_type(type.name)) return bad_types(in_quotes(name) + " is a type of settlement between banks; choose another name");
     std::string legs = line.substr(name_to);
     const auto first = split(legs, " :");
     if (!first.empty() && base::spelled(first.front()) == "after") {
         const std::size_t colon = legs.find(':');
-        if (colon == legs.npos) return invalid_argument("a colon is missing behind the types that \"after\" names");
+        if (colon == legs.npos) return bad_types("a colon is missing behind the types that \"after\" names");
         const auto before = split(std::string_view(legs).substr(0, colon), " ,");
         for (std::size_t i = 1; i < before.size(); ++i) type.after.push_back(type_name(before[i]));
-        if (type.after.empty()) return invalid_argument("\"after\" names no type; write one such as \"after card-authorise:\"");
+        if (type.after.empty()) return bad_types("\"after\" names no type; write one such as \"after card-authorise:\"");
         legs.erase(0, colon + 1);
     } else if (const std::size_t colon = legs.find_first_not_of(' '); colon != legs.npos && legs[colon] == ':') {
         legs.erase(0, colon + 1);
@@ -227,7 +226,7 @@ base::Result<Type> read_type(const std::string& line) {
         type.legs.push_back(std::move(leg).value());
     }
     if (type.legs.size() > static_cast<std::size_t>(base::limits::legs_max))
-        return invalid_argument("a payment has at most " + std::to_string(base::limits::legs_max) + " legs");
+        return bad_types("a payment has at most " + std::to_string(base::limits::legs_max) + " legs");
     if (auto sum = balances(type); !sum) return sum.error();
     return type;
 }
@@ -252,24 +251,24 @@ std::string text_of(const Share& share) {
 
 base::Result<Book> read_types(std::string_view text, const Book& known) {
     if (text.size() > file_bytes_max)
-        return invalid_argument("a file of types has at most 64 KiB, this one has " + std::to_string(text.size() / 1024));
-    if (!base::valid_utf8(text)) return invalid_argument("the file is no text in UTF-8; save it so");
+        return bad_types("a file of types has at most 64 KiB, this one has " + std::to_string(text.size() / 1024));
+    if (!base::valid_utf8(text)) return bad_types("the file is no text in UTF-8; save it so");
     Book book;
     std::vector<std::size_t> lines;
-    const auto at = [](std::size_t line, const std::string& why) { return invalid_argument("line " + std::to_string(line) + ": " + why); };
+    const auto at = [](std::size_t line, const std::string& why) { return bad_types("line " + std::to_string(line) + ": " + why); };
     std::size_t number = 0;
     for (const std::string& whole : split(plain_signs(text), "\n", true)) {
         ++number;
         const std::string line = whole.substr(0, whole.find('#'));
         if (line.find_first_not_of(' ') == line.npos) continue;
         auto type = read_type(line);
-        if (!type) return at(number, type.error().message);
-        if (book.find(type->name)) return at(number, "there is a type " + quoted(type->name) + " already, further up");
+        if (!type) return at(number, type.error().message.english());
+        if (book.find(type->name)) return at(number, "there is a type " + in_quotes(type->name) + " already, further up");
         if (book.types.size() == types_max) return at(number, "there are more than " + std::to_string(types_max) + " types");
         book.types.push_back(std::move(type).value());
         lines.push_back(number);
     }
-    if (book.types.empty()) return invalid_argument("there is no type in the file; `indoubtctl type list` shows how they are written");
+    if (book.types.empty()) return bad_types("there is no type in the file; `indoubtctl type list` shows how they are written");
     for (std::size_t i = 0; i < book.types.size(); ++i)
         for (const std::string& before : book.types[i].after) {
             if (before == any_type || book.find(before) || known.find(before)) continue;
@@ -278,7 +277,7 @@ base::Result<Book> read_types(std::string_view text, const Book& known) {
                 for (const Type& type : one->types) names.push_back(type.name);
             const std::string near = base::nearest(before, names);
             return at(lines[i],
-                      "there is no type " + quoted(before) + " to continue" + (near.empty() ? "" : "; did you mean " + near + "?"));
+                      "there is no type " + in_quotes(before) + " to continue" + (near.empty() ? "" : "; did you mean " + near + "?"));
         }
     return book;
 }

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "base/text.h"
 #include "payments/types/follow_ups.h"
 #include "payments/types/type.h"
 
@@ -28,7 +29,7 @@ base::Result<events::Payment> fill(const Type& type, Asked asked);
 std::optional<Account> account_in(const events::Payment& payment, const events::Party& party);
 
 // Why this is more than is left; empty: it is not.
-std::string beyond_rest(const Remainder& left, events::Amount amount);
+Text beyond_rest(const Remainder& left, events::Amount amount);
 
 // "payer.bank/fees" of a payer at A.
 std::string own_account(base::NodeId bank, const std::string& own);

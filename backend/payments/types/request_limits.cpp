@@ -19,8 +19,9 @@ std::int64_t left_for(const Type& type, const Remainder& left) {
 
 bool was_asked_with(const Type& type, events::Amount amount, const events::Payment& made, const std::optional<Remainder>& then) {
     if (made.legs.empty() || (amount.minor != 0 && !amount.currency.empty() && amount.currency != made.amount.currency)) return false;
-    const auto makes_it = [&](std::int64_t minor) {  // untranslated: stand-ins, for only the amounts count
+    const auto makes_it = [&](std::int64_t minor) {
         const base::NodeId bank = made.legs.front().node;
+        // The accounts are placeholders, because only the amounts are compared.
         Asked asked{made, Account{bank, {"", "payer", ""}}, Account{bank, {"", "payee", ""}}, then};
         asked.payment.amount.minor = minor;
         const auto again = fill(type, std::move(asked));

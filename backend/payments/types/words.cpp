@@ -2,7 +2,8 @@
 #include "payments/types/words.h"
 
 #include <algorithm>
-#include <array>
+#include <string>
+#include <utility>
 
 #include "payments/types/type.h"
 
@@ -10,93 +11,40 @@ namespace indoubt::types {
 
 namespace {
 
-constexpr std::array<std::string_view, 19> known{{
-    // untranslated: names
-    "transfer",
-    "top-up",
-    "withdraw",
-    "deposit",
-    "cash",
-    "card-authorise",
-    "card-capture",
-    "card-capture-part",
-    "card-release",
-    "refund",
-    "return",
-    "fee",
-    "correct",
-    "clearing-window",
-    "settlement",
-    "settlement-funding",
-    "guarantee-funding",
-    "guarantee-cover",
-    "guarantee-repayment",
-}};
-
-struct Words {
-    std::string_view title, done;
+struct TypeWords {
+    std::string_view type, title, done;
+};
+constexpr TypeWords type_words[] = {
+    {"transfer", translatable("Transfer"), translatable("paid")},
+    {"top-up", translatable("Top up"), translatable("topped up")},
+    {"withdraw", translatable("Withdraw"), translatable("withdrawn from the wallet")},
+    {"deposit", translatable("Deposit"), translatable("deposited")},
+    {"cash", translatable("Cash"), translatable("paid out in cash")},
+    {"card-authorise", translatable("Authorise a card"), translatable("authorised")},
+    {"card-capture", translatable("Capture"), translatable("captured")},
+    {"card-capture-part", translatable("Capture a part"), translatable("captured in part")},
+    {"card-release", translatable("Release the money"), translatable("released")},
+    {"refund", translatable("Refund"), translatable("refunded")},
+    {"return", translatable("Return"), translatable("returned")},
+    {"fee", translatable("Fee"), translatable("charged")},
+    {"correct", translatable("Correct"), translatable("corrected")},
+    {"clearing-window", translatable("Clearing window"), translatable("fell due between banks")},
+    {"settlement", translatable("Settlement between banks"), translatable("settled between banks")},
+    {"settlement-funding", translatable("Money for settlement"), translatable("brought in for settlement")},
+    {"guarantee-funding", translatable("Money for the guarantee fund"), translatable("brought into the guarantee fund")},
+    {"guarantee-cover", translatable("Cover by the guarantee fund"), translatable("paid by the guarantee fund")},
+    {"guarantee-repayment", translatable("Repayment to the guarantee fund"), translatable("repaid to the guarantee fund")},
 };
 
-// In the same order.
-constexpr std::array<Words, known.size()> words{{
-    // translated: the console shows both beside payments
-    {"Transfer", "paid"},
-    {"Top up", "topped up"},
-    {"Withdraw", "withdrawn from the wallet"},
-    {"Deposit", "deposited"},
-    {"Cash", "paid out in cash"},
-    {"Authorise a card", "authorised"},
-    {"Capture", "captured"},
-    {"Capture a part", "captured in part"},
-    {"Release the money", "released"},
-    {"Refund", "refunded"},
-    {"Return", "returned"},
-    {"Fee", "charged"},
-    {"Correct", "corrected"},
-    {"Clearing window", "fell due between banks"},
-    {"Settlement between banks", "settled between banks"},
-    {"Money for settlement", "brought in for settlement"},
-    {"Money for the guarantee fund", "brought into the guarantee fund"},
-    {"Cover by the guarantee fund", "paid by the guarantee fund"},
-    {"Repayment to the guarantee fund", "repaid to the guarantee fund"},
-}};
-
 // ISO 20022, external return reason codes.
-constexpr std::array<std::string_view, 11> reason_codes{{
-    // untranslated: codes
-    "AC01",
-    "AC04",
-    "AC06",
-    "AG01",
-    "AM05",
-    "AM09",
-    "CUST",
-    "FOCR",
-    "MD07",
-    "MS03",
-    "RR04",
-}};
-
-// In the same order.
-constexpr std::array<std::string_view, reason_codes.size()> reasons{{
-    // translated: the console shows them beside the codes
-    "wrong account number",
-    "the account is closed",
-    "the account is blocked",
-    "not allowed on this account",
-    "it was paid twice",
-    "wrong amount",
-    "the customer asked for it",
-    "the payer's bank recalled it",
-    "the customer has died",
-    "the bank gives no reason",
-    "a regulation demands it",
-}};
-
-const Words* words_of(std::string_view type) {
-    const auto* found = std::find(known.begin(), known.end(), type);
-    return found == known.end() ? nullptr : &words[static_cast<std::size_t>(found - known.begin())];
-}
+constexpr std::pair<std::string_view, std::string_view> return_reasons[] = {
+    {"AC01", translatable("wrong account number")},      {"AC04", translatable("the account is closed")},
+    {"AC06", translatable("the account is blocked")},    {"AG01", translatable("not allowed on this account")},
+    {"AM05", translatable("it was paid twice")},         {"AM09", translatable("wrong amount")},
+    {"CUST", translatable("the customer asked for it")}, {"FOCR", translatable("the payer's bank recalled it")},
+    {"MD07", translatable("the customer has died")},     {"MS03", translatable("the bank gives no reason")},
+    {"RR04", translatable("a regulation demands it")},
+};
 
 std::string as_words(std::string_view type) {
     std::string text(type);
@@ -106,23 +54,30 @@ std::string as_words(std::string_view type) {
 
 }  // namespace
 
-std::string done_word(const events::Payment& payment) {
-    const Words* ours = words_of(type_of(payment));
-    return ours ? std::string(ours->done) : as_words(payment.type);
+Text done_word(const events::Payment& payment) {
+    for (const TypeWords& words : type_words)
+        if (words.type == type_of(payment)) return base::term(words.done);
+    return base::verbatim(as_words(payment.type));
 }
 
-std::span<const std::string_view> usual_reason_codes() { return reason_codes; }
-
-std::string reason_words(std::string_view code) {
-    const auto* found = std::find(reason_codes.begin(), reason_codes.end(), code);
-    return found == reason_codes.end() ? std::string() : std::string(reasons[static_cast<std::size_t>(found - reason_codes.begin())]);
-}
-
-std::string title(std::string_view type) {
-    if (const Words* ours = words_of(type)) return std::string(ours->title);
+Text title(std::string_view type) {
+    for (const TypeWords& words : type_words)
+        if (words.type == type) return base::term(words.title);
     std::string own = as_words(type);
     if (!own.empty() && own.front() >= 'a' && own.front() <= 'z') own.front() = static_cast<char>(own.front() - 'a' + 'A');
-    return own;
+    return base::verbatim(own);
+}
+
+std::vector<std::string_view> usual_reason_codes() {
+    std::vector<std::string_view> codes;
+    for (const auto& [code, words] : return_reasons) codes.push_back(code);
+    return codes;
+}
+
+Text reason_words(std::string_view code) {
+    for (const auto& [known, words] : return_reasons)
+        if (known == code) return base::term(words);
+    return {};
 }
 
 }  // namespace indoubt::types
