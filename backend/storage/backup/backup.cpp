@@ -8,12 +8,13 @@
 #include "alerts/rules/book.h"
 #include "base/bounded_read.h"
 #include "base/disk_limits.h"
+#include "base/text.h"
 #include "net/security/files.h"
 #include "net/security/token.h"
 #include "storage/disk/directory_files.h"
 #include "storage/log/log_copy.h"
 
-namespace indoubt::backup {  // untranslated: the command line says this
+namespace indoubt::backup {
 
 namespace {
 
@@ -23,10 +24,10 @@ constexpr std::size_t beside_bytes_max = 1u << 20;
 base::Result<> make_empty(const std::filesystem::path& directory) {
     std::error_code code;
     if (std::filesystem::exists(directory, code) && !std::filesystem::is_directory(directory, code))
-        return base::failed_precondition(directory.string() + " is a file; name a directory that is new or empty");
+        return base::failed_precondition(base::verbatim(directory.string() + " is a file; name a directory that is new or empty"));
     if (std::filesystem::exists(directory, code) && !std::filesystem::is_empty(directory, code))
-        return base::failed_precondition("the directory " + directory.string() +
-                                         " is not empty, and nothing is ever overwritten; name one that is new or empty");
+        return base::failed_precondition(base::verbatim("the directory " + directory.string() +
+                                                        " is not empty, and nothing is ever overwritten; name one that is new or empty"));
     return security::make_private_directory(directory);
 }
 
@@ -88,7 +89,7 @@ base::Result<Manifest> copy_all(const Source& source, const std::filesystem::pat
     if (std::none_of(manifest.logs.begin(), manifest.logs.end(), [](const SavedLog& log) { return log.saved(); })) {
         std::string why;
         for (const SavedLog& log : manifest.logs) why += (why.empty() ? "" : ". ") + log.damage;
-        return base::data_loss("no log can be read: " + why);
+        return base::data_loss(base::verbatim("no log can be read: " + why));
     }
     for (const auto& [name, sum] :
          {std::pair(std::string_view(storage::users_file), &manifest.people), std::pair(rules::book_file, &manifest.rules),
@@ -112,15 +113,15 @@ base::Result<> put_log(const std::filesystem::path& from, const SavedLog& log, c
     std::error_code code;
     std::filesystem::copy_file(from / log.file(), database, code);
     if (code) {
-        const std::string no_room = base::no_room(code.value());
+        const Text no_room = base::no_room(code.value());
         return base::Error{base::ErrorCode::resource_exhausted,
-                           "cannot write " + database.string() + ": " + (no_room.empty() ? code.message() : no_room)};
+                           "cannot write " + database.string() + ": " + (no_room.empty() ? base::verbatim(code.message()) : no_room)};
     }
     std::filesystem::permissions(database, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write, code);
     const auto sum = sum_of(database);
     if (!sum) return sum.error();
     if (sum->bytes != log.bytes || sum->checksum != log.checksum)
-        return base::data_loss(database.string() + " is not what was written; do not trust this disk");
+        return base::data_loss(base::verbatim(database.string() + " is not what was written; do not trust this disk"));
     return adopt();
 }
 
@@ -146,8 +147,8 @@ std::vector<LogFile> logs_of(const Manifest& manifest, const std::filesystem::pa
 
 base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
     if (!is_backup(directory))
-        return base::data_loss("there is no backup in " + directory.string() + ": the file " + storage::manifest_file +
-                               ", which is written last, is missing; it was not finished, or is another directory");
+        return base::data_loss(base::verbatim("there is no backup in " + directory.string() + ": the file " + storage::manifest_file +
+                                              ", which is written last, is missing; it was not finished, or is another directory"));
     constexpr std::size_t manifest_bytes_max = std::size_t{1} << 20;
     const auto text = base::read_file((directory / storage::manifest_file).string(), manifest_bytes_max);
     if (!text) return base::data_loss(text.error().message);
@@ -159,7 +160,8 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
         const auto sum = sum_of(file);
         if (!sum) return base::data_loss("the backup is not complete: " + sum.error().message);
         if (sum->bytes != log.bytes || sum->checksum != log.checksum)
-            return base::data_loss("the backup is damaged: " + file.string() + " is not as it was written; use another backup");
+            return base::data_loss(
+                base::verbatim("the backup is damaged: " + file.string() + " is not as it was written; use another backup"));
     }
     for (const auto& [name, written] :
          {std::pair(std::string_view(storage::users_file), manifest->people), std::pair(rules::book_file, manifest->rules),
@@ -169,7 +171,8 @@ base::Result<Manifest> check_backup(const std::filesystem::path& directory) {
         const auto sum = sum_of(file);
         if (!sum) return base::data_loss("the backup is not complete: " + sum.error().message);
         if (*sum != *written)
-            return base::data_loss("the backup is damaged: " + file.string() + " is not as it was written; use another backup");
+            return base::data_loss(
+                base::verbatim("the backup is damaged: " + file.string() + " is not as it was written; use another backup"));
     }
     return manifest;
 }

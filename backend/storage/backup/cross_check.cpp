@@ -5,7 +5,7 @@
 
 #include "events/compensation.h"
 
-namespace indoubt::backup {  // untranslated: the command line says this
+namespace indoubt::backup {
 
 using events::Outcome;
 using events::RecordKind;
@@ -184,13 +184,14 @@ void CrossCheck::finish() {
         }
     }
     for (const auto& [node, end] : m_ended)
-        if (std::string what = m_expected.lacking(node, end.last_lsn, m_expected.life(node)); !what.empty()) miss(node, std::move(what));
+        if (std::string what = m_expected.lacking(node, end.last_lsn, m_expected.life(node)).english(); !what.empty())
+            miss(node, std::move(what));
     if (m_omitted > 0) m_contradictions.push_back("and " + std::to_string(m_omitted) + " more of the kind");
 }
 
 void CrossCheck::miss(const Xid& xid, const Branch& branch, bool ended) {
     const bool unheard = branch.state == State::unknown;
-    std::string what = runtime::lacking(xid, unheard ? runtime::Stands::unheard : runtime::Stands::in_doubt, ended);
+    std::string what = runtime::lacking(xid, unheard ? runtime::Stands::unheard : runtime::Stands::in_doubt, ended).english();
     if (what.empty()) return;
     miss(branch.node, std::move(what));
     if (!unheard || !m_lossy.contains(branch.node)) return;

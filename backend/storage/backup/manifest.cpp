@@ -8,10 +8,11 @@
 #include <utility>
 
 #include "base/reason_code.h"
+#include "base/text.h"
 #include "storage/disk/directory_files.h"
 #include "wire/checksum.h"
 
-namespace indoubt::backup {  // untranslated: the command line says this
+namespace indoubt::backup {
 
 namespace {
 
@@ -25,7 +26,7 @@ std::string hex(std::uint64_t number, int digits) {
 }
 
 base::Error damaged(const std::string& why) {
-    return base::data_loss(std::string("the file ") + storage::manifest_file + " is damaged: " + why);
+    return base::data_loss(base::verbatim(std::string("the file ") + storage::manifest_file + " is damaged: " + why));
 }
 
 std::string on_one_line(std::string words) {
@@ -73,7 +74,7 @@ base::Result<Manifest> parse_manifest(const std::string& text) {
     std::istringstream first(line);
     if (!(first >> word >> found_version) || word != "indoubt-backup") return damaged("it does not say what it is");
     if (found_version > version)
-        return base::failed_precondition("a newer version of this program wrote the backup; restore it with that one",
+        return base::failed_precondition(base::verbatim("a newer version of this program wrote the backup; restore it with that one"),
                                          base::ReasonCode::data_too_new);
     if (text.substr(end) != "end " + hex(wire::crc32c(text.substr(0, end)), 8) + "\n") return damaged("its checksum is wrong");
     while (std::getline(lines, line)) {
@@ -109,7 +110,7 @@ base::Result<Manifest> parse_manifest(const std::string& text) {
 
 base::Result<FileSum> sum_of(const std::filesystem::path& file) {
     std::ifstream in(file, std::ios::binary);
-    if (!in) return base::not_found("there is no file " + file.string());
+    if (!in) return base::not_found(base::verbatim("there is no file " + file.string()));
     FileSum sum;
     std::string bytes(read_bytes, '\0');
     while (in) {
@@ -118,7 +119,7 @@ base::Result<FileSum> sum_of(const std::filesystem::path& file) {
         sum.checksum = wire::crc32c(std::string_view(bytes).substr(0, got), sum.checksum);
         sum.bytes += got;
     }
-    if (in.bad()) return base::data_loss("the disk failed while " + file.string() + " was read");
+    if (in.bad()) return base::data_loss(base::verbatim("the disk failed while " + file.string() + " was read"));
     return sum;
 }
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <map>
 
-namespace indoubt::backup {  // untranslated: the command line says this
+namespace indoubt::backup {
 
 using events::RecordKind;
 
@@ -71,7 +71,7 @@ void ReplayCheck::replay() {
     auto core = runtime::Core::recover(m_config, m_part, 1, outputs);
     if (!core) {
         m_stuck = true;
-        m_problems.push_back("its records cannot be replayed: " + core.error().message);
+        m_problems.push_back("its records cannot be replayed: " + core.error().message.english());
         return;
     }
     m_balances.clear();
@@ -90,7 +90,7 @@ void ReplayCheck::compare(const std::vector<events::RecordPtr>& computed) {
     trusted.snapshot = std::move(m_snapshot.records);
     runtime::Outputs outputs;
     const auto core = runtime::Core::recover(m_config, trusted, 1, outputs);
-    const std::string what = core ? difference(computed, core->snapshot()) : core.error().message;
+    const std::string what = core ? difference(computed, core->snapshot()) : core.error().message.english();
     if (!what.empty())
         m_problems.push_back("its snapshot of record " + std::to_string(m_snapshot.lsn) +
                              " is not what the records before it lead to: " + what);

@@ -8,7 +8,7 @@
 #include "events/notes.h"
 #include "storage/backup/replay_check.h"
 
-namespace indoubt::backup {  // untranslated: the command line says this
+namespace indoubt::backup {
 
 namespace {
 
@@ -25,14 +25,14 @@ class Stream {
         auto opened =
             storage::LogReader::open(log.path, m_until ? storage::LogReader::Beside::the_node : storage::LogReader::Beside::nobody);
         if (!opened) {
-            fail(opened.error().message);
+            fail(opened.error().message.english());
             return;
         }
         m_reader = std::make_unique<storage::LogReader>(std::move(*opened));
         if (const auto missing = m_reader->missing(); !m_until && missing.ok()) miss(*missing);
         auto snapshot = m_reader->snapshot();
         if (!snapshot) {
-            fail(snapshot.error().message);
+            fail(snapshot.error().message.english());
             return;
         }
         m_verdict.snapshot_lsn = snapshot->lsn;
@@ -92,7 +92,7 @@ class Stream {
         m_batch.clear();
         if (m_over) return;
         auto read = m_reader->read(m_verdict.last_lsn + 1, batch_records);
-        if (!read) return fail(read.error().message);
+        if (!read) return fail(read.error().message.english());
         m_batch = std::move(*read);
         m_over = m_batch.size() < batch_records;
         if (m_until)

@@ -16,6 +16,7 @@
 #include "base/hash.h"
 #include "base/disk_limits.h"
 #include "base/reason_code.h"
+#include "base/text.h"
 #include "wire/checksum.h"
 
 namespace indoubt::storage {
@@ -31,17 +32,16 @@ namespace {
 constexpr int process_bytes = 24, made_bytes = 16, durable_bytes = 38, incarnation_bytes = 42, place_bytes = 36;
 constexpr off_t made_at = process_bytes, durable_at = process_bytes + made_bytes, incarnation_at = durable_at + durable_bytes, place_at = incarnation_at + incarnation_bytes;
 constexpr std::string_view durable_word = "durable ", incarnation_word = "incarnation ", place_word = "place ";
-// untranslated: in the file beside the log
 constexpr std::string_view made_words = "database made";
 
 base::Error explain(const std::string& path, int error) {
     const std::string detail = std::strerror(error);
     if (error == EACCES || error == EPERM || error == EROFS)
-        return {base::ErrorCode::permission_denied, "cannot write " + path + ": " + detail + "; a node needs a directory it may write to"};
-    if (const std::string no_room = base::no_room(error); !no_room.empty())
-        return {base::ErrorCode::resource_exhausted, "cannot write " + path + ": " + no_room + ", and start the node again"};
-    if (error == ENOENT || error == ENOTDIR) return base::not_found("cannot write " + path + ": its directory does not exist");
-    return {base::ErrorCode::internal, "cannot write " + path + ": " + detail};
+        return {base::ErrorCode::permission_denied, msg("cannot write %1: %2; a node needs a directory it may write to", path, detail)};
+    if (const Text no_room = base::no_room(error); !no_room.empty())
+        return {base::ErrorCode::resource_exhausted, msg("cannot write %1: %2, and start the node again", path, no_room)};
+    if (error == ENOENT || error == ENOTDIR) return base::not_found(msg("cannot write %1: its directory does not exist", path));
+    return {base::ErrorCode::internal, msg("cannot write %1: %2", path, detail)};
 }
 
 std::string line(std::string text, int bytes) {
@@ -78,8 +78,9 @@ base::Result<FileLock> FileLock::take(const std::string& database_path) {
         const bool known = ::pread(lock.m_file, text, process_bytes, 0) > 0;
         std::string holder = known ? text : "";
         holder.resize(holder.find_last_not_of(" \n") + 1);
-        return base::failed_precondition("the database " + database_path + " is in use" + (holder.empty() ? "" : " by " + holder) +
-                                         "; stop that process first, or choose another data directory", base::ReasonCode::data_in_use);
+        return base::failed_precondition(holder.empty() ? msg("the database %1 is in use; stop that process first, or choose another data directory", database_path)
+                                                        : msg("the database %1 is in use by %2; stop that process first, or choose another data directory", database_path, holder),
+                                         base::ReasonCode::data_in_use);
     }
     lock.read(lock.m_file);
     return lock;

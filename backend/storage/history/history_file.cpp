@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "base/text.h"
 #include "wire/checksum.h"
 #include "wire/codec.h"
 
@@ -84,7 +85,7 @@ base::Result<Connection> HistoryFile::prepared(const std::string& path, std::uin
     {
         auto check = Statement::prepare(*connection, "PRAGMA quick_check(1)");
         if (!check) return check.error();
-        if (check->step() != Statement::Step::row || check->bytes(0) != "ok") return base::data_loss(path + " is damaged");
+        if (check->step() != Statement::Step::row || check->bytes(0) != "ok") return base::data_loss(msg("%1 is damaged", path));
     }
     const auto identity = connection->number("SELECT identity FROM cluster");
     if (!identity) return identity.error();
@@ -96,7 +97,7 @@ base::Result<Connection> HistoryFile::prepared(const std::string& path, std::uin
         return connection;
     }
     if (*version != history_version || *identity != stored(cluster))
-        return base::failed_precondition(path + " is not of this cluster and version");
+        return base::failed_precondition(msg("%1 is not of this cluster and version", path));
     return connection;
 }
 
@@ -125,14 +126,14 @@ base::Result<> HistoryFile::add(const Keyframe& keyframe, const Minutes& minutes
         insert->bind(4, static_cast<std::int64_t>(keyframe.state.size()));
         insert->bind(5, static_cast<std::int64_t>(wire::crc32c(state, wire::crc32c(places))));
         insert->bind(6, state);
-        if (!insert->run()) return m_connection.error("cannot write to");
+        if (!insert->run()) return m_connection.error(Operation::write);
         auto count = Statement::prepare(m_connection, "INSERT OR REPLACE INTO activity VALUES(?1, ?2, ?3)");
         if (!count) return count.error();
         for (const auto& [minute, records] : minutes) {
             count->bind(1, keyframe.hlc);
             count->bind(2, minute);
             count->bind(3, stored(records));
-            if (!count->run()) return m_connection.error("cannot write to");
+            if (!count->run()) return m_connection.error(Operation::write);
         }
         return m_connection.execute("COMMIT");
     };
@@ -198,7 +199,7 @@ base::Result<> HistoryFile::add_marks(const std::vector<events::Event>& marks) {
         insert->bind(4, stored(mark.seq));
         insert->bind(5, static_cast<std::int64_t>(mark.kind));
         insert->bind(6, event);
-        if (!insert->run()) return m_connection.error("cannot write to");
+        if (!insert->run()) return m_connection.error(Operation::write);
     }
     return base::Ok{};
 }

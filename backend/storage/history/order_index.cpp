@@ -7,6 +7,7 @@
 #include <limits>
 #include <utility>
 
+#include "base/text.h"
 #include "events/order.h"
 #include "events/order_record.h"
 #include "storage/tables/sqlite.h"
@@ -95,7 +96,7 @@ base::Result<std::unique_ptr<OrderIndex::Parts>> OrderIndex::try_open(const std:
         if (auto made = parts->connection.execute((std::string("BEGIN IMMEDIATE;") + said_table + "COMMIT").c_str()); !made)
             return made.error();
     } else if (*version != order_layout) {
-        return base::data_loss("of another version");
+        return base::data_loss(msg("of another version"));
     }
     if (auto made = parts->connection.execute(looking_table); !made) return made.error();
     const struct {
@@ -126,14 +127,14 @@ base::Result<std::unique_ptr<OrderIndex::Parts>> OrderIndex::try_open(const std:
     auto known = Statement::prepare(parts->connection, "SELECT node, lsn, hlc, damaged FROM known");
     if (!known.ok()) return known.error();
     for (auto step = known->step(); step != Statement::Step::done; step = known->step()) {
-        if (step == Statement::Step::error) return parts->connection.error("reading");
+        if (step == Statement::Step::error) return parts->connection.error(Operation::reading);
         if (const auto node = base::NodeId::parse(known->bytes(0)))
             parts->logs[*node].known = {static_cast<std::uint64_t>(known->number(1)), known->number(2), false, known->number(3) != 0};
     }
     auto looked = Statement::prepare(parts->connection, "SELECT node FROM looked");
     if (!looked.ok()) return looked.error();
     for (auto step = looked->step(); step != Statement::Step::done; step = looked->step()) {
-        if (step == Statement::Step::error) return parts->connection.error("reading");
+        if (step == Statement::Step::error) return parts->connection.error(Operation::reading);
         if (const auto node = base::NodeId::parse(looked->bytes(0))) parts->logs[*node].looked = true;
     }
     return parts;
@@ -158,7 +159,7 @@ base::Result<> OrderIndex::forget(base::NodeId node) {
         auto drop = Statement::prepare(m_parts->connection, sql);
         if (!drop.ok()) return drop.error();
         drop->bind(1, name);
-        if (!drop->run()) return m_parts->connection.error("writing to");
+        if (!drop->run()) return m_parts->connection.error(Operation::writing);
     }
     m_parts->logs[node].known = {};
     return base::Ok{};
@@ -188,7 +189,7 @@ base::Result<bool> OrderIndex::look_through(base::NodeId node, LogReader& log, s
     for (; step == Statement::Step::row; step = older.step())
         places.push_back({node, static_cast<std::uint64_t>(older.number(1)), older.number(0), {}});
     older.reset();
-    if (step == Statement::Step::error) return m_parts->connection.error("reading");
+    if (step == Statement::Step::error) return m_parts->connection.error(Operation::reading);
     if (auto begun = m_parts->connection.execute("BEGIN IMMEDIATE"); !begun.ok()) return begun.error();
     bool good = true;
     for (const OrderPlace& place : places) {
@@ -208,7 +209,7 @@ base::Result<bool> OrderIndex::look_through(base::NodeId node, LogReader& log, s
     }
     if (good)
         if (auto kept = m_parts->connection.execute("COMMIT"); kept.ok()) return done;
-    base::Error error = m_parts->connection.error("writing to");
+    base::Error error = m_parts->connection.error(Operation::writing);
     (void)m_parts->connection.execute("ROLLBACK");
     return error;
 }
@@ -233,7 +234,7 @@ base::Result<> OrderIndex::keep(base::NodeId node, const std::vector<Order>& ord
     m_parts->keep.bind(3, known.hlc);
     m_parts->keep.bind(4, known.damaged ? 1 : 0);
     if (good && m_parts->keep.run()) return m_parts->connection.execute("COMMIT");
-    base::Error error = m_parts->connection.error("writing to");
+    base::Error error = m_parts->connection.error(Operation::writing);
     (void)m_parts->connection.execute("ROLLBACK");
     return error;
 }
@@ -291,7 +292,7 @@ base::Result<std::vector<OrderPlace>> OrderIndex::newest(base::NodeId node, std:
     for (; step == Statement::Step::row; step = select.step())
         places.push_back({node, static_cast<std::uint64_t>(select.number(1)), select.number(0), std::string(select.bytes(2))});
     select.reset();
-    if (step == Statement::Step::error) return m_parts->connection.error("reading");
+    if (step == Statement::Step::error) return m_parts->connection.error(Operation::reading);
     return places;
 }
 
@@ -306,7 +307,7 @@ base::Result<std::vector<OrderPlace>> OrderIndex::last_said(base::NodeId node) {
         places.push_back({node, static_cast<std::uint64_t>(select.number(1)), select.number(0), {}, xid ? *xid : base::Xid{}});
     }
     select.reset();
-    if (step == Statement::Step::error) return m_parts->connection.error("reading");
+    if (step == Statement::Step::error) return m_parts->connection.error(Operation::reading);
     return places;
 }
 
@@ -319,7 +320,7 @@ base::Result<> OrderIndex::settled(const std::vector<base::Xid>& xids) {
         good = good && m_parts->settle.run();
     }
     if (good) return m_parts->connection.execute("COMMIT");
-    base::Error error = m_parts->connection.error("writing to");
+    base::Error error = m_parts->connection.error(Operation::writing);
     (void)m_parts->connection.execute("ROLLBACK");
     return error;
 }

@@ -19,7 +19,7 @@ static base::Result<bool> passive_checkpoint(Connection& connection) {
     if (result == SQLITE_OK) return pages == copied;
     // If the database is busy, the write-ahead log grows until the next attempt. The records are safe in it.
     if ((result & 0xff) == SQLITE_BUSY || (result & 0xff) == SQLITE_LOCKED) return false;
-    return connection.error("folding the write-ahead log into");
+    return connection.error(Operation::checkpointing);
 }
 
 base::Result<> Checkpointer::open(const std::string& path, const char* vfs, bool synchronous_full) {
@@ -79,7 +79,7 @@ base::Result<> Checkpointer::copy_bulk() {
     if (const auto copied = passive_checkpoint(m_connection); !copied.ok()) return copied.error();
     if (!m_synchronous_full) return base::Ok{};
     const VfsShim::CheckpointScope scope;
-    return m_connection.sync_file("folding the write-ahead log into");
+    return m_connection.sync_file(Operation::checkpointing);
 }
 
 void Checkpointer::run() {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "storage/disk/file_lock.h"
 #include "storage/log/record_copy.h"
 #include "storage/tables/examine.h"
@@ -50,14 +51,14 @@ base::Result<std::uint64_t> copy_parts(Connection& from, Connection& to, std::ui
         insert->bind(1, lsn);
         insert->bind(2, parts->number(0));
         insert->bind(3, parts->bytes(1));
-        if (!insert->run()) return to.error("cannot write to");
+        if (!insert->run()) return to.error(Operation::write);
     }
     if (step == Statement::Step::error) {
         if (auto dropped = to.execute("DELETE FROM snapshot_part"); !dropped.ok()) return dropped.error();
         return std::uint64_t{0};
     }
     for (int column = 0; column < 4; ++column) whole->bind(column + 1, select->number(column));
-    if (!whole->run()) return to.error("cannot write to");
+    if (!whole->run()) return to.error(Operation::write);
     return static_cast<std::uint64_t>(lsn);
 }
 
@@ -80,7 +81,7 @@ base::Result<Source> open_source(const std::string& path, std::int64_t until_hlc
     if (!log.ok()) return log.error();
     const auto newest = log->number("SELECT max(lsn) FROM records");
     if (!newest.ok()) return newest.error();
-    if (const std::string older = what_is_older(path, static_cast<std::uint64_t>(*newest), durable_lsn); !older.empty())
+    if (const Text older = what_is_older(path, static_cast<std::uint64_t>(*newest), durable_lsn); !older.empty())
         return base::data_loss(older);
     const auto last = last_until(*log, until_hlc);
     if (!last.ok()) return last.error();
@@ -130,7 +131,7 @@ base::Result<LogCopy> copy_log(const std::string& from_path, std::int64_t until_
     const FileLock remembered = FileLock::look(from_path);  // before: the node may go on
     LogCopy copy;
     if (auto source = open_source(from_path, until_hlc, remembered.durable_lsn()); !source.ok()) {
-        copy.damage = source.error().message;
+        copy.damage = source.error().message.english();
     } else {
         auto copied = copy_source(*source, to_path, progress);
         if (!copied.ok()) return copied;

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "base/turn.h"
 #include "events/fetch_ahead.h"
 #include "storage/tables/examine.h"
@@ -22,7 +23,7 @@ namespace indoubt::storage {
 
 namespace {
 
-base::Error records_lost(const std::string& what, const std::string& path) { return base::data_loss(what + "; " + put_back(path)); }
+base::Error records_lost(const Text& what, const std::string& path) { return base::data_loss(msg("%1; %2", what, put_back(path))); }
 
 // SQLite makes files as the umask says, and its write-ahead log with the rights of the database: so the database is made here
 // first, for its owner only, and one of an earlier version is closed to others. What cannot be done shows when SQLite opens it.
@@ -49,19 +50,19 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
     opened.remembered = lock->database_was_made();
     const std::uint64_t durable = lock->durable_lsn();
     // True: somebody has decided that the node goes on without them.
-    const auto goes_on = [&](const std::string& what) {
+    const auto goes_on = [&](const Text& what) {
         if (!what.empty() && writer->m_options.accept_loss && !opened.missing) opened.missing = MissingRecords{what, durable};
         return what.empty() || writer->m_options.accept_loss;
     };
-    if (const std::string what = what_is_lost(path, lock->database_was_made()); !goes_on(what)) return records_lost(what, path);
+    if (const Text what = what_is_lost(path, lock->database_was_made()); !goes_on(what)) return records_lost(what, path);
     // Nothing is changed before it is known that the files belong together, and that no record is gone.
     auto examined = examine(path, lock->database_was_made());
     if (!examined.ok()) return examined.error();
     opened.copied = examined->logged && lock->place() != 0 && lock->place() != FileLock::place_of(path);
     if (opened.copied && examined->read)
-        if (const std::string what = what_is_copied(path, examined->recovered.last_lsn, durable); !goes_on(what)) return base::data_loss(what + "; nothing was changed");
+        if (const Text what = what_is_copied(path, examined->recovered.last_lsn, durable); !goes_on(what)) return base::data_loss(msg("%1; nothing was changed", what));
     if (examined->read)
-        if (const std::string what = what_is_older(path, examined->recovered.last_lsn, durable); !goes_on(what)) return records_lost(what, path);
+        if (const Text what = what_is_older(path, examined->recovered.last_lsn, durable); !goes_on(what)) return records_lost(what, path);
     if (auto signed_in = lock->sign(); !signed_in.ok()) return signed_in.error();
     writer->m_lock = std::move(*lock);
     keep_private(path);
@@ -78,7 +79,7 @@ base::Result<OpenedLog> SqliteLog::Writer::open(const std::string& path, LogOpti
 
     if (auto folded = writer->fold_all(); !folded.ok()) return folded.error();
     if (auto whole = writer->read_folded(*examined); !whole.ok()) return whole.error();
-    if (const std::string what = what_is_older(path, examined->recovered.last_lsn, durable); !goes_on(what)) return records_lost(what, path);
+    if (const Text what = what_is_older(path, examined->recovered.last_lsn, durable); !goes_on(what)) return records_lost(what, path);
     opened.remarks.insert(opened.remarks.end(), examined->remarks.begin(), examined->remarks.end());
     opened.recovered = std::move(examined->recovered);
     opened.last_incarnation = writer->m_lock.incarnation();
@@ -115,7 +116,7 @@ base::Result<> SqliteLog::Writer::prepare() {
 // show bytes that it has dropped. Folding the write-ahead log writes them anew, and syncs.
 base::Result<> SqliteLog::Writer::fold_all() {
     const VfsShim::CheckpointScope scope;
-    if (sqlite3_wal_checkpoint_v2(m_connection.get(), "main", SQLITE_CHECKPOINT_RESTART, nullptr, nullptr) != SQLITE_OK) return m_connection.error("opening");
+    if (sqlite3_wal_checkpoint_v2(m_connection.get(), "main", SQLITE_CHECKPOINT_RESTART, nullptr, nullptr) != SQLITE_OK) return m_connection.error(Operation::opening);
     return base::Ok{};
 }
 
@@ -130,8 +131,7 @@ base::Result<> SqliteLog::Writer::read_folded(Examined& examined) {
     const auto last = m_connection.number("SELECT max(lsn) FROM records");
     if (!last.ok()) return last.error();
     if (static_cast<std::uint64_t>(*last) == examined.recovered.last_lsn) return base::Ok{};
-    return base::data_loss("the disk has lost records of " + m_path + " while they were read: it held " + std::to_string(examined.recovered.last_lsn) + " and now holds " +
-                           std::to_string(*last) + "; do not trust this disk");
+    return base::data_loss(msg("the disk has lost records of %1 while they were read: it held %2 and now holds %3; do not trust this disk", m_path, examined.recovered.last_lsn, *last));
 }
 
 void SqliteLog::Writer::start() {
@@ -254,15 +254,15 @@ bool SqliteLog::Writer::write_group(const std::vector<ports::AppendPtr>& group, 
     // A transaction of a snapshot part alone makes no record durable: its sync is counted with the checkpoints'.
     std::optional<VfsShim::CheckpointScope> scope;
     if (group.empty()) scope.emplace();
-    if (!m_connection.begin()) return fail("writing to"), false;
+    if (!m_connection.begin()) return fail(Operation::writing), false;
     std::uint64_t forced = 0;
     for (std::size_t i = 0; i < group.size(); ++i) {
         events::fetch_ahead(group, i);
-        if (!insert(*group[i])) return fail("writing to"), false;
+        if (!insert(*group[i])) return fail(Operation::writing), false;
         forced += group[i]->durable ? 1 : 0;
     }
     if (with_snapshot) {
-        if (!(m_paid_writer.busy() ? m_paid_writer.step(m_connection) : m_snapshots.step(m_connection))) return fail("writing a snapshot to"), false;
+        if (!(m_paid_writer.busy() ? m_paid_writer.step(m_connection) : m_snapshots.step(m_connection))) return fail(Operation::writing_snapshot), false;
         std::lock_guard lock(m_mutex);
         if (m_snapshots.last_lsn() != 0) m_stats.snapshot_lsn = m_snapshots.last_lsn();
     }
@@ -271,7 +271,7 @@ bool SqliteLog::Writer::write_group(const std::vector<ports::AppendPtr>& group, 
     if (m_options.synchronous_full) gathers.emplace();
     const bool committed = m_connection.commit();
     gathers.reset();
-    if (!committed) return fail("syncing"), false;
+    if (!committed) return fail(Operation::syncing), false;
     report_paid();
     if (group.empty()) return true;
     m_lock.mark_durable(group.back()->lsn);
@@ -304,13 +304,13 @@ bool SqliteLog::Writer::insert(const events::Event& event) {
     return m_insert.run();
 }
 
-void SqliteLog::Writer::fail(std::string_view doing) {
+void SqliteLog::Writer::fail(Operation doing) {
     fail(m_connection.error(doing));
     (void)m_connection.rollback();
 }
 
 void SqliteLog::Writer::fail(base::Error error) {
-    error.message += "; the node stops, because what the disk still holds is not known";
+    error.message = msg("%1; the node stops, because what the disk still holds is not known", error.message);
     {
         std::lock_guard lock(m_mutex);
         if (std::exchange(m_stats.failed, true)) return;

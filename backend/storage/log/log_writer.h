@@ -71,7 +71,7 @@ class SqliteLog::Writer {
     Due maintenance_due() const;                  // m_mutex, writer thread
     bool after_step(const base::Result<>& result);  // of a maintenance task; false: it failed
     void publish_maintenance();
-    void fail(std::string_view doing);                           // writer thread
+    void fail(Operation doing);                           // writer thread
     void fail(base::Error error);                                // once: the first word counts
     bool after_commit();                                         // false: it failed
 

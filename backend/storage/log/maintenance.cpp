@@ -60,14 +60,14 @@ LogActivity::Time ArchiveIndexer::due_at(const LogActivity& log) const {
 base::Result<> ArchiveIndexer::step(WriteConnection& connection, const LogActivity& log) {
     const VfsShim::CheckpointScope scope;  // Syncs of maintenance are not counted as those of commits.
     if (auto set = connection.set_commit_sync(false); !set.ok()) return set;
-    if (!connection.begin()) return connection.error("indexing");
+    if (!connection.begin()) return connection.error(Operation::indexing);
     const bool quiet = log.queue_empty && LogActivity::Clock::now() >= log.quiet_at;
     const auto reached = m_archive.step(connection, m_indexed_lsn, quiet ? quiet_step_records : busy_step_records);
-    if (!reached.ok() && !is_sqlite_success(connection.result_code())) return connection.error("indexing");
+    if (!reached.ok() && !is_sqlite_success(connection.result_code())) return connection.error(Operation::indexing);
     if (!reached.ok())
         (void)connection.rollback();
     else if (!connection.commit())
-        return connection.error("indexing");
+        return connection.error(Operation::indexing);
     if (auto set = connection.set_commit_sync(true); !set.ok()) return set;
     m_last_step = LogActivity::Clock::now();
     m_broken = !reached.ok() || *reached == m_indexed_lsn;
@@ -86,11 +86,11 @@ LogActivity::Time ArchiveIndexer::late_due_at(const LogActivity& log) const {
 base::Result<> ArchiveIndexer::late_step(WriteConnection& connection) {
     const VfsShim::CheckpointScope scope;
     if (auto set = connection.set_commit_sync(false); !set.ok()) return set;
-    if (!connection.begin()) return connection.error("indexing");
+    if (!connection.begin()) return connection.error(Operation::indexing);
     const auto filled = m_archive.late().fill(connection, busy_step_records);
     const bool damage = connection.result_code() == SQLITE_CORRUPT || is_sqlite_success(connection.result_code());
-    if (!filled.ok() && !damage) return connection.error("indexing");
-    if (!(filled.ok() ? connection.commit() : connection.rollback())) return connection.error("indexing");
+    if (!filled.ok() && !damage) return connection.error(Operation::indexing);
+    if (!(filled.ok() ? connection.commit() : connection.rollback())) return connection.error(Operation::indexing);
     if (auto set = connection.set_commit_sync(true); !set.ok()) return set;
     m_last_late_step = LogActivity::Clock::now();
     m_late = !filled.ok() ? Late::broken : m_archive.late().unread() ? Late::unread : Late::known;
@@ -113,7 +113,8 @@ LogActivity::Time ReferenceCleaner::due_at(const LogActivity& log) const {
 base::Result<> ReferenceCleaner::step(WriteConnection& connection) {
     const VfsShim::CheckpointScope scope;
     if (auto set = connection.set_commit_sync(false); !set.ok()) return set;
-    if (!connection.begin() || !m_references.step(connection, removed_rows) || !connection.commit()) return connection.error("indexing");
+    if (!connection.begin() || !m_references.step(connection, removed_rows) || !connection.commit())
+        return connection.error(Operation::indexing);
     m_last_step = LogActivity::Clock::now();
     return connection.set_commit_sync(true);
 }
@@ -144,11 +145,11 @@ base::Result<> RecordPacker::step(WriteConnection& connection, const LogActivity
     bool packed = m_packing.make(packable_lsn(log));
     if (packed) {
         if (auto set = connection.set_commit_sync(false); !set.ok()) return set;
-        if (!connection.begin()) return connection.error("packing");
+        if (!connection.begin()) return connection.error(Operation::packing);
         packed = m_packing.put();
         // Damaged records stay unpacked; the damage is reported when they are read.
-        if (!packed && connection.result_code() != SQLITE_CORRUPT) return connection.error("packing");
-        if (!(packed ? connection.commit() : connection.rollback())) return connection.error("packing");
+        if (!packed && connection.result_code() != SQLITE_CORRUPT) return connection.error(Operation::packing);
+        if (!(packed ? connection.commit() : connection.rollback())) return connection.error(Operation::packing);
         if (auto set = connection.set_commit_sync(true); !set.ok()) return set;
     }
     if (packed) m_packing.committed();

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "base/text.h"
 #include "storage/tables/sqlite.h"
 
 namespace indoubt::storage {
@@ -16,7 +17,7 @@ class ReadConnection {
     template <class Answer, class Question>
     base::Result<Answer> ask(Question question) {
         const std::lock_guard lock(m_mutex);
-        if (m_closed) return base::unavailable("the log " + m_path + " is closed; its node is down");
+        if (m_closed) return base::unavailable(msg("the log %1 is closed; its node is down", m_path));
         if (!m_connection.is_open()) {
             auto opened = Connection::open(m_path, Connection::Mode::read_only, m_vfs);
             if (!opened.ok()) return opened.error();

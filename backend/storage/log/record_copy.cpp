@@ -9,13 +9,14 @@
 #include <filesystem>
 
 #include "base/disk_limits.h"
+#include "base/text.h"
 #include "storage/tables/record_block.h"
 #include "storage/tables/recovery.h"
 #include "storage/tables/schema.h"
 #include "wire/checksum.h"
 #include "wire/codec.h"
 
-namespace indoubt::storage {  // untranslated: the command line says this
+namespace indoubt::storage {
 
 namespace {
 
@@ -56,15 +57,15 @@ base::Result<ReadablePart> copy_part(const std::string& from_path, Connection::M
 
 }  // namespace
 
-static base::Error not_written(const std::string& what, int error, base::ErrorCode otherwise) {
-    const std::string no_room = base::no_room(error);
-    if (!no_room.empty()) return {base::ErrorCode::resource_exhausted, what + ": " + no_room};
-    return {otherwise, what + ": " + std::strerror(error)};
+static base::Error not_written(const Text& what, int error, base::ErrorCode otherwise) {
+    const Text no_room = base::no_room(error);
+    if (!no_room.empty()) return {base::ErrorCode::resource_exhausted, msg("%1: %2", what, no_room)};
+    return {otherwise, msg("%1: %2", what, std::strerror(error))};
 }
 
 base::Result<Connection> make_log(const std::string& path) {
     const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (file < 0) return not_written("cannot make " + path, errno, base::ErrorCode::permission_denied);
+    if (file < 0) return not_written(msg("cannot make %1", path), errno, base::ErrorCode::permission_denied);
     ::close(file);
     auto log = Connection::open(path, Connection::Mode::existing, nullptr);
     if (!log.ok()) return log;
@@ -79,7 +80,7 @@ base::Result<> sync_log(const std::string& path) {
     const int error = errno;
     if (file >= 0) ::close(file);
     if (synced) return base::Ok{};
-    return not_written("cannot bring " + path + " to the disk", error, base::ErrorCode::data_loss);
+    return not_written(msg("cannot bring %1 to the disk", path), error, base::ErrorCode::data_loss);
 }
 
 base::Result<std::uint64_t> copy_blocks(Connection& from, Connection& to, std::uint64_t last_lsn,
@@ -100,7 +101,7 @@ base::Result<std::uint64_t> copy_blocks(Connection& from, Connection& to, std::u
         while (select->step() == Statement::Step::row && is_whole(*select, copied + 1)) {
             for (int column = 0; column < 4; ++column) insert->bind(column + 1, select->number(column));
             insert->bind(5, select->bytes(4));
-            if (!insert->run()) return to.error("cannot write to");
+            if (!insert->run()) return to.error(Operation::write);
             copied = static_cast<std::uint64_t>(select->number(0));
         }
         select->reset();
@@ -135,9 +136,9 @@ base::Result<CopiedRecords> copy_records(Connection& from, std::uint64_t after, 
             if (written) copied.last_lsn = record.lsn;
             return written;
         });
-        if (!written) return to.error("cannot write to");
+        if (!written) return to.error(Operation::write);
         if (auto done = to.execute("COMMIT"); !done.ok()) return done.error();
-        if (!read.ok()) copied.problem = read.error().message;
+        if (!read.ok()) copied.problem = read.error().message.english();
         more = copied.last_lsn == end;
         if (progress) progress(copied.last_lsn);
     }

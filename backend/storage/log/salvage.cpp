@@ -3,6 +3,7 @@
 
 #include <filesystem>
 
+#include "base/text.h"
 #include "storage/log/record_copy.h"
 
 namespace indoubt::storage {
@@ -19,7 +20,7 @@ base::Result<std::string> salvage(const std::string& path) {
     std::string aside = path + ".damaged";
     for (int i = 2; std::filesystem::exists(aside, code); ++i) aside = path + ".damaged-" + std::to_string(i);
     if (std::filesystem::exists(path, code)) std::filesystem::rename(path, aside, code);
-    if (code) return base::Error{base::ErrorCode::permission_denied, "cannot rename " + path + ": " + code.message()};
+    if (code) return base::Error{base::ErrorCode::permission_denied, msg("cannot rename %1: %2", path, code.message())};
     std::error_code ignored;  // there may be none
     std::filesystem::rename(path + "-wal", aside + "-wal", ignored);
     std::filesystem::remove(path + "-shm", ignored);
@@ -27,7 +28,7 @@ base::Result<std::string> salvage(const std::string& path) {
         std::filesystem::rename(fresh, path, code);
     else
         std::filesystem::remove(fresh, ignored);
-    if (code) return base::Error{base::ErrorCode::permission_denied, "cannot rename " + fresh + ": " + code.message()};
+    if (code) return base::Error{base::ErrorCode::permission_denied, msg("cannot rename %1: %2", fresh, code.message())};
     return (last > 0 ? "records 1 to " + std::to_string(last) + " could be read" : "no record could be read") +
            std::string("; the damaged file is kept as ") + aside;
 }

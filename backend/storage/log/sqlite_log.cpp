@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "storage/log/log_writer.h"
 #include "storage/search/lost_begins.h"
 #include "storage/tables/recovery.h"
@@ -18,7 +19,7 @@ base::Result<OpenedLog> SqliteLog::open(const std::string& path, LogOptions opti
     if (!kept.ok()) return kept.error();
     opened = Writer::open(path, std::move(options), std::move(callbacks));
     if (!opened.ok()) return opened;
-    opened->missing = MissingRecords{"its files could not be read whole", opened->missing ? opened->missing->durable_lsn : 0};
+    opened->missing = MissingRecords{msg("its files could not be read whole"), opened->missing ? opened->missing->durable_lsn : 0};
     opened->remarks.push_back(std::move(*kept));
     return opened;
 }
@@ -28,7 +29,7 @@ base::Result<events::Event> SqliteLog::first(const std::string& path) {
     if (!connection) return connection.error();
     auto records = read_records(*connection, 1, 1);
     if (!records) return records.error();
-    if (records->empty()) return base::not_found("the database " + path + " holds no records");
+    if (records->empty()) return base::not_found(msg("the database %1 holds no records", path));
     return std::move(records->front());
 }
 
@@ -74,7 +75,7 @@ base::Result<std::vector<FoundRecords>> SqliteLog::payments(std::span<const base
 }
 base::Result<FoundRecords> SqliteLog::account(std::string_view account, std::size_t most, std::uint64_t below) const {
     constexpr std::int64_t wait_ms = 3000;
-    if (!m_writer->knows_late(wait_ms)) return base::unavailable("the late bookings of " + path() + " are not indexed yet");
+    if (!m_writer->knows_late(wait_ms)) return base::unavailable(msg("the late bookings of %1 are not indexed yet", path()));
     return m_writer->reader().ask<FoundRecords>([&](Connection& reader) { return records_of_account(reader, account, most, below); });
 }
 base::Result<NamedBanks> SqliteLog::banks_named(std::string_view account, std::uint64_t after_lsn, std::size_t most, std::string_view own) const {

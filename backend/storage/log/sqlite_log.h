@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "events/search_terms.h"
 #include "engine/ports/ports.h"
 #include "storage/tables/account_banks.h"
@@ -84,7 +85,7 @@ struct LogStats {
 
 // What the file beside a log remembers and the log does not hold.
 struct MissingRecords {
-    std::string what;              // "record 812 was durable, the log ends at record 401"
+    Text what;              // "record 812 was durable, the log ends at record 401"
     std::uint64_t durable_lsn = 0;  // the last one that is known to have been
 };
 

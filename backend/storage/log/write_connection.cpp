@@ -3,6 +3,8 @@
 
 #include <string>
 
+#include "base/text.h"
+
 namespace indoubt::storage {
 
 base::Result<> configure_for_writing(Connection& connection, bool synchronous_full) {
@@ -24,11 +26,11 @@ void WriteConnection::close(bool checkpoint) {
 
 base::Result<> WriteConnection::set_commit_sync(bool on) {
     if (!m_synchronous_full) return base::Ok{};
-    if (!execute(on ? "PRAGMA synchronous=FULL" : "PRAGMA synchronous=NORMAL").ok()) return error("packing");
+    if (!execute(on ? "PRAGMA synchronous=FULL" : "PRAGMA synchronous=NORMAL").ok()) return error(Operation::packing);
     const auto level = number("PRAGMA synchronous");
     constexpr std::int64_t normal = 1, full = 2;
     if (level.ok() && *level == (on ? full : normal)) return base::Ok{};
-    return base::Error{base::ErrorCode::internal, "SQLite does not say when it syncs " + path()};
+    return base::Error{base::ErrorCode::internal, msg("SQLite does not say when it syncs %1", path())};
 }
 
 }  // namespace indoubt::storage

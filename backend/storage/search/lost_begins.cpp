@@ -32,7 +32,7 @@ base::Result<std::vector<base::Xid>> named_behind(Connection& connection, base::
         const auto step = next->step();
         const base::Xid xid = step == Statement::Step::row ? xid_of(next->bytes(0)) : base::Xid();
         next->reset();
-        if (step == Statement::Step::error) return connection.error("cannot search");
+        if (step == Statement::Step::error) return connection.error(Operation::search);
         if (xid.coordinator != manager) break;
         while (begun != last_begun.end() && begun->incarnation > xid.incarnation) ++begun;
         if (begun != last_begun.end() && begun->incarnation == xid.incarnation && !(*begun < xid)) {

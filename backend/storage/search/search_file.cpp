@@ -9,6 +9,7 @@
 #include <span>
 
 #include "base/spelling.h"
+#include "base/text.h"
 
 namespace indoubt::storage {
 
@@ -76,8 +77,8 @@ base::Result<SearchFile> SearchFile::try_open(const std::string& path) {
                                    "PRAGMA application_id=" + std::to_string(search_application_id) +
                                    ";PRAGMA user_version=" + std::to_string(search_version) + ";COMMIT";
         if (auto created = file.m_connection.execute(create.c_str()); !created.ok()) return created.error();
-    } else if (!version.ok() || !id.ok() || *version != search_version || *id != search_application_id) {  // untranslated: it is made anew
-        return base::failed_precondition(path + " is of another version");
+    } else if (!version.ok() || !id.ok() || *version != search_version || *id != search_application_id) {
+        return base::failed_precondition(msg("%1 is of another version", path));
     }
     for (const auto& [statement, sql] : {std::pair{&file.m_list, "INSERT OR REPLACE INTO list VALUES(?1, ?2)"},
                                          std::pair{&file.m_part, "INSERT OR REPLACE INTO part VALUES(?1, ?2, ?3)"},
@@ -89,7 +90,7 @@ base::Result<SearchFile> SearchFile::try_open(const std::string& path) {
     }
     const auto lsn = file.m_connection.number("SELECT lsn FROM place"), hlc = file.m_connection.number("SELECT hlc FROM place"),
                next = file.m_connection.number("SELECT ifnull(max(number) + 1, 0) FROM part");
-    if (!lsn.ok() || !hlc.ok() || !next.ok()) return file.m_connection.error("reading");
+    if (!lsn.ok() || !hlc.ok() || !next.ok()) return file.m_connection.error(Operation::reading);
     file.m_indexed = {static_cast<std::uint64_t>(*lsn), *hlc};
     file.m_next_part = *next;
     return file;
@@ -115,7 +116,7 @@ base::Result<> SearchFile::put(IndexedUpTo up_to) { return write(nullptr, up_to)
 
 base::Result<> SearchFile::write(const GrowingPart* part, IndexedUpTo up_to) {
     const auto failed = [this] {
-        base::Error error = m_connection.error("indexing");
+        base::Error error = m_connection.error(Operation::indexing);
         (void)m_connection.execute("ROLLBACK");
         return error;
     };
@@ -157,7 +158,7 @@ base::Result<GrowingPart> SearchFile::take_up_last(std::size_t full) {
     std::vector<std::string> searched;
     for (std::size_t place = 0; place < payments.xids.size(); ++place) {
         const auto text = reader->searched(place);
-        if (!text) return base::data_loss("");  // untranslated: it is made anew
+        if (!text) return base::data_loss({});
         searched.emplace_back(*text);
     }
     auto all = Statement::prepare(m_connection, "SELECT id, places FROM list WHERE id BETWEEN ?1 AND ?2");
@@ -168,12 +169,12 @@ base::Result<GrowingPart> SearchFile::take_up_last(std::size_t full) {
     auto step = all->step();
     for (; step == Statement::Step::row; step = all->step()) {
         PaymentSet set;
-        if (!unpack_places(all->bytes(1), payments.xids.size(), set)) return base::data_loss("");
+        if (!unpack_places(all->bytes(1), payments.xids.size(), set)) return base::data_loss({});
         PlaceList& places = lists[static_cast<Sequence>(all->number(0) & 0xffffff)];
         set.backwards([&places](std::size_t place) { return places.push_back(static_cast<std::uint16_t>(place)), true; });
         std::reverse(places.begin(), places.end());
     }
-    if (step == Statement::Step::error) return m_connection.error("reading");
+    if (step == Statement::Step::error) return m_connection.error(Operation::reading);
     m_next_part = **last;
     return GrowingPart(payments, std::move(searched), std::move(lists));
 }
@@ -229,7 +230,8 @@ base::Result<> SearchFile::add_later(const base::Xid& xid, const std::vector<Seq
             PlaceList places;
             set.backwards([&](std::size_t one) { return places.push_back(static_cast<std::uint16_t>(one)), true; });
             std::reverse(places.begin(), places.end());
-            if (!put_list(below, sequence, pack_places(places, reader->payments().xids.size()))) return m_connection.error("indexing");
+            if (!put_list(below, sequence, pack_places(places, reader->payments().xids.size())))
+                return m_connection.error(Operation::indexing);
         }
         return base::Ok{};
     }
@@ -264,8 +266,8 @@ base::Result<std::optional<std::int64_t>> SearchReader::part_below(std::int64_t 
         good = PartPayments::unpack(m_part.bytes(1), m_part.bytes(2), m_payments) && !m_payments.xids.empty();
     }
     m_part.reset();
-    if (!good) {  // untranslated: a search that cannot read it is incomplete, and says so in other words
-        return base::data_loss("the search index " + m_connection.path() + " is damaged");
+    if (!good) {
+        return base::data_loss(msg("the search index %1 is damaged", m_connection.path()));
     }
     if (number) m_first[*number] = m_payments.xids.front();
     return number;

@@ -67,7 +67,7 @@ class SearchReader final : public PartLists {
     std::optional<bool> has_lists();
     bool add(Sequence first, Sequence last, PaymentSet& into) override;
     std::optional<std::string_view> searched(std::size_t place) override;
-    base::Error error() const { return m_connection.error("searching"); }
+    base::Error error() const { return m_connection.error(Operation::searching); }
 
   private:
     Connection m_connection;

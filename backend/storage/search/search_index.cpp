@@ -124,7 +124,7 @@ base::Result<> SearchIndex::follow(SearchFile& file) {
         const auto last = read_records(m_log, known.lsn, 1);
         const bool same = last.ok() && last->size() == 1 && IndexedUpTo{last->front().lsn, last->front().hlc} == known;
         const auto forgotten = file.has_forgotten();
-        if (!forgotten.ok()) return base::data_loss("");
+        if (!forgotten.ok()) return base::data_loss({});
         if (!same || (m_settings.kept_ns == 0 && *forgotten))  // all are to be indexed again
             if (auto cleared = file.clear(); !cleared.ok()) return cleared;
     }
@@ -158,7 +158,7 @@ base::Result<> SearchIndex::follow(SearchFile& file) {
             else
                 m_wake.wait(lock, [&] { return due() || behind(); });
             if (m_stop) break;
-            if (std::exchange(m_damaged, false)) return base::data_loss("");
+            if (std::exchange(m_damaged, false)) return base::data_loss({});
             if (!due()) continue;
             for (std::uint64_t expected = m_indexed.lsn + 1; !m_queue.empty() && m_queue.front().first <= expected; m_queue.pop_front()) {
                 expected = std::max(expected, m_queue.front().last.lsn + 1);

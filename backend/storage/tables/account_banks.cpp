@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/account_number.h"
+#include "base/text.h"
 #include "storage/tables/archive.h"
 #include "storage/tables/record_reader.h"
 #include "wire/codec.h"
@@ -51,13 +52,13 @@ base::Result<NamedBanks> banks_named(Connection& connection, std::string_view ac
     RecordReader reader(connection);
     StoredRecord stored;
     for (auto step = select->step(); step != Statement::Step::done; step = select->step(), ++rows) {
-        if (step == Statement::Step::error) return connection.error("cannot search");
+        if (step == Statement::Step::error) return connection.error(Operation::search);
         named.last_lsn = static_cast<std::uint64_t>(select->number(0));
         const auto there = reader.at(named.last_lsn, stored);
         if (!there.ok()) return there.error();
         if (!*there) continue;
         const auto event = wire::decode_event(stored.event, wire::Origin::own);
-        if (!event.ok()) return base::data_loss("record " + std::to_string(named.last_lsn) + " of " + connection.path() + " is damaged");
+        if (!event.ok()) return base::data_loss(msg("record %1 of %2 is damaged", named.last_lsn, connection.path()));
         const events::Record* record = event->record();
         if (!record || record->kind != events::RecordKind::prepared || !record->payment) continue;
         const std::string bank = bank_named(*record->payment, account, own);

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "base/text.h"
 #include "storage/tables/schema.h"
 #include "wire/codec.h"
 
@@ -44,7 +45,7 @@ class Places {
         m_select.bind(1, key);
         auto step = m_select.step();
         for (; step == Statement::Step::row; step = m_select.step()) lsns.insert(static_cast<std::uint64_t>(m_select.number(0)));
-        if (step == Statement::Step::error) return m_connection.error("cannot search");
+        if (step == Statement::Step::error) return m_connection.error(Operation::search);
         m_select.reset();
         return base::Ok{};
     }
@@ -59,10 +60,10 @@ class Places {
         StoredRecord record;
         const auto there = m_records.at(lsn, record);
         if (!there.ok()) return there.error();
-        if (!*there) return base::data_loss("record " + std::to_string(lsn) + " of " + m_connection.path() + " cannot be read");
+        if (!*there) return base::data_loss(msg("record %1 of %2 cannot be read", lsn, m_connection.path()));
         auto event = wire::decode_event(record.event, wire::Origin::own);
         if (!event.ok() || record_checksum(lsn, record.event) != record.checksum)
-            return base::data_loss("record " + std::to_string(lsn) + " of " + m_connection.path() + " is damaged");
+            return base::data_loss(msg("record %1 of %2 is damaged", lsn, m_connection.path()));
         events.push_back(std::move(*event));
         return base::Ok{};
     }
@@ -127,9 +128,9 @@ base::Result<std::uint64_t> ArchiveWriter::step(Connection& connection, std::uin
     m_entries = 0;
     const auto read = m_records.each(from + 1, [&](const StoredRecord& record) {
         auto event = wire::decode_event(record.event, wire::Origin::own);
-        if (event.ok() && (event->record() == nullptr || event->lsn != last + 1)) event = base::data_loss("it is not the record of this place");
+        if (event.ok() && (event->record() == nullptr || event->lsn != last + 1)) event = base::data_loss(msg("it is not the record of this place"));
         if (!event.ok() && !m_accept_loss) indexed = event.error();
-        else if (event.ok() && !index(*event)) indexed = connection.error("indexing");
+        else if (event.ok() && !index(*event)) indexed = connection.error(Operation::indexing);
         if (indexed.ok()) last = record.lsn;
         if (event.ok()) m_indexed_hlc = event->hlc;
         return indexed.ok() && last - from < most && m_entries < entries_of_a_record * most;
@@ -139,7 +140,7 @@ base::Result<std::uint64_t> ArchiveWriter::step(Connection& connection, std::uin
     else if (!read.ok()) return read.error();
     if (last == from) return from;
     m_done.bind(1, static_cast<std::int64_t>(last));
-    if (!m_repeats.keep_undecided() || !m_done.run()) return connection.error("indexing");
+    if (!m_repeats.keep_undecided() || !m_done.run()) return connection.error(Operation::indexing);
     return last;
 }
 

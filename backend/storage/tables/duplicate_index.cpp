@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <unordered_set>
 
+#include "base/text.h"
 #include "events/compensation.h"
 #include "storage/tables/archive.h"
 #include "storage/tables/schema.h"
@@ -78,14 +79,14 @@ class Search {
             if (row.money.empty()) continue;
             const Day day = row.date.value_or(m_today);
             std::string name = name_of(IndexKind::money, row.money);
-            if (m_asked.insert(name + std::to_string(day)).second && !in_window(name, day)) return connection.error("cannot search");
+            if (m_asked.insert(name + std::to_string(day)).second && !in_window(name, day)) return connection.error(Operation::search);
             ++newest[name_of_key(row)];
             if (!row.has_ids()) continue;
             ++newest[name_of_ids(IndexKind::ids_without_date, row)];
             if (!row.date) ++newest[name_of_ids(IndexKind::ids_with_date, row)];
         }
         for (const auto& [name, rows] : newest)
-            if (!newest_of(name, rows + spare_candidates)) return connection.error("cannot search");
+            if (!newest_of(name, rows + spare_candidates)) return connection.error(Operation::search);
         std::sort(m_found.begin(), m_found.end());
         m_found.erase(std::unique(m_found.begin(), m_found.end()), m_found.end());
         return std::move(m_found);
@@ -135,7 +136,7 @@ base::Result<RepeatIndex> RepeatIndex::prepare(Connection& connection) {
     auto step = select->step();
     for (; step == Statement::Step::row; step = select->step())
         index.m_undecided[xid_of(select->bytes(0))] = {static_cast<std::uint64_t>(select->number(1)), true, {}};
-    if (step == Statement::Step::error) return connection.error("cannot read");
+    if (step == Statement::Step::error) return connection.error(Operation::read);
     return index;
 }
 
@@ -251,10 +252,10 @@ base::Result<std::vector<events::EarlierPayment>> payments_like(Connection& conn
     const auto read = [&](std::uint64_t lsn, bool decided) -> base::Result<> {
         const auto there = records.at(lsn, record);
         if (!there.ok()) return there.error();
-        if (!*there) return base::data_loss("record " + std::to_string(lsn) + " of " + connection.path() + " cannot be read");
+        if (!*there) return base::data_loss(msg("record %1 of %2 cannot be read", lsn, connection.path()));
         auto event = wire::decode_event(record.event, wire::Origin::own);
         if (!event.ok() || record_checksum(lsn, record.event) != record.checksum || !event->record() || !event->record()->payment)
-            return base::data_loss("record " + std::to_string(lsn) + " of " + connection.path() + " is damaged");
+            return base::data_loss(msg("record %1 of %2 is damaged", lsn, connection.path()));
         const events::Payment& payment = *event->record()->payment;
         Likeness like = events::likeness_of(payment);
         if (money.contains(like.money)) payments.push_back({event->xid, std::move(like), payment.refs.file, day_paid(*event), decided});
@@ -267,7 +268,7 @@ base::Result<std::vector<events::EarlierPayment>> payments_like(Connection& conn
     auto step = open->step();
     for (; step == Statement::Step::row; step = open->step())
         if (auto done = read(static_cast<std::uint64_t>(open->number(0)), false); !done.ok()) return done.error();
-    if (step == Statement::Step::error) return connection.error("cannot search");
+    if (step == Statement::Step::error) return connection.error(Operation::search);
     return payments;
 }
 

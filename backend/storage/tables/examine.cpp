@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "base/text.h"
 #include "storage/tables/record_reader.h"
 #include "storage/tables/recovery.h"
 #include "storage/tables/schema.h"
@@ -20,9 +21,9 @@ bool holds_something(const std::string& path) {
     return ::stat(path.c_str(), &status) == 0 && status.st_size > 0;
 }
 
-base::Error strangers(const std::string& path, const std::string& why) {
-    return base::data_loss("the database " + path + " and the write-ahead log " + path + "-wal beside it do not belong together: " + why +
-                           "; " + put_back(path));
+base::Error strangers(const std::string& path, const Text& why) {
+    return base::data_loss(
+        msg("the database %1 and the write-ahead log %1-wal beside it do not belong together: %2; %3", path, why, put_back(path)));
 }
 
 std::int64_t size_of(const std::string& path) {
@@ -50,8 +51,7 @@ base::Result<> check_pages(const std::string& path, Connection& together) {
     if (!pages.ok() || !page.ok() || *page <= 0) return base::Ok{};
     const std::int64_t there = size_of(path) / *page, frames = frames_of(path, *page);
     if (*pages <= there + frames) return base::Ok{};
-    return strangers(path, std::to_string(*pages - there) + " pages are missing in the database, and the write-ahead log has at most " +
-                               std::to_string(frames));
+    return strangers(path, msg("%1 pages are missing in the database, and the write-ahead log has at most %2", *pages - there, frames));
 }
 
 // What the database holds alone is a beginning of what it holds together with its own write-ahead log, which adds records without a gap. A
@@ -63,17 +63,16 @@ base::Result<> check_pair(const std::string& path, Connection& together) {
     const auto before = alone->number("SELECT max(lsn) FROM records");
     if (!before.ok()) return base::Ok{};
     const auto after = together.number("SELECT max(lsn) FROM records");
-    if (!after.ok()) return strangers(path, "with it nothing can be read, without it " + std::to_string(*before) + " records");
+    if (!after.ok()) return strangers(path, msg("with it nothing can be read, without it %1 records", *before));
     if (*before > *after) {
         const auto newest = read_records(*alone, static_cast<std::uint64_t>(*before), 1);
         if (!newest.ok() || newest->empty()) return base::Ok{};
-        return strangers(path,
-                         "it would take the database from record " + std::to_string(*before) + " back to record " + std::to_string(*after));
+        return strangers(path, msg("it would take the database from record %1 back to record %2", *before, *after));
     }
     const auto added = records_after(together, static_cast<std::uint64_t>(*before));
     if (added.ok() && *added == static_cast<std::uint64_t>(*after - *before)) return base::Ok{};
-    return strangers(path, "between record " + std::to_string(*before) + ", where the database ends, and record " + std::to_string(*after) +
-                               ", where the log ends, some are missing");
+    return strangers(
+        path, msg("between record %1, where the database ends, and record %2, where the log ends, some are missing", *before, *after));
 }
 
 // Records can be whole while other pages are of another day. SQLite finds out when it folds the log, and that changes files: so it is tried
@@ -100,45 +99,48 @@ base::Result<> check_folding(const std::string& path, bool remembered) {
     remove_trial();
     std::error_code error;
     if (fs::copy_file(path, trial, error)) fs::copy_file(path + "-wal", trial + "-wal", error);
-    base::Result<> folded = error ? base::Result<>(base::unavailable(error.message())) : fold(trial);
+    base::Result<> folded = error ? base::Result<>(base::unavailable(base::verbatim(error.message()))) : fold(trial);
     remove_trial();
     if (folded.ok()) return folded;
-    if (folded.error().code == base::ErrorCode::data_loss) return strangers(path, "its pages do not fit those of the database");
+    if (folded.error().code == base::ErrorCode::data_loss) return strangers(path, msg("its pages do not fit those of the database"));
     if (remembered) return base::Ok{};  // a full disk, say, tells nothing of these files
-    return base::unavailable("cannot try on a copy whether " + path +
-                             " and its write-ahead log belong together: " + folded.error().message);
+    return base::unavailable(
+        msg("cannot try on a copy whether %1 and its write-ahead log belong together: %2", path, folded.error().message));
 }
 
 }  // namespace
 
-std::string put_back(const std::string& path) {
+Text put_back(const std::string& path) {
     const std::string name = std::filesystem::path(path).filename().string();
-    return "nothing was changed. " + name + ", " + name + "-wal and " + name +
-           ".lock belong together: move those that are here aside, and put back from one copy all that it has of them";
+    return msg(
+        "nothing was changed. %1, %1-wal and %1.lock belong together: move those that are here aside, and put back from one copy all that "
+        "it has of them",
+        name);
 }
 
-std::string what_is_lost(const std::string& path, bool was_made) {
+Text what_is_lost(const std::string& path, bool was_made) {
     if (!was_made) return {};
     struct stat status {};
     const bool there = ::stat(path.c_str(), &status) == 0;
-    return there && status.st_size > 0
-               ? ""
-               : std::string("the database ") + path + (there ? " is empty" : " is missing") + ", but this node has written records";
+    if (!there) return msg("the database %1 is missing, but this node has written records", path);
+    return status.st_size > 0 ? Text() : msg("the database %1 is empty, but this node has written records", path);
 }
 
-std::string what_is_older(const std::string& path, std::uint64_t last, std::uint64_t durable) {
+Text what_is_older(const std::string& path, std::uint64_t last, std::uint64_t durable) {
     if (last >= durable) return {};
-    return "the database " + path + " ends at record " + std::to_string(last) + ", but record " + std::to_string(durable) +
-           " was durable: its write-ahead log " + path + "-wal was removed, cut or damaged, or an old copy was put back";
+    return msg(
+        "the database %1 ends at record %2, but record %3 was durable: its write-ahead log %1-wal was removed, cut or damaged, or an old "
+        "copy was put back",
+        path, last, durable);
 }
 
-std::string what_is_copied(const std::string& path, std::uint64_t last, std::uint64_t durable) {
+Text what_is_copied(const std::string& path, std::uint64_t last, std::uint64_t durable) {
     if (last >= durable) return {};
-    return "the files of " + path + " are a copy that was made while the node wrote them: its log ends at record " + std::to_string(last) +
-           ", and record " + std::to_string(durable) +
-           " was written before the copy was done. What the logs of such a copy say of each other does not fit: a payment can be booked at "
-           "one node and unknown at another. `indoubtctl backup` "
-           "makes copies that fit";
+    return msg(
+        "the files of %1 are a copy that was made while the node wrote them: its log ends at record %2, and record %3 was written before "
+        "the copy was done. What the logs of such a copy say of each other does not fit: a payment can be booked at one node and unknown "
+        "at another. `indoubtctl backup` makes copies that fit",
+        path, last, durable);
 }
 
 base::Result<Examined> examine(const std::string& path, bool remembered) {
@@ -146,8 +148,9 @@ base::Result<Examined> examine(const std::string& path, bool remembered) {
     const bool logged = found.logged = holds_something(path + "-wal");
     if (!holds_something(path)) {
         if (!logged) return found;
-        return base::data_loss("the database " + path + " is missing or empty, and the write-ahead log " + path +
-                               "-wal is there, with records that belong to it; " + put_back(path));
+        return base::data_loss(
+            msg("the database %1 is missing or empty, and the write-ahead log %1-wal is there, with records that belong to it; %2", path,
+                put_back(path)));
     }
     if (holds_something(path + "-journal")) return found;  // it was being made when its node ended: SQLite takes that back by itself
     auto connection = Connection::open(path, Connection::Mode::untouched, nullptr);

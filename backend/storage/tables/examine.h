@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "engine/ports/ports.h"
 
 namespace indoubt::storage {
@@ -22,12 +23,12 @@ base::Result<Examined> examine(const std::string& path, bool remembered);
 
 // What the file beside a log remembers and the log does not show, in words; empty: nothing is wrong.
 // A log that was made here and is gone or empty is no new node: its promises would be forgotten.
-std::string what_is_lost(const std::string& path, bool was_made);
-std::string what_is_older(const std::string& path, std::uint64_t last, std::uint64_t durable);
+Text what_is_lost(const std::string& path, bool was_made);
+Text what_is_older(const std::string& path, std::uint64_t last, std::uint64_t durable);
 // Of a copy of running files: the file beside the log was copied after it, and knows more.
-std::string what_is_copied(const std::string& path, std::uint64_t last, std::uint64_t durable);
+Text what_is_copied(const std::string& path, std::uint64_t last, std::uint64_t durable);
 
 // What to do with files that are not whole; every message that speaks of them ends so.
-std::string put_back(const std::string& path);
+Text put_back(const std::string& path);
 
 }  // namespace indoubt::storage

@@ -51,7 +51,7 @@ base::Result<LateBookings> LateBookings::prepare(Connection& connection) {
     auto unread = Statement::prepare(connection, "SELECT next, last FROM booked_late_unread");
     if (!unread.ok()) return unread.error();
     const auto step = unread->step();
-    if (step == Statement::Step::error) return connection.error("cannot read");
+    if (step == Statement::Step::error) return connection.error(Operation::read);
     if (step == Statement::Step::row) {
         late.m_next = static_cast<std::uint64_t>(unread->number(0));
         late.m_last = static_cast<std::uint64_t>(unread->number(1));
@@ -104,7 +104,7 @@ base::Result<> LateBookings::fill(Connection& connection, std::size_t most) {
         added = !event.ok() || !event->record() || event->xid.empty() || add(*event);
         return added;
     });
-    if (!added) return connection.error("indexing");
+    if (!added) return connection.error(Operation::indexing);
     if (read.ok())
         next = std::max(next, end + 1);
     else if (m_unread.lost().last_lsn >= next)
@@ -114,7 +114,7 @@ base::Result<> LateBookings::fill(Connection& connection, std::size_t most) {
     m_next = next;
     m_read.bind(1, static_cast<std::int64_t>(next));
     if (next > m_last) m_last = 0;
-    if (!(m_last == 0 ? m_done : m_read).run()) return connection.error("indexing");
+    if (!(m_last == 0 ? m_done : m_read).run()) return connection.error(Operation::indexing);
     return base::Ok{};
 }
 
@@ -129,7 +129,7 @@ base::Result<AccountPage> page_of_account(Connection& connection, std::string_vi
         select->bind(3, static_cast<std::int64_t>(count));
         auto step = select->step();
         for (; step == Statement::Step::row; step = select->step()) found.insert(static_cast<std::uint64_t>(select->number(0)));
-        if (step == Statement::Step::error) return connection.error("cannot search");
+        if (step == Statement::Step::error) return connection.error(Operation::search);
         return base::Ok{};
     };
     AccountPage page;

@@ -36,7 +36,7 @@ base::Result<std::uint64_t> LogReader::last_lsn() {
 base::Result<std::string> LogReader::missing() {
     const auto last = last_lsn();
     if (!last.ok()) return last.error();
-    return what_is_older(m_parts->path, *last, FileLock::look(m_parts->path).durable_lsn());
+    return what_is_older(m_parts->path, *last, FileLock::look(m_parts->path).durable_lsn()).english();
 }
 
 base::Result<std::vector<events::Event>> LogReader::read(std::uint64_t from, std::size_t most) {

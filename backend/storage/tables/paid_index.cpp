@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "base/text.h"
 #include "storage/tables/archive.h"
 #include "storage/tables/examine.h"
 #include "storage/tables/old_references.h"
@@ -196,7 +197,7 @@ base::Result<bool> PaidIndex::look_up(const ports::PaidQuestion& question, std::
     if (question.page > 0) select.bind(2, static_cast<std::int64_t>(question.page));
     auto step = select.step();
     for (; step == Statement::Step::row; step = select.step()) found.push_back(paid_of(select));
-    if (step == Statement::Step::error) return m_connection.error("reading what was paid in");
+    if (step == Statement::Step::error) return m_connection.error(Operation::reading_paid);
     select.reset();
     return whole || !found.empty() ? base::Result<bool>(true) : search_log(question, found);
 }
@@ -211,7 +212,7 @@ base::Result<bool> PaidIndex::search_log(const ports::PaidQuestion& question, st
     select->bind(2, search_most);
     std::vector<base::Xid> payments;
     for (auto step = select->step(); step != Statement::Step::done; step = select->step()) {
-        if (step == Statement::Step::error) return m_connection.error("searching");
+        if (step == Statement::Step::error) return m_connection.error(Operation::searching);
         payments.push_back(xid_of(select->bytes(0)));
     }
     if (payments.size() == static_cast<std::size_t>(search_most)) return false;
@@ -238,7 +239,7 @@ base::Result<> PaidIndex::fill_filter() {
         m_filter.add(digest_of(m_keys.bytes(0)));
         if (rows + 1 == fill_rows) last = m_keys.bytes(0);
     }
-    if (step == Statement::Step::error) return m_connection.error("reading what was paid in");
+    if (step == Statement::Step::error) return m_connection.error(Operation::reading_paid);
     m_keys.reset();
     m_filled_to = std::move(last);
     if (rows < fill_rows) m_filled.store(true, std::memory_order_release);
@@ -248,10 +249,11 @@ base::Result<> PaidIndex::fill_filter() {
 // Records of a version that had no such index, from the first one on: what they tell together stands in several of them.
 base::Result<> PaidIndex::read_old() {
     const std::uint64_t until = m_unread;
-    const auto unread = [this](const std::string& which, const std::string& why) {
-        return base::data_loss(which + " of " + m_settings.path + why + ": without it nobody can tell whether a payment was made before; " +
-                               put_back(m_settings.path) + ". To go on without it: indoubtctl node restart " +
-                               std::filesystem::path(m_settings.path).stem().string() + " --accept-loss --reason TEXT");
+    const auto unread = [this](const Text& what) {
+        return base::data_loss(
+            msg("%1: without it nobody can tell whether a payment was made before; %2. To go on without it: indoubtctl node restart %3 "
+                "--accept-loss --reason TEXT",
+                what, put_back(m_settings.path), std::filesystem::path(m_settings.path).stem().string()));
     };
     std::size_t rows = 0;
     std::uint64_t damaged = 0;
@@ -259,18 +261,17 @@ base::Result<> PaidIndex::read_old() {
         if (record.lsn > until) return false;
         m_read_to = record.lsn;
         const bool whole = record_checksum(record.lsn, record.event) == record.checksum;
-        const auto event =
-            whole ? wire::decode_event(record.event, wire::Origin::own) : base::Result<events::Event>(base::data_loss("damaged"));
+        const auto event = whole ? wire::decode_event(record.event, wire::Origin::own) : base::Result<events::Event>(base::data_loss({}));
         if (event.ok())
             m_reader(*event, m_old);
         else if (!m_settings.accept_loss)
             damaged = record.lsn;
         return damaged == 0 && ++rows < records_at_once;
     });
-    if (damaged != 0) return unread("record " + std::to_string(damaged), " is damaged");
+    if (damaged != 0) return unread(msg("record %1 of %2 is damaged", damaged, m_settings.path));
     if (const auto lost = m_records.lost(); !read.ok() && lost.last_lsn != 0) {
         if (!m_settings.accept_loss)
-            return unread("records " + std::to_string(lost.first_lsn) + " to " + std::to_string(lost.last_lsn), " cannot be read");
+            return unread(msg("records %1 to %2 of %3 cannot be read", lost.first_lsn, lost.last_lsn, m_settings.path));
         m_read_to = lost.last_lsn;
         return base::Ok{};
     }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "storage/tables/record_columns.h"
 #include "storage/tables/schema.h"
 
@@ -17,7 +18,7 @@ constexpr char columns_1 = 1;
 constexpr int zstd_level = 3;  // 6 would save 6 % more, and take three times as long
 constexpr std::uint64_t unpacked_most = std::uint64_t{1} << 31;
 
-base::Error no_block(const char* why) { return base::data_loss(std::string("their block cannot be unpacked: ") + why); }
+base::Error no_block(const Text& why) { return base::data_loss(msg("their block cannot be unpacked: %1", why)); }
 
 std::string squeeze(const std::string& whole) {
     std::string packed(1 + ZSTD_compressBound(whole.size()), '\0');
@@ -28,15 +29,15 @@ std::string squeeze(const std::string& whole) {
 }
 
 base::Result<std::string> unsqueeze(std::string_view packed) {
-    if (packed.empty() || packed[0] != columns_1) return no_block("a newer version wrote it");
+    if (packed.empty() || packed[0] != columns_1) return no_block(msg("a newer version wrote it"));
     packed.remove_prefix(1);
     const auto size = ZSTD_getFrameContentSize(packed.data(), packed.size());
     if (size == ZSTD_CONTENTSIZE_ERROR || size == ZSTD_CONTENTSIZE_UNKNOWN || size > unpacked_most)
-        return no_block("its beginning is damaged");
+        return no_block(msg("its beginning is damaged"));
     std::string whole(size, '\0');
     const std::size_t got = ZSTD_decompress(whole.data(), whole.size(), packed.data(), packed.size());
     if (ZSTD_isError(got)) return no_block(ZSTD_getErrorName(got));
-    if (got != size) return no_block("its end is missing");
+    if (got != size) return no_block(msg("its end is missing"));
     return whole;
 }
 
@@ -110,12 +111,12 @@ base::Result<UnpackedRecords> UnpackedRecords::none_yet(std::string_view packed)
     std::uint64_t number = 0;
     if (!take_varint(left, rest->records) || !take_varint(left, number) || number < 3 || number > left.size() ||
         rest->records > left.size())
-        return no_block("its head is damaged");
+        return no_block(msg("its head is damaged"));
     std::vector<std::uint64_t> sizes(number);
     for (std::uint64_t& size : sizes)
-        if (!take_varint(left, size)) return no_block("its head is damaged");
+        if (!take_varint(left, size)) return no_block(msg("its head is damaged"));
     for (const std::uint64_t size : sizes) {
-        if (size > left.size()) return no_block("a column is missing");
+        if (size > left.size()) return no_block(msg("a column is missing"));
         rest->columns.push_back(left.substr(0, size));
         left.remove_prefix(size);
     }
@@ -165,7 +166,7 @@ void UnpackedRecords::begin_anew() {
 base::Result<> UnpackedRecords::next(std::uint64_t wanted) {
     Rest& rest = *m_rest;
     std::string& bytes = m_bytes;
-    const auto damaged = [&rest](const char* why) {
+    const auto damaged = [&rest](const Text& why) {
         rest.rows = {};  // and it stays so: what is behind would be read from the wrong places
         return no_block(why);
     };
@@ -181,16 +182,16 @@ base::Result<> UnpackedRecords::next(std::uint64_t wanted) {
     std::uint64_t step = 0, kind = 0, difference = 0, in_one_piece = 0;
     if (!take_varint(rest.rows, step) || !take_varint(rest.rows, kind) || !take_varint(rest.rows, difference) ||
         !take_varint(rest.rows, in_one_piece))
-        return damaged("a record is missing");
+        return damaged(msg("a record is missing"));
     place.lsn = rest.last = step_from(rest.last, step);
     place.kind = static_cast<std::int64_t>(step_from(0, kind));
     place.begin = bytes.size();
     const bool passed_over = place.lsn < wanted && !rest.every;
     std::string* const into = passed_over ? nullptr : &bytes;
-    if (!take(rest.xids, into)) return damaged("an xid is missing");
+    if (!take(rest.xids, into)) return damaged(msg("an xid is missing"));
     place.xid = bytes.size() - place.begin;
     const bool whole = in_one_piece != 0 ? take(rest.pieces, into) : passed_over ? rest.events->pass_over() : rest.events->take(bytes);
-    if (!whole) return damaged("an event is missing");
+    if (!whole) return damaged(msg("an event is missing"));
     ++rest.read;
     rest.passed_over = rest.passed_over || passed_over;
     if (!passed_over) {

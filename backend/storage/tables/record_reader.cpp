@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "base/text.h"
 #include "wire/checksum.h"
 
 namespace indoubt::storage {
@@ -47,8 +48,8 @@ base::Result<> RecordReader::prepare(Statement& statement, const char* sql) {
 
 base::Error RecordReader::damaged(const UnpackedBlocks::Block& block, const base::Error& why) {
     m_lost = {block.first_lsn, block.last_lsn};
-    return base::data_loss("records " + std::to_string(m_lost.first_lsn) + " to " + std::to_string(m_lost.last_lsn) + " of " +
-                           m_connection->path() + " cannot be read: " + why.message);
+    return base::data_loss(
+        msg("records %1 to %2 of %3 cannot be read: %4", m_lost.first_lsn, m_lost.last_lsn, m_connection->path(), why.message));
 }
 
 base::Result<UnpackedBlocks::Ptr> RecordReader::block_from(std::uint64_t lsn) {
@@ -65,7 +66,7 @@ base::Result<UnpackedBlocks::Ptr> RecordReader::block_from(std::uint64_t lsn) {
     const auto step = m_block.step();
     if (step != Statement::Step::row) {
         m_block.reset();
-        return step == Statement::Step::done ? base::Result<UnpackedBlocks::Ptr>(nullptr) : m_connection->error("cannot read");
+        return step == Statement::Step::done ? base::Result<UnpackedBlocks::Ptr>(nullptr) : m_connection->error(Operation::read);
     }
     auto block = std::make_shared<UnpackedBlocks::Block>();
     block->first_lsn = static_cast<std::uint64_t>(m_block.number(0));
@@ -73,9 +74,9 @@ base::Result<UnpackedBlocks::Ptr> RecordReader::block_from(std::uint64_t lsn) {
     const std::string_view bytes = m_block.bytes(3);
     auto records = wire::crc32c(bytes) == static_cast<std::uint32_t>(m_block.number(2))
                        ? UnpackedRecords::none_yet(bytes)
-                       : base::Result<UnpackedRecords>(base::data_loss("the checksum of their block is wrong"));
+                       : base::Result<UnpackedRecords>(base::data_loss(msg("the checksum of their block is wrong")));
     m_block.reset();
-    if (records.ok() && records->holds_none()) records = base::data_loss("their block is empty");
+    if (records.ok() && records->holds_none()) records = base::data_loss(msg("their block is empty"));
     if (!records.ok()) return damaged(*block, records.error());
     block->records = std::move(*records);
     m_connection->unpacked().keep(block);
@@ -98,7 +99,7 @@ base::Result<bool> RecordReader::at(std::uint64_t lsn, StoredRecord& record) {
         const auto step = m_one.step();
         if (step == Statement::Step::row) copy(record_of_row(m_one));
         m_one.reset();
-        if (step == Statement::Step::error) return m_connection->error("cannot read");
+        if (step == Statement::Step::error) return m_connection->error(Operation::read);
         if (step == Statement::Step::row) return true;
     }
     const auto block = block_from(lsn);
@@ -136,7 +137,7 @@ base::Result<> RecordReader::each(std::uint64_t from_lsn, const Take& take) {
         }
         while (step == Statement::Step::row && take(record_of_row(m_rows))) step = m_rows.step();
         m_rows.reset();
-        return step == Statement::Step::error ? base::Result<>(m_connection->error("cannot read")) : base::Ok{};
+        return step == Statement::Step::error ? base::Result<>(m_connection->error(Operation::read)) : base::Ok{};
     }
 }
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "base/text.h"
 #include "storage/tables/examine.h"
 #include "storage/tables/record_reader.h"
 #include "storage/tables/schema.h"
@@ -16,22 +17,21 @@ namespace indoubt::storage {
 
 namespace {
 
-base::Error damaged(const Connection& connection, std::uint64_t first_lsn, std::uint64_t bad_lsn, const std::string& why) {
-    const std::string readable = bad_lsn > first_lsn ? "records " + std::to_string(first_lsn) + " to " + std::to_string(bad_lsn - 1) + " can be read"
-                                 : first_lsn > 1     ? "the snapshot of record " + std::to_string(first_lsn - 1) + " can be read"
-                                                     : std::string("nothing can be read");
-    return base::data_loss("the database " + connection.path() + " is damaged at record " + std::to_string(bad_lsn) + ": " + why + "; " + readable +
-                           "; " + put_back(connection.path()));
+base::Error damaged(const Connection& connection, std::uint64_t first_lsn, std::uint64_t bad_lsn, const Text& why) {
+    const Text readable = bad_lsn > first_lsn ? msg("records %1 to %2 can be read", first_lsn, bad_lsn - 1)
+                                 : first_lsn > 1     ? msg("the snapshot of record %1 can be read", first_lsn - 1)
+                                                     : msg("nothing can be read");
+    return base::data_loss(msg("the database %1 is damaged at record %2: %3; %4; %5", connection.path(), bad_lsn, why, readable, put_back(connection.path())));
 }
 
 // Calls `take(record)` for each record in order, until it says false. The last one that was taken.
 template <class Take>
 base::Result<std::uint64_t> each_stored(Connection& connection, std::uint64_t from_lsn, std::size_t most, Take take) {
     std::uint64_t expected = from_lsn;
-    std::string wrong;
+    Text wrong;
     const auto read = most == 0 ? base::Result<>(base::Ok{}) : RecordReader(connection).each(from_lsn, [&](const StoredRecord& record) {
-        if (record.lsn != expected) wrong = "it is missing, the next one is " + std::to_string(record.lsn);
-        else if (record_checksum(record.lsn, record.event) != record.checksum) wrong = "its checksum is wrong";
+        if (record.lsn != expected) wrong = msg("it is missing, the next one is %1", record.lsn);
+        else if (record_checksum(record.lsn, record.event) != record.checksum) wrong = msg("its checksum is wrong");
         return wrong.empty() && take(record) && ++expected - from_lsn < most;
     });
     if (!read.ok()) wrong = read.error().message;
@@ -46,7 +46,7 @@ base::Result<std::uint64_t> each_record(Connection& connection, std::uint64_t fr
     auto last = each_stored(connection, from_lsn, most, [&](const StoredRecord& record) {
         auto event = wire::decode_event(record.event, wire::Origin::own);
         if (!event.ok()) decoded = damaged(connection, from_lsn, record.lsn, event.error().message);
-        else if (event->lsn != record.lsn || event->record() == nullptr) decoded = damaged(connection, from_lsn, record.lsn, "it is not the record of this place");
+        else if (event->lsn != record.lsn || event->record() == nullptr) decoded = damaged(connection, from_lsn, record.lsn, msg("it is not the record of this place"));
         else take(std::move(*event));
         return decoded.ok();
     });
@@ -64,12 +64,12 @@ base::Result<std::vector<events::RecordPtr>> join_parts(Connection& connection, 
     whole.reserve(static_cast<std::size_t>(std::clamp<std::int64_t>(bytes, 0, 1 << 28)));
     std::int64_t expected = 0;
     for (auto step = select->step(); step != Statement::Step::done; step = select->step()) {
-        if (step == Statement::Step::error) return connection.error("cannot read the snapshot in");
-        if (select->number(0) != expected++) return base::data_loss("a part is missing");
+        if (step == Statement::Step::error) return connection.error(Operation::read_snapshot);
+        if (select->number(0) != expected++) return base::data_loss(msg("a part is missing"));
         whole += select->bytes(1);
     }
-    if (expected != parts || static_cast<std::int64_t>(whole.size()) != bytes) return base::data_loss("a part is missing");
-    if (wire::crc32c(whole) != checksum) return base::data_loss("its checksum is wrong");
+    if (expected != parts || static_cast<std::int64_t>(whole.size()) != bytes) return base::data_loss(msg("a part is missing"));
+    if (wire::crc32c(whole) != checksum) return base::data_loss(msg("its checksum is wrong"));
     return wire::decode_records(whole, wire::Origin::own);
 }
 
@@ -77,7 +77,7 @@ base::Result<std::vector<events::RecordPtr>> join_parts(Connection& connection, 
 
 base::Result<Connection> open_log(const std::string& path, Connection::Mode mode) {
     struct stat status {};
-    if (::stat(path.c_str(), &status) != 0) return base::not_found("the database " + path + " is missing");
+    if (::stat(path.c_str(), &status) != 0) return base::not_found(msg("the database %1 is missing", path));
     auto connection = Connection::open(path, mode, nullptr);
     if (!connection.ok()) return connection;
     if (auto known = check_schema(*connection); !known.ok()) return known.error();
@@ -105,7 +105,7 @@ base::Result<ports::Recovered> recover(Connection& connection, std::vector<std::
         auto newest = connection.number("SELECT max(lsn) FROM records");
         if (!newest.ok()) return newest.error();
         if (static_cast<std::uint64_t>(*newest) != recovered.snapshot_lsn)
-            return damaged(connection, 1, static_cast<std::uint64_t>(*newest) + 1, "the records up to its snapshot are missing");
+            return damaged(connection, 1, static_cast<std::uint64_t>(*newest) + 1, msg("the records up to its snapshot are missing"));
         auto read = each_record(connection, recovered.snapshot_lsn, 1, [&](events::Event&& event) { recovered.last_hlc = event.hlc; });
         if (!read.ok()) return read.error();
     }
@@ -117,12 +117,12 @@ base::Result<StoredSnapshot> read_snapshot(Connection& connection) {
     auto select = Statement::prepare(connection, "SELECT lsn, parts, bytes, checksum FROM snapshot ORDER BY lsn DESC LIMIT 1");
     if (!select.ok()) return select.error();
     const auto step = select->step();
-    if (step == Statement::Step::error) return connection.error("cannot read");
+    if (step == Statement::Step::error) return connection.error(Operation::read);
     if (step == Statement::Step::done) return snapshot;
     snapshot.lsn = static_cast<std::uint64_t>(select->number(0));
     auto records = join_parts(connection, select->number(0), select->number(1), select->number(2), static_cast<std::uint32_t>(select->number(3)));
     if (records.ok()) snapshot.records = std::move(*records);
-    else snapshot.problem = records.error().message;
+    else snapshot.problem = records.error().message.english();
     return snapshot;
 }
 

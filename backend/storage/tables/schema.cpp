@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "base/reason_code.h"
+#include "base/text.h"
 #include "storage/tables/archive.h"
 #include "storage/tables/late_bookings.h"
 #include "storage/tables/packing.h"
@@ -40,18 +41,17 @@ base::Result<> from_0_to_1(Connection& connection) {
         auto to = Statement::prepare(connection, "INSERT INTO records(lsn, kind, xid, event, checksum) VALUES(?1, ?2, NULL, ?3, ?4)");
         if (!to.ok()) return to.error();
         for (auto step = from->step(); step != Statement::Step::done; step = from->step()) {
-            if (step == Statement::Step::error) return connection.error("cannot read");
+            if (step == Statement::Step::error) return connection.error(Operation::read);
             const auto lsn = from->number(0);
             const std::string event(from->bytes(1));
             auto decoded = wire::decode_event(event, wire::Origin::own);
             if (!decoded.ok() || decoded->record() == nullptr)
-                return base::data_loss("cannot migrate " + connection.path() + ": record " + std::to_string(lsn) + " cannot be read (" +
-                                       (decoded.ok() ? "it holds no record" : decoded.error().message) + ")");
+                return base::data_loss(msg("cannot migrate %1: record %2 cannot be read (%3)", connection.path(), lsn, decoded.ok() ? msg("it holds no record") : decoded.error().message));
             to->bind(1, lsn);
             to->bind(2, static_cast<std::int64_t>(decoded->record()->kind));
             to->bind(3, event);
             to->bind(4, static_cast<std::int64_t>(record_checksum(static_cast<std::uint64_t>(lsn), event)));
-            if (!to->run()) return connection.error("cannot migrate");
+            if (!to->run()) return connection.error(Operation::migrate);
         }
     }
     return connection.execute("DROP TABLE log;PRAGMA user_version=1;COMMIT");
@@ -85,11 +85,10 @@ base::Result<> from_4_to_5(Connection& connection) {
 // Version 6 has accounts with bounds and states, and payments with types. Older programs would pay from a frozen account.
 base::Result<> from_5_to_6(Connection& connection) { return connection.execute("PRAGMA user_version=6"); }
 
-base::Error of_another_program(const std::string& path) { return base::failed_precondition(path + " is a database of another program; choose another data directory"); }
+base::Error of_another_program(const std::string& path) { return base::failed_precondition(msg("%1 is a database of another program; choose another data directory", path)); }
 
 base::Error of_a_newer_version(const std::string& path, std::int64_t version) {
-    return base::failed_precondition(path + " has schema version " + std::to_string(version) + ", this program knows versions up to " + std::to_string(schema_version) +
-                                     "; start it with the newer version that wrote it, nothing was changed", base::ReasonCode::data_too_new);
+    return base::failed_precondition(msg("%1 has schema version %2, this program knows versions up to %3; start it with the newer version that wrote it, nothing was changed", path, version, schema_version), base::ReasonCode::data_too_new);
 }
 
 struct Migration {
@@ -113,7 +112,7 @@ base::Result<> check_schema(Connection& connection) {
     if (!version.ok()) return version.error();
     if (*id != application_id) return of_another_program(connection.path());
     if (*version > schema_version) return of_a_newer_version(connection.path(), *version);
-    if (*version == 0) return base::failed_precondition(connection.path() + " was written by a version whose records have no checksums; start a cluster on it once, which adds them");
+    if (*version == 0) return base::failed_precondition(msg("%1 was written by a version whose records have no checksums; start a cluster on it once, which adds them", connection.path()));
     return base::Ok{};
 }
 

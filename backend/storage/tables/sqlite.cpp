@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 
 #include "base/disk_limits.h"
+#include "base/text.h"
 #include "storage/tables/examine.h"
 #include "storage/tables/record_reader.h"
 
@@ -30,29 +31,50 @@ bool wrote(int code) {
 }
 
 // `system`: the errno behind it.
-Error what_failed(int code, const std::string& path, const std::string& detail, int system) {
-    if (const std::string no_room = wrote(code) ? base::no_room(system) : ""; !no_room.empty())
-        return {ErrorCode::resource_exhausted, no_room + ", and start the node again"};
+Error what_failed(int code, const std::string& path, const Text& detail, int system) {
+    if (const Text no_room = wrote(code) ? base::no_room(system) : Text(); !no_room.empty())
+        return {ErrorCode::resource_exhausted, msg("%1, and start the node again", no_room)};
     switch (code & 0xff) {
-        case SQLITE_FULL: return {ErrorCode::resource_exhausted, "the disk is full; free some space and start the node again"};
-        case SQLITE_CORRUPT: return {ErrorCode::data_loss, "the database is damaged (" + detail + "); " + put_back(path)};
-        case SQLITE_NOTADB: return {ErrorCode::data_loss, "this is no SQLite database, or its first page is damaged; " + put_back(path)};
+        case SQLITE_FULL: return {ErrorCode::resource_exhausted, msg("the disk is full; free some space and start the node again")};
+        case SQLITE_CORRUPT: return {ErrorCode::data_loss, msg("the database is damaged (%1); %2", detail, put_back(path))};
+        case SQLITE_NOTADB: return {ErrorCode::data_loss, msg("this is no SQLite database, or its first page is damaged; %1", put_back(path))};
         case SQLITE_READONLY:
         case SQLITE_PERM:
         case SQLITE_CANTOPEN:
-            return {ErrorCode::permission_denied, "it cannot be written (" + detail + "); check the rights of the file and its directory"};
+            return {ErrorCode::permission_denied, msg("it cannot be written (%1); check the rights of the file and its directory", detail)};
         case SQLITE_BUSY:
-        case SQLITE_LOCKED: return {ErrorCode::failed_precondition, "another process uses it; stop that one first"};
+        case SQLITE_LOCKED: return {ErrorCode::failed_precondition, msg("another process uses it; stop that one first")};
         case SQLITE_IOERR:
-            return {ErrorCode::data_loss, "the disk failed (" + detail + ", code " + std::to_string(code) + "); what was not reported durable may be lost"};
+            return {ErrorCode::data_loss, msg("the disk failed (%1, code %2); what was not reported durable may be lost", detail, code)};
         default: return {ErrorCode::internal, detail};
     }
 }
 
-// `doing` is followed by the path: "cannot read".
-Error error_of(int code, const std::string& path, std::string_view doing, const char* detail, int system = 0) {
+Text operation_text(Operation doing, const std::string& path) {
+    switch (doing) {
+        case Operation::open: return msg("cannot open %1", path);
+        case Operation::read: return msg("cannot read %1", path);
+        case Operation::read_snapshot: return msg("cannot read the snapshot in %1", path);
+        case Operation::search: return msg("cannot search %1", path);
+        case Operation::write: return msg("cannot write to %1", path);
+        case Operation::migrate: return msg("cannot migrate %1", path);
+        case Operation::opening: return msg("opening %1", path);
+        case Operation::reading: return msg("reading %1", path);
+        case Operation::reading_paid: return msg("reading what was paid in %1", path);
+        case Operation::searching: return msg("searching %1", path);
+        case Operation::writing: return msg("writing to %1", path);
+        case Operation::writing_snapshot: return msg("writing a snapshot to %1", path);
+        case Operation::syncing: return msg("syncing %1", path);
+        case Operation::checkpointing: return msg("folding the write-ahead log into %1", path);
+        case Operation::indexing: return msg("indexing %1", path);
+        case Operation::packing: return msg("packing %1", path);
+    }
+    return {};
+}
+
+Error error_of(int code, const std::string& path, Operation doing, const Text& detail, int system = 0) {
     Error error = what_failed(code, path, detail, system);
-    error.message = std::string(doing) + " " + path + ": " + error.message;
+    error.message = msg("%1: %2", operation_text(doing, path), error.message);
     return error;
 }
 
@@ -87,7 +109,7 @@ base::Result<Connection> Connection::open(const std::string& path, Mode mode, co
     Connection connection;
     connection.m_path = path;
     const int result = sqlite3_open_v2(name.c_str(), &connection.m_db, flags, logged ? "unix-none" : vfs);
-    if (result != SQLITE_OK) return connection.error("cannot open");
+    if (result != SQLITE_OK) return connection.error(Operation::open);
     if (untouched) {
         sqlite3_db_config(connection.m_db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
         if (auto alone = connection.execute("PRAGMA locking_mode=EXCLUSIVE"); !alone.ok()) return alone.error();
@@ -96,7 +118,7 @@ base::Result<Connection> Connection::open(const std::string& path, Mode mode, co
     sqlite3_busy_timeout(connection.m_db, 2000);
     // SQLite opens a file it may not write read-only, without a word.
     if (mode != Mode::read_only && !untouched && sqlite3_db_readonly(connection.m_db, "main") == 1)
-        return error_of(SQLITE_READONLY, path, "cannot open", "the file is read-only");
+        return error_of(SQLITE_READONLY, path, Operation::open, msg("the file is read-only"));
     return connection;
 }
 
@@ -117,7 +139,7 @@ void Connection::close(bool checkpoint) {
 }
 
 base::Result<> Connection::execute(const char* sql) {
-    if (sqlite3_exec(m_db, sql, nullptr, nullptr, nullptr) != SQLITE_OK) return error("cannot write to");
+    if (sqlite3_exec(m_db, sql, nullptr, nullptr, nullptr) != SQLITE_OK) return error(Operation::write);
     return base::Ok{};
 }
 
@@ -129,20 +151,20 @@ base::Result<std::int64_t> Connection::number(const char* sql) {
         case Statement::Step::done: return std::int64_t{0};
         case Statement::Step::error: break;
     }
-    return error("cannot read");
+    return error(Operation::read);
 }
 
-base::Result<> Connection::sync_file(std::string_view doing) {
+base::Result<> Connection::sync_file(Operation doing) {
     sqlite3_file* file = nullptr;
     int result = sqlite3_file_control(m_db, "main", SQLITE_FCNTL_FILE_POINTER, &file);
     if (result == SQLITE_OK) result = file->pMethods->xSync(file, SQLITE_SYNC_NORMAL);
-    if (result != SQLITE_OK) return error_of(result, m_path, doing, sqlite3_errstr(result), system_error(m_db));
+    if (result != SQLITE_OK) return error_of(result, m_path, doing, base::verbatim(sqlite3_errstr(result)), system_error(m_db));
     return base::Ok{};
 }
 
-base::Error Connection::error(std::string_view doing) const {
-    if (m_db == nullptr) return error_of(SQLITE_NOMEM, m_path, doing, "out of memory");
-    return error_of(sqlite3_extended_errcode(m_db), m_path, doing, sqlite3_errmsg(m_db), system_error(m_db));
+base::Error Connection::error(Operation doing) const {
+    if (m_db == nullptr) return error_of(SQLITE_NOMEM, m_path, doing, msg("out of memory"));
+    return error_of(sqlite3_extended_errcode(m_db), m_path, doing, base::verbatim(sqlite3_errmsg(m_db)), system_error(m_db));
 }
 
 UnpackedBlocks& Connection::unpacked() {
@@ -155,7 +177,7 @@ int Connection::result_code() const { return m_db == nullptr ? SQLITE_NOMEM : sq
 base::Result<Statement> Statement::prepare(Connection& connection, const char* sql) {
     Statement statement;
     if (sqlite3_prepare_v3(connection.get(), sql, -1, SQLITE_PREPARE_PERSISTENT, &statement.m_statement, nullptr) != SQLITE_OK)
-        return connection.error("cannot read");
+        return connection.error(Operation::read);
     return statement;
 }
 

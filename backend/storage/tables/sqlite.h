@@ -17,6 +17,12 @@ namespace indoubt::storage {
 
 class UnpackedBlocks;
 
+// What failed. It selects the words that introduce the file's path in an error message.
+enum class Operation : std::uint8_t {
+    open, read, read_snapshot, search, write, migrate,
+    opening, reading, reading_paid, searching, writing, writing_snapshot, syncing, checkpointing, indexing, packing
+};
+
 class Connection {
   public:
     // untouched: read with what its write-ahead log adds, while no process has it open; its files stay byte for byte as they are, and none
@@ -35,8 +41,8 @@ class Connection {
     const std::string& path() const { return m_path; }
     base::Result<> execute(const char* sql);
     base::Result<std::int64_t> number(const char* sql);  // first column of the first row; 0: no row
-    base::Result<> sync_file(std::string_view doing);    // the database's own, not its write-ahead log
-    base::Error error(std::string_view doing) const;     // the last one, for a person
+    base::Result<> sync_file(Operation doing);    // the database's own, not its write-ahead log
+    base::Error error(Operation doing) const;     // the last one, for a person
     int result_code() const;                             // the last one, primary
     UnpackedBlocks& unpacked();                          // of whoever reads records through it (record_reader.h)
 
