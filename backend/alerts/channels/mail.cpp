@@ -14,6 +14,7 @@
 #include <thread>
 
 #include "alerts/channels/send.h"
+#include "base/text.h"
 
 extern char** environ;
 
@@ -78,31 +79,30 @@ bool write_all(int socket, std::string_view text, MailClock::time_point until, c
 base::Result<> mail(const std::vector<std::string>& to, const Message& message, const std::atomic<bool>& stop) {
     const std::string program = find_sendmail();
     if (program.empty())
-        return base::failed_precondition("mail: this system has no program sendmail; install a mail server, such as the package msmtp-mta");
+        return base::failed_precondition(
+            msg("mail: this system has no program sendmail; install a mail server, such as the package msmtp-mta"));
     int ends[2];
-    if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
-        return base::unavailable("mail: " + std::string(std::strerror(errno)));
+    if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) return base::unavailable(msg("mail: %1", std::strerror(errno)));
     const pid_t child = start(program, ends[1]);
     ::close(ends[1]);
     const auto until = MailClock::now() + std::chrono::seconds(answer_most_s);
     const bool written = child > 0 && write_all(ends[0], as_mail(message, to), until, stop);
     ::close(ends[0]);
-    if (child <= 0) return base::unavailable("mail: " + program + " cannot be started");
+    if (child <= 0) return base::unavailable(msg("mail: %1 cannot be started", program));
     int status = 0;
     while (::waitpid(child, &status, WNOHANG) == 0) {
         if (stop || MailClock::now() > until) {
             ::kill(child, SIGKILL);
             ::waitpid(child, &status, 0);
-            if (stop) return base::unavailable("mail: the cluster is stopping");
-            return base::unavailable("mail: " + program + " had not taken it after " + std::to_string(answer_most_s) + " seconds");
+            if (stop) return base::unavailable(msg("mail: the cluster is stopping"));
+            return base::unavailable(msg("mail: %1 had not taken it after %2 seconds", program, answer_most_s));
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
     if (!WIFEXITED(status) || WEXITSTATUS(status) != 0)
-        return base::unavailable("mail: " + program +
-                                 (WIFEXITED(status) ? " refused it with exit code " + std::to_string(WEXITSTATUS(status))
-                                                    : std::string(" was ended by a signal")));
-    if (!written) return base::unavailable("mail: " + program + " did not read it whole");
+        return base::unavailable(WIFEXITED(status) ? msg("mail: %1 refused it with exit code %2", program, WEXITSTATUS(status))
+                                                   : msg("mail: %1 was ended by a signal", program));
+    if (!written) return base::unavailable(msg("mail: %1 did not read it whole", program));
     return base::Ok{};
 }
 

@@ -51,9 +51,9 @@ std::string title(const Message& message) {
 }
 
 std::string body(const Message& message) {
-    if (message.test) return message.alert.text + "\nCluster: " + message.cluster + "\n";
+    if (message.test) return message.alert.text.english() + "\nCluster: " + message.cluster + "\n";
     std::string text =
-        message.alert.text + "\n" + (message.alert.firing ? "Since: " : "It had begun: ") + utc(message.alert.since_ns) + "\n";
+        message.alert.text.english() + "\n" + (message.alert.firing ? "Since: " : "It had begun: ") + utc(message.alert.since_ns) + "\n";
     if (!message.alert.filter.empty()) text += "Payments: " + message.alert.filter + "\n";
     return text + "Cluster: " + message.cluster + "\n";
 }
@@ -63,7 +63,7 @@ std::string as_json(const Message& message) {
                                          {"test", message.test},
                                          {"rule", message.alert.rule},
                                          {"rings", message.alert.firing},
-                                         {"text", message.alert.text},
+                                         {"text", message.alert.text.english()},
                                          {"filter", message.alert.filter},
                                          {"since", utc(message.alert.since_ns)},
                                          {"since_ns", message.alert.since_ns},

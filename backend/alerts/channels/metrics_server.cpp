@@ -7,9 +7,10 @@
 #include <string_view>
 #include <thread>
 
+#include "base/text.h"
 #include "net/security/token.h"
 
-namespace indoubt::channels {  // untranslated: the daemon says this
+namespace indoubt::channels {
 
 namespace {
 
@@ -29,9 +30,10 @@ base::Result<Place> place_of(const std::string& listen) {
             place.port = -1;
     }
     if (place.port < 0 || place.port > 65535)
-        return base::invalid_argument("metrics: \"" + listen + "\" is no address; write 127.0.0.1:PORT");
+        return base::invalid_argument(base::verbatim("metrics: \"" + listen + "\" is no address; write 127.0.0.1:PORT"));
     if (place.host != "127.0.0.1" && place.host != "localhost" && place.host != "[::1]")
-        return base::invalid_argument("metrics: only loopback is served (127.0.0.1, localhost or [::1]), not " + place.host);
+        return base::invalid_argument(
+            base::verbatim("metrics: only loopback is served (127.0.0.1, localhost or [::1]), not " + place.host));
     if (place.host == "[::1]") place.host = "::1";
     return place;
 }
@@ -80,7 +82,7 @@ base::Result<std::unique_ptr<MetricsServer>> MetricsServer::start(const std::str
     int port = place->port;
     const bool bound =
         port == 0 ? (port = server.bind_to_any_port(place->host.c_str())) > 0 : server.bind_to_port(place->host.c_str(), port);
-    if (!bound) return base::failed_precondition("metrics: " + listen + " cannot be listened on; it may be in use");
+    if (!bound) return base::failed_precondition(base::verbatim("metrics: " + listen + " cannot be listened on; it may be in use"));
     made->m_parts->address = listen.substr(0, listen.rfind(':') + 1) + std::to_string(port);
     made->m_parts->thread = std::thread([&server] { server.listen_after_bind(); });
     while (!server.is_running()) std::this_thread::yield();  // an earlier stop() would have no effect

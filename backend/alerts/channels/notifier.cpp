@@ -54,11 +54,11 @@ base::Result<> Notifier::send(rules::ChannelKind channel, const Message& message
             return notify_desktop(message);
         case rules::ChannelKind::webhook:
             if (settings.webhook.empty())
-                return base::failed_precondition("webhook: no address is set; `indoubtctl channel set --webhook` sets one");
+                return base::failed_precondition(msg("webhook: no address is set; `indoubtctl channel set --webhook` sets one"));
             return post(settings.webhook, message, m_stopping);
         case rules::ChannelKind::mail:
             if (settings.mail.empty())
-                return base::failed_precondition("mail: no address is set; `indoubtctl channel set --mail` sets some");
+                return base::failed_precondition(msg("mail: no address is set; `indoubtctl channel set --mail` sets some"));
             return mail(settings.mail, message, m_stopping);
     }
     return base::Ok{};
@@ -72,26 +72,26 @@ base::Result<Text> Notifier::test(rules::ChannelKind channel, const Message& mes
     }
     if (settings.off && channel != rules::ChannelKind::window)
         return base::failed_precondition(
-            "this cluster is a restored copy, and its alerts stay in the windows; `indoubtctl channel set --enable` lets them out");
+            msg("this cluster is a restored copy, and its alerts stay in the windows; `indoubtctl channel set --enable` lets them out"));
     if (auto sent = send(channel, message, settings); !sent) return sent.error();
     switch (channel) {
         case rules::ChannelKind::window:
-            return std::string("it stands in every window now, and in `indoubtctl alerts`, for some seconds");
+            return msg("it stands in every window now, and in `indoubtctl alerts`, for some seconds");
         case rules::ChannelKind::desktop:
-            return std::string("the desktop has shown it");
+            return msg("the desktop has shown it");
         case rules::ChannelKind::webhook:
-            return std::string("the server at the webhook's address has taken it");
+            return msg("the server at the webhook's address has taken it");
         case rules::ChannelKind::mail:
-            return std::string("this system's mail program has taken it; whether it arrives shows the mailbox");
+            return msg("this system's mail program has taken it; whether it arrives shows the mailbox");
     }
-    return std::string();
+    return Text();
 }
 
 Text Notifier::trouble() const {
     std::lock_guard lock(m_mutex);
-    std::string all;
+    Text all;
     for (const auto& [channel, text] : m_trouble)
-        if (!text.empty()) all += (all.empty() ? "" : ". ") + text;
+        if (!text.empty()) all = all.empty() ? text : msg("%1. %2", all, text);
     return all;
 }
 
@@ -115,7 +115,7 @@ void Notifier::send_due(rules::ChannelKind channel) {
 
 void Notifier::tried(rules::ChannelKind channel, const Job& job, const base::Result<>& sent, bool settings_changed) {
     const std::string& rule = job.message.alert.rule;
-    m_trouble[channel] = sent ? std::string() : "\"" + rule + "\" did not reach anybody. " + sent.error().message;
+    m_trouble[channel] = sent ? Text() : msg("\"%1\" did not reach anybody. %2", rule, sent.error().message);
     Jobs& jobs = m_waiting[channel];
     const auto known = jobs.find(rule);
     const bool newest = known != jobs.end() && known->second.number == job.number;  // false if a newer message has replaced it

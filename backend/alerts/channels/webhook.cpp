@@ -5,6 +5,7 @@
 #include <mutex>
 
 #include "alerts/channels/send.h"
+#include "base/text.h"
 
 namespace indoubt::channels {
 
@@ -34,7 +35,7 @@ base::Result<> post(const std::string& address, const Message& message, const st
     static std::once_flag once;
     std::call_once(once, [] { curl_global_init(CURL_GLOBAL_DEFAULT); });
     const std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl(curl_easy_init(), &curl_easy_cleanup);
-    if (!curl) return base::Error{base::ErrorCode::internal, "webhook: the library for HTTP does not start"};
+    if (!curl) return base::Error{base::ErrorCode::internal, msg("webhook: the library for HTTP does not start")};
     const std::string json = as_json(message);
     const std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers(curl_slist_append(nullptr, "Content-Type: application/json"),
                                                                               &curl_slist_free_all);
@@ -53,13 +54,12 @@ base::Result<> post(const std::string& address, const Message& message, const st
     set(CURLOPT_XFERINFOFUNCTION, &ask_stop);
     set(CURLOPT_XFERINFODATA, const_cast<std::atomic<bool>*>(&stop));
     const CURLcode done = curl_easy_perform(curl.get());
-    if (done == CURLE_ABORTED_BY_CALLBACK) return base::unavailable("webhook: the cluster is stopping");
+    if (done == CURLE_ABORTED_BY_CALLBACK) return base::unavailable(msg("webhook: the cluster is stopping"));
     if (done != CURLE_OK)
-        return base::unavailable("webhook: " + std::string(curl_easy_strerror(done)));  // without the address: it may hold a secret
+        return base::unavailable(msg("webhook: %1", curl_easy_strerror(done)));  // without the address: it may hold a secret
     long status = 0;
     curl_easy_getinfo(curl.get(), CURLINFO_RESPONSE_CODE, &status);
-    if (status < 200 || status > 299)
-        return base::unavailable("webhook: the server answered " + std::to_string(status) + ", which is no success");
+    if (status < 200 || status > 299) return base::unavailable(msg("webhook: the server answered %1, which is no success", status));
     return base::Ok{};
 }
 

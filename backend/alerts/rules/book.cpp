@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/reason_code.h"
+#include "base/text.h"
 
 namespace indoubt::rules {
 
@@ -14,7 +15,7 @@ namespace {
 using Json = nlohmann::ordered_json;
 constexpr const char* off_key = "ways_off";
 
-base::Error damaged(const std::string& why) { return base::data_loss(std::string(book_file) + " cannot be read: " + why); }
+base::Error damaged(const Text& why) { return base::data_loss(msg("%1 cannot be read: %2", book_file, why)); }
 
 Json to_json(const Rule& rule) {
     Json notify_via = Json::array();
@@ -36,16 +37,16 @@ Rule rule_of(const Json& json) {
 base::Result<Book> book_of(const Json& json) {
     const int format = json.at("format").get<int>();
     if (format > book_format)
-        return base::failed_precondition(std::string(book_file) + " was written by a newer version of Indoubt (format " +
-                                             std::to_string(format) + "; this one reads " + std::to_string(book_format) +
-                                             "); start that version",
-                                         base::ReasonCode::data_too_new);
+        return base::failed_precondition(
+            msg("%1 was written by a newer version of Indoubt (format %2; this one reads %3); start that version", book_file, format,
+                book_format),
+            base::ReasonCode::data_too_new);
     Book book;
     for (const auto& one : json.at("rules")) {
         for (const auto& name : one.value("ring", Json::array()))
             if (auto channel = channel_of(name.get<std::string>()); !channel) return damaged(channel.error().message);
         auto rule = valid(rule_of(one));
-        if (!rule) return damaged("rule \"" + one.at("name").get<std::string>() + "\": " + rule.error().message);
+        if (!rule) return damaged(msg("rule \"%1\": %2", one.at("name").get<std::string>(), rule.error().message));
         if (auto kept = set(book, std::move(rule).value()); !kept) return kept.error();
     }
     book.channels.webhook = json.value("webhook", std::string());
@@ -78,7 +79,7 @@ base::Result<Book> read_book(std::string_view text) {
     try {
         return book_of(Json::parse(text));
     } catch (const Json::exception& error) {  // its library knows no other way to say so
-        return damaged(error.what());
+        return damaged(base::verbatim(error.what()));
     }
 }
 
@@ -90,8 +91,7 @@ base::Result<> set(Book& book, Rule rule) {
         return base::Ok{};
     }
     if (book.rules.size() >= rules_max)
-        return base::Error{base::ErrorCode::resource_exhausted,
-                           "there are " + std::to_string(rules_max) + " rules already; remove one first"};
+        return base::Error{base::ErrorCode::resource_exhausted, msg("there are %1 rules already; remove one first", rules_max)};
     book.rules.insert(place, std::move(rule));
     return base::Ok{};
 }

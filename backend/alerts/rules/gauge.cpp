@@ -180,36 +180,34 @@ std::uint64_t Gauge::excess() const {
 }
 
 Text Gauge::reading() const {
-    const std::string span = base::exact_duration_text(m_rule.within_s * ns_of_second), payments = count_text(m_span.payments),
-                      share = share_text(m_span.hits, m_span.payments);
+    const Text span = base::exact_duration_text(m_rule.within_s * ns_of_second);
+    const std::string payments = count_text(m_span.payments), share = share_text(m_span.hits, m_span.payments);
     const bool none = m_span.payments == 0;
     switch (m_limit.measure) {
         case Measure::refused:
-            if (none) return "no payment ended within " + span;
-            return m_span.away == 0 ? share + " % of " + payments + " payments were refused within " + span
-                                    : share + " % of " + payments + " payments were refused within " + span + ", " +
-                                          count_text(m_span.away) + " of them before they began";
-        case Measure::took: {
-            const std::string limit = more_than_text(m_limit);
-            return none ? "nothing was paid within " + span
-                        : share + " % of " + payments + " payments took longer than " + limit + " within " + span;
-        }
+            if (none) return msg("no payment ended within %1", span);
+            return m_span.away == 0 ? msg("%1 % of %2 payments were refused within %3", share, payments, span)
+                                    : msg("%1 % of %2 payments were refused within %3, %4 of them before they began", share, payments, span,
+                                          count_text(m_span.away));
+        case Measure::took:
+            if (none) return msg("nothing was paid within %1", span);
+            return msg("%1 % of %2 payments took longer than %3 within %4", share, payments, more_than_text(m_limit), span);
         case Measure::age: {
-            if (m_open.empty()) return "no payment is open";
-            const std::string age = base::duration_text((m_judged + 1 - m_open.begin()->first / ns_of_second) * ns_of_second);
-            return "the oldest open payment began " + age + " ago";
+            if (m_open.empty()) return msg("no payment is open");
+            const Text age = base::duration_text((m_judged + 1 - m_open.begin()->first / ns_of_second) * ns_of_second);
+            return msg("the oldest open payment began %1 ago", age);
         }
         case Measure::amount:
-            return base::text({m_span.money.minor(), m_limit.currency}, true) + " in " + payments + " payments within " + span;
+            return msg("%1 in %2 payments within %3", base::text({m_span.money.minor(), m_limit.currency}, true), payments, span);
         case Measure::count:
-            return payments + " payments ended within " + span;
+            return msg("%1 payments ended within %2", payments, span);
     }
     return {};
 }
 
 // This text stands in the log and beside the alert for as long as it rings. An age would be wrong a second later.
 Text Gauge::firing_reason() const {
-    return m_limit.measure == Measure::age ? "a payment is open for longer than " + more_than_text(m_limit) : reading();
+    return m_limit.measure == Measure::age ? msg("a payment is open for longer than %1", more_than_text(m_limit)) : reading();
 }
 
 void Gauge::judge(std::int64_t now, const Tell& tell) {

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/text.h"
+
 namespace indoubt::rules {
 
 namespace {
@@ -15,9 +17,9 @@ bool stands_for(const Rule& kept, const Rule& offered) {
 }  // namespace
 
 std::vector<Rule> suggested() {
-    return {{"Many refusals", {}, "refused>20%", 300, {}},
-            {"Open for long", {}, "age>2m", 300, {}},  // in doubt, not delivered or waiting: somebody has to look
-            {"Slow payments", {}, "took>2s", 300, {}}};
+    return {{translatable("Many refusals"), {}, "refused>20%", 300, {}},
+            {translatable("Open for long"), {}, "age>2m", 300, {}},  // in doubt, not delivered or waiting: somebody has to look
+            {translatable("Slow payments"), {}, "took>2s", 300, {}}};
 }
 
 std::vector<Rule> suggested_beside(const std::vector<Rule>& kept) {

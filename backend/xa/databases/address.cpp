@@ -12,6 +12,7 @@
 #include <string_view>
 
 #include "base/bounded_read.h"
+#include "base/text.h"
 
 namespace indoubt::databases {
 
@@ -19,9 +20,11 @@ namespace {
 
 using base::invalid_argument;
 
-constexpr const char* no_password =
-    "it holds a password, which would be written into a file: leave it out. PostgreSQL reads it from ~/.pgpass, MariaDB from ~/.my.cnf, or "
-    "you are asked for it";
+base::Error no_password() {
+    return invalid_argument(
+        msg("it holds a password, which would be written into a file: leave it out. PostgreSQL reads it from ~/.pgpass, MariaDB from "
+            "~/.my.cnf, or you are asked for it"));
+}
 
 // A part of the URI with its escapes read; empty: it has none.
 std::string part(CURLU* url, CURLUPart which) {
@@ -41,9 +44,11 @@ std::string escaped(const std::string& text) {
 }
 
 // A password with a "/" ends the server's name for whoever reads the URI, and what follows, up to the "@", stands where nobody expects it.
-constexpr const char* cut_password =
-    "an @ stands behind the server's name, as it does if a password holds a / or a #. Leave the password out; an @ that "
-    "belongs to a name is written as an escape";
+base::Error cut_password() {
+    return invalid_argument(
+        msg("an @ stands behind the server's name, as it does if a password holds a / or a #. Leave the password out; an @ that belongs to "
+            "a name is written as an escape"));
+}
 
 std::string_view behind_server(std::string_view uri, const char* ends) {
     const std::size_t begins = uri.find("://");
@@ -64,22 +69,22 @@ base::Error unread(const std::string& uri) {
         const PQconninfoOption* option = known.get();
         while (option->keyword && option->keyword != name) ++option;
         if (!option->keyword && name.find('%') == std::string_view::npos)
-            return invalid_argument("it says " + std::string(name) + ", and PostgreSQL knows no such parameter");
+            return invalid_argument(msg("it says %1, and PostgreSQL knows no such parameter", name));
     }
     return invalid_argument(
-        "it is no URI such as postgresql://USER@HOST:5432/DATABASE, with an escape for each @, / and percent sign of a name");
+        msg("it is no URI such as postgresql://USER@HOST:5432/DATABASE, with an escape for each @, / and percent sign of a name"));
 }
 
 Result<> check_postgres(const std::string& uri) {
     const std::string_view behind = behind_server(uri, "/");
-    if (behind.substr(0, behind.find('?')).find('@') != std::string_view::npos) return invalid_argument(cut_password);
+    if (behind.substr(0, behind.find('?')).find('@') != std::string_view::npos) return cut_password();
     const Options options(PQconninfoParse(uri.c_str(), nullptr), PQconninfoFree);
     if (!options) return unread(uri);
     for (const PQconninfoOption* option = options.get(); option->keyword; ++option) {
         const std::string_view name = option->keyword, value = option->val ? option->val : "";
-        if ((name == "password" || name == "sslpassword") && !value.empty()) return invalid_argument(no_password);
+        if ((name == "password" || name == "sslpassword") && !value.empty()) return no_password();
         if (name == "port" && value.find_first_not_of("0123456789,") != std::string_view::npos)
-            return invalid_argument("its port is no number");
+            return invalid_argument(msg("its port is no number"));
     }
     return base::Ok{};
 }
@@ -95,12 +100,12 @@ std::string unescaped(std::string_view text) {
 }
 
 Result<MariadbAddress> mariadb_address(const std::string& uri) {
-    if (behind_server(uri, "/?#").find('@') != std::string_view::npos) return invalid_argument(cut_password);
+    if (behind_server(uri, "/?#").find('@') != std::string_view::npos) return cut_password();
     const std::unique_ptr<CURLU, void (*)(CURLU*)> url(curl_url(), curl_url_cleanup);
     constexpr unsigned flags = CURLU_NON_SUPPORT_SCHEME | CURLU_NO_AUTHORITY;
     if (!url || curl_url_set(url.get(), CURLUPART_URL, uri.c_str(), flags) != CURLUE_OK)
-        return invalid_argument("it is no URI such as mariadb://USER@HOST:3306/DATABASE");
-    if (!part(url.get(), CURLUPART_PASSWORD).empty()) return invalid_argument(no_password);
+        return invalid_argument(msg("it is no URI such as mariadb://USER@HOST:3306/DATABASE"));
+    if (!part(url.get(), CURLUPART_PASSWORD).empty()) return no_password();
     MariadbAddress address;
     address.user = part(url.get(), CURLUPART_USER);
     address.host = part(url.get(), CURLUPART_HOST);
@@ -119,15 +124,15 @@ Result<MariadbAddress> mariadb_address(const std::string& uri) {
         if (name == "socket")
             address.socket = value;
         else if (name == "defaults-file" && value.empty())
-            return invalid_argument("it names no option file");
+            return invalid_argument(msg("it names no option file"));
         else if (name == "defaults-file")
             address.option_file = value;
         else if (name == "group")
             address.group = value;
         else if (name == "password")
-            return invalid_argument(no_password);
+            return no_password();
         else
-            return invalid_argument("it says " + name + ", and Indoubt knows socket, defaults-file and group there");
+            return invalid_argument(msg("it says %1, and Indoubt knows socket, defaults-file and group there", name));
     }
     return address;
 }
@@ -174,7 +179,7 @@ Result<Engine> check(const std::string& uri) {
         if (const auto good = mariadb_address(uri); !good) return good.error();
         return Engine::mariadb;
     }
-    return invalid_argument("it begins with neither postgresql:// nor mariadb://");
+    return invalid_argument(msg("it begins with neither postgresql:// nor mariadb://"));
 }
 
 }  // namespace indoubt::databases

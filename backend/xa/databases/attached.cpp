@@ -8,6 +8,7 @@
 
 #include "base/bounded_read.h"
 #include "base/ids.h"
+#include "base/text.h"
 #include "net/security/files.h"
 #include "xa/databases/drill_directory.h"
 
@@ -23,14 +24,14 @@ constexpr std::array<std::string_view, 4> environments{"sandbox", "drill", "test
 Result<> valid(const AttachedServer& server) {
     // The name stands for the server wherever nodes are listed.
     if (const auto name = base::NodeId::parse(server.name); !name)
-        return base::invalid_argument("a server's name has 1 to 8 letters, digits and '-', got \"" + server.name + "\"");
+        return base::invalid_argument(msg("a server's name has 1 to 8 letters, digits and '-', got \"%1\"", server.name));
     if (is_node_name(server.name) || server.name == "INDOUBT")
-        return base::invalid_argument("\"" + server.name + "\" stands for a transaction manager here: call the server something else");
+        return base::invalid_argument(msg("\"%1\" stands for a transaction manager here: call the server something else", server.name));
     // Not the address itself: it may hold a password.
     if (const auto uri = check(server.uri); !uri)
-        return base::invalid_argument("the address of " + server.name + ": " + uri.error().message);
+        return base::invalid_argument(msg("the address of %1: %2", server.name, uri.error().message));
     if (std::find(environments.begin(), environments.end(), server.environment) == environments.end())
-        return base::invalid_argument("an environment is sandbox, drill, test or production, got \"" + server.environment + "\"");
+        return base::invalid_argument(msg("an environment is sandbox, drill, test or production, got \"%1\"", server.environment));
     return base::Ok{};
 }
 
@@ -53,11 +54,9 @@ Result<Attached> Attached::read(const files::path& file) {
     const auto text = base::read_file(file.string(), list_bytes_max);
     if (!text) return base::unavailable(text.error().message);
     const Json document = Json::parse(*text, nullptr, false);
-    const auto damaged = [&](const std::string& why) {
-        return base::data_loss(file.string() + " is damaged: " + why + ". Mend or remove it");
-    };
+    const auto damaged = [&](const Text& why) { return base::data_loss(msg("%1 is damaged: %2. Mend or remove it", file.string(), why)); };
     if (!document.is_object() || !document.contains("databases") || !document["databases"].is_array())
-        return damaged("it holds no list of databases");
+        return damaged(msg("it holds no list of databases"));
     for (const Json& entry : document["databases"]) {
         const auto word = [&](const char* key, const std::string& otherwise) {
             return entry.is_object() && entry.contains(key) && entry[key].is_string() ? entry[key].get<std::string>() : otherwise;
@@ -79,14 +78,14 @@ Result<> Attached::add(const AttachedServer& server) {
     const auto place =
         std::lower_bound(m_servers.begin(), m_servers.end(), server, [](const auto& a, const auto& b) { return a.name < b.name; });
     if (place != m_servers.end() && place->name == server.name)
-        return base::Error{base::ErrorCode::already_exists, "a server called " + server.name + " is attached already: " + place->uri};
+        return base::Error{base::ErrorCode::already_exists, msg("a server called %1 is attached already: %2", server.name, place->uri)};
     m_servers.insert(place, server);
     return base::Ok{};
 }
 
 Result<> Attached::remove(const std::string& name) {
     const auto gone = std::erase_if(m_servers, [&](const AttachedServer& server) { return server.name == name; });
-    if (gone == 0) return base::not_found("no server called " + name + " is attached");
+    if (gone == 0) return base::not_found(msg("no server called %1 is attached", name));
     return base::Ok{};
 }
 
@@ -95,14 +94,14 @@ void Attached::add_decisions(const std::string& directory) {
 }
 
 Result<> Attached::remove_decisions(const std::string& directory) {
-    if (std::erase(m_decisions, directory) == 0) return base::not_found("no decisions are read in " + directory);
+    if (std::erase(m_decisions, directory) == 0) return base::not_found(msg("no decisions are read in %1", directory));
     return base::Ok{};
 }
 
 Result<> Attached::write() const {
     std::error_code error;
     files::create_directories(m_file.parent_path(), error);
-    if (error) return base::unavailable(m_file.parent_path().string() + ": " + error.message());
+    if (error) return base::unavailable(msg("%1: %2", m_file.parent_path().string(), error.message()));
     Json list = Json::array();
     for (const AttachedServer& server : m_servers)
         list.push_back({{"name", server.name}, {"uri", server.uri}, {"environment", server.environment}});

@@ -3,6 +3,8 @@
 
 #include <future>
 
+#include "base/text.h"
+
 namespace indoubt::databases {
 
 Candidate try_out(const AttachedServer& server, const std::vector<AttachedServer>& attached, const Password& password) {
@@ -16,7 +18,7 @@ Candidate try_out(const AttachedServer& server, const std::vector<AttachedServer
     candidate.remarks = about.warnings;
     if (candidate.asked.look->replica)
         candidate.remarks.emplace_back(
-            "it is a replica: what is prepared belongs to its primary, and is settled there. Attach that one, too");
+            msg("it is a replica: what is prepared belongs to its primary, and is settled there. Attach that one, too"));
     return candidate;
 }
 

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "base/bounded_read.h"
+#include "base/text.h"
 #include "xa/databases/address.h"
 #include "xa/databases/typed_passwords.h"
 
@@ -50,7 +51,7 @@ void MariadbConnection::End::operator()(st_mysql* connection) const { mysql_clos
 
 base::Error MariadbConnection::error() {
     m_error = mysql_errno(m_connection.get());
-    return {code_of(m_error), mysql_error(m_connection.get())};
+    return {code_of(m_error), base::verbatim(mysql_error(m_connection.get()))};
 }
 
 Result<MariadbConnection> MariadbConnection::open(const Opening& opening, std::string& password) {
@@ -65,7 +66,7 @@ Result<MariadbConnection> MariadbConnection::open(const Opening& opening, std::s
     const auto attempt = [&](const std::string& known, TypedPasswords::Try& last) -> Result<MariadbConnection> {
         MariadbConnection connection(mysql_init(nullptr));
         st_mysql* const raw = connection.m_connection.get();
-        if (!raw) return Error{ErrorCode::resource_exhausted, "there is no memory for a connection"};
+        if (!raw) return Error{ErrorCode::resource_exhausted, msg("there is no memory for a connection")};
         for (const auto option : {MYSQL_OPT_CONNECT_TIMEOUT, MYSQL_OPT_READ_TIMEOUT, MYSQL_OPT_WRITE_TIMEOUT})
             mysql_options(raw, option, &seconds);
         if (!address->option_file.empty()) mysql_options(raw, MYSQL_READ_DEFAULT_FILE, address->option_file.c_str());
@@ -76,7 +77,7 @@ Result<MariadbConnection> MariadbConnection::open(const Opening& opening, std::s
                                address->port, or_null(address->socket), CLIENT_MULTI_RESULTS))
             return connection;
         const Error error = connection.error();
-        last = {whose(*address), error.message.find("(using password: NO)") == std::string::npos};
+        last = {whose(*address), error.message.english().find("(using password: NO)") == std::string::npos};
         return error;
     };
     return TypedPasswords::here().connect<MariadbConnection>(opening, password, attempt);

@@ -69,7 +69,7 @@ Result<std::unique_ptr<Server>> MariadbServer::open(const Opening& opening) {
     if (const auto connected = server->connect(); !connected) return connected.error();
     const std::string version = server->m_connection->version();
     if (version.find("MariaDB") == std::string::npos)
-        return base::failed_precondition("it is MySQL " + version + "; Indoubt can look at PostgreSQL and MariaDB");
+        return base::failed_precondition(msg("it is MySQL %1; Indoubt can look at PostgreSQL and MariaDB", version));
     server->m_about = {Engine::mariadb, version.substr(0, version.find('-')), {}, {}};
     server->read_about();
     if (const auto rights = server->detached(); !rights && rights.error().code == ErrorCode::permission_denied)
@@ -87,10 +87,11 @@ void MariadbServer::read_about() {
     m_account = "'" + account.substr(0, host) + "'@'" + (host == std::string::npos ? "%" : account.substr(host + 1)) + "'";
 }
 
-std::string MariadbServer::needs_process() const {
-    return "the right to see other connections is missing, and without it nobody can tell whether the server does what it says: GRANT "
-           "PROCESS ON *.* TO " +
-           m_account;
+Text MariadbServer::needs_process() const {
+    return msg(
+        "the right to see other connections is missing, and without it nobody can tell whether the server does what it says: GRANT PROCESS "
+        "ON *.* TO %1",
+        m_account);
 }
 
 Result<> MariadbServer::connect() {
@@ -122,7 +123,7 @@ Result<std::vector<Rows>> MariadbServer::ask_look() {
         return ask_look();
     }
     if (!answers && answers.error().code == ErrorCode::unavailable) m_connection.reset();
-    if (answers && answers->size() != 2) return base::failed_precondition("the server answers in a way that is not known");
+    if (answers && answers->size() != 2) return base::failed_precondition(msg("the server answers in a way that is not known"));
     return answers;
 }
 
@@ -154,11 +155,9 @@ Result<bool> MariadbServer::replica() {
     rows = ask("SELECT @@gtid_slave_pos");
     if (!rows) return rows.error();
     if (rows->empty() || text(rows->front(), 0).empty()) return false;
-    return Error{
-        ErrorCode::permission_denied,
-        "this server has been a replica, and nobody without the right to ask can tell whether it still is one: GRANT REPLICA MONITOR "
-        "ON *.* TO " +
-            m_account};
+    return Error{ErrorCode::permission_denied, msg("this server has been a replica, and nobody without the right to ask can tell whether "
+                                                   "it still is one: GRANT REPLICA MONITOR ON *.* TO %1",
+                                                   m_account)};
 }
 
 Result<Rows> MariadbServer::ask_innodb(const std::string& query) {
@@ -183,7 +182,7 @@ Result<Held> MariadbServer::held(const Branch&) {
     if (!detached_ones) {
         if (detached_ones.error().code != ErrorCode::permission_denied) return detached_ones.error();
         held.known = false;
-        held.missing.push_back("GRANT PROCESS ON *.* TO " + m_account + " would show who waits for prepared branches");
+        held.missing.push_back(msg("GRANT PROCESS ON *.* TO %1 would show who waits for prepared branches", m_account));
         return held;
     }
     // An application that hangs between its two phases still has its connection, and everybody waits for that one.
@@ -208,7 +207,7 @@ Result<Held> MariadbServer::held(const Branch&) {
     }
     for (const std::string& table : tables) held.tables.push_back({table, {}, {}});
     if (detached_ones->size() + attached_ones->size() > 1)
-        held.missing.emplace_back("MariaDB does not tell which branch has locked what: this is so for all that are prepared there");
+        held.missing.emplace_back(msg("MariaDB does not tell which branch has locked what: this is so for all that are prepared there"));
     const auto sessions =
         ask("SELECT user, substring_index(host, ':', 1), count(*) FROM information_schema.processlist WHERE id <> connection_id() AND user"
             " NOT IN ('system user', 'event_scheduler', 'unauthenticated user') GROUP BY 1, 2 ORDER BY 3 DESC, 1 LIMIT 5");
@@ -222,7 +221,7 @@ std::string MariadbServer::command(const Branch& branch, Resolution resolution) 
 }
 
 Settled MariadbServer::ended(const Branch&) {
-    return {Settled::End::before, {}, "it is no longer prepared, and MariaDB does not remember how it ended"};
+    return {Settled::End::before, {}, msg("it is no longer prepared, and MariaDB does not remember how it ended")};
 }
 
 Result<std::set<std::string>> MariadbServer::holders() {
@@ -233,9 +232,9 @@ Result<std::set<std::string>> MariadbServer::holders() {
 
 // An idle connection that still has a prepared branch, in words; empty: none. One that had it for a moment only is an application's between
 // its two phases.
-Result<std::string> MariadbServer::holding_connection() {
+Result<Text> MariadbServer::holding_connection() {
     const auto first = holders();
-    if (!first || first->empty()) return first ? Result<std::string>(std::string()) : first.error();
+    if (!first || first->empty()) return first ? Result<Text>(Text()) : first.error();
     std::this_thread::sleep_for(between_phases);
     const auto second = holders();
     if (!second) return second.error();
@@ -244,23 +243,23 @@ Result<std::string> MariadbServer::holding_connection() {
         const auto idle = ask("SELECT user, host FROM information_schema.processlist WHERE command = 'Sleep' AND id = " + id);
         if (!idle) return idle.error();
         if (!idle->empty())
-            return "connection " + id + " (" + text(idle->front(), 0) + " at " + text(idle->front(), 1) +
-                   ") is still open and holds a prepared branch, perhaps this one: its application may settle it itself. If that has given "
-                   "up, "
-                   "end the connection: KILL " +
-                   id + ". The branch stays prepared";
+            return msg(
+                "connection %1 (%2 at %3) is still open and holds a prepared branch, perhaps this one: its application may settle it "
+                "itself. If that has given up, end the connection: KILL %1. The branch stays prepared",
+                id, text(idle->front(), 0), text(idle->front(), 1));
     }
-    return std::string();
+    return Text();
 }
 
 Result<MariadbServer::Before> MariadbServer::look_before(const Branch& branch) {
-    if (!xa_of_sql(branch.listed)) return base::failed_precondition("its id cannot be read: " + branch.listed);
+    if (!xa_of_sql(branch.listed)) return base::failed_precondition(msg("its id cannot be read: %1", branch.listed));
     m_connection.reset();  // a failover may have put another server behind an old connection
     const std::string listed_by = m_about.identity;
     const auto is_replica = replica();
     if (!is_replica) return is_replica.error();
-    if (m_about.identity != listed_by) return base::failed_precondition("another server answers at this address now");
-    if (*is_replica) return base::failed_precondition("this server is a replica: settle the branch at its primary, or replication stops");
+    if (m_about.identity != listed_by) return base::failed_precondition(msg("another server answers at this address now"));
+    if (*is_replica)
+        return base::failed_precondition(msg("this server is a replica: settle the branch at its primary, or replication stops"));
     const auto recovered = ask("XA RECOVER FORMAT='SQL'");
     if (!recovered) return recovered.error();
     if (!lists(*recovered, branch)) return Before{.gone = true};
@@ -297,10 +296,10 @@ Settled MariadbServer::settle(const Branch& branch, Resolution resolution) {
     const bool fresh =
         known && known->branch == branch.listed && m_connection && std::chrono::steady_clock::now() - known->at < before_lasts;
     const auto before = fresh ? Result<Before>(*known) : look_before(branch);
-    if (!before || !id) return {End::refused, {}, before ? std::string() : before.error().message};
-    if (before->gone) return {End::before, {}, "it is no longer prepared, and MariaDB does not remember how it ended"};
+    if (!before || !id) return {End::refused, {}, before ? Text() : before.error().message};
+    if (before->gone) return ended(branch);
     const auto session = ask("SELECT connection_id()");
-    if (!session || session->empty()) return {End::refused, {}, "the connection was lost before anything was sent"};
+    if (!session || session->empty()) return {End::refused, {}, msg("the connection was lost before anything was sent")};
 
     const auto answer = m_connection->ask("XA " + std::string(word(resolution)) + " " + sql_of(*id));
     const unsigned error = m_connection->error_number();
@@ -309,12 +308,12 @@ Settled MariadbServer::settle(const Branch& branch, Resolution resolution) {
         m_connection.reset();
         return read_back(branch, answer.error().message, text(session->front(), 0));
     }
-    if (error == ER_XA_RBROLLBACK) return {End::done, resolution, "it had changed nothing, and the server has dropped it"};
+    if (error == ER_XA_RBROLLBACK) return {End::done, resolution, msg("it had changed nothing, and the server has dropped it")};
     if (error != ER_XAER_NOTA) return {End::refused, {}, answer.error().message};
     // The same answer for an id that is gone, and for one whose connection is still open.
     const auto now = ask("XA RECOVER FORMAT='SQL'");
-    if (now && !lists(*now, branch)) return {End::before, {}, "somebody else has settled it, and MariaDB does not remember how"};
-    return {End::refused, {}, "the connection that prepared it is still open: its application may settle it itself"};
+    if (now && !lists(*now, branch)) return {End::before, {}, msg("somebody else has settled it, and MariaDB does not remember how")};
+    return {End::refused, {}, msg("the connection that prepared it is still open: its application may settle it itself")};
 }
 
 // The server has said OK. It has done something only if a transaction has ended; and that may have been another one, which somebody settled
@@ -328,8 +327,8 @@ Settled MariadbServer::after(const Branch& branch, Resolution resolution, const 
         if (!recovered)
             return {End::unknown,
                     {},
-                    "the server said OK, but could not be asked whether its transaction has ended: " + recovered.error().message};
-        if (lists(*recovered, branch)) return {End::refused, {}, "the server said OK, but it is still prepared"};
+                    msg("the server said OK, but could not be asked whether its transaction has ended: %1", recovered.error().message)};
+        if (lists(*recovered, branch)) return {End::refused, {}, msg("the server said OK, but it is still prepared")};
         const std::size_t ended = count_gone(before.detached, *now), left = count_gone(before.listed, ids_of(*recovered));
         if (ended == 0) break;
         // Of those that still had their connection, some have been settled by it, and some have only lost it.
@@ -337,18 +336,17 @@ Settled MariadbServer::after(const Branch& branch, Resolution resolution, const 
         const std::size_t by_holders = holding ? count_gone(before.holders, *holding) : 0,
                           detached_since = count_gone(*now, before.detached);
         if (left <= ended + by_holders - std::min(by_holders, detached_since))
-            return once_on_disk({End::done, resolution, "the server said OK, and its transaction has ended"});
+            return once_on_disk({End::done, resolution, msg("the server said OK, and its transaction has ended")});
         if (look == looks)
             return {End::unknown,
                     {},
-                    "the server said OK, but fewer transactions have ended there than branches have gone: this one may be prepared again "
-                    "after the server's next restart"};
+                    msg("the server said OK, but fewer transactions have ended there than branches have gone: this one may be prepared "
+                        "again after the server's next restart")};
     }
-    return {
-        End::hidden,
-        {},
-        "the server said OK and did nothing: its locks stay, and it will be prepared again after the server's next restart. The connection "
-        "that prepared it was reset; end that connection, or restart the server, and settle it then"};
+    return {End::hidden,
+            {},
+            msg("the server said OK and did nothing: its locks stay, and it will be prepared again after the server's next restart. The "
+                "connection that prepared it was reset; end that connection, or restart the server, and settle it then")};
 }
 
 // InnoDB says OK to a rollback, and under some settings to a commit, before its log is on disk: a crash would prepare the branch again. The
@@ -359,7 +357,8 @@ Settled MariadbServer::once_on_disk(Settled settled) {
         if (!rows) return rows.error();
         return rows->empty() ? std::nullopt : std::optional(number<std::uint64_t>(rows->front(), 1));
     };
-    const Settled lost{Settled::End::unknown, {}, "the server said OK and was lost before that was on its disk: it may be prepared again"};
+    const Settled lost{
+        Settled::End::unknown, {}, msg("the server said OK and was lost before that was on its disk: it may be prepared again")};
     const auto made = place("Innodb_lsn_current");
     if (!made) return lost;
     if (m_may_flush) {
@@ -375,25 +374,26 @@ Settled MariadbServer::once_on_disk(Settled settled) {
         sure = sure || *written;
         if (!*written || **written >= **made) break;
         if (std::chrono::steady_clock::now() > until)
-            return {Settled::End::unknown, {}, "the server said OK, but does not write its log: after a crash it would be prepared again"};
+            return {
+                Settled::End::unknown, {}, msg("the server said OK, but does not write its log: after a crash it would be prepared again")};
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
     }
     if (!sure) std::this_thread::sleep_for(log_is_written);
     return settled;
 }
 
-Settled MariadbServer::read_back(const Branch& branch, const std::string& lost, const std::string& session) {
+Settled MariadbServer::read_back(const Branch& branch, const Text& lost, const std::string& session) {
     using End = Settled::End;
     const auto recovered = ask("XA RECOVER FORMAT='SQL'");
-    if (!recovered) return {End::unknown, {}, "the answer was lost (" + lost + "), and the server could not be asked again"};
+    if (!recovered) return {End::unknown, {}, msg("the answer was lost (%1), and the server could not be asked again", lost)};
     if (!lists(*recovered, branch))
         return {
             End::unknown,
             {},
-            "the answer was lost (" + lost + "). It is no longer prepared, and MariaDB does not remember how it ended: look at its data"};
+            msg("the answer was lost (%1). It is no longer prepared, and MariaDB does not remember how it ended: look at its data", lost)};
     const auto running = ask("SELECT 1 FROM information_schema.processlist WHERE id = " + session);
-    if (running && running->empty()) return {End::refused, {}, "it is still prepared: " + lost};
-    return {End::unknown, {}, "the answer was lost (" + lost + "), and the server may still be at it"};
+    if (running && running->empty()) return {End::refused, {}, msg("it is still prepared: %1", lost)};
+    return {End::unknown, {}, msg("the answer was lost (%1), and the server may still be at it", lost)};
 }
 
 }  // namespace indoubt::databases

@@ -34,13 +34,13 @@ class MariadbServer : public Server {
     Result<Rows> ask(const std::string& query);
     Result<Rows> ask_innodb(const std::string& query);  // about its transactions and locks, as they are now
     void read_about();
-    std::string needs_process() const;  // in words
+    Text needs_process() const;  // in words
     Result<bool> replica();
     Result<std::vector<Rows>> ask_look();
     // Transactions that no connection has any more: prepared ones, for others are rolled back.
     Result<std::set<std::string>> detached();
     Result<std::set<std::string>> holders();  // connections that have a prepared branch
-    Result<std::string> holding_connection();
+    Result<Text> holding_connection();
     // What is there before a branch is settled; an error: why it cannot be now.
     struct Before {
         bool gone = false;                    // no longer prepared
@@ -53,7 +53,7 @@ class MariadbServer : public Server {
     Result<Before> look_before(const Branch& branch);
     Settled after(const Branch& branch, Resolution resolution, const Before& before);
     Settled once_on_disk(Settled settled);
-    Settled read_back(const Branch& branch, const std::string& lost, const std::string& session);
+    Settled read_back(const Branch& branch, const Text& lost, const std::string& session);
 
     Opening m_opening;
     std::string m_password;

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "base/text.h"
 #include "xa/databases/typed_passwords.h"
 
 namespace indoubt::databases {
@@ -66,7 +67,7 @@ Result<PostgresConnection> PostgresConnection::open(const Opening& opening, cons
         last = {std::string(user ? user : "") + " at " + (host ? host : ""), !none && PQconnectionUsedPassword(raw) == 1};
         const std::string said = one_line(PQerrorMessage(raw));
         const bool denied = none || (last.sent && is_about_who_connects(said));
-        return Error{denied ? ErrorCode::unauthenticated : ErrorCode::unavailable, said};
+        return Error{denied ? ErrorCode::unauthenticated : ErrorCode::unavailable, base::verbatim(said)};
     };
     return TypedPasswords::here().connect<PostgresConnection>(opening, password, attempt);
 }
@@ -74,7 +75,7 @@ Result<PostgresConnection> PostgresConnection::open(const Opening& opening, cons
 Result<PostgresConnection::Answer> PostgresConnection::ask(const std::string& query) {
     PGconn* const raw = m_connection.get();
     m_state.clear();
-    const auto lost = [&] { return Error{ErrorCode::unavailable, one_line(PQerrorMessage(raw))}; };
+    const auto lost = [&] { return Error{ErrorCode::unavailable, base::verbatim(one_line(PQerrorMessage(raw)))}; };
     if (PQsendQuery(raw, query.c_str()) != 1) return lost();
     const auto until = Clock::now() + std::chrono::milliseconds(m_timeout_ms);
     Answer kept;
@@ -82,7 +83,7 @@ Result<PostgresConnection::Answer> PostgresConnection::ask(const std::string& qu
         while (PQisBusy(raw) == 1) {
             const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(until - Clock::now()).count();
             pollfd ready{PQsocket(raw), POLLIN, 0};
-            if (left <= 0) return Error{ErrorCode::unavailable, "no answer within " + std::to_string(m_timeout_ms / 1000) + " seconds"};
+            if (left <= 0) return Error{ErrorCode::unavailable, msg("no answer within %1 seconds", m_timeout_ms / 1000)};
             if (::poll(&ready, 1, static_cast<int>(left)) > 0 && PQconsumeInput(raw) != 1) return lost();
         }
         Answer next(PQgetResult(raw));
@@ -92,7 +93,7 @@ Result<PostgresConnection::Answer> PostgresConnection::ask(const std::string& qu
             m_state = state ? state : "";
             if (PQstatus(raw) != CONNECTION_OK) return lost();
             const char* const said = PQresultErrorField(next.get(), PG_DIAG_MESSAGE_PRIMARY);
-            const Error error{code_of(m_state), one_line(said ? said : PQresultErrorMessage(next.get()))};
+            const Error error{code_of(m_state), base::verbatim(one_line(said ? said : PQresultErrorMessage(next.get())))};
             while (Answer rest{PQgetResult(raw)}) {
             }
             return error;

@@ -31,7 +31,7 @@ Result<ServerIdentity> identify(PostgresConnection& server) {
     auto rows = server.read(query + ", (SELECT system_identifier FROM pg_control_system())");
     if (!rows && rows.error().code != ErrorCode::unavailable) rows = server.read(query);  // an administrator can revoke that function
     if (!rows) return rows.error();
-    if (rows->empty()) return base::unavailable("the server did not identify itself");
+    if (rows->empty()) return base::unavailable(msg("the server did not identify itself"));
     const Row& row = rows->front();
     return ServerIdentity{text(row, 3), text(row, 0), text(row, 1), text(row, 2)};
 }
@@ -121,9 +121,10 @@ Result<> PostgresServer::verify(PostgresConnection& server, const std::string& d
         if (Error error; !connection({}, error)) return error;
     }
     if (same_system && reached->started == m_started && reached->database == database) return base::Ok{};
-    return base::failed_precondition("the connection for database " + database +
-                                     " leads to another server or database than the one that lists the branch. Attach the server directly, "
-                                     "not through a connection pool");
+    return base::failed_precondition(
+        msg("the connection for database %1 leads to another server or database than the one that lists the branch. Attach the server "
+            "directly, not through a connection pool",
+            database));
 }
 
 Result<> PostgresServer::read_about(PostgresConnection& server) {
@@ -133,12 +134,14 @@ Result<> PostgresServer::read_about(PostgresConnection& server) {
     m_database = identity->database;
     m_about = {Engine::postgresql, server.version_text(), identity->system, {}, identity->system + ' ' + identity->started};
     if (identity->max_prepared == "0")
-        m_about.warnings.emplace_back("prepared transactions are switched off here (max_prepared_transactions = 0), so none can be stuck");
+        m_about.warnings.emplace_back(
+            msg("prepared transactions are switched off here (max_prepared_transactions = 0), so none can be stuck"));
     constexpr int fifteen = 150000, repaired = 150020;
     if (server.version() >= fifteen && server.version() < repaired)
         m_about.warnings.emplace_back(
-            "PostgreSQL " + m_about.version +
-            " can leave a branch that was being rolled back prepared after a crash, and then it could be committed: update to 15.20");
+            msg("PostgreSQL %1 can leave a branch that was being rolled back prepared after a crash, and then it could be committed: "
+                "update to 15.20",
+                m_about.version));
     return base::Ok{};
 }
 
@@ -150,7 +153,7 @@ Result<Look> PostgresServer::look() {
         auto rows = server->read(list_query);
         // A pool can move an open connection to another server.
         if (rows && !rows->empty() && text(rows->front(), 9) != m_started)
-            rows = base::unavailable("another server answers at this address now");
+            rows = base::unavailable(msg("another server answers at this address now"));
         if (!rows && rows.error().code == ErrorCode::unavailable) m_watched.reset();
         return rows;
     };
@@ -199,7 +202,7 @@ Result<Held> PostgresServer::held(const Branch& branch) {
     for (const Row& row : *tables) {
         Held::Table table{text(row, 0), text(row, 1), {}};
         if (text(row, 2) != "t")
-            held.missing.push_back("GRANT SELECT ON " + table.name + " would show how many of its rows are locked");
+            held.missing.push_back(msg("GRANT SELECT ON %1 would show how many of its rows are locked", table.name));
         else if (std::chrono::steady_clock::now() < counts_until) {
             const auto size = server->read(at_once + "pg_relation_size(" + server->quoted(table.name) + "::regclass)");
             const bool small = size && !size->empty() && number<std::int64_t>(size->front(), 0) <= bytes_max;
@@ -223,8 +226,8 @@ Result<Held> PostgresServer::held(const Branch& branch) {
     if (std::any_of(held.waiters.begin(), held.waiters.end(),
                     [](const auto& waiter) { return waiter.query == "<insufficient privilege>"; }))
         if (const auto me = server->read("SELECT quote_ident(current_user)"))
-            held.missing.push_back("GRANT pg_read_all_stats TO " + text(me->front(), 0) +
-                                   " would show what other users' sessions wait with");
+            held.missing.push_back(
+                msg("GRANT pg_read_all_stats TO %1 would show what other users' sessions wait with", text(me->front(), 0)));
     const std::string owner = server->quoted(branch.owner);
     const auto sessions = server->read(
         "SELECT usename, application_name, client_addr, count(*) FROM pg_stat_activity WHERE usename = " + owner +
@@ -234,7 +237,7 @@ Result<Held> PostgresServer::held(const Branch& branch) {
     for (const Row& row : *sessions) held.connected.push_back({text(row, 0), text(row, 1), text(row, 2), number<std::uint64_t>(row, 3)});
     const auto grant = server->read(missing_grant(owner));
     if (grant && !grant->empty())
-        held.missing.push_back("to settle it you need " + text(grant->front(), 0) + ", or to connect as " + branch.owner);
+        held.missing.push_back(msg("to settle it you need %1, or to connect as %2", text(grant->front(), 0), branch.owner));
     return held;
 }
 
@@ -258,11 +261,11 @@ Result<PostgresServer::Privileges> PostgresServer::rights(const Branch& branch) 
         server->quoted(branch.listed));
     if (!facts) return facts.error();
     const Row& row = facts->front();
-    if (text(row, 0) == "t") return base::failed_precondition("this server is a replica: settle the branch at its primary");
+    if (text(row, 0) == "t") return base::failed_precondition(msg("this server is a replica: settle the branch at its primary"));
     if (text(row, 3) != low_bits(branch)) return Privileges{.gone = true};
     if (text(row, 1) != "t" && text(row, 2) != "t")
-        return base::failed_precondition("only " + branch.owner + " or a superuser may settle it: connect as one of them, or " +
-                                         text(row, 4));
+        return base::failed_precondition(
+            msg("only %1 or a superuser may settle it: connect as one of them, or %2", branch.owner, text(row, 4)));
     return Privileges{.takes_role = text(row, 1) != "t"};
 }
 
@@ -290,11 +293,11 @@ Settled PostgresServer::settle(const Branch& branch, Resolution resolution) {
     if (answer) return read_back(branch, resolution, {}, session);
     const bool unknown_id = state == "42704";  // somebody else was quicker
     if (!unknown_id && answer.error().code != ErrorCode::unavailable) return {End::refused, {}, answer.error().message};
-    return read_back(branch, resolution, unknown_id ? std::string() : answer.error().message, unknown_id ? 0 : session);
+    return read_back(branch, resolution, unknown_id ? Text() : answer.error().message, unknown_id ? 0 : session);
 }
 
 // What the server holds of the branch now. `lost`: why no answer came; empty: one came. `session`: that was told to settle it; 0: none was.
-Settled PostgresServer::read_back(const Branch& branch, Resolution resolution, const std::string& lost, int session) {
+Settled PostgresServer::read_back(const Branch& branch, Resolution resolution, const Text& lost, int session) {
     using End = Settled::End;
     const bool sent = session != 0;
     if (!lost.empty()) m_looked_at.reset();
@@ -311,20 +314,21 @@ Settled PostgresServer::read_back(const Branch& branch, Resolution resolution, c
         m_looked_at.reset();
         return {End::unknown,
                 {},
-                "the answer was lost (" + (lost.empty() ? facts.error().message : lost) + "), and the server could not be asked again"};
+                msg("the answer was lost (%1), and the server could not be asked again", lost.empty() ? facts.error().message : lost)};
     }
-    if (text(facts->front(), 3) == "t") return {End::unknown, {}, "this server is a replica now: its primary knows how the branch ended"};
+    if (text(facts->front(), 3) == "t")
+        return {End::unknown, {}, msg("this server is a replica now: its primary knows how the branch ended")};
     const std::string& status = text(facts->front(), 0);
     if (text(facts->front(), 1) == "t") {
         if (!lost.empty() && text(facts->front(), 2) == "t")
-            return {End::unknown, {}, "the answer was lost (" + lost + "), and the server may still be at it"};
-        return {End::refused, {}, "it is still prepared" + (lost.empty() ? std::string() : ": " + lost)};
+            return {End::unknown, {}, msg("the answer was lost (%1), and the server may still be at it", lost)};
+        return {End::refused, {}, lost.empty() ? msg("it is still prepared") : msg("it is still prepared: %1", lost)};
     }
-    const std::string reported = "transaction " + number + " is " + status;
+    const Text reported = status == "committed" ? msg("transaction %1 is committed", number) : msg("transaction %1 is aborted", number);
     if (status == "committed") return {sent && resolution == Resolution::commit ? End::done : End::before, Resolution::commit, reported};
     if (status == "aborted") return {sent && resolution == Resolution::rollback ? End::done : End::before, Resolution::rollback, reported};
-    if (status == "in progress") return {End::unknown, {}, "transaction " + number + " is about to end"};
-    return {End::before, {}, "it is no longer prepared, and the server does not remember how transaction " + number + " ended"};
+    if (status == "in progress") return {End::unknown, {}, msg("transaction %1 is about to end", number)};
+    return {End::before, {}, msg("it is no longer prepared, and the server does not remember how transaction %1 ended", number)};
 }
 
 }  // namespace indoubt::databases

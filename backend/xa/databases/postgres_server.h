@@ -34,7 +34,7 @@ class PostgresServer : public Server {
         bool gone = false, takes_role = false;  // no longer prepared; the owner's role settles it
     };
     Result<Privileges> rights(const Branch& branch);  // to settle it; an error: why not
-    Settled read_back(const Branch& branch, Resolution resolution, const std::string& lost, int session);
+    Settled read_back(const Branch& branch, Resolution resolution, const Text& lost, int session);
 
     struct Open {
         std::string database;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "xa/databases/typed_passwords.h"
 
+#include "base/text.h"
+
 namespace indoubt::databases {
 
 namespace {
@@ -62,8 +64,8 @@ base::Error TypedPasswords::refused(const std::string& uri, const Try& last, con
     const std::lock_guard lock(m_mutex);
     Server& server = m_servers[uri];
     server.password.clear();
-    server.wanted = {uri, last.whose, last.sent ? said.message : std::string()};
-    server.why = last.sent ? said : base::Error{said.code, "it wants a password, and that of " + last.whose + " stands in no file"};
+    server.wanted = {uri, last.whose, last.sent ? said.message : Text()};
+    server.why = last.sent ? said : base::Error{said.code, msg("it wants a password, and that of %1 stands in no file", last.whose)};
     server.again = Clock::now() + refused_for;
     return server.why;
 }
