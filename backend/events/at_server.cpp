@@ -5,8 +5,6 @@
 #include <initializer_list>
 #include <utility>
 
-#include "events/note_phrases.h"
-
 namespace indoubt::events {
 
 namespace {
@@ -29,7 +27,7 @@ std::string line_of(std::string_view key, std::initializer_list<std::string_view
     return line;
 }
 
-std::string title_of(const std::vector<AtServer>& branches) {
+Text summary_of(const std::vector<AtServer>& branches) {
     std::size_t tables = 0, waiters = 0;
     bool looked = true;
     for (const AtServer& one : branches) {
@@ -37,20 +35,16 @@ std::string title_of(const std::vector<AtServer>& branches) {
         waiters += one.waiters.size() + one.more_wait;
         looked = looked && one.looked;
     }
-    if (!looked && waiters == 0) return std::string(phrase::asked_server) + "it does not tell who waits";
-    const std::string waits = waiters == 0   ? "nobody waits for it"
-                              : waiters == 1 ? "1 session waits for it"
-                                             : std::to_string(waiters) + " sessions wait for it";
-    if (tables == 0) return std::string(phrase::asked_server) + waits;
-    return std::string(phrase::asked_server) + (tables == 1 ? "1 table is locked" : std::to_string(tables) + " tables are locked") + ", " +
-           waits;
+    if (!looked && waiters == 0) return msg("it does not tell who waits");
+    Text waits = waiters == 0 ? msg("nobody waits for it") : waiters == 1 ? msg("1 session waits for it") : msg("%1 sessions wait for it", waiters);
+    if (tables == 0) return waits;
+    return tables == 1 ? msg("1 table is locked, %1", waits) : msg("%1 tables are locked, %2", tables, waits);
 }
 
 }  // namespace
 
-std::string text(const std::vector<AtServer>& branches) {
-    std::string all = title_of(branches);
-    // untranslated: a program reads it
+Text text(const std::vector<AtServer>& branches) {
+    Text all = msg("asked the server: %1", summary_of(branches));
     const auto add = [&all](std::string_view key, std::initializer_list<std::string_view> fields) { all += line_of(key, fields); };
     for (const AtServer& one : branches) {
         add("branch", {one.database, one.owner});
@@ -71,7 +65,7 @@ std::string text(const std::vector<AtServer>& branches) {
         }
         if (const std::uint64_t more = one.more_wait + one.waiters.size() - named; more > 0) add("more", {std::to_string(more)});
         for (const std::string& session : one.connected) add("connected", {session});
-        for (const std::string& missing : one.missing) add("missing", {missing});
+        for (const Text& missing : one.missing) add("missing", {missing.english()});
         if (!one.commit.empty()) add("commit", {one.commit});
         if (!one.rollback.empty()) add("rollback", {one.rollback});
     }
@@ -102,7 +96,7 @@ std::string without_ages(const std::vector<AtServer>& branches) {
         one.dead_rows_of = 0;
         for (auto& waiter : one.waiters) waiter.waits_ms.reset();
     }
-    return text(still);
+    return text(still).english();
 }
 
 }  // namespace indoubt::events

@@ -37,7 +37,7 @@ std::string cut_text(std::int64_t hlc) {
 std::int64_t cut_of(const Payment& window) {
     std::tm utc{};
     long long ns = 0;
-    const std::string text = window.remark.substr(window.remark.rfind(' ') + 1);
+    const std::string text = window.remark.english().substr(window.remark.english().rfind(' ') + 1);
     if (std::sscanf(text.c_str(), "%4d-%2d-%2dT%2d:%2d:%2d.%9lldZ", &utc.tm_year, &utc.tm_mon, &utc.tm_mday, &utc.tm_hour, &utc.tm_min,
                     &utc.tm_sec, &ns) != 7)
         return 0;

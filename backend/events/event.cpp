@@ -12,7 +12,7 @@ namespace {
 
 std::uint64_t hash_value(const Note& note) {
     base::Hasher hasher;
-    hasher.add(note.text).add(note.account).add(static_cast<std::uint64_t>(note.amount.minor)).add(note.amount.currency.packed());
+    hasher.add(note.text.english()).add(note.account).add(static_cast<std::uint64_t>(note.amount.minor)).add(note.amount.currency.packed());
     hasher.add(static_cast<std::uint64_t>(note.balance_minor)).add(static_cast<std::uint64_t>(note.held_minor));
     hasher.add(static_cast<std::uint64_t>(note.vote) << 32 | static_cast<std::uint64_t>(note.outcome) << 24 |
                static_cast<std::uint64_t>(note.refusal) << 16 | static_cast<std::uint64_t>(note.heuristic) << 8 | static_cast<std::uint64_t>(note.leg));
@@ -22,7 +22,7 @@ std::uint64_t hash_value(const Note& note) {
         hasher.add(enrolled.node.packed()).add(std::uint64_t{enrolled.incarnation} << 1 | (enrolled.updater ? 1 : 0));
     hasher.add(note.enrolled.size());
     if (note.order) {
-        hasher.add(note.order->actor).add(note.order->reason).add(note.order->ticket).add(note.order->action);
+        hasher.add(note.order->actor).add(note.order->reason.english()).add(note.order->ticket).add(note.order->action.english());
         hasher.add(note.order->idempotency_key).add(note.order->previous);
     }
     for (const Xid& one : note.others) hasher.add(base::hash_value(one));
@@ -50,9 +50,9 @@ std::uint64_t hash_value(const Event& event) {
     return hasher.add(event.causes.size()).add(event.payload.index()).add(payload_hash(event.payload)).value();
 }
 
-std::string_view Note::detail() const {
-    const std::size_t colon = text.find(": ");
-    return colon == text.npos ? std::string_view() : std::string_view(text).substr(colon + 2);
+Text Note::detail() const {
+    const std::size_t colon = text.english().find(": ");
+    return colon == std::string::npos ? Text() : text.substr(colon + 2);
 }
 
 bool is_trace(const Event& event) {

@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "events/likeness.h"
 #include "events/note_phrases.h"
+#include "events/notes.h"
 
 namespace indoubt::events {
 
@@ -31,10 +32,37 @@ std::string_view cut(std::string_view& rest, std::string_view separator) {
 // `most` bytes is no name: in the first release, operators could type a reason that begins with `lead`.
 std::string cut_name(std::string_view& reason, std::string_view lead, std::size_t most = base::limits::text_bytes_max) {
     std::string_view rest = reason;
-    const std::string_view name = consume(rest, lead) ? cut(rest, phrase::name_ends) : std::string_view();
+    const std::string_view name = consume(rest, lead) ? cut(rest, ":\u00a0") : std::string_view();
     if (name.empty() || name.size() > most) return {};
     reason = rest;
     return std::string(name);
+}
+
+// The text as the message of the first pattern that fits it. Each pattern has one argument, which is data.
+Text restored_by(std::string_view english, std::initializer_list<std::string_view> patterns) {
+    for (const std::string_view pattern : patterns) {
+        std::string_view end = pattern, argument = english;
+        if (!consume(argument, cut(end, "%1")) || !argument.ends_with(end)) continue;
+        argument.remove_suffix(end.size());
+        return base::format_message(pattern, {base::MessageArgument(argument)});
+    }
+    return base::verbatim(english);
+}
+
+Text restored_action(std::string_view action) {
+    for (int number = 1; number <= static_cast<int>(OrderKind::deliver_abort); ++number)
+        if (action == word(static_cast<OrderKind>(number))) return base::term(action);
+    if (consume(action, "add fault: ")) return msg("add fault: %1", base::fault_rule(action));
+    if (action == "open accounts") return msg("open accounts");
+    return restored_by(action, {translatable("start node %1 although records are lost"), translatable("restart node %1 although records are lost"),
+                                translatable("start node %1"), translatable("stop node %1"), translatable("crash node %1"), translatable("restart node %1"),
+                                translatable("pause node %1"), translatable("resume node %1")});
+}
+
+Text restored_fact(std::string_view fact) {
+    return restored_by(fact, {translatable("%1 prepared"), translatable("%1 committed"), translatable("%1 aborted"), translatable("%1 pre-committed"),
+                              translatable("%1 forgotten"), translatable("%1 decided"), translatable("%1 forced COMMIT"), translatable("%1 forced ROLLBACK"),
+                              translatable("%1 came back"), translatable("%1 went down"), translatable("%1 was suspended"), translatable("%1 suspended")});
 }
 
 std::optional<std::int64_t> time_in(std::string_view key) {
@@ -44,11 +72,11 @@ std::optional<std::int64_t> time_in(std::string_view key) {
 }
 
 std::optional<ApprovalRequest> request_in(std::string_view action) {
-    if (!consume(action, phrase::ask_to)) return std::nullopt;
+    if (!consume(action, "ask to ")) return std::nullopt;
     for (const auto kind : {OrderKind::force_commit, OrderKind::force_rollback}) {
         if (!consume(action, word(kind))) continue;
         if (action.empty()) return ApprovalRequest{kind, {}};
-        if (!consume(action, phrase::at_node)) break;
+        if (!consume(action, " at ")) break;
         if (const auto node = NodeId::parse(action)) return ApprovalRequest{kind, *node};
         break;
     }
@@ -58,8 +86,8 @@ std::optional<ApprovalRequest> request_in(std::string_view action) {
 NoteFacts remark_facts(std::string_view reason) {
     NoteFacts facts{.kind = NoteKind::remark};
     std::string_view words = reason;
-    if (!consume(words, phrase::informed) || !consume(words, phrase::name_ends) || words.empty()) {
-        facts.comment = reason;
+    if (!consume(words, "told the customer:\u00a0") || words.empty()) {
+        facts.comment = base::verbatim(reason);
         return facts;
     }
     const bool last_is_empty = words.ends_with(phrase::between_sentences);
@@ -70,13 +98,13 @@ NoteFacts remark_facts(std::string_view reason) {
 
 NoteFacts forced_facts(std::string_view reason) {
     const auto at = reason.rfind(phrase::informed_suffix);
-    NoteFacts facts{.kind = NoteKind::action, .comment = std::string(reason.substr(0, at))};
+    NoteFacts facts{.kind = NoteKind::action, .comment = base::verbatim(reason.substr(0, at))};
     if (at != reason.npos) facts.informed.emplace_back(reason.substr(at + phrase::informed_suffix.size()));
     return facts;
 }
 
-NoteFacts rejection_facts(std::string_view action, std::string_view reason) {  // untranslated: the phrases are only compared
-    NoteFacts facts{.kind = NoteKind::rejection, .comment = std::string(reason), .rejection = {.action = std::string(action)}};
+NoteFacts rejection_facts(std::string_view action, std::string_view reason) {
+    NoteFacts facts{.kind = NoteKind::rejection, .comment = base::verbatim(reason), .rejection = {.action = restored_action(action)}};
     std::uint64_t number = 0;
     if (!consume(reason, "number ")) return facts;
     const auto read = std::from_chars(reason.data(), reason.data() + reason.size(), number);
@@ -84,13 +112,13 @@ NoteFacts rejection_facts(std::string_view action, std::string_view reason) {  /
     const bool bulk = consume(reason, " of one order for many payments, ");
     if (number == 0 || (!bulk && !consume(reason, " within an hour, "))) return facts;
     consume(reason, "of which not all are written down: ");
-    facts.comment = reason;
+    facts.comment = base::verbatim(reason);
     facts.rejection.number = number;
     facts.rejection.bulk = bulk;
     return facts;
 }
 
-// untranslated: the phrases are only compared. The first of each pair is an earlier wording.
+// The first of each pair is an earlier wording.
 constexpr std::pair<std::string_view, std::string_view> reach_changes[] = {
     {" is up again", " came back"}, {" is down", " went down"}, {" is suspended", " was suspended"}};
 
@@ -100,18 +128,18 @@ std::string as_it_happened(const std::string& changed) {
     return changed;
 }
 
-Evidence evidence_in(std::string_view text) {  // untranslated: the phrases are only compared
+Evidence evidence_in(std::string_view text) {
     using Kind = EvidenceFact::Kind;
     constexpr std::pair<std::string_view, Kind> endings[] = {{" forced COMMIT", Kind::forced_commit},
                                                              {" forced ROLLBACK", Kind::forced_rollback},
                                                              {" forgotten", Kind::forgotten},
-                                                             {phrase::after_start, Kind::down},
-                                                             {phrase::suspended, Kind::suspended}};
+                                                             {" down after start ", Kind::down},
+                                                             {" suspended", Kind::suspended}};
     Evidence evidence;
     while (!text.empty()) {
         EvidenceFact& fact = evidence.emplace_back();
-        const std::string_view words = cut(text, phrase::between_facts), name = words.substr(0, words.find(' '));
-        fact.text = words;
+        const std::string_view words = cut(text, ", "), name = words.substr(0, words.find(' '));
+        fact.text = restored_fact(words);
         const auto node = NodeId::parse(name);
         for (const auto& [ending, kind] : endings) {
             std::string_view rest = words.substr(name.size());
@@ -119,20 +147,21 @@ Evidence evidence_in(std::string_view text) {  // untranslated: the phrases are 
             fact.kind = kind;
             fact.node = *node;
             std::from_chars(rest.data(), rest.data() + rest.size(), fact.incarnation);
+            if (kind == Kind::down) fact.text = msg("%1 down after start %2", name, rest);
         }
     }
     return evidence;
 }
 
 NoteFacts facts_in_sentences(const OperatorNote& note) {
-    std::string_view actor = note.actor, action = note.action, reason = note.reason;
+    std::string_view actor = note.actor, action = note.action.english(), reason = note.reason.english();
     const auto time = time_in(note.idempotency_key);
-    if (consume(action, phrase::refused)) return rejection_facts(action, reason);
-    if (time && action == phrase::expired) return {.kind = NoteKind::expiry, .expiry = {*time, as_it_happened(note.reason)}};
+    if (consume(action, "refused: ")) return rejection_facts(action, reason);
+    if (time && action == phrase::expired) return {.kind = NoteKind::expiry, .expiry = {*time, restored_fact(as_it_happened(note.reason.english()))}};
     if (time && (action == phrase::alert_fires || action == phrase::alert_resolves) && consume(actor, phrase::rule)) {
-        const std::string_view text = cut(reason, phrase::counts);
+        const std::string_view text = cut(reason, "; it counts\u00a0");
         return {.kind = NoteKind::alert,
-                .alert = {std::string(actor), *time, action == phrase::alert_fires, std::string(text), std::string(reason)}};
+                .alert = {std::string(actor), *time, action == phrase::alert_fires, base::verbatim(text), std::string(reason)}};
     }
     if (const auto request = request_in(action)) {
         NoteFacts facts = forced_facts(reason);
@@ -143,17 +172,17 @@ NoteFacts facts_in_sentences(const OperatorNote& note) {
     if (action == word(OrderKind::note)) return remark_facts(reason);
     if (action == word(OrderKind::release_claim)) return {.kind = NoteKind::release, .comment = note.reason, .previous_owner = note.actor};
     if (action == word(OrderKind::claim)) {
-        std::string owner = cut_name(reason, actor.empty() ? phrase::released_by : phrase::taken_from);
+        std::string owner = cut_name(reason, actor.empty() ? "released by " : "taken over from ");
         const NoteKind kind = actor.empty() ? NoteKind::release : NoteKind::claim;
-        return {.kind = kind, .comment = std::string(reason), .previous_owner = std::move(owner)};
+        return {.kind = kind, .comment = base::verbatim(reason), .previous_owner = std::move(owner)};
     }
     if (action == word(OrderKind::approve_request)) return {.kind = NoteKind::approval, .comment = note.reason};
     if (action == phrase::withdraws) return {.kind = NoteKind::withdrawal, .comment = note.reason};
     if (action == word(OrderKind::decline_request))
         return {.kind = note.evidence == phrase::withdrawn ? NoteKind::withdrawal : NoteKind::decline, .comment = note.reason};
-    std::string approver = cut_name(reason, phrase::approved_by);
+    std::string approver = cut_name(reason, "approved by ");
     const bool forces = action == word(OrderKind::force_commit) || action == word(OrderKind::force_rollback);
-    NoteFacts facts = forces ? forced_facts(reason) : NoteFacts{.kind = NoteKind::action, .comment = std::string(reason)};
+    NoteFacts facts = forces ? forced_facts(reason) : NoteFacts{.kind = NoteKind::action, .comment = base::verbatim(reason)};
     facts.approved_by = std::move(approver);
     return facts;
 }
@@ -210,7 +239,7 @@ void read_line(std::string_view line, std::vector<AtServer>& branches) {
     }
     if (key == "more") one.more_wait = number_of<std::uint64_t>(line);
     if (key == "connected") one.connected.push_back(field_of(line));
-    if (key == "missing") one.missing.push_back(field_of(line));
+    if (key == "missing") one.missing.push_back(base::verbatim(field_of(line)));
     if (key == "commit") one.commit = field_of(line);
     if (key == "rollback") one.rollback = field_of(line);
 }
@@ -219,19 +248,30 @@ void read_line(std::string_view line, std::vector<AtServer>& branches) {
 
 NoteFacts legacy_facts(const OperatorNote& note) {
     NoteFacts facts = facts_in_sentences(note);
-    if (facts.kind != NoteKind::withdrawal) facts.evidence = evidence_in(note.evidence);
-    facts.manager_log = legacy_manager_log(note.reason);
+    if (facts.kind != NoteKind::withdrawal) facts.evidence = evidence_in(note.evidence.english());
+    if (facts.comment == note.reason) facts.comment = note.reason;  // with its ids
+    facts.manager_log = legacy_manager_log(note.reason.english());
     facts.inferred = true;
     return facts;
+}
+
+void infer_facts(OperatorNote& note) {
+    note.facts = legacy_facts(note);
+    if (!note.action.ids().empty() || !note.reason.ids().empty() || !note.evidence.ids().empty()) return;
+    note.action = restored_action(note.action.english());
+    const OperatorNote rendered = with_facts(note, note.facts);
+    for (const auto sentence : {&OperatorNote::action, &OperatorNote::reason, &OperatorNote::evidence})
+        if (rendered.*sentence == note.*sentence) note.*sentence = rendered.*sentence;
+    note.facts.restored_ids = true;
 }
 
 NoteFacts legacy_facts_of_reason(std::string_view reason) {
     NoteFacts facts = remark_facts(reason);
     if (facts.informed.empty()) {
-        facts.previous_owner = cut_name(reason, phrase::taken_from, reason.size());
-        if (facts.previous_owner.empty()) facts.approved_by = cut_name(reason, phrase::approved_by, reason.size());
+        facts.previous_owner = cut_name(reason, "taken over from ", reason.size());
+        if (facts.previous_owner.empty()) facts.approved_by = cut_name(reason, "approved by ", reason.size());
         facts.kind = facts.previous_owner.empty() ? NoteKind::action : NoteKind::claim;
-        facts.comment = reason;
+        facts.comment = base::verbatim(reason);
     }
     facts.inferred = true;
     return facts;
@@ -243,14 +283,14 @@ bool legacy_changed_reach(std::string_view changed) {
 }
 
 std::shared_ptr<const ServerReport> legacy_server_report(std::string_view text) {
-    if (!text.starts_with(phrase::asked_server)) return nullptr;
+    if (!text.starts_with("asked the server: ")) return nullptr;
     ServerReport report{{}, true};
     cut(text, "\n");
     while (!text.empty()) read_line(cut(text, "\n"), report.branches);
     return std::make_shared<const ServerReport>(std::move(report));
 }
 
-NoteTopic legacy_topic(std::string_view text) {  // untranslated: the phrases are only compared
+NoteTopic legacy_topic(std::string_view text) {
     constexpr std::pair<std::string_view, NoteTopic> prefixes[] = {
         {"it did not start", NoteTopic::start_failed},
         {"fault: ", NoteTopic::injected_crash},
@@ -266,7 +306,7 @@ NoteTopic legacy_topic(std::string_view text) {  // untranslated: the phrases ar
     return consume(text, "it is ") && day_of(text) ? NoteTopic::day_began : NoteTopic::none;
 }
 
-ManagerLog legacy_manager_log(std::string_view reason) {  // untranslated: the phrases are only compared
+ManagerLog legacy_manager_log(std::string_view reason) {
     constexpr std::pair<std::string_view, Outcome> prefixes[] = {
         {"its manager decided to commit", Outcome::commit},
         {"its manager decided to roll back", Outcome::abort},
@@ -283,7 +323,7 @@ ManagerLog legacy_manager_log(std::string_view reason) {  // untranslated: the p
 NoteFacts facts_of_request(OrderKind action, std::string_view reason) {
     if (action == OrderKind::note) return remark_facts(reason);
     if (action == OrderKind::force_commit || action == OrderKind::force_rollback) return forced_facts(reason);
-    NoteFacts facts{.kind = NoteKind::action, .comment = std::string(reason)};
+    NoteFacts facts{.kind = NoteKind::action, .comment = base::verbatim(reason)};
     if (action == OrderKind::claim) facts.kind = NoteKind::claim;
     if (action == OrderKind::release_claim) facts.kind = NoteKind::release;
     if (action == OrderKind::approve_request) facts.kind = NoteKind::approval;

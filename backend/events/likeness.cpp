@@ -122,7 +122,7 @@ std::string dated_key(std::string_view row, std::string_view execution_date) {
 Payment with_date(const Payment& payment) {
     Payment dated = payment;
     if (!made_before_dates(payment.idempotency_key)) return dated;
-    if (dated.execution_date.empty()) dated.execution_date = date_in_remark(payment.remark);
+    if (dated.execution_date.empty()) dated.execution_date = date_in_remark(payment.remark.english());
     if (dated.execution_date.empty() && payment.due_at_ns != 0) dated.execution_date = date_text(day_of_ns(payment.due_at_ns));
     dated.idempotency_key = dated_key(payment.idempotency_key, dated.execution_date);
     // Where no id names the payment its reference does: files of one message id may hold another invoice at the same place.

@@ -13,16 +13,12 @@ LockBlockers lock_blockers(const Note& wait) {
     return them;
 }
 
-std::string text(const LockBlockers& them) {
-    constexpr std::size_t named = 8;
-    const std::size_t shown = std::min(them.xids.size(), named);
-    const std::uint64_t more = them.count - shown;
-    std::string line;
-    for (std::size_t i = 0; i < shown; ++i) {
-        if (i > 0) line += i + 1 == shown && more == 0 ? " and " : ", ";
-        line += them.xids[i].short_text();
-    }
-    return more == 0 ? line : line + " and " + std::to_string(more) + " more";
+Text text(const LockBlockers& them) {
+    constexpr std::size_t named_most = 8;
+    std::vector<Text> named;
+    for (std::size_t i = 0; i < them.xids.size() && i < named_most; ++i) named.push_back(base::verbatim(them.xids[i].short_text()));
+    const std::uint64_t more = them.count - named.size();
+    return more == 0 ? base::join_and(named) : msg("%1 and %2 more", base::join(named), more);
 }
 
 }  // namespace indoubt::events

@@ -51,7 +51,7 @@ std::uint64_t hash_value(const Message& message) {
     for (const Enrolled& enrolled : message.enrolled)
         hasher.add(enrolled.node.packed()).add(std::uint64_t{enrolled.incarnation} << 1 | (enrolled.updater ? 1 : 0));
     hasher.add(message.enrolled.size()).add(pointee_hash(message.payment));
-    hasher.add(static_cast<std::uint64_t>(message.refusal)).add(message.text).add(static_cast<std::uint64_t>(message.knowledge));
+    hasher.add(static_cast<std::uint64_t>(message.refusal)).add(message.text.english()).add(static_cast<std::uint64_t>(message.knowledge));
     hasher.add(static_cast<std::uint64_t>(message.heuristic)).add(message.proof_lsn);
     if (message.agreement) hasher.add(hash_value(*message.agreement));
     return hasher.add((message.lost ? 8u : 0u) | (message.to_manager ? 4u : 0u) | (message.presumed ? 2u : 0u) | (message.repeat ? 1u : 0u)).value();

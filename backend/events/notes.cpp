@@ -12,68 +12,72 @@ namespace indoubt::events {
 
 namespace {
 
-std::string named_reason(std::string_view lead, const std::string& name, const std::string& why) {
-    return std::string(lead) + name + (why.empty() ? "" : std::string(phrase::name_ends) + why);
+// Operators do not type no-break spaces, so one separates a name from the reason.
+Text with_reason(const Text& lead, const Text& why) { return why.empty() ? lead : msg("%1:\u00a0%2", lead, why); }
+
+Text request_action(const ApprovalRequest& asked) {
+    const Text wanted = base::term(word(asked.kind));
+    return asked.branch.empty() ? msg("ask to %1", wanted) : msg("ask to %1 at %2", wanted, asked.branch.name());
 }
 
-std::string request_action(const ApprovalRequest& asked) {  // translated: without a node it is short, and taken for another sentence
-    const std::string wanted(word(asked.kind));
-    return asked.branch.empty() ? "ask to " + wanted : "ask to " + wanted + " at " + asked.branch.name();
-}
-
-std::string rejection_reason(const Rejection& rejection, const std::string& why) {
+Text rejection_reason(const Rejection& rejection, const Text& why) {
     if (rejection.number == 0) return why;
-    const std::string number = std::to_string(rejection.number);
-    if (rejection.bulk) return "number " + number + " of one order for many payments, of which not all are written down: " + why;
-    return "number " + number + " within an hour, of which not all are written down: " + why;
+    if (rejection.bulk) return msg("number %1 of one order for many payments, of which not all are written down: %2", rejection.number, why);
+    return msg("number %1 within an hour, of which not all are written down: %2", rejection.number, why);
 }
+
+Text informed_reason(const std::vector<std::string>& sentences) {
+    Text words;
+    for (std::size_t i = 0; i < sentences.size(); ++i) (words += i == 0 ? "" : phrase::between_sentences) += sentences[i];
+    return with_reason(msg("told the customer"), words);
+}
+
+Text shortened(const Text& sentence, std::size_t bytes_max) { return sentence.substr(0, base::beginning(sentence.english(), bytes_max).size()); }
 
 void render_sentences(const NoteFacts& facts, OperatorNote& note) {
-    const auto say = [&note](std::string_view action, std::string_view reason) {
-        note.action = action;
-        note.reason = reason;
+    const auto say = [&note](Text action, Text reason) {
+        note.action = std::move(action);
+        note.reason = std::move(reason);
     };
     switch (facts.kind) {
         case NoteKind::none:
             return;
         case NoteKind::action:
             if (!facts.approved_by.empty())
-                note.reason = named_reason(phrase::approved_by, facts.approved_by, requester_words(facts));
+                note.reason = with_reason(msg("approved by %1", facts.approved_by), requester_words(facts));
             else if (!facts.comment.empty() || !facts.informed.empty())
                 note.reason = requester_words(facts);
             return;
         case NoteKind::remark:
-            return say(word(OrderKind::note), facts.informed.empty() ? facts.comment : informed_note(facts.informed));
+            return say(base::term(word(OrderKind::note)), facts.informed.empty() ? facts.comment : informed_reason(facts.informed));
         case NoteKind::claim:
-            return say(word(OrderKind::claim), facts.previous_owner.empty()
+            return say(base::term(word(OrderKind::claim)), facts.previous_owner.empty()
                                                    ? facts.comment
-                                                   : named_reason(phrase::taken_from, facts.previous_owner, facts.comment));
+                                                   : with_reason(msg("taken over from %1", facts.previous_owner), facts.comment));
         case NoteKind::release:
             note.actor.clear();
-            return say(word(OrderKind::claim), named_reason(phrase::released_by, facts.previous_owner, facts.comment));
+            return say(base::term(word(OrderKind::claim)), with_reason(msg("released by %1", facts.previous_owner), facts.comment));
         case NoteKind::request:
             return say(request_action(facts.request), requester_words(facts));
         case NoteKind::approval:
-            return say(word(OrderKind::approve_request), facts.comment);
+            return say(base::term(word(OrderKind::approve_request)), facts.comment);
         case NoteKind::withdrawal:
-            note.evidence = phrase::withdrawn;
+            note.evidence = base::verbatim(phrase::withdrawn);
             [[fallthrough]];
         case NoteKind::decline:
-            return say(word(OrderKind::decline_request), facts.comment);
+            return say(base::term(word(OrderKind::decline_request)), facts.comment);
         case NoteKind::expiry:
             note.actor = phrase::the_cluster;
             note.idempotency_key = std::to_string(facts.expiry.asked_hlc);
-            return say(phrase::expired, facts.expiry.changed);
-        case NoteKind::rejection: {
-            const std::string action = std::string(phrase::refused) + facts.rejection.action;
-            const std::string reason = rejection_reason(facts.rejection, facts.comment);
-            return say(base::beginning(action, base::limits::text_bytes_max), base::beginning(reason, base::limits::reason_bytes_max));
-        }
+            return say(base::term(phrase::expired), facts.expiry.changed);
+        case NoteKind::rejection:
+            return say(shortened(msg("refused: %1", facts.rejection.action), base::limits::text_bytes_max),
+                       shortened(rejection_reason(facts.rejection, facts.comment), base::limits::reason_bytes_max));
         case NoteKind::alert:
             note.actor = std::string(phrase::rule) + facts.alert.rule;
             note.idempotency_key = std::to_string(facts.alert.since_ns);
-            return say(facts.alert.firing ? phrase::alert_fires : phrase::alert_resolves,
-                       facts.alert.text + (facts.alert.filter.empty() ? "" : std::string(phrase::counts) + facts.alert.filter));
+            return say(base::term(facts.alert.firing ? phrase::alert_fires : phrase::alert_resolves),
+                       facts.alert.filter.empty() ? facts.alert.text : msg("%1; it counts\u00a0%2", facts.alert.text, facts.alert.filter));
     }
 }
 
@@ -83,27 +87,27 @@ OperatorNote with_facts(OperatorNote note, NoteFacts facts) {
     if (!facts.evidence.empty()) note.evidence = text(facts.evidence);
     render_sentences(facts, note);
     note.facts = std::move(facts);
-    note.facts.inferred = false;
+    note.facts.inferred = note.facts.restored_ids = false;
     return note;
 }
 
-std::string text(const Evidence& evidence) {
-    std::string all;
-    for (const EvidenceFact& fact : evidence) all.append(all.empty() ? "" : phrase::between_facts).append(fact.text);
+Text text(const Evidence& evidence) {
+    Text all;
+    for (const EvidenceFact& fact : evidence) (all += all.empty() ? Text() : msg(", ")) += fact.text;
     return all;
 }
 
 bool facts_match_sentences(const OperatorNote& note) {
     if (note.facts.inferred) return true;
     const ManagerLog& finding = note.facts.manager_log;  // no sentence is rendered from it, so it is compared with the reason
-    return with_facts(note, note.facts) == note && (finding == ManagerLog{} || finding == legacy_manager_log(note.reason));
+    return with_facts(note, note.facts) == note && (finding == ManagerLog{} || finding == legacy_manager_log(note.reason.english()));
 }
 
 OperatorNote as_given(const OperatorNote& written) {
     OperatorNote given = written;
-    if (written.facts.kind == NoteKind::withdrawal) given.action = phrase::withdraws;
+    if (written.facts.kind == NoteKind::withdrawal) given.action = base::term(phrase::withdraws);
     if (written.facts.kind == NoteKind::release) {
-        given.action = word(OrderKind::release_claim);
+        given.action = base::term(word(OrderKind::release_claim));
         given.actor = written.facts.previous_owner;
         given.reason = written.facts.comment;
     }
@@ -115,18 +119,14 @@ std::shared_ptr<const OperatorNote> as_given(const std::shared_ptr<const Operato
     return differs ? std::make_shared<const OperatorNote>(as_given(*written)) : written;
 }
 
-std::string informed_note(const std::vector<std::string>& sentences) {
-    std::string words;
-    for (std::size_t i = 0; i < sentences.size(); ++i) words.append(i == 0 ? "" : phrase::between_sentences).append(sentences[i]);
-    return named_reason(phrase::informed, {}, words);
-}
+std::string informed_note(const std::vector<std::string>& sentences) { return informed_reason(sentences).english(); }
 
 std::string forced_and_informed(const std::string& reason, const std::string& words) {
     return words.empty() ? reason : reason + std::string(phrase::informed_suffix) + words;
 }
 
-std::string requester_words(const NoteFacts& facts) {
-    return facts.informed.empty() ? facts.comment : facts.comment + std::string(phrase::informed_suffix) + facts.informed.front();
+Text requester_words(const NoteFacts& facts) {
+    return facts.informed.empty() ? facts.comment : msg("%1 / customer was told: %2", facts.comment, facts.informed.front());
 }
 
 }  // namespace indoubt::events

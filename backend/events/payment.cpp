@@ -14,9 +14,8 @@ namespace {
 namespace limits = base::limits;
 using base::invalid_argument;
 
-base::Result<> within(std::string_view text, std::size_t most, std::string_view field) {
-    if (text.size() <= most) return base::Ok{};
-    return invalid_argument(std::string(field) + " has " + std::to_string(text.size()) + " bytes, at most " + std::to_string(most) + " are allowed");
+base::Error too_long(const auto& field, std::size_t bytes, std::size_t most) {
+    return invalid_argument(msg("%1 has %2 bytes, at most %3 are allowed", field, bytes, most));
 }
 
 base::Result<> validate_texts(const Payment& payment) {
@@ -35,20 +34,22 @@ base::Result<> validate_texts(const Payment& payment) {
         {&payment.reason_code, "reason_code"},
     };
     for (const auto& [text, field] : texts)
-        if (auto result = within(*text, limits::text_bytes_max, field); !result) return result;
+        if (text->size() > limits::text_bytes_max) return too_long(field, text->size(), limits::text_bytes_max);
     for (const ReferenceKind& kind : reference_kinds)
-        if (auto result = within(payment.refs.*kind.text, kind.bytes_most, "refs." + std::string(kind.id)); !result) return result;
-    return within(payment.remark, limits::reason_bytes_max, "remark");
+        if (const std::size_t bytes = (payment.refs.*kind.text).size(); bytes > kind.bytes_most) return too_long("refs." + std::string(kind.id), bytes, kind.bytes_most);
+    if (payment.remark.size() > limits::reason_bytes_max) return too_long("remark", payment.remark.size(), limits::reason_bytes_max);
+    return base::Ok{};
 }
 
-base::Result<> validate_leg(const Leg& leg, const std::string& name) {
-    if (leg.node.empty()) return invalid_argument(name + " names no participant");
-    if (leg.account.empty()) return invalid_argument(name + " names no account");
-    if (auto result = within(leg.name(), limits::text_bytes_max, name + ".account with its bank"); !result) return result;
-    if (leg.amount.currency.empty()) return invalid_argument(name + " has no currency");
+base::Result<> validate_leg(const Leg& leg, std::size_t number) {
+    const auto name = [&] { return msg("leg %1", number); };
+    if (leg.node.empty()) return invalid_argument(msg("%1 names no participant", name()));
+    if (leg.account.empty()) return invalid_argument(msg("%1 names no account", name()));
+    if (const std::size_t bytes = leg.name().size(); bytes > limits::text_bytes_max) return too_long(msg("%1.account with its bank", name()), bytes, limits::text_bytes_max);
+    if (leg.amount.currency.empty()) return invalid_argument(msg("%1 has no currency", name()));
     // A waived fee stays in the payment as 0.00: its branch then changes nothing and votes READ-ONLY.
     const std::int64_t least = leg.kind == LegKind::fee ? 0 : 1;
-    if (leg.amount.minor < least) return invalid_argument(name + " has the amount " + base::text(leg.amount) + "; it must be positive");
+    if (leg.amount.minor < least) return invalid_argument(msg("%1 has the amount %2; it must be positive", name(), base::text(leg.amount)));
     return base::Ok{};
 }
 
@@ -60,41 +61,40 @@ base::Result<> validate_amount(const Payment& payment) {
         moves = moves || leg.moves_money();
         is_checked = is_checked || (leg.kind == LegKind::check && leg.amount == payment.amount);
         if (leg.kind != LegKind::debit || leg.amount.currency != payment.amount.currency) continue;
-        if (!base::add_minor(debits, leg.amount.minor)) return invalid_argument("the debit legs sum to more than an amount can hold");
+        if (!base::add_minor(debits, leg.amount.minor)) return invalid_argument(msg("the debit legs sum to more than an amount can hold"));
     }
     if (moves && payment.amount.minor != debits)
-        return invalid_argument("the amount is " + base::text(payment.amount) + ", but the debit legs in its currency sum to " + base::text({debits, payment.amount.currency}));
-    if (moves && debits == 0) return invalid_argument("the amount's currency " + payment.amount.currency.code() + " is none of the debit legs'");
-    if (!moves && !is_checked) return invalid_argument("the amount is " + base::text(payment.amount) + ", but no leg moves or checks it");
+        return invalid_argument(msg("the amount is %1, but the debit legs in its currency sum to %2", base::text(payment.amount), base::text({debits, payment.amount.currency})));
+    if (moves && debits == 0) return invalid_argument(msg("the amount's currency %1 is none of the debit legs'", payment.amount.currency.code()));
+    if (!moves && !is_checked) return invalid_argument(msg("the amount is %1, but no leg moves or checks it", base::text(payment.amount)));
     return base::Ok{};
 }
 
 }  // namespace
 
 base::Result<> validate(const Payment& payment) {
-    if (payment.legs.empty()) return invalid_argument("a payment needs at least one leg");
-    if (!payment.elsewhere.empty()) return invalid_argument("elsewhere is set by the coordinator; put all legs into legs");
+    if (payment.legs.empty()) return invalid_argument(msg("a payment needs at least one leg"));
+    if (!payment.elsewhere.empty()) return invalid_argument(msg("elsewhere is set by the coordinator; put all legs into legs"));
     if (payment.legs.size() > static_cast<std::size_t>(limits::legs_max)) {
-        return invalid_argument("a payment has at most " + std::to_string(limits::legs_max) + " legs, this one has " + std::to_string(payment.legs.size()));
+        return invalid_argument(msg("a payment has at most %1 legs, this one has %2", limits::legs_max, payment.legs.size()));
     }
-    if (payment.amount.minor < 0) return invalid_argument("the amount " + base::text(payment.amount) + " is negative");
-    if (payment.amount.currency.empty()) return invalid_argument("the amount has no currency");
+    if (payment.amount.minor < 0) return invalid_argument(msg("the amount %1 is negative", base::text(payment.amount)));
+    if (payment.amount.currency.empty()) return invalid_argument(msg("the amount has no currency"));
     if (auto result = validate_texts(payment); !result) return result;
 
     std::map<Currency, std::int64_t> sums;
     std::vector<NodeId> nodes;
     for (std::size_t i = 0; i < payment.legs.size(); ++i) {
         const Leg& leg = payment.legs[i];
-        const std::string name = "leg " + std::to_string(i + 1);
-        if (auto result = validate_leg(leg, name); !result) return result;
-        if (!base::add_minor(sums[leg.amount.currency], leg.signed_minor())) return invalid_argument(name + " makes the sum of the legs too large");
+        if (auto result = validate_leg(leg, i + 1); !result) return result;
+        if (!base::add_minor(sums[leg.amount.currency], leg.signed_minor())) return invalid_argument(msg("leg %1 makes the sum of the legs too large", i + 1));
         if (std::find(nodes.begin(), nodes.end(), leg.node) == nodes.end()) nodes.push_back(leg.node);
     }
     if (nodes.size() > static_cast<std::size_t>(limits::participants_max)) {
-        return invalid_argument("a payment has at most " + std::to_string(limits::participants_max) + " participants, this one has " + std::to_string(nodes.size()));
+        return invalid_argument(msg("a payment has at most %1 participants, this one has %2", limits::participants_max, nodes.size()));
     }
     for (const auto& [currency, sum] : sums)
-        if (sum != 0) return invalid_argument("the legs do not sum to zero: " + base::text({sum, currency}) + " is left over");
+        if (sum != 0) return invalid_argument(msg("the legs do not sum to zero: %1 is left over", base::text({sum, currency})));
     return validate_amount(payment);
 }
 
@@ -129,7 +129,7 @@ std::uint64_t hash_value(const Payment& payment) {
     if (!payment.reason_code.empty()) hasher.add("reason_code").add(payment.reason_code);
     if (payment.expires_at_ns != 0) hasher.add("expires").add(static_cast<std::uint64_t>(payment.expires_at_ns));
     for (const Leg& leg : payment.elsewhere) hasher.add(leg.node.packed()).add(leg.name()).add(static_cast<std::uint64_t>(leg.signed_minor()));
-    return hasher.add(payment.legs.size()).add(static_cast<std::uint64_t>(payment.due_at_ns)).add(payment.remark).value();
+    return hasher.add(payment.legs.size()).add(static_cast<std::uint64_t>(payment.due_at_ns)).add(payment.remark.english()).value();
 }
 
 const std::string& best_reference(const Payment& payment) {

@@ -12,8 +12,8 @@ namespace {
 
 std::uint64_t hash_value(const OperatorNote& note) {
     base::Hasher hasher;
-    hasher.add(note.actor).add(note.reason).add(note.ticket).add(note.action).add(note.idempotency_key);
-    if (!note.evidence.empty() || note.owner) hasher.add(note.evidence).add(note.owner ? 1u : 0u);  // the hash of an older record stays what it was
+    hasher.add(note.actor).add(note.reason.english()).add(note.ticket).add(note.action.english()).add(note.idempotency_key);
+    if (!note.evidence.empty() || note.owner) hasher.add(note.evidence.english()).add(note.owner ? 1u : 0u);  // the hash of an older record stays what it was
     if (note.look_again_ns != 0) hasher.add(static_cast<std::uint64_t>(note.look_again_ns));
     return hasher.add(note.previous).value();
 }
@@ -61,12 +61,12 @@ std::vector<NodeId> ClusterShape::managers() const {
 }
 
 std::size_t rough_bytes(const Record& record) {
-    std::size_t bytes = 400 + record.text.size() + record.idempotency_key.size();
-    if (record.order) bytes += 200 + 2 * record.order->reason.size();
+    std::size_t bytes = 400 + record.text.size() + record.text.ids().size() + record.idempotency_key.size();
+    if (record.order) bytes += 200 + 2 * (record.order->reason.size() + record.order->reason.ids().size());
     if (!record.payment) return bytes;
     const Payment& payment = *record.payment;
     for (const ReferenceKind& kind : reference_kinds) bytes += (payment.refs.*kind.text).size();
-    bytes += payment.debtor.name.size() + payment.creditor.name.size() + payment.remark.size() + payment.by.size();
+    bytes += payment.debtor.name.size() + payment.creditor.name.size() + payment.remark.size() + payment.remark.ids().size() + payment.by.size();
     for (const Leg& leg : payment.legs) bytes += 60 + leg.account.size() + leg.bank.size();
     return bytes;
 }
@@ -81,7 +81,7 @@ std::uint64_t hash_value(const Record& record) {
     hasher.add(record.enrolled.size()).add(pointee_hash(record.payment));
     hasher.add(static_cast<std::uint64_t>(record.outcome) << 16 | static_cast<std::uint64_t>(record.refusal) << 8 |
                static_cast<std::uint64_t>(record.heuristic));
-    hasher.add(record.text).add(record.idempotency_key).add(record.low_water).add(record.proof_lsn).add(record.node.packed());
+    hasher.add(record.text.english()).add(record.idempotency_key).add(record.low_water).add(record.proof_lsn).add(record.node.packed());
     for (const AccountLine& line : record.accounts) add(hasher, line);
     for (const Span& span : record.spans) hasher.add(span.first).add(span.last);
     hasher.add(record.accounts.size()).add(record.spans.size());

@@ -15,7 +15,7 @@ namespace indoubt::events {
 struct ReferenceKind {
     std::string References::*text;
     std::string_view id;     // as in fields.h
-    std::string_view title;  // for people; resources/i18n/said_*.ts has it in other languages
+    std::string_view title;  // for people
     bool of_one = false;     // it names one payment; another kind names a file, or a batch in it, and with that many payments
     // Whether payments that differ in it are two payments. Digests are on disk: this never changes, and a new one has none.
     bool identifies = false;
@@ -24,13 +24,13 @@ struct ReferenceKind {
 
 // Hashes go through it in this order: a new one stands last.
 inline constexpr std::array reference_kinds{
-    ReferenceKind{&References::reference, "reference", "reference", true, true, base::limits::reference_bytes_max},
-    ReferenceKind{&References::end_to_end_id, "end_to_end_id", "end-to-end id", true, true},
-    ReferenceKind{&References::instruction_id, "instruction_id", "instruction id", true, true},
-    ReferenceKind{&References::uetr, "uetr", "UETR", true},
-    ReferenceKind{&References::message_id, "message_id", "message id"},
-    ReferenceKind{&References::payment_information_id, "payment_information_id", "payment information id"},
-    ReferenceKind{&References::file, "file", "file"},
+    ReferenceKind{&References::reference, "reference", translatable("reference"), true, true, base::limits::reference_bytes_max},
+    ReferenceKind{&References::end_to_end_id, "end_to_end_id", translatable("end-to-end id"), true, true},
+    ReferenceKind{&References::instruction_id, "instruction_id", translatable("instruction id"), true, true},
+    ReferenceKind{&References::uetr, "uetr", translatable("UETR"), true},
+    ReferenceKind{&References::message_id, "message_id", translatable("message id")},
+    ReferenceKind{&References::payment_information_id, "payment_information_id", translatable("payment information id")},
+    ReferenceKind{&References::file, "file", translatable("file")},
 };
 static_assert(sizeof(References) == reference_kinds.size() * sizeof(std::string), "a reference is not described here");
 

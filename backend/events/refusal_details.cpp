@@ -5,7 +5,7 @@
 
 namespace indoubt::events {
 
-std::vector<std::string_view> missing_voters(Refusal refusal, std::string_view text) {  // untranslated: the phrases are only compared
+std::vector<std::string_view> missing_voters(Refusal refusal, std::string_view text) {
     constexpr std::string_view before = "no vote from ", after = " within ", between = ", ";
     std::vector<std::string_view> names;
     if (refusal != Refusal::timeout || !text.starts_with(before)) return names;
@@ -17,7 +17,7 @@ std::vector<std::string_view> missing_voters(Refusal refusal, std::string_view t
     return names;
 }
 
-bool refused_for_operator(Refusal refusal, std::string_view text) {  // untranslated: the phrase is only compared
+bool refused_for_operator(Refusal refusal, std::string_view text) {
     return refusal == Refusal::asked_to_refuse && text.find("asked to refuse by ") != text.npos;
 }
 

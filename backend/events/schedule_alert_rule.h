@@ -3,8 +3,10 @@
 #pragma once
 #include <string>
 
+#include "base/text.h"
+
 namespace indoubt::events {
 
-inline const std::string schedule_alert_rule = "Scheduled payments failed";
+inline const std::string schedule_alert_rule = translatable("Scheduled payments failed");
 
 }  // namespace indoubt::events

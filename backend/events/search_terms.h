@@ -45,7 +45,7 @@ template <class Take>
 void each_searched_text(const Payment& payment, const Take& take) {
     for (const ReferenceKind& kind : reference_kinds) take(payment.refs.*kind.text);
     take(payment.idempotency_key);
-    take(payment.remark);
+    take(payment.remark.english());
     take(payment.type);
     take(payment.follows);
     if (payment.expires_at_ns != 0) take(expiry_marker);

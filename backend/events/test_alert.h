@@ -3,8 +3,10 @@
 #pragma once
 #include <string>
 
+#include "base/text.h"
+
 namespace indoubt::events {
 
-inline const std::string test_alert_rule = "Test of the window";
+inline const std::string test_alert_rule = translatable("Test of the window");
 
 }  // namespace indoubt::events

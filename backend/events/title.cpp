@@ -3,132 +3,147 @@
 #include "events/event.h"
 #include "events/notes.h"
 #include "events/lock_blockers.h"
-#include "events/visit_payload.h"
 
 namespace indoubt::events {
 
 namespace {
 
-std::string with(std::string_view head, std::string_view tail) {
-    std::string line(head);
-    if (!tail.empty()) line.append(" ").append(tail);
-    return line;
+// The word of an event's kind, and what follows it, if anything.
+Text titled(EventKind kind, const Text& tail = {}) {
+    if (tail.empty()) return base::term(word(kind));
+    switch (kind) {
+        case EventKind::durable: return msg("durable %1", tail);
+        case EventKind::crash: return msg("crash %1", tail);
+        case EventKind::restart: return msg("restart %1", tail);
+        case EventKind::suspend: return msg("suspend %1", tail);
+        case EventKind::resume: return msg("resume %1", tail);
+        case EventKind::elect: return msg("elect %1", tail);
+        case EventKind::fault_on: return msg("fault-on %1", tail);
+        case EventKind::fault_off: return msg("fault-off %1", tail);
+        case EventKind::ask: return msg("ask %1", tail);
+        case EventKind::note: return msg("note %1", tail);
+        default: return base::term(word(kind)) + " " + tail;
+    }
 }
 
-std::string because(std::string line, const Note& note) {
-    if (!note.text.empty()) return line + ": " + note.text;
-    if (note.refusal != Refusal::none) return line + ": " + std::string(word(note.refusal));
-    return line;
-}
+Text titled(EventKind kind, std::string_view data) { return titled(kind, base::verbatim(data)); }
 
-std::string entries_words(const Agreement& says, std::uint64_t first) {
-    std::string line;
+Text with_detail(const Text& line, const Text& detail) { return detail.empty() ? line : msg("%1: %2", line, detail); }
+
+Text by_actor(const Text& line, const OperatorNote* order) { return order ? msg("%1 by %2", line, order->actor) : line; }
+
+Text refusal_words(const Note& note) { return note.text.empty() && note.refusal != Refusal::none ? base::term(word(note.refusal)) : note.text; }
+
+Text entries_words(const Agreement& says, std::uint64_t first) {
+    std::vector<Text> named;
     for (std::size_t i = 0; i < says.entries.size() && i < 3; ++i) {
         const LogEntry& entry = says.entries[i];
-        line += (i == 0 ? ": " : ", ") + std::to_string(first + i) + " " + (entry.xid.empty() ? "no-op" : std::string(entry.end ? "END " : "COMMIT ") + entry.xid.short_text());
+        named.push_back(base::verbatim(std::to_string(first + i) + " " + (entry.xid.empty() ? "no-op" : (entry.end ? "END " : "COMMIT ") + entry.xid.short_text())));
     }
-    return says.entries.size() > 3 ? line + " and " + std::to_string(says.entries.size() - 3) + " more" : line;
+    return says.entries.size() > 3 ? msg("%1 and %2 more", base::join(named), says.entries.size() - 3) : base::join(named);
 }
 
 // What a replica of the decision log says, in a few words.
-std::string group_words(const Message& message) {
-    if (!message.agreement) return {};
-    const Agreement& says = *message.agreement;
-    const std::string term = " in term " + std::to_string(says.ballot);
-    switch (message.kind) {
-        case MessageKind::raft_request_vote: return says.granted ? ": would you vote for me" + term + "?" : term;
+Text group_words(MessageKind kind, const Agreement& says) {
+    switch (kind) {
+        case MessageKind::raft_request_vote: return says.granted ? msg("would you vote for me in term %1?", says.ballot) : Text();
         case MessageKind::raft_vote:
-            if (says.attempt == 1) return says.granted ? ": would vote for it" : ": would not vote for it";
-            return (says.granted ? ": granted" : ": denied") + term;
-        case MessageKind::raft_append: return says.entries.empty() ? ": committed up to " + std::to_string(says.committed) : entries_words(says, says.index + 1);
+            if (says.attempt == 1) return says.granted ? msg("would vote for it") : msg("would not vote for it");
+            return says.granted ? msg("granted in term %1", says.ballot) : msg("denied in term %1", says.ballot);
+        case MessageKind::raft_append: return says.entries.empty() ? msg("committed up to %1", says.committed) : entries_words(says, says.index + 1);
         case MessageKind::raft_append_reply:
-            if (says.attempt == 1) return ": are you there?";
-            return (says.granted ? ": has up to " : ": lacks what comes before, has up to ") + std::to_string(says.index);
-        case MessageKind::raft_snapshot: return says.granted ? ": keys that were used" : ": up to " + std::to_string(says.index);
-        case MessageKind::raft_snapshot_reply: return says.attempt == 2 ? ": keeps the keys" : ": has up to " + std::to_string(says.index);
+            if (says.attempt == 1) return msg("are you there?");
+            return says.granted ? msg("has up to %1", says.index) : msg("lacks what comes before, has up to %1", says.index);
+        case MessageKind::raft_snapshot: return says.granted ? msg("keys that were used") : msg("up to %1", says.index);
+        case MessageKind::raft_snapshot_reply: return says.attempt == 2 ? msg("keeps the keys") : msg("has up to %1", says.index);
         default: return {};
     }
 }
 
-std::string group_words(const Record& record) {
-    if (!record.agreement) return {};
-    const Agreement& says = *record.agreement;
-    switch (record.kind) {
-        case RecordKind::raft_term: return " " + std::to_string(says.ballot) + (record.node.empty() ? "" : ", votes for " + record.node.name());
-        case RecordKind::raft_entries: return entries_words(says, says.index);
-        case RecordKind::raft_snapshot: return ": up to " + std::to_string(says.index);
-        default: return {};
+Text record_head(EventKind kind, const Record& record) {
+    const Agreement* says = record.agreement.get();
+    if (says && record.kind == RecordKind::raft_term) {
+        const Text line = titled(kind, word(record) + " " + std::to_string(says->ballot));
+        return record.node.empty() ? line : msg("%1, %2", line, msg("votes for %1", record.node.name()));
     }
-}
-
-std::string message_title(const Event& event, const Message& message) {
-    std::string line = std::string(word(event.kind)) + " " + std::string(word(message.kind));
-    const bool toward_us = event.kind == EventKind::receive || event.kind == EventKind::hold || event.kind == EventKind::release;
-    const NodeId other = event.peer.empty() ? (toward_us ? message.from : message.to) : event.peer;
-    line += (toward_us ? " from " : " to ") + other.name();
-    if (message.kind == MessageKind::peer_answer) line += ": " + std::string(word(message.knowledge));
-    line += group_words(message);
-    if (message.presumed) line += ", presumed";
-    if (message.repeat) line += ", again";
+    Text line = titled(kind, word(record));
+    if (says && record.kind == RecordKind::raft_entries) return with_detail(line, entries_words(*says, says->index));
+    if (says && record.kind == RecordKind::raft_snapshot) return with_detail(line, msg("up to %1", says->index));
     return line;
 }
 
-std::string rejected_words(const Note& note) {
-    if (note.count == 1) return "1 payment was turned away: " + note.text;
-    return std::to_string(note.count) + " payments were turned away: " + note.text;
-}
-
-std::string order_words(const OperatorNote& written) {
-    const OperatorNote order = as_given(written);
-    std::string line = order.action + " by " + order.actor;
-    return order.reason.empty() ? line : line + ": " + order.reason;
-}
-
-std::string record_title(const Event& event, const Record& record) {
-    if (event.kind == EventKind::balance) {
-        const std::size_t count = record.accounts.size();
-        return "balance of " + std::to_string(count) + (count == 1 ? " account" : " accounts");
-    }
-    std::string line = with(word(event.kind), word(record)) + group_words(record);
-    if (record.kind == RecordKind::order && record.order) line += ": " + order_words(*record.order);
-    else if (record.order) line += " by " + record.order->actor;
-    return line;
-}
-
-std::string money(const Note& note) { return note.amount.currency.empty() ? "" : base::text(note.amount, true); }
-
-std::string note_title(const Event& event, const Note& note) {
-    const std::string kind(word(event.kind));
+Text transfer_words(const Event& event, const Message& message) {
+    const std::string_view what = word(message.kind);
+    const auto peer_or = [&](NodeId node) { return (event.peer.empty() ? node : event.peer).name(); };
     switch (event.kind) {
-        case EventKind::submit: return with(kind, note.payment ? best_reference(*note.payment) : note.text);
-        case EventKind::vote: return because(with(kind, word(note.vote)), note);
-        case EventKind::decide: return because(with(kind, word(note.outcome)), note);
-        case EventKind::answer: return note.text.empty() ? with(kind, word(note.outcome)) : with(kind, word(note.outcome)) + ": " + note.text;
-        case EventKind::apply: return with(with(kind, mask_account(note.account)), money(note));
+        case EventKind::send: return msg("send %1 to %2", what, peer_or(message.to));
+        case EventKind::receive: return msg("receive %1 from %2", what, peer_or(message.from));
+        case EventKind::hold: return msg("hold %1 from %2", what, peer_or(message.from));
+        case EventKind::release: return msg("release %1 from %2", what, peer_or(message.from));
+        default: return msg("%1 %2 to %3", titled(event.kind), what, peer_or(message.to));
+    }
+}
+
+Text message_title(const Event& event, const Message& message) {
+    Text line = transfer_words(event, message);
+    if (message.kind == MessageKind::peer_answer) line = with_detail(line, base::term(word(message.knowledge)));
+    if (const Agreement* says = message.agreement.get()) {
+        if (message.kind == MessageKind::raft_request_vote && !says->granted) line = msg("%1 in term %2", line, says->ballot);
+        line = with_detail(line, group_words(message.kind, *says));
+    }
+    if (message.presumed) line = msg("%1, presumed", line);
+    return message.repeat ? msg("%1, again", line) : line;
+}
+
+Text record_title(const Event& event, const Record& record) {
+    if (event.kind == EventKind::balance)
+        return record.accounts.size() == 1 ? msg("balance of 1 account") : msg("balance of %1 accounts", record.accounts.size());
+    const Text line = record_head(event.kind, record);
+    if (record.kind != RecordKind::order || !record.order) return by_actor(line, record.order.get());
+    const OperatorNote order = as_given(*record.order);
+    return with_detail(msg("%1: %2 by %3", line, order.action, order.actor), order.reason);
+}
+
+Text note_title(const Event& event, const Note& note) {
+    const EventKind kind = event.kind;
+    const auto and_money = [&](const Text& line) { return note.amount.currency.empty() ? line : line + " " + base::text(note.amount, true); };
+    switch (kind) {
+        case EventKind::submit: return note.payment ? titled(kind, best_reference(*note.payment)) : titled(kind, note.text);
+        case EventKind::vote: return with_detail(titled(kind, word(note.vote)), refusal_words(note));
+        case EventKind::decide: return with_detail(titled(kind, word(note.outcome)), refusal_words(note));
+        case EventKind::answer: return with_detail(titled(kind, word(note.outcome)), note.topic == NoteTopic::applied && note.text == "applied" ? msg("applied") : note.text);
+        case EventKind::apply: return and_money(titled(kind, mask_account(note.account)));
         case EventKind::undo:
         case EventKind::lock:
-        case EventKind::unlock: return with(kind, mask_account(note.account));
-        case EventKind::wait: return with(kind, mask_account(note.account)) + " behind " + text(lock_blockers(note));
-        case EventKind::heuristic: return with(kind, note.outcome == Outcome::commit ? "COMMIT" : "ROLLBACK");
-        case EventKind::damage: return with(kind, money(note)) + ", the decision is " + std::string(word(note.outcome));
-        case EventKind::sync: return "sync of " + std::to_string(note.count) + (note.count == 1 ? " record" : " records");
-        case EventKind::order: return with(kind, note.order ? order_words(*note.order) : note.text);
+        case EventKind::unlock: return titled(kind, mask_account(note.account));
+        case EventKind::wait: return msg("%1 behind %2", titled(kind, mask_account(note.account)), text(lock_blockers(note)));
+        case EventKind::heuristic: return titled(kind, std::string_view(note.outcome == Outcome::commit ? "COMMIT" : "ROLLBACK"));
+        case EventKind::damage: return msg("%1, the decision is %2", and_money(titled(kind)), word(note.outcome));
+        case EventKind::sync: return note.count == 1 ? msg("sync of 1 record") : msg("sync of %1 records", note.count);
+        case EventKind::order: {
+            if (!note.order) return titled(kind, note.text);
+            const OperatorNote order = as_given(*note.order);
+            return with_detail(msg("order %1 by %2", order.action, order.actor), order.reason);
+        }
         case EventKind::fault_on:
-        case EventKind::fault_off: return with(kind, note.text) + (note.order ? " by " + note.order->actor : "");
-        case EventKind::refuse: return note.count == 0 ? because(kind, note) : rejected_words(note);
-        case EventKind::gap: return with("gap of " + std::to_string(note.count) + (note.count == 1 ? " event" : " events"), note.text);
-        case EventKind::note: return with(kind, note.text.substr(0, note.text.find('\n')));  // what follows is for programs (at_server.h)
-        default: return with(kind, note.text);
+        case EventKind::fault_off: return by_actor(titled(kind, base::fault_rule(note.text.english())), note.order.get());
+        case EventKind::refuse:
+            if (note.count == 0) return with_detail(titled(kind), refusal_words(note));
+            return note.count == 1 ? msg("1 payment was turned away: %1", note.text) : msg("%1 payments were turned away: %2", note.count, note.text);
+        case EventKind::gap:
+            if (note.text.empty()) return note.count == 1 ? msg("gap of 1 event") : msg("gap of %1 events", note.count);
+            return note.count == 1 ? msg("gap of 1 event %1", note.text) : msg("gap of %1 events %2", note.count, note.text);
+        case EventKind::note: return titled(kind, note.text.substr(0, note.text.english().find('\n')));  // what follows is for programs (at_server.h)
+        default: return titled(kind, note.text);
     }
 }
 
 }  // namespace
 
-std::string title(const Event& event) {
-    return visit_payload(event, base::Overloaded{[&](const Message& message) { return message_title(event, message); },
-                                                 [&](const Record& record) { return record_title(event, record); },
-                                                 [&](const Note& note) { return note_title(event, note); },
-                                                 [&](std::monostate) { return std::string(word(event.kind)); }});
+Text title(const Event& event) {
+    if (const Message* message = event.message()) return message_title(event, *message);
+    if (const Record* record = event.record()) return record_title(event, *record);
+    return event.note() ? note_title(event, *event.note()) : titled(event.kind);
 }
 
 }  // namespace indoubt::events

@@ -198,7 +198,7 @@ base::Result<std::vector<InspectedField>> inspect_event(std::string_view bytes) 
     std::vector<InspectedField> fields;
     Walk walk(bytes, fields);
     if (!walk.message(v1::Event::descriptor(), bytes.size(), "", 0))
-        return base::invalid_argument("the bytes make no sense from offset " + std::to_string(walk.at()) + " on");
+        return base::invalid_argument(msg("the bytes make no sense from offset %1 on", walk.at()));
     return fields;
 }
 
