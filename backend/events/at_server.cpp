@@ -36,7 +36,9 @@ Text summary_of(const std::vector<AtServer>& branches) {
         looked = looked && one.looked;
     }
     if (!looked && waiters == 0) return msg("it does not tell who waits");
-    Text waits = waiters == 0 ? msg("nobody waits for it") : waiters == 1 ? msg("1 session waits for it") : msg("%1 sessions wait for it", waiters);
+    Text waits = waiters == 0   ? msg("nobody waits for it")
+                 : waiters == 1 ? msg("1 session waits for it")
+                                : msg("%1 sessions wait for it", waiters);
     if (tables == 0) return waits;
     return tables == 1 ? msg("1 table is locked, %1", waits) : msg("%1 tables are locked, %2", tables, waits);
 }

@@ -54,15 +54,17 @@ Text restored_action(std::string_view action) {
         if (action == word(static_cast<OrderKind>(number))) return base::term(action);
     if (consume(action, "add fault: ")) return msg("add fault: %1", base::fault_rule(action));
     if (action == "open accounts") return msg("open accounts");
-    return restored_by(action, {translatable("start node %1 although records are lost"), translatable("restart node %1 although records are lost"),
-                                translatable("start node %1"), translatable("stop node %1"), translatable("crash node %1"), translatable("restart node %1"),
-                                translatable("pause node %1"), translatable("resume node %1")});
+    return restored_by(action,
+                       {translatable("start node %1 although records are lost"), translatable("restart node %1 although records are lost"),
+                        translatable("start node %1"), translatable("stop node %1"), translatable("crash node %1"),
+                        translatable("restart node %1"), translatable("pause node %1"), translatable("resume node %1")});
 }
 
 Text restored_fact(std::string_view fact) {
-    return restored_by(fact, {translatable("%1 prepared"), translatable("%1 committed"), translatable("%1 aborted"), translatable("%1 pre-committed"),
-                              translatable("%1 forgotten"), translatable("%1 decided"), translatable("%1 forced COMMIT"), translatable("%1 forced ROLLBACK"),
-                              translatable("%1 came back"), translatable("%1 went down"), translatable("%1 was suspended"), translatable("%1 suspended")});
+    return restored_by(fact, {translatable("%1 prepared"), translatable("%1 committed"), translatable("%1 aborted"),
+                              translatable("%1 pre-committed"), translatable("%1 forgotten"), translatable("%1 decided"),
+                              translatable("%1 forced COMMIT"), translatable("%1 forced ROLLBACK"), translatable("%1 came back"),
+                              translatable("%1 went down"), translatable("%1 was suspended"), translatable("%1 suspended")});
 }
 
 std::optional<std::int64_t> time_in(std::string_view key) {
@@ -157,7 +159,8 @@ NoteFacts facts_in_sentences(const OperatorNote& note) {
     std::string_view actor = note.actor, action = note.action.english(), reason = note.reason.english();
     const auto time = time_in(note.idempotency_key);
     if (consume(action, "refused: ")) return rejection_facts(action, reason);
-    if (time && action == phrase::expired) return {.kind = NoteKind::expiry, .expiry = {*time, restored_fact(as_it_happened(note.reason.english()))}};
+    if (time && action == phrase::expired)
+        return {.kind = NoteKind::expiry, .expiry = {*time, restored_fact(as_it_happened(note.reason.english()))}};
     if (time && (action == phrase::alert_fires || action == phrase::alert_resolves) && consume(actor, phrase::rule)) {
         const std::string_view text = cut(reason, "; it counts\u00a0");
         return {.kind = NoteKind::alert,

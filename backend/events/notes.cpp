@@ -22,7 +22,8 @@ Text request_action(const ApprovalRequest& asked) {
 
 Text rejection_reason(const Rejection& rejection, const Text& why) {
     if (rejection.number == 0) return why;
-    if (rejection.bulk) return msg("number %1 of one order for many payments, of which not all are written down: %2", rejection.number, why);
+    if (rejection.bulk)
+        return msg("number %1 of one order for many payments, of which not all are written down: %2", rejection.number, why);
     return msg("number %1 within an hour, of which not all are written down: %2", rejection.number, why);
 }
 
@@ -32,7 +33,9 @@ Text informed_reason(const std::vector<std::string>& sentences) {
     return with_reason(msg("told the customer"), words);
 }
 
-Text shortened(const Text& sentence, std::size_t bytes_max) { return sentence.substr(0, base::beginning(sentence.english(), bytes_max).size()); }
+Text shortened(const Text& sentence, std::size_t bytes_max) {
+    return sentence.substr(0, base::beginning(sentence.english(), bytes_max).size());
+}
 
 void render_sentences(const NoteFacts& facts, OperatorNote& note) {
     const auto say = [&note](Text action, Text reason) {
@@ -51,9 +54,9 @@ void render_sentences(const NoteFacts& facts, OperatorNote& note) {
         case NoteKind::remark:
             return say(base::term(word(OrderKind::note)), facts.informed.empty() ? facts.comment : informed_reason(facts.informed));
         case NoteKind::claim:
-            return say(base::term(word(OrderKind::claim)), facts.previous_owner.empty()
-                                                   ? facts.comment
-                                                   : with_reason(msg("taken over from %1", facts.previous_owner), facts.comment));
+            return say(
+                base::term(word(OrderKind::claim)),
+                facts.previous_owner.empty() ? facts.comment : with_reason(msg("taken over from %1", facts.previous_owner), facts.comment));
         case NoteKind::release:
             note.actor.clear();
             return say(base::term(word(OrderKind::claim)), with_reason(msg("released by %1", facts.previous_owner), facts.comment));

@@ -26,7 +26,7 @@ Text titled(EventKind kind, const Text& tail = {}) {
     }
 }
 
-Text titled(EventKind kind, std::string_view data) { return titled(kind, base::verbatim(data)); }
+Text titled_data(EventKind kind, std::string_view data) { return titled(kind, base::verbatim(data)); }
 
 Text with_detail(const Text& line, const Text& detail) { return detail.empty() ? line : msg("%1: %2", line, detail); }
 
@@ -63,10 +63,10 @@ Text group_words(MessageKind kind, const Agreement& says) {
 Text record_head(EventKind kind, const Record& record) {
     const Agreement* says = record.agreement.get();
     if (says && record.kind == RecordKind::raft_term) {
-        const Text line = titled(kind, word(record) + " " + std::to_string(says->ballot));
+        const Text line = titled_data(kind, word(record) + " " + std::to_string(says->ballot));
         return record.node.empty() ? line : msg("%1, %2", line, msg("votes for %1", record.node.name()));
     }
-    Text line = titled(kind, word(record));
+    Text line = titled_data(kind, word(record));
     if (says && record.kind == RecordKind::raft_entries) return with_detail(line, entries_words(*says, says->index));
     if (says && record.kind == RecordKind::raft_snapshot) return with_detail(line, msg("up to %1", says->index));
     return line;
@@ -108,16 +108,19 @@ Text note_title(const Event& event, const Note& note) {
     const EventKind kind = event.kind;
     const auto and_money = [&](const Text& line) { return note.amount.currency.empty() ? line : line + " " + base::text(note.amount, true); };
     switch (kind) {
-        case EventKind::submit: return note.payment ? titled(kind, best_reference(*note.payment)) : titled(kind, note.text);
-        case EventKind::vote: return with_detail(titled(kind, word(note.vote)), refusal_words(note));
-        case EventKind::decide: return with_detail(titled(kind, word(note.outcome)), refusal_words(note));
-        case EventKind::answer: return with_detail(titled(kind, word(note.outcome)), note.topic == NoteTopic::applied && note.text == "applied" ? msg("applied") : note.text);
-        case EventKind::apply: return and_money(titled(kind, mask_account(note.account)));
+        case EventKind::submit: return note.payment ? titled_data(kind, best_reference(*note.payment)) : titled(kind, note.text);
+        case EventKind::vote: return with_detail(titled_data(kind, word(note.vote)), refusal_words(note));
+        case EventKind::decide: return with_detail(titled_data(kind, word(note.outcome)), refusal_words(note));
+        case EventKind::answer: {  // the commit path stores these two words without ids
+            const Text stage = note.topic == NoteTopic::applied ? msg("applied") : msg("decided");
+            return with_detail(titled_data(kind, word(note.outcome)), note.text == stage ? stage : note.text);
+        }
+        case EventKind::apply: return and_money(titled_data(kind, mask_account(note.account)));
         case EventKind::undo:
         case EventKind::lock:
-        case EventKind::unlock: return titled(kind, mask_account(note.account));
-        case EventKind::wait: return msg("%1 behind %2", titled(kind, mask_account(note.account)), text(lock_blockers(note)));
-        case EventKind::heuristic: return titled(kind, std::string_view(note.outcome == Outcome::commit ? "COMMIT" : "ROLLBACK"));
+        case EventKind::unlock: return titled_data(kind, mask_account(note.account));
+        case EventKind::wait: return msg("%1 behind %2", titled_data(kind, mask_account(note.account)), text(lock_blockers(note)));
+        case EventKind::heuristic: return titled_data(kind, note.outcome == Outcome::commit ? "COMMIT" : "ROLLBACK");
         case EventKind::damage: return msg("%1, the decision is %2", and_money(titled(kind)), word(note.outcome));
         case EventKind::sync: return note.count == 1 ? msg("sync of 1 record") : msg("sync of %1 records", note.count);
         case EventKind::order: {

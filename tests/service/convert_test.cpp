@@ -17,6 +17,7 @@ class AgainstSchema : public events::ByType<AgainstSchema> {
     explicit AgainstSchema(const google::protobuf::Descriptor* type) : m_type(type) {}
     void field(int number, const char* name, const auto&) { expect(number, name, false); }
     void zigzag(int number, const char* name, const auto&) { expect(number, name, true); }
+    void ids(int number, const char* name, const auto&...) { expect(number, name, false); }
     std::string wrong;
 
   private:

@@ -41,7 +41,7 @@ std::string csv_cell(const std::string& typed) {
     return quoted + '"';
 }
 
-std::string spoken(const CsvLook& look, const std::string& text) { return look.say && !text.empty() ? look.say(text) : text; }
+std::string spoken(const CsvLook& look, const Text& text) { return look.say ? look.say(text) : text.english(); }
 
 std::string shown(const CsvLook& look, const std::string& account) { return look.masked ? events::mask_account(account) : account; }
 
@@ -71,11 +71,9 @@ std::string iso_time(std::int64_t utc_ns, Zone zone) {
 }
 
 CsvCells payment_heads() {
-    // untranslated: programs and formulas read them
     CsvCells heads{"date",          "started",          "ended",   "state", "amount", "currency", "xid",   "debtor_name", "debtor_account",
                    "creditor_name", "creditor_account", "on_hold", "due",   "damage", "forced",   "reason"};
     for (const auto& kind : events::reference_kinds) heads.emplace_back(kind.id);
-    // untranslated: as above
     for (const char* head : {"idempotency_key", "remark", "protocol", "claimed_by", "ordered_by"}) heads.emplace_back(head);
     return heads;
 }
@@ -100,15 +98,15 @@ CsvCells payment_cells(const Transaction& payment, const CsvLook& look) {
                    iso_time(ordered.due_at_ns, look.zone),
                    payment.damage ? amount(payment.damage_minor) : std::string(),
                    payment.heuristic == Heuristic::none ? std::string() : std::string(events::word(payment.heuristic)),
-                   spoken(look, payment.reason.empty() ? std::string() : why_aborted(payment))};
+                   spoken(look, payment.reason.empty() ? Text() : why_aborted(payment))};
     for (const auto& kind : events::reference_kinds) cells.push_back(ordered.refs.*kind.text);
-    for (const std::string* text : {&ordered.idempotency_key, &ordered.remark, &payment.protocol.name, &payment.claimed_by, &ordered.by})
+    for (const std::string* text :
+         {&ordered.idempotency_key, &ordered.remark.english(), &payment.protocol.name, &payment.claimed_by, &ordered.by})
         cells.push_back(*text);
     return cells;
 }
 
 CsvCells account_heads() {
-    // untranslated: programs and formulas read them
     return {"node",    "account", "bank",  "holder", "currency", "posted",    "on_hold", "available",
             "changed", "kind",    "state", "floor",  "ceiling",  "day_limit", "aliases"};
 }
@@ -132,7 +130,6 @@ CsvCells account_cells(const AccountRow& account, const CsvLook& look) {
 }
 
 CsvCells event_heads() {
-    // untranslated: programs and formulas read them
     return {"date", "time", "node", "incarnation", "number", "kind", "event", "record", "xid", "reference", "amount", "currency"};
 }
 

@@ -19,9 +19,9 @@ using CsvCells = std::vector<std::string>;
 std::string csv_row(const CsvCells& cells);
 
 struct CsvLook {
-    Zone zone = nullptr;                                    // of its times; null: UTC
-    bool masked = false;                                    // account numbers
-    std::string (*say)(const std::string& text) = nullptr;  // sentences in another language; null: English
+    Zone zone = nullptr;                             // of its times; null: UTC
+    bool masked = false;                             // account numbers
+    std::string (*say)(const Text& text) = nullptr;  // sentences in another language; null: English
 };
 
 // "2026-11-20T09:15:30.123+01:00"; empty for 0.

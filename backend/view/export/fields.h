@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "events/fields.h"
+#include "events/notes.h"
 #include "view/fold/facts.h"
 #include "view/fold/given_order.h"
 #include "view/fold/users.h"
@@ -69,6 +70,7 @@ constexpr void visit_fields(V& v, In<V, Branch>& x) {
     v.flag(31, "decided_on_disk", x.decided_on_disk);
     v.number(32, "stand_lsn", x.stand_lsn);
     v.shared(33, "closed_by", x.closed_by);
+    v.ids(34, "reason_ids", x.reason);
 }
 
 template <class V>
@@ -95,12 +97,19 @@ constexpr void visit_fields(V& v, In<V, ForceRequest>& x) {
     v.fixed(14, "changed_hlc", x.changed_hlc);
     v.part(15, "facts", x.facts);
     v.word(16, "changed_in", x.changed_in, any_value);
+    v.ids(17, "evidence_ids", x.evidence);
+    v.ids(18, "changed_ids", x.changed);
+    v.ids(19, "ended_reason_ids", x.ended_reason);
 }
 
 inline void after_decoding(ForceRequest& x) {  // an older daemon sends only the sentences
-    if (x.facts == events::NoteFacts{})
-        x.facts = events::legacy_facts({x.asked_by, x.reason, x.ticket, std::string(events::word(x.kind())), {}, 0, x.evidence});
-    if (x.changed_in == ForceRequest::Change::none && events::legacy_changed_reach(x.changed)) x.changed_in = ForceRequest::Change::reach;
+    if (x.facts == events::NoteFacts{}) {
+        x.facts =
+            events::legacy_facts({x.asked_by, base::verbatim(x.reason), x.ticket, base::term(events::word(x.kind())), {}, 0, x.evidence});
+        if (Text restored = events::text(x.facts.evidence); restored == x.evidence) x.evidence = std::move(restored);
+    }
+    if (x.changed_in == ForceRequest::Change::none && events::legacy_changed_reach(x.changed.english()))
+        x.changed_in = ForceRequest::Change::reach;
 }
 
 template <class V>
@@ -145,6 +154,7 @@ constexpr void visit_fields(V& v, In<V, Transaction>& x) {
     v.fixed(41, "told_hlc", x.told_hlc);
     v.fixed(42, "order_hlc", x.order_hlc);
     v.shared(43, "manager_log", x.manager_log);
+    v.ids(44, "reason_ids", x.reason);
 }
 
 template <class V>
@@ -192,6 +202,7 @@ constexpr void visit_fields(V& v, In<V, NodeFacts>& x) {
     v.number(16, "instances", x.instances);
     v.text(17, "problem", x.problem);
     v.number(18, "leads_term", x.leads_term);
+    v.ids(19, "problem_ids", x.problem);
 }
 
 template <class V>
@@ -232,6 +243,7 @@ constexpr void visit_fields(V& v, In<V, ParkedPayment>& x) {
     v.name(7, "actor", x.actor);
     v.text(8, "reason", x.reason);
     v.fixed(9, "over_ns", x.over_ns);
+    v.ids(10, "reason_ids", x.reason);
 }
 
 template <class V>
@@ -269,11 +281,20 @@ constexpr void visit_fields(V& v, In<V, GivenOrder>& x) {
     v.text(14, "press", x.press);
     v.part(15, "amount", x.amount);
     v.part(16, "facts", x.facts);
+    v.ids(17, "action_ids", x.action);
+    v.ids(18, "reason_ids", x.reason);
+    v.ids(19, "outcome_ids", x.outcome);
+    v.ids(20, "result_ids", x.result);
 }
 
 // An older service sends only the sentences. A row lacks the key, so the start of an alert and the request of an expiry are unknown (0).
 inline void after_decoding(GivenOrder& x) {
-    if (x.facts == events::NoteFacts{}) x.facts = events::legacy_facts({x.actor, x.reason, x.ticket, x.action, "0"});
+    if (x.facts != events::NoteFacts{}) return;
+    events::OperatorNote note{x.actor, x.reason, x.ticket, x.action, "0"};
+    events::infer_facts(note);
+    x.action = std::move(note.action);
+    x.reason = std::move(note.reason);
+    x.facts = std::move(note.facts);
 }
 
 // As in events/fields.h: an absent field is zero, however the struct is born.
@@ -282,7 +303,7 @@ inline void blank(AccountRow& x) { x.limit_minor = 0; }
 inline void blank(ClusterFacts& x) { x.faults_allowed = false; }
 inline void blank(FaultFacts& x) { x.active = false; }
 inline void after_decoding(Transaction& x) {  // an older daemon sends only the sentence
-    if (!x.manager_log) x.set_manager_log(events::legacy_manager_log(x.reason));
+    if (!x.manager_log) x.set_manager_log(events::legacy_manager_log(x.reason.english()));
 }
 inline const char* missing(const ParkedPayment& x) { return x.payment ? nullptr : "payment"; }
 

@@ -23,9 +23,10 @@ struct ForceRequest {
     std::string asked_by, reason, ticket;
     bool owner = false;  // asked with the cluster's own token
     std::int64_t asked_hlc = 0;
-    std::string evidence;  // the facts then: "A prepared, B prepared, T down after start 1"
+    Text evidence;  // the facts then: "A prepared, B prepared, T down after start 1"
     enum class End : std::uint8_t { none, approved, declined } end = End::none;
-    std::string ended_by, ended_reason;
+    std::string ended_by;
+    Text ended_reason;
     std::int64_t ended_hlc = 0;
     Text changed;  // the first fact that is no longer as it was: "T has decided COMMIT"; empty: all are
     std::int64_t changed_hlc = 0;

@@ -72,7 +72,7 @@ QProgressDialog* showSaving(QWidget* parent, const std::shared_ptr<Saving>& savi
 }  // namespace
 
 view::CsvLook csvLook(const Context& context) {
-    const auto say = [](const std::string& text) { return widgets::withoutIsolates(localized(text)).toStdString(); };
+    const auto say = [](const Text& text) { return widgets::withoutIsolates(localized(text)).toStdString(); };
     return {clockOf(context.session->zone()), !context.session->unmasked(), say};
 }
 
