@@ -13,6 +13,7 @@
 #include <spdlog/spdlog.h>
 
 #include "base/shown_text.h"
+#include "base/text.h"
 #include "cluster/cluster.h"
 #include "cluster/xa/for_databases.h"
 #include "daemon/ready_line.h"
@@ -100,8 +101,8 @@ int main(int argc, char** argv) {
     auto logger = std::make_shared<spdlog::logger>("indoubtd", std::make_shared<spdlog::sinks::stderr_sink_mt>());
     logger->set_level(spdlog::level::from_str(log_level));
     logger->set_pattern("%Y-%m-%dT%H:%M:%S.%e%z %l %v");
-    const auto refuse = [&](const std::string& why) {
-        std::cerr << "indoubtd: " << base::shown(why) << "\n";
+    const auto refuse = [&](const Text& why) {
+        std::cerr << "indoubtd: " << base::shown(why.english()) << "\n";
         return 2;
     };
     auto level = cluster::parse_trace_level(trace);

@@ -5,6 +5,7 @@
 
 #include <future>
 
+#include "base/text.h"
 #include "cluster/config/copies.h"
 #include "cluster/impl.h"
 #include "cluster/config/memory.h"
@@ -73,7 +74,7 @@ base::Result<> Cluster::Impl::start() {
     m_history_replay.tell_history();
     m_hub.start();
     m_node_control.run();
-    for (const auto node : m_options.accept_loss) m_audit.write("start node " + node.name() + " although records are lost", m_options.accept_note, node);
+    for (const auto node : m_options.accept_loss) m_audit.write(msg("start node %1 although records are lost", node.name()), m_options.accept_note, node);
     if (m_options.databases.empty())
         if (auto done = open_first_accounts(); !done) return done;
     if (!m_options.databases.empty()) m_databases = std::make_unique<DatabaseNodes>(m_options, m_members, m_hub, m_node_control);
@@ -135,7 +136,7 @@ void Cluster::Impl::add_node(const events::ClusterShape::Member& member, const s
     if (m_options.disk) settings.disk = m_options.disk(member.node);
     NodeLinks links;
     links.announce = [this](const base::Xid& xid) { m_node_control.announce(xid); };
-    links.ended = [this](base::NodeId id, base::Incarnation incarnation, const std::string& why, bool broken) { m_node_control.ended(id, incarnation, why, broken); };
+    links.ended = [this](base::NodeId id, base::Incarnation incarnation, const Text& why, bool broken) { m_node_control.ended(id, incarnation, why, broken); };
     links.linked = [this](base::NodeId node, base::NodeId peer) { m_links.linked(node, peer); };
     links.log_line = [this](const std::string& line) { m_log(line, Remark::trouble); };
     m_members.add(std::make_unique<Node>(std::move(settings), m_hub, m_clock, m_faults, std::move(links)));
@@ -163,8 +164,8 @@ base::Result<> Cluster::Impl::open_first_accounts() {
         if (!sent) return failed(sent.error());
     }
     for (auto& future : waiting) {
-        if (future.wait_for(accounts_most) != std::future_status::ready) return base::unavailable("the first accounts could not be opened in time");
-        if (const auto answer = future.get(); answer.code != base::ErrorCode::ok) return failed({answer.code, "the first accounts: " + answer.text});
+        if (future.wait_for(accounts_most) != std::future_status::ready) return base::unavailable(msg("the first accounts could not be opened in time"));
+        if (const auto answer = future.get(); answer.code != base::ErrorCode::ok) return failed({answer.code, msg("the first accounts: %1", answer.text)});
     }
     return base::Ok{};
 }
@@ -178,7 +179,7 @@ base::Result<> Cluster::Impl::serve() {
     if (!server) return server.error();
     m_server = std::move(server).value();
     m_facts.address = transport::bound_address(m_facts.address, port);
-    if (const std::string why = m_server->rules_unreadable(); !why.empty()) m_log(why, Remark::trouble);
+    if (const Text why = m_server->rules_unreadable(); !why.empty()) m_log(why.english(), Remark::trouble);
     if (!m_options.metrics.empty()) {
         auto metrics = m_server->serve_metrics(m_options.metrics);
         if (!metrics) return metrics.error();
@@ -194,7 +195,7 @@ base::Result<> Cluster::Impl::serve() {
     entry.started_ns = m_clock.now_ns();
     auto registered = security::Registration::enter(std::move(entry));
     if (registered) m_registration.emplace(std::move(registered).value());
-    else m_log("not in the registry, name it with --connect: " + registered.error().message, Remark::trouble);  // it runs all the same
+    else m_log("not in the registry, name it with --connect: " + registered.error().message.english(), Remark::trouble);  // it runs all the same
     return base::Ok{};
 }
 

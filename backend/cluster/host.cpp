@@ -2,6 +2,7 @@
 // The running cluster as the operator service sees it: payments and orders to their nodes.
 #include <algorithm>
 
+#include "base/text.h"
 #include "cluster/impl.h"
 #include "engine/commit/machine.h"
 
@@ -22,7 +23,7 @@ std::vector<operators::NodeFacts> Cluster::Impl::nodes() const {
 
 base::Result<> Cluster::Impl::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol,
                                      operators::ProgressCallback progress) {
-    if (m_databases) return base::failed_precondition("these are databases of your own: nobody pays here");
+    if (m_databases) return base::failed_precondition(msg("these are databases of your own: nobody pays here"));
     // A group keeps what waits for its day, and begins it with whoever leads then: no other protocol can be asked for.
     const auto day = events::day_of(payment->execution_date);
     if (day && *day > today() && m_members.replicated(m_members.shape().protocol.name)) protocol.reset();
@@ -36,7 +37,7 @@ base::Result<> Cluster::Impl::begin_or_count(Submission submission) {
     auto begun = begin(std::move(submission));
     if (!begun && begun.error().code == base::ErrorCode::unavailable) {
         const Node& away = m_members.coordinator();
-        m_rejections.add(away.id(), away.id().name() + (away.life() ? " was suspended" : " was down"), asked,
+        m_rejections.add(away.id(), away.life() ? msg("%1 was suspended", away.id().name()) : msg("%1 was down", away.id().name()), asked,
                          asked_for.value_or(m_members.shape().protocol));
     }
     return begun;
@@ -50,7 +51,7 @@ base::Result<> Cluster::Impl::begin(Submission submission) {
         // Those that are up may be too few to elect a leader, which shows only after a while.
         auto counted = [this, payment, protocol, progress = std::move(submission.progress)](const operators::Progress& step) {
             if (step.stage == operators::Progress::Stage::failed && step.refusal == events::Refusal::not_leader)
-                m_rejections.add(m_members.coordinator().id(), "the managers had no leader", payment,
+                m_rejections.add(m_members.coordinator().id(), msg("the managers had no leader"), payment,
                                  protocol.value_or(m_members.shape().protocol));
             progress(step);
         };
@@ -60,7 +61,7 @@ base::Result<> Cluster::Impl::begin(Submission submission) {
     if (!life && m_members.shape().managers().size() > 1 &&
         commit::declared_of(protocol ? protocol->name : m_members.shape().protocol.name).keepers == commit::Keepers::managers)
         return base::Error{life.error().code,
-                           life.error().message + ". The other managers finish what it has begun; new payments begin with it"};
+                           msg("%1. The other managers finish what it has begun; new payments begin with it", life.error().message)};
     if (!life) return life.error();
     return (*life)->submit(std::move(payment), std::move(protocol), std::move(submission.progress), submission.paid);
 }
@@ -103,7 +104,7 @@ base::Result<> Cluster::Impl::open_accounts(base::NodeId id, std::vector<events:
     auto node = m_members.known(id);
     if (!node) return node.error();
     if (!m_members.shape().participates(id))
-        return base::invalid_argument("node: " + id.name() + " is a coordinator and keeps no accounts");
+        return base::invalid_argument(msg("node: %1 is a coordinator and keeps no accounts", id.name()));
     auto life = (*node)->reach();
     if (!life) return life.error();
     return (*life)->open_accounts(std::move(lines), std::make_shared<const events::OperatorNote>(note), std::move(answer));

@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <ctime>
 
+#include "base/text.h"
 #include "storage/disk/directory_files.h"
 
 namespace indoubt::cluster {
@@ -23,11 +24,11 @@ std::string utc(std::int64_t ns) {
 base::Result<> check_no_backup(const std::filesystem::path& directory) {
     std::error_code code;
     if (std::filesystem::exists(directory / storage::manifest_file, code))
-        return base::failed_precondition(directory.string() +
-                                         " is a backup, and stays one; make a data directory of it: indoubtctl restore " +
-                                         directory.string() + " --data NEW");
+        return base::failed_precondition(msg("%1 is a backup, and stays one; make a data directory of it: indoubtctl restore %2 --data NEW",
+                                             directory.string(), directory.string()));
     if (storage::first_line(directory / storage::restored_file) == storage::restoring_word)
-        return base::failed_precondition("restoring " + directory.string() + " was not finished; empty the directory and restore it again");
+        return base::failed_precondition(
+            msg("restoring %1 was not finished; empty the directory and restore it again", directory.string()));
     return base::Ok{};
 }
 

@@ -14,6 +14,7 @@
 #include "base/hash.h"
 #include "base/limits.h"
 #include "base/disk_limits.h"
+#include "base/text.h"
 #include "base/utf8.h"
 #include "cluster/config/options.h"
 #include "engine/commit/machine.h"
@@ -37,33 +38,32 @@ base::Result<DataDirectory> DataDirectory::lock(const std::filesystem::path& pat
     const auto absolute = std::filesystem::absolute(path, code).lexically_normal();
     // Whoever looks for the cluster is told its path, on one line and in UTF-8.
     if (!base::valid_utf8(absolute.string()) || absolute.string().find_first_of("\n\r") != std::string::npos)
-        return base::invalid_argument("the data directory's path has a line break in it or is not valid UTF-8, so that no program could be told where the cluster is; rename it, or choose another with --data");
+        return base::invalid_argument(msg("the data directory's path has a line break in it or is not valid UTF-8, so that no program could be told where the cluster is; rename it, or choose another with --data"));
     if (std::filesystem::exists(absolute, code) && !std::filesystem::is_directory(absolute, code))
-        return base::failed_precondition(absolute.string() + " is a file; the cluster needs a directory");
+        return base::failed_precondition(msg("%1 is a file; the cluster needs a directory", absolute.string()));
     if (auto made = security::make_private_directory(absolute, storage::cluster_lock_file); !made) return made.error();
     const std::string file = (absolute / storage::cluster_lock_file).string();
     const int fd = ::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (fd < 0) {
         const int error = errno;
-        const std::string message = "cannot write in " + absolute.string() + ": " + std::strerror(error) + "; choose a directory of your own with --data";
-        if (const std::string no_room = base::no_room(error); !no_room.empty())
-            return base::Error{base::ErrorCode::resource_exhausted, "cannot write in " + absolute.string() + ": " + no_room + ", or choose another directory with --data"};
-        return base::Error{base::ErrorCode::permission_denied, message};
+        if (const Text no_room = base::no_room(error); !no_room.empty())
+            return base::Error{base::ErrorCode::resource_exhausted, msg("cannot write in %1: %2, or choose another directory with --data", absolute.string(), no_room)};
+        return base::Error{base::ErrorCode::permission_denied, msg("cannot write in %1: %2; choose a directory of your own with --data", absolute.string(), std::strerror(error))};
     }
     if (::flock(fd, LOCK_EX | LOCK_NB) != 0) {
         char holder[32] = {};
         const ssize_t got = ::pread(fd, holder, sizeof holder - 1, 0);
         ::close(fd);
-        const std::string who = got > 0 ? " (process " + std::string(holder, std::strcspn(holder, "\n")) + ")" : "";
-        return base::failed_precondition("another running cluster" + who + " uses " + absolute.string() + "; stop it, or choose another directory with --data");
+        if (got <= 0) return base::failed_precondition(msg("another running cluster uses %1; stop it, or choose another directory with --data", absolute.string()));
+        return base::failed_precondition(msg("another running cluster (process %1) uses %2; stop it, or choose another directory with --data", std::string_view(holder, std::strcspn(holder, "\n")), absolute.string()));
     }
     const std::string pid = std::to_string(::getpid()) + "\n";
     if (::ftruncate(fd, 0) != 0 || ::pwrite(fd, pid.data(), pid.size(), 0) < 0) {
         const int error = errno;
         ::close(fd);
-        const std::string no_room = base::no_room(error);
+        const Text no_room = base::no_room(error);
         return base::Error{no_room.empty() ? base::ErrorCode::permission_denied : base::ErrorCode::resource_exhausted,
-                           "cannot write in " + absolute.string() + ": " + (no_room.empty() ? std::strerror(error) : no_room)};
+                           msg("cannot write in %1: %2", absolute.string(), no_room.empty() ? base::verbatim(std::strerror(error)) : no_room)};
     }
     return DataDirectory(absolute, fd);
 }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "engine/commit/machine.h"
 
 namespace indoubt::cluster {
@@ -29,22 +30,31 @@ LogShape LogShape::of(const events::Event* first, const ports::Recovered& recove
     return shape;
 }
 
+base::Error of_another_cluster(const std::string& database) {
+    return base::failed_precondition(
+        msg("the database %1 belongs to another cluster than the others of its directory, whose payments it would mix with its own; put "
+            "back the file that was made here",
+            database));
+}
+
 // The environment guards production against faults: a directory stays what it was when it was made.
 base::Result<> LogShape::fits(const events::ClusterShape& wanted, const std::string& database) const {
     if (const auto protocol = commit::find_protocol(wanted.protocol.name); of_a_group && protocol.ok() && !(*protocol)->make_group)
-        return base::failed_precondition("the database " + database +
-                                         " holds the decisions of a replicated coordinator, and branches may still ask for them; start the "
-                                         "cluster with --protocol raft-2pc. A single payment may choose another protocol");
+        return base::failed_precondition(
+            msg("the database %1 holds the decisions of a replicated coordinator, and branches may still ask for them; start the cluster "
+                "with --protocol raft-2pc. A single payment may choose another protocol",
+                database));
     if (!cluster) return base::Ok{};
     for (const auto& member : cluster->members) {
         const bool kept =
             std::any_of(wanted.members.begin(), wanted.members.end(), [&](const auto& other) { return other.node == member.node; });
         if (kept) continue;
-        return base::failed_precondition("node " + member.node.name() + " is missing: the database " + database +
-                                         " was made in a cluster with it, and what it held would be gone without a word; start it with "
-                                         "--participants " +
-                                         std::to_string(std::count_if(cluster->members.begin(), cluster->members.end(),
-                                                                      [&](const auto& one) { return cluster->participates(one.node); })));
+        return base::failed_precondition(
+            msg("node %1 is missing: the database %2 was made in a cluster with it, and what it held would be gone without a word; start "
+                "it with --participants %3",
+                member.node.name(), database, std::count_if(cluster->members.begin(), cluster->members.end(), [&](const auto& one) {
+                    return cluster->participates(one.node);
+                })));
     }
     // What a majority of the managers has accepted stands only while they are the same.
     if (cluster->managers() != wanted.managers()) {
@@ -52,14 +62,17 @@ base::Result<> LogShape::fits(const events::ClusterShape& wanted, const std::str
         for (const base::NodeId manager : cluster->managers()) names += (names.empty() ? "" : ", ") + manager.name();
         const bool colocated = std::any_of(cluster->members.begin(), cluster->members.end(),
                                            [](const auto& member) { return member.role == events::ClusterShape::both; });
-        return base::failed_precondition("the database " + database + " was made in a cluster with the managers " + names +
-                                         "; start it with --faults " + std::to_string(cluster->managers().size() / 2) +
-                                         (colocated ? " --colocated" : " and without --colocated"));
+        const std::size_t faults = cluster->managers().size() / 2;
+        return base::failed_precondition(
+            colocated ? msg("the database %1 was made in a cluster with the managers %2; start it with --faults %3 --colocated", database,
+                            names, faults)
+                      : msg("the database %1 was made in a cluster with the managers %2; start it with --faults %3 and without --colocated",
+                            database, names, faults));
     }
     if (cluster->environment == wanted.environment) return base::Ok{};
-    return base::failed_precondition("the database " + database + " belongs to the environment '" + cluster->environment + "', not '" +
-                                     wanted.environment + "'; start it with --environment " + cluster->environment +
-                                     ", or choose another directory");
+    return base::failed_precondition(
+        msg("the database %1 belongs to the environment '%2', not '%3'; start it with --environment %4, or choose another directory",
+            database, cluster->environment, wanted.environment, cluster->environment));
 }
 
 }  // namespace indoubt::cluster

@@ -21,4 +21,6 @@ struct LogShape {
     base::Result<> fits(const events::ClusterShape& wanted, const std::string& database) const;
 };
 
+base::Error of_another_cluster(const std::string& database);
+
 }  // namespace indoubt::cluster

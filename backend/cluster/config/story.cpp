@@ -4,6 +4,7 @@
 #include <array>
 
 #include "base/account_number.h"
+#include "base/text.h"
 #include "base/utf8.h"
 #include "cluster/config/memory.h"
 #include "cluster/config/options.h"
@@ -16,7 +17,7 @@ struct Bank {
     const char* title;
     const char* bic;
 };
-constexpr std::array<Bank, base::limits::participants_max> banks{{  // untranslated: names
+constexpr std::array<Bank, base::limits::participants_max> banks{{
     {"Hafenbank", "HAFBDEH0XXX"},     {"Banque du Lac", "BLACLUL0XXX"},  {"Kestrel Pay", "KSTLNLA0XXX"},   {"Fjordbanken", "FJRDNOO0XXX"},
     {"Banco Tejo", "BTEJPTP0XXX"},    {"Alpenkasse", "ALPKATW0XXX"},     {"Cassa Ligure", "CLIGITG0XXX"},  {"Isla Credit", "ISLCESM0XXX"},
     {"Baltic Trust", "BLTTEEH0XXX"},  {"Wisla Bank", "WISLPLP0XXX"},     {"Moravska", "MORACZB0XXX"},      {"Duna Bank", "DUNAHUB0XXX"},
@@ -30,7 +31,7 @@ struct StoryAccount {
     const char* currency;
     std::int64_t posted_minor;
 };
-constexpr std::array<StoryAccount, 5> story{{  // untranslated: names
+constexpr std::array<StoryAccount, 5> story{{
     {"A", "DE37900000010000471108", "Mara Lindholm", "EUR", 248000},
     {"B", "LU289990000000471200", "Velo Atelier", "EUR", 31075},
     {"B", "LU449990000000471300", "Sakura Import", "JPY", 1250000},
@@ -45,27 +46,27 @@ std::string participant_name(int index) { return std::string(1, static_cast<char
 }  // namespace
 
 base::Result<> validate(const ClusterOptions& options) {
-    if (options.data_directory.empty()) return base::invalid_argument("data: name a directory for the cluster's files");
+    if (options.data_directory.empty()) return base::invalid_argument(msg("data: name a directory for the cluster's files"));
     if (options.participants && (*options.participants < 1 || *options.participants > base::limits::participants_max))
-        return base::invalid_argument("participants: from 1 to " + std::to_string(base::limits::participants_max));
+        return base::invalid_argument(msg("participants: from 1 to %1", base::limits::participants_max));
     if (options.name.empty() || options.name.size() > base::limits::text_bytes_max || !base::valid_utf8(options.name))
-        return base::invalid_argument("name: 1 to " + std::to_string(base::limits::text_bytes_max) + " bytes of UTF-8");
+        return base::invalid_argument(msg("name: 1 to %1 bytes of UTF-8", base::limits::text_bytes_max));
     const std::array<std::string_view, 4> environments{"sandbox", "drill", "test", "production"};
     if (std::find(environments.begin(), environments.end(), options.environment) == environments.end())
-        return base::invalid_argument("environment: '" + options.environment + "' is not sandbox, drill, test or production");
+        return base::invalid_argument(msg("environment: '%1' is not sandbox, drill, test or production", options.environment));
     const std::string name = options.protocol.value_or(events::ProtocolChoice{}).name;
     auto protocol = commit::find_protocol(name);
-    if (!protocol) return base::invalid_argument("protocol: " + protocol.error().message);
-    if (!(*protocol)->payments) return base::invalid_argument("protocol: '" + name + "' is a counter-example for lessons and never carries a payment");
+    if (!protocol) return base::invalid_argument(msg("protocol: %1", protocol.error().message));
+    if (!(*protocol)->payments) return base::invalid_argument(msg("protocol: '%1' is a counter-example for lessons and never carries a payment", name));
     if (options.faults && (*options.faults < 0 || *options.faults > faults_max))
-        return base::invalid_argument("faults: from 0 to " + std::to_string(faults_max));
-    if (options.colocated && options.faults.value_or(0) == 0) return base::invalid_argument("colocated: there are further managers only where faults are tolerated; give 1 or 2 of them");
+        return base::invalid_argument(msg("faults: from 0 to %1", faults_max));
+    if (options.colocated && options.faults.value_or(0) == 0) return base::invalid_argument(msg("colocated: there are further managers only where faults are tolerated; give 1 or 2 of them"));
     if (!options.accept_loss.empty() && options.accept_note.reason.empty())
-        return base::invalid_argument("reason: records that are gone cannot be had back afterwards; say why " + options.accept_loss.front().name() + " goes on without them");
-    if (options.memory_mb < memory_mb_min) return base::invalid_argument("memory: at least " + std::to_string(memory_mb_min) + " MB");
-    if (options.search_days < 0 || options.search_days > 36'500) return base::invalid_argument("search days: from 1 to 36,500, or 0 for all");
-    if (options.prepare_timeout_ms < 1) return base::invalid_argument("prepare timeout: at least 1 ms");
-    if (options.bench_accounts > 10'000'000) return base::invalid_argument("bench accounts: at most 10,000,000 per participant");
+        return base::invalid_argument(msg("reason: records that are gone cannot be had back afterwards; say why %1 goes on without them", options.accept_loss.front().name()));
+    if (options.memory_mb < memory_mb_min) return base::invalid_argument(msg("memory: at least %1 MB", memory_mb_min));
+    if (options.search_days < 0 || options.search_days > 36'500) return base::invalid_argument(msg("search days: from 1 to 36,500, or 0 for all"));
+    if (options.prepare_timeout_ms < 1) return base::invalid_argument(msg("prepare timeout: at least 1 ms"));
+    if (options.bench_accounts > 10'000'000) return base::invalid_argument(msg("bench accounts: at most 10,000,000 per participant"));
     return base::Ok{};
 }
 

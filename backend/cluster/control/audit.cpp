@@ -3,6 +3,8 @@
 
 #include <future>
 
+#include "base/text.h"
+
 namespace indoubt::cluster {
 
 namespace {
@@ -12,7 +14,7 @@ constexpr auto audit_most = std::chrono::milliseconds(500);
 // The log of one node keeps who did this: the coordinator's, else the next that is up. The struck node's own only if there is no
 // other: what it has not synced shall stay unsynced when it is crashed. On disk before it is carried out, unless that disk stands
 // still: an emergency must not wait for it.
-bool Audit::write(std::string action, const events::OperatorNote& note, base::NodeId struck) const {
+bool Audit::write(Text action, const events::OperatorNote& note, base::NodeId struck) const {
     auto order = std::make_shared<events::OperatorNote>(note);
     order->action = std::move(action);
     std::vector<Node*> candidates;
@@ -26,7 +28,8 @@ bool Audit::write(std::string action, const events::OperatorNote& note, base::No
         auto written = promise->get_future();
         if (!life->audit(order, [promise](const runtime::OutAnswer&) { promise->set_value(); })) continue;
         if (written.wait_for(audit_most) == std::future_status::ready) return true;
-        m_log("node " + node->id().name() + " has not yet written down: " + order->action + " by " + order->actor, Remark::trouble);
+        m_log("node " + node->id().name() + " has not yet written down: " + order->action.english() + " by " + order->actor,
+              Remark::trouble);
         return true;
     }
     return false;

@@ -2,6 +2,7 @@
 // What somebody does to nodes and faults goes around the protocol. The log of one node keeps who did it, and why. Any thread that may wait
 // for a disk.
 #pragma once
+#include "base/text.h"
 #include "cluster/config/program_log.h"
 #include "cluster/node/members.h"
 
@@ -11,7 +12,7 @@ class Audit {
   public:
     Audit(const Members& members, ProgramLog log) : m_members(members), m_log(std::move(log)) {}
     // `struck`: the node it is done to. False: no node is up that could write it down.
-    bool write(std::string action, const events::OperatorNote& note, base::NodeId struck = {}) const;
+    bool write(Text action, const events::OperatorNote& note, base::NodeId struck = {}) const;
 
   private:
     const Members& m_members;

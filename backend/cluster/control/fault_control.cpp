@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/text.h"
+
 namespace indoubt::cluster {
 
 namespace {
@@ -42,13 +44,13 @@ base::Result<operators::FaultFacts> FaultControl::add(const std::string& text, c
     if (!rule) return rule.error();
     if (m_faults.full())
         return base::Error{base::ErrorCode::resource_exhausted,
-                           "there are " + std::to_string(runtime::fault_rules_max) + " fault rules; clear some, then try again"};
+                           msg("there are %1 fault rules; clear some, then try again", runtime::fault_rules_max)};
     for (const base::NodeId named : {rule->at, rule->from, rule->to})
         if (!named.empty())
-            if (auto node = m_members.known(named); !node) return base::invalid_argument("rule: " + node.error().message);
+            if (auto node = m_members.known(named); !node) return base::invalid_argument(msg("rule: %1", node.error().message));
     if (!rule->xid.empty() && rule->xid.cluster != m_members.shape().tag())
         return operators::of_another_cluster(rule->xid, m_members.shape());
-    m_audit.write("add fault: " + rule->text, note);
+    m_audit.write(msg("add fault: %1", base::fault_rule(rule->text)), note);
     rule->id = m_faults.add(*rule);
     tell(*rule, true, note);
     return facts_of(*rule, m_faults);
@@ -63,8 +65,8 @@ std::vector<operators::FaultFacts> FaultControl::list() const {
 base::Result<std::size_t> FaultControl::clear(std::optional<std::uint64_t> id, const events::OperatorNote& note) {
     const auto known_rules = m_faults.list();
     const bool known = std::any_of(known_rules.begin(), known_rules.end(), [&](const auto& rule) { return !id || rule.id == *id; });
-    if (id && !known) return base::not_found("no fault has the number " + std::to_string(*id));
-    m_audit.write(id ? "clear fault " + std::to_string(*id) : "clear all faults", note);
+    if (id && !known) return base::not_found(msg("no fault has the number %1", *id));
+    m_audit.write(id ? msg("clear fault %1", *id) : msg("clear all faults"), note);
     const auto rules = m_faults.clear(id);
     for (const auto& rule : rules) {
         tell(rule, false, note);

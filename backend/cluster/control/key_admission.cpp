@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "engine/runtime/digest.h"
 #include "events/likeness.h"
 
@@ -58,13 +59,15 @@ bool votes_now(base::NodeId bank, const events::Payment& payment, bool scheduled
 }
 
 base::Error key_unknown_without(const std::string& key, base::NodeId node) {
-    return base::unavailable("idempotency_key: \"" + key + "\" may belong to an earlier payment, and node " + node.name() +
-                             " does not answer; nothing was paid now. Retry with the same key when the node is back");
+    return base::unavailable(
+        msg("idempotency_key: \"%1\" may belong to an earlier payment, and node %2 does not answer; nothing was paid now. Retry with the "
+            "same key when the node is back",
+            key, node.name()));
 }
 
 base::Error key_undecided(const std::string& key) {
-    return base::unavailable("idempotency_key: \"" + key +
-                             "\" belongs to a payment whose outcome is not known yet; nothing was paid now. Retry with the same key");
+    return base::unavailable(msg(
+        "idempotency_key: \"%1\" belongs to a payment whose outcome is not known yet; nothing was paid now. Retry with the same key", key));
 }
 
 }  // namespace
@@ -96,7 +99,8 @@ base::Result<> KeyAdmission::submit(Submission submission) {
 
     std::unique_lock lock(m_mutex);
     if (m_queue.size() >= base::limits::mailbox_inputs_max)
-        return base::Error{base::ErrorCode::resource_exhausted, "too many payments wait for the check of their key; try again in a second"};
+        return base::Error{base::ErrorCode::resource_exhausted,
+                           msg("too many payments wait for the check of their key; try again in a second")};
     const auto [at, is_first] = m_claims.try_emplace(key, Claim{protocol});
     Claim& claim = at->second;
     if (bypasses_group(protocol) != bypasses_group(claim.protocol)) {
@@ -115,7 +119,7 @@ base::Result<> KeyAdmission::submit(Submission submission) {
     if (!m_checking) m_checking = m_checker.run([this] { check_queued(); });
     if (!m_checking) {
         release(key);
-        return base::unavailable("the cluster is stopping");
+        return base::unavailable(msg("the cluster is stopping"));
     }
     m_queue.push_back(std::move(request));
     return base::Ok{};
@@ -203,7 +207,7 @@ std::vector<KeyAdmission::Answers> KeyAdmission::ask(const std::vector<Request>&
 }
 
 base::Result<std::optional<ports::Paid>> KeyAdmission::judge(const Request& request, const Answers& answers) const {
-    if (m_stopping) return base::unavailable("the cluster is stopping");
+    if (m_stopping) return base::unavailable(msg("the cluster is stopping"));
     std::optional<ports::Paid> paid;
     for (const auto& [node, use] : answers)
         if (use.paid && (!paid || paid->payment == base::Digest128{})) paid = use.paid;

@@ -3,6 +3,8 @@
 
 #include <thread>
 
+#include "base/text.h"
+
 namespace indoubt::cluster {
 
 namespace {
@@ -18,7 +20,7 @@ void LeaderDesk::stop() { m_worker.stop(); }
 base::Result<> LeaderDesk::submit(Payment payment) { return offer(std::make_shared<Payment>(std::move(payment))); }
 
 base::Result<> LeaderDesk::offer(const std::shared_ptr<Payment>& payment) {
-    base::Result<> result = base::Error{base::ErrorCode::unavailable, "no manager is up"};
+    base::Result<> result = base::Error{base::ErrorCode::unavailable, msg("no manager is up")};
     const std::size_t first = m_leader;
     for (std::size_t i = 0; i < m_managers.size(); ++i) {
         const std::size_t place = (first + i) % m_managers.size();

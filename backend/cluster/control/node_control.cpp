@@ -4,6 +4,8 @@
 #include <condition_variable>
 #include <thread>
 
+#include "base/text.h"
+
 namespace indoubt::cluster {
 
 namespace {
@@ -42,7 +44,7 @@ void NodeControl::run() {
 base::Result<> NodeControl::bring_up(Node& node, const events::OperatorNote* accepted) {
     if (auto opened = node.open(accepted != nullptr); !opened) {
         m_history_replay.tell_refused(node);
-        return base::Error{opened.error().code, "node " + node.id().name() + ": " + node.facts().problem, opened.error().reason};
+        return base::Error{opened.error().code, msg("node %1: %2", node.id().name(), node.facts().problem), opened.error().reason};
     }
     m_lost_records.tell(node, accepted);
     if (auto begun = node.begin(m_members.shared_shape()); !begun) return begun;
@@ -54,7 +56,7 @@ base::Result<> NodeControl::bring_up(Node& node, const events::OperatorNote* acc
     return base::Ok{};
 }
 
-void NodeControl::take_down(Node& node, const std::string& why, bool gently, std::string problem) {
+void NodeControl::take_down(Node& node, const Text& why, bool gently, Text problem) {
     node.end(why, gently, std::move(problem));
     m_links.gone(node.id());
     report_failure(node.id());
@@ -73,16 +75,16 @@ void NodeControl::report_failure(base::NodeId id) {
     }
 }
 
-void NodeControl::ended(base::NodeId id, base::Incarnation incarnation, const std::string& why, bool broken) {
+void NodeControl::ended(base::NodeId id, base::Incarnation incarnation, const Text& why, bool broken) {
     m_worker.run([this, id, incarnation, why, broken] {
         // What the node sent in its last step is on its way: streams that are cut at once would eat it.
         if (!broken) std::this_thread::sleep_for(10ms);
         std::lock_guard lock(m_mutex);
         Node* node = m_members.find(id);
-        m_log("node " + id.name() + " went down: " + why, Remark::trouble);
+        m_log("node " + id.name() + " went down: " + why.english(), Remark::trouble);
         auto life = node->life();
         if (!life || life->incarnation() != incarnation) return;  // an operator has restarted it meanwhile
-        take_down(*node, why, false, broken ? why : std::string());
+        take_down(*node, why, false, broken ? why : Text());
     });
 }
 
@@ -90,7 +92,7 @@ void NodeControl::stop() {
     m_worker.stop();
     std::lock_guard lock(m_mutex);
     std::vector<std::thread> ending;
-    for (const auto& node : m_members) ending.emplace_back([&node] { node->end("the cluster stops", true); });
+    for (const auto& node : m_members) ending.emplace_back([&node] { node->end(msg("the cluster stops"), true); });
     for (auto& thread : ending) thread.join();
 }
 
@@ -101,54 +103,56 @@ base::Result<operators::NodeFacts> NodeControl::control(base::NodeId id, NodeAct
     Node& node = **known_node;
     std::lock_guard lock(m_mutex);
     auto life = node.life();
-    const std::string name = "node " + id.name();
-    const std::string by = " by " + note.actor + (note.reason.empty() ? "" : ": " + note.reason);
-    bool audited = false;
-    const auto must_be_up = [&] {
-        return base::failed_precondition(
-            name + (action == NodeAction::stop || action == NodeAction::crash ? " is down already" : " is down; start it first"));
+    const std::string name = id.name();
+    if (!life && (action == NodeAction::stop || action == NodeAction::crash))
+        return base::failed_precondition(msg("node %1 is down already", name));
+    if (!life && (action == NodeAction::pause || action == NodeAction::resume))
+        return base::failed_precondition(msg("node %1 is down; start it first", name));
+    const auto with_reason = [&](const Text& done) { return note.reason.empty() ? done : msg("%1: %2", done, note.reason); };
+    const auto end = [&](bool stops) {
+        take_down(node, with_reason(stops ? msg("stopped by %1", note.actor) : msg("crashed by %1", note.actor)), stops);
     };
     switch (action) {
         case NodeAction::start:
-            if (life) return base::failed_precondition(name + " is " + (life->paused() ? "suspended; resume it instead" : "up already"));
-            audited = m_audit.write("start " + name, note, id);
-            if (auto up = bring_up(node); !up) return up.error();
-            if (!audited) m_audit.write("start " + name, note);  // it is the only one
-            m_started_by[id] = note.actor;
-            break;
+            if (life)
+                return base::failed_precondition(life->paused() ? msg("node %1 is suspended; resume it instead", name)
+                                                                : msg("node %1 is up already", name));
+            [[fallthrough]];
         case NodeAction::restart:
         case NodeAction::accept_loss: {
-            if (seen && life && life->incarnation() > *seen) {  // whoever asked for this had seen it down, and it is back by now
+            if (seen && life && life->incarnation() > *seen) {  // The operator saw it down, and it is back by now.
                 const auto who = m_started_by.find(id);
-                return base::failed_precondition(name + " has been restarted already" +
-                                                 (who == m_started_by.end() ? "" : " by " + who->second));
+                return base::failed_precondition(who == m_started_by.end()
+                                                     ? msg("node %1 has been restarted already", name)
+                                                     : msg("node %1 has been restarted already by %2", name, who->second));
             }
-            const std::string what = "restart " + name + (action == NodeAction::restart ? "" : " although records are lost");
-            audited = m_audit.write(what, note, id);
-            if (life) take_down(node, (gently ? "stopped" : "crashed") + by, gently);
+            const Text what = action == NodeAction::start     ? msg("start node %1", name)
+                              : action == NodeAction::restart ? msg("restart node %1", name)
+                                                              : msg("restart node %1 although records are lost", name);
+            const bool audited = m_audit.write(what, note, id);
+            if (life) end(gently);
             life.reset();
-            if (auto up = bring_up(node, action == NodeAction::restart ? nullptr : &note); !up) return up.error();
-            if (!audited) m_audit.write(what, note);
+            if (auto up = bring_up(node, action == NodeAction::accept_loss ? &note : nullptr); !up) return up.error();
+            if (!audited) m_audit.write(what, note);  // No other node was up.
             m_started_by[id] = note.actor;
             break;
         }
         case NodeAction::stop:
         case NodeAction::crash:
-            if (!life) return must_be_up();
-            m_audit.write((action == NodeAction::stop ? "stop " : "crash ") + name, note, id);
-            take_down(node, (action == NodeAction::stop ? "stopped" : "crashed") + by, action == NodeAction::stop);
+            m_audit.write(action == NodeAction::stop ? msg("stop node %1", name) : msg("crash node %1", name), note, id);
+            end(action == NodeAction::stop);
             break;
         case NodeAction::pause:
-            if (!life) return must_be_up();
-            if (life->paused()) return base::failed_precondition(name + " is suspended already");
-            m_audit.write("pause " + name, note, id);
-            if (!life->pause("suspended" + by)) return base::unavailable(name + " went down before it could be suspended");
+            if (life->paused()) return base::failed_precondition(msg("node %1 is suspended already", name));
+            m_audit.write(msg("pause node %1", name), note, id);
+            if (!life->pause(with_reason(msg("suspended by %1", note.actor))))
+                return base::unavailable(msg("node %1 went down before it could be suspended", name));
             break;
         case NodeAction::resume:
-            if (!life) return must_be_up();
-            if (!life->paused()) return base::failed_precondition(name + " is not suspended");
-            m_audit.write("resume " + name, note, id);
-            if (!life->resume("resumed" + by)) return base::unavailable(name + " went down when it was to be resumed");
+            if (!life->paused()) return base::failed_precondition(msg("node %1 is not suspended", name));
+            m_audit.write(msg("resume node %1", name), note, id);
+            if (!life->resume(with_reason(msg("resumed by %1", note.actor))))
+                return base::unavailable(msg("node %1 went down when it was to be resumed", name));
             break;
     }
     return node.facts();

@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "cluster/control/audit.h"
 #include "cluster/history/history_replay.h"
 #include "cluster/node/links.h"
@@ -41,7 +42,7 @@ class NodeControl {
     base::Result<operators::NodeFacts> control(base::NodeId node, operators::NodeAction action, const events::OperatorNote& note,
                                                bool gently, std::optional<base::Incarnation> seen = {});
     // The Life of that incarnation has ended by itself. `broken`: its log has failed.
-    void ended(base::NodeId node, base::Incarnation incarnation, const std::string& why, bool broken);
+    void ended(base::NodeId node, base::Incarnation incarnation, const Text& why, bool broken);
     void stop();
 
     void announce(const base::Xid& xid);    // a node has a reason to keep this payment's trace
@@ -54,7 +55,7 @@ class NodeControl {
     void tell_searches(const std::vector<Node*>& started) const;
     void launch(Node& node);                                                              // an open node begins to run; m_mutex
     base::Result<> bring_up(Node& node, const events::OperatorNote* accepted = nullptr);  // m_mutex
-    void take_down(Node& node, const std::string& why, bool gently, std::string problem = {});
+    void take_down(Node& node, const Text& why, bool gently, Text problem = {});
     void report_failure(base::NodeId node);
     // Of a node that is down, on the worker; `done`, if any, after it.
     void promote_later(Node& node, std::function<void()> done);

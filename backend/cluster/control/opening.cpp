@@ -6,6 +6,7 @@
 #include <future>
 #include <map>
 
+#include "base/text.h"
 #include "cluster/control/node_control.h"
 #include "net/security/token.h"
 
@@ -52,11 +53,11 @@ base::Result<> NodeControl::open() {
     m_young = std::none_of(known.begin(), known.end(), [](Node* node) { return node->opening().identity().has_value(); });
     if (const auto* failed = first_failure(read); failed && m_young) {  // nobody can say that this is a cluster of ours
         if (failed->error().code != base::ErrorCode::data_loss) return *failed;
-        std::string all_of_them;
+        Text all_of_them;
         for (const auto& one : read)
-            if (!one.ok()) all_of_them += (all_of_them.empty() ? "" : ". ") + one.error().message;
-        return base::data_loss(all_of_them +
-                               ". To go on without what is lost: indoubtd --accept-loss NODE --reason TEXT, with every such node");
+            if (!one.ok()) all_of_them = all_of_them.empty() ? one.error().message : msg("%1. %2", all_of_them, one.error().message);
+        return base::data_loss(
+            msg("%1. To go on without what is lost: indoubtd --accept-loss NODE --reason TEXT, with every such node", all_of_them));
     }
     if (auto named = identify(); !named) return named;
     if (m_options.databases.empty())  // else servers are attached and removed at will
@@ -69,7 +70,7 @@ base::Result<> NodeControl::open() {
     const bool any = std::any_of(begun.begin(), begun.end(), [](const auto& result) { return result.ok(); });
     if (const auto* failed = first_failure(begun); failed && (m_young || !any)) return *failed;
     for (const auto& node : m_members)
-        if (!node->life()) m_log("node " + node->id().name() + " stays down: " + node->facts().problem, Remark::trouble);
+        if (!node->life()) m_log("node " + node->id().name() + " stays down: " + node->facts().problem.english(), Remark::trouble);
     tell_searches(all);
     return base::Ok{};
 }
@@ -94,12 +95,9 @@ base::Result<> NodeControl::identify() {
     const auto most = std::max_element(reported.begin(), reported.end(), fewer);
     for (const auto& [identity, nodes] : reported) {
         if (identity == most->first) continue;
-        const base::Error foreign = base::failed_precondition(
-            "the database " + nodes.front()->facts().database +
-            " belongs to another cluster than the others of its directory, whose payments it would mix with its own; "
-            "put back the file that was made here");
+        const base::Error foreign = of_another_cluster(nodes.front()->facts().database);
         if (nodes.size() == most->second.size())
-            return base::Error{foreign.code, "node " + nodes.front()->id().name() + ": " + foreign.message};
+            return base::Error{foreign.code, msg("node %1: %2", nodes.front()->id().name(), foreign.message)};
         for (Node* node : nodes) node->put_away(foreign);
     }
     auto shape = m_members.shape();

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/text.h"
 #include "view/fold/rejections.h"
 
 namespace indoubt::cluster {
@@ -21,7 +22,7 @@ void Rejections::stop() {
     report();
 }
 
-void Rejections::add(base::NodeId node, const std::string& why, events::PaymentPtr payment, const events::ProtocolChoice& protocol) {
+void Rejections::add(base::NodeId node, const Text& why, events::PaymentPtr payment, const events::ProtocolChoice& protocol) {
     const Time now = std::chrono::steady_clock::now();
     std::int64_t hlc = 0;
     {

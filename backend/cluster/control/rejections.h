@@ -7,10 +7,10 @@
 #include <cstdint>
 #include <map>
 #include <mutex>
-#include <string>
 #include <utility>
 
 #include "base/periodic_task.h"
+#include "base/text.h"
 #include "cluster/control/recent_keys.h"
 #include "cluster/node/clock.h"
 #include "service/hub/hub.h"
@@ -22,7 +22,7 @@ class Rejections {
     Rejections(operators::Hub& hub, const HostClock& clock);  // before the hub starts
 
     // Any thread, quick. `protocol`: what the payment would have been made by.
-    void add(base::NodeId node, const std::string& why, events::PaymentPtr payment, const events::ProtocolChoice& protocol);
+    void add(base::NodeId node, const Text& why, events::PaymentPtr payment, const events::ProtocolChoice& protocol);
     void stop();  // tells what it has; before the hub stops
 
   private:
@@ -32,10 +32,10 @@ class Rejections {
     operators::Hub& m_hub;
     operators::HubSource& m_source;
     const HostClock& m_clock;
-    std::mutex m_mutex;                                                      // what follows
-    std::map<std::pair<base::NodeId, std::string>, std::uint64_t> m_counts;  // not told yet: by who was away, and why
-    RecentKeys m_keys;                                                       // of payments that were counted
-    Time m_since, m_latest;                                                  // the first one turned away, and the last
+    std::mutex m_mutex;                                               // what follows
+    std::map<std::pair<base::NodeId, Text>, std::uint64_t> m_counts;  // not told yet: by who was away, and why
+    RecentKeys m_keys;                                                // of payments that were counted
+    Time m_since, m_latest;                                           // the first one turned away, and the last
     std::int64_t m_latest_hlc = 0;
     std::uint64_t m_reported = 0;
     base::PeriodicTask m_task{base::real_clock(), "rejections", base::PeriodicTask::on_request, [this] { report(); }};

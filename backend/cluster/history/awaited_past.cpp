@@ -38,7 +38,7 @@ std::vector<OrderLog> order_logs(const Members& members, LastOrders& last) {
     for (const auto& node : members) {
         const auto life = node->life();
         auto log = life ? storage::LogReader::open(life->log().path(), storage::LogReader::Beside::the_node)
-                        : base::Result<storage::LogReader>(base::unavailable("down"));
+                        : base::Result<storage::LogReader>(base::unavailable({}));
         if (log)
             logs.push_back({node->id(), std::move(*log)});
         else

@@ -7,9 +7,10 @@
 #include <chrono>
 #include <thread>
 
+#include "base/text.h"
 #include "cluster/history/log_queries.h"
 
-namespace indoubt::cluster {  // untranslated: the command line says this
+namespace indoubt::cluster {
 namespace {
 using namespace std::chrono_literals;
 constexpr auto cut_most = 10s;
@@ -31,8 +32,8 @@ base::Result<std::int64_t> LogQueries::cut() const {
         while (life->figures().log.synced_lsn < written && node->life() == life && std::chrono::steady_clock::now() < until)
             std::this_thread::sleep_for(look_again);
         if (std::chrono::steady_clock::now() >= until)
-            return base::unavailable("node " + node->id().name() + " has not written its log up to now within " +
-                                     std::to_string(cut_most.count()) + " seconds; try again when it is less busy");
+            return base::unavailable(base::verbatim("node " + node->id().name() + " has not written its log up to now within " +
+                                                    std::to_string(cut_most.count()) + " seconds; try again when it is less busy"));
     }
     return moment;
 }

@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "base/text.h"
 #include "cluster/history/awaited_past.h"
 #include "cluster/history/open_orders.h"
 #include "cluster/history/recent_history.h"
@@ -146,7 +147,7 @@ void HistoryReplay::tell_books(const Node& late) {
 void HistoryReplay::tell_refused(const Node& node) {
     const auto facts = node.facts();
     auto note = std::make_shared<events::Note>();
-    note->text = "it did not start: " + facts.problem;
+    note->text = msg("it did not start: %1", facts.problem);
     note->topic = events::NoteTopic::start_failed;
     events::Event event;
     event.node = facts.node;

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/account_number.h"
+#include "base/text.h"
 
 namespace indoubt::cluster {
 namespace {
@@ -27,7 +28,7 @@ using OfPayments = base::Result<std::vector<storage::FoundRecords>>;
 // Each log is a file of its own, and most of the time goes into unpacking its records: a second thread halves it.
 std::vector<OfPayments> of_each(const std::vector<std::shared_ptr<Life>>& lives, std::span<const base::Xid> xids) {
     constexpr std::size_t worth_a_thread = 8;  // payments: about a millisecond
-    std::vector<OfPayments> found(lives.size(), base::unavailable("the node is not up"));
+    std::vector<OfPayments> found(lives.size(), base::unavailable({}));
     std::atomic<std::size_t> next = 0;
     const auto read = [&] {
         for (std::size_t i = next++; i < lives.size(); i = next++)
@@ -148,8 +149,7 @@ operators::Host::PastPayments LogQueries::search(const events::SearchTerms& term
 
 operators::Host::Past LogQueries::account(base::NodeId id, const std::string& account, std::size_t most, std::uint64_t below) const {
     Past past;
-    Node* node = m_members.find(id);
-    auto life = node ? node->reach() : base::Result<std::shared_ptr<Life>>(base::not_found("no such node"));
+    const auto life = m_members.reach(id);
     if (!life) return {{}, false, {id}};
     const auto& log = (*life)->log();
     // Who turns pages has the indexes brought up for the first one alone: the others are about what they know.
@@ -183,8 +183,9 @@ base::Result<std::vector<std::string>> LogQueries::banks_named(base::NodeId id, 
         auto life = (*node)->reach();
         if (!life) return life.error();
         if (after == 0 && !(*life)->log().catch_up(index_wait_ms))
-            return base::unavailable("whose account " + account + " is stands in the log of node " + id.name() +
-                                     ", whose indexes are not ready; try again in a minute");
+            return base::unavailable(
+                msg("whose account %1 is stands in the log of node %2, whose indexes are not ready; try again in a minute", account,
+                    id.name()));
         auto named = (*life)->log().banks_named(account, after, records_of_a_step, base::bank_code(member->bic));
         if (!named) return named.error();
         for (auto& bank : named->banks)
@@ -198,16 +199,15 @@ base::Result<std::vector<events::EarlierPayment>> LogQueries::paid_like(base::No
     auto node = m_members.known(payer);
     if (!node) return node.error();
     auto life = (*node)->reach();
-    const std::string why = "; until then nobody can tell what its accounts have paid before";
-    if (!life) return base::Error{life.error().code, life.error().message + why};
+    const auto unknown = [](const Text& why) {
+        return base::unavailable(msg("%1; until then nobody can tell what its accounts have paid before", why));
+    };
+    if (!life) return unknown(life.error().message);
     const auto& log = (*life)->log();
     if (!log.catch_up(index_wait_ms)) {
         const auto stats = log.stats();
-        return base::unavailable("node " + payer.name() +
-                                 (stats.index_broken ? " cannot read its record " + std::to_string(stats.indexed_lsn + 1)
-                                                     : " has read " + std::to_string(stats.indexed_lsn) + " of its " +
-                                                           std::to_string(stats.synced_lsn) + " records") +
-                                 why);
+        if (stats.index_broken) return unknown(msg("node %1 cannot read its record %2", payer.name(), stats.indexed_lsn + 1));
+        return unknown(msg("node %1 has read %2 of its %3 records", payer.name(), stats.indexed_lsn, stats.synced_lsn));
     }
     // Rows of one money stay together: each payment answers for one of them.
     std::vector<const events::Likeness*> sorted;
@@ -232,7 +232,7 @@ base::Result<operators::Host::Records> LogQueries::records(base::NodeId id, std:
     auto node = m_members.known(id);
     if (!node) return node.error();
     auto life = (*node)->reach();
-    if (!life) return base::Error{life.error().code, life.error().message + " (nobody reads the file of a node that is not up)"};
+    if (!life) return base::Error{life.error().code, msg("%1 (nobody reads the file of a node that is not up)", life.error().message)};
     auto events = (*life)->read(from_lsn, most);
     if (!events) return events.error();
     Records records;

@@ -7,6 +7,7 @@
 #include <chrono>
 
 #include "base/overloaded.h"
+#include "base/text.h"
 #include "base/turn.h"
 #include "engine/commit/machine.h"
 #include "events/fetch_ahead.h"
@@ -62,15 +63,13 @@ base::Result<std::shared_ptr<Life>> Life::open(LifeSettings settings) {
     const auto first = life->m_log->read(1, 1);
     life->m_shape = LogShape::of(first && !first->empty() ? &first->front() : nullptr, life->m_recovered);
     if (const auto writer = life->m_shape.writer; !writer.empty() && writer != life->m_settings.core.self)
-        return base::failed_precondition("the database " + life->m_settings.database + " holds the log of node " + writer.name() + ", not of " + life->m_name +
-                                         ": its money and its votes would count twice; put back the file that was made here");
+        return base::failed_precondition(msg("the database %1 holds the log of node %2, not of %3: its money and its votes would count twice; put back the file that was made here", life->m_settings.database, writer.name(), life->m_name));
     return self;
 }
 
 base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
     if (identity() && *identity() != shape->identity)
-        return base::failed_precondition("the database " + m_settings.database + " belongs to another cluster than the others of its directory, whose payments it would mix with its own; "
-                                         "put back the file that was made here");
+        return of_another_cluster(m_settings.database);
     if (auto fits = m_shape.fits(*shape, m_settings.database); !fits) return fits;
     m_settings.core.shape = std::move(shape);
     if (m_settings.core.shape->manages(m_settings.core.self)) m_log->index_payments();  // others begin none
@@ -78,7 +77,7 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
     m_settings.sampler.hub().busy();  // until its events are published, which is once its incarnation is durable
     runtime::Ports ports{*m_log, *this, m_settings.clock, m_settings.sampler, m_settings.faults,
                          [this](const runtime::OutAnswer& answer) { m_requests.answer(answer); },
-                         [this](const std::string& why) {
+                         [this](const Text& why) {
                              std::lock_guard lock(m_state_mutex);
                              m_why = why;
                          }};
@@ -107,7 +106,7 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
     peer.listen = m_settings.listen;
     auto network = transport::PeerNetwork::start(std::move(peer), *this);
     if (!network) {
-        finish("it cannot listen: " + network.error().message, false);
+        finish(msg("it cannot listen: %1", network.error().message), false);
         return network.error();
     }
     m_network = std::move(network).value();
@@ -116,7 +115,7 @@ base::Result<> Life::start(std::shared_ptr<const events::ClusterShape> shape) {
 
 void Life::begin_after(base::Incarnation incarnation) { m_settings.core.least_incarnation = std::max(m_settings.core.least_incarnation, incarnation + 1); }
 
-Life::~Life() { finish("the program ends", false); }
+Life::~Life() { finish(msg("the program ends"), false); }
 
 void Life::go() {
     m_recovered = {};
@@ -177,14 +176,14 @@ void Life::run() {
         for (const auto& done : after_batch) done();
         after_batch.clear();
     }
-    std::string why, broken;
+    Text why, broken;
     {
         std::lock_guard lock(m_state_mutex);
         why = m_why;
         broken = m_broken;
     }
     const bool by_itself = !broken.empty() || m_driver->crashed();
-    tell_crash(broken.empty() ? why : "its log failed: " + broken);
+    tell_crash(broken.empty() ? why : msg("its log failed: %1", broken));
     {
         std::lock_guard lock(m_state_mutex);
         m_loop_over = true;
@@ -193,7 +192,7 @@ void Life::run() {
     if (by_itself) m_settings.ended(m_incarnation, broken.empty() ? why : broken, !broken.empty());
 }
 
-void Life::tell_crash(const std::string& why) {
+void Life::tell_crash(const Text& why) {
     if (!m_driver->crashed()) {
         if (m_driver->announced()) m_settings.sampler.hub().busy();
         m_driver->crash_now(why);
@@ -219,7 +218,7 @@ bool Life::process(runtime::DriverInput&& input) {
 }
 
 void Life::stand_still(base::Turn& turn) {
-    std::string suspended, resumed;
+    Text suspended, resumed;
     {
         std::lock_guard lock(m_state_mutex);
         suspended = m_suspend_why;
@@ -272,12 +271,12 @@ void Life::send(const events::Envelope& envelope) {
 
 std::optional<base::Error> Life::broken() const {
     std::lock_guard lock(m_state_mutex);
-    return m_broken.empty() ? std::nullopt : std::optional(base::Error{m_broken_code, "node " + m_name + ": " + m_broken});
+    return m_broken.empty() ? std::nullopt : std::optional(base::Error{m_broken_code, msg("node %1: %2", m_name, m_broken)});
 }
 
 base::Error Life::gone() const {
     const auto why = broken();
-    return base::unavailable(why ? why->message : "node " + m_name + " is down; start it first");
+    return base::unavailable(why ? why->message : msg("node %1 is down; start it first", m_name));
 }
 
 bool Life::post(runtime::DriverInput input) { return m_mailbox.push_unbounded(Input(std::move(input))); }
@@ -287,7 +286,7 @@ bool Life::after(std::function<void()> done) { return m_mailbox.push_unbounded(I
 base::Result<> Life::submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress,
                             std::optional<ports::Paid> paid) {
     if (m_mailbox.full())
-        return base::Error{base::ErrorCode::resource_exhausted, "node " + m_name + " has " + std::to_string(base::limits::mailbox_inputs_max) + " inputs waiting; try again in a second"};
+        return base::Error{base::ErrorCode::resource_exhausted, msg("node %1 has %2 inputs waiting; try again in a second", m_name, base::limits::mailbox_inputs_max)};
     const std::uint64_t request = m_requests.add(std::move(progress));
     runtime::Submit submit;
     submit.request = request;
@@ -347,7 +346,7 @@ base::Result<> Life::audit(std::shared_ptr<const events::OperatorNote> note, ope
 
 // ---- orders of the shell ----
 
-bool Life::pause(const std::string& why) {
+bool Life::pause(const Text& why) {
     std::unique_lock lock(m_state_mutex);
     if (m_ending.load()) return false;
     m_suspend_why = why;
@@ -358,7 +357,7 @@ bool Life::pause(const std::string& why) {
     return m_paused.load();
 }
 
-bool Life::resume(const std::string& why) {
+bool Life::resume(const Text& why) {
     std::unique_lock lock(m_state_mutex);
     m_resume_why = why;
     m_pause_wanted = false;
@@ -371,7 +370,7 @@ LifeFigures Life::figures() const {
     return {m_incarnation, m_forced.load(std::memory_order_relaxed), m_messages.load(std::memory_order_relaxed), m_instances.load(std::memory_order_relaxed), m_unbooked.load(std::memory_order_relaxed), m_log->stats()};
 }
 
-void Life::finish(const std::string& why, bool gently) {
+void Life::finish(const Text& why, bool gently) {
     if (m_finished) return;
     m_finished = true;
     {
@@ -389,7 +388,7 @@ void Life::finish(const std::string& why, bool gently) {
     }
     if (m_log && gently) m_log->close();
     else if (m_log) m_log->abandon();
-    m_requests.fail_all("node " + m_name + " went down before it answered; what became of this shows when it is back");
+    m_requests.fail_all(msg("node %1 went down before it answered; what became of this shows when it is back", m_name));
 }
 
 }  // namespace indoubt::cluster

@@ -16,6 +16,7 @@
 #include <string>
 #include <thread>
 
+#include "base/text.h"
 #include "base/turn.h"
 #include "cluster/node/clock.h"
 #include "cluster/config/log_shape.h"
@@ -36,7 +37,7 @@ struct LifeSettings {
     Sampler& sampler;
     runtime::FaultBox& faults;
     // The incarnation ended by itself: a fault or its disk. On the loop thread, as its last act; must only enqueue.
-    std::function<void(base::Incarnation incarnation, const std::string& why, bool broken)> ended;
+    std::function<void(base::Incarnation incarnation, const Text& why, bool broken)> ended;
     std::function<void(base::NodeId peer)> linked;          // its link to a peer is up; must only enqueue
     std::function<void(const std::string&)> log_line;       // for the program's log; any thread
     bool accept_loss = false;                               // somebody has decided that it goes on although records are gone
@@ -92,8 +93,8 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     base::Result<> audit(std::shared_ptr<const events::OperatorNote> note, operators::AnswerCallback answer, const base::Xid& xid = {});
 
     // They return once it processes nothing any more, or goes on. False: it has ended meanwhile.
-    bool pause(const std::string& why);
-    bool resume(const std::string& why);
+    bool pause(const Text& why);
+    bool resume(const Text& why);
     bool paused() const { return m_paused.load(); }
     base::Incarnation incarnation() const { return m_incarnation; }
     const events::Losses& losses() const { return m_losses; }   // as this life began
@@ -104,7 +105,7 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     base::Result<std::vector<events::Event>> read(std::uint64_t from_lsn, std::size_t most) const { return m_log->read(from_lsn, most); }
 
     // Kills it: the last event is `crash` with `why`. `gently`: what is queued at the log is written first (a stop, not a crash).
-    void finish(const std::string& why, bool gently);
+    void finish(const Text& why, bool gently);
 
   private:
     struct Wake { std::function<void()> after_batch; };
@@ -119,7 +120,7 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     void run();
     static void fetch_messages_ahead(std::span<const Input> rest);
     bool process(runtime::DriverInput&& input);
-    void tell_crash(const std::string& why);
+    void tell_crash(const Text& why);
     void stand_still(base::Turn& turn);
     void publish_figures();
     base::Error gone() const;
@@ -146,7 +147,7 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     std::condition_variable m_state_changed;
     std::atomic<bool> m_pause_wanted{false}, m_paused{false};
     bool m_loop_over = false;                                  // m_state_mutex: nobody will pause or resume any more
-    std::string m_why, m_broken, m_suspend_why, m_resume_why;  // m_state_mutex
+    Text m_why, m_broken, m_suspend_why, m_resume_why;  // m_state_mutex
     base::ErrorCode m_broken_code = base::ErrorCode::ok;       // m_state_mutex
     std::atomic<std::uint64_t> m_forced{0}, m_messages{0}, m_instances{0}, m_unbooked{0};
     base::Incarnation m_incarnation = 0;

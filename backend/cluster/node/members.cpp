@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/node/members.h"
 
+#include "base/text.h"
 #include "engine/commit/machine.h"
 
 namespace indoubt::cluster {
@@ -27,7 +28,7 @@ base::Result<Node*> Members::known(base::NodeId id) const {
     if (Node* node = find(id)) return node;
     std::string names;
     for (const auto& node : m_nodes) names += (names.empty() ? "" : ", ") + node->id().name();
-    return base::not_found("node '" + id.name() + "' is not in this cluster; there are " + names);
+    return base::not_found(msg("node '%1' is not in this cluster; there are %2", id.name(), names));
 }
 
 base::Result<std::shared_ptr<Life>> Members::reach(base::NodeId id) const {

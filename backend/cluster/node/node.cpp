@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/node/node.h"
 
+#include "base/text.h"
+
 namespace indoubt::cluster {
 namespace {
 constexpr std::size_t wanted_max = 1024;  // of these, only what a crash kept from being read costs a look into the ring
@@ -28,7 +30,7 @@ base::Result<> Node::open(bool accept_loss) {
                           m_clock,
                           m_sampler,
                           m_faults,
-                          [this](base::Incarnation incarnation, const std::string& why, bool broken) { m_links.ended(id(), incarnation, why, broken); },
+                          [this](base::Incarnation incarnation, const Text& why, bool broken) { m_links.ended(id(), incarnation, why, broken); },
                           [this](base::NodeId peer) { m_links.linked(id(), peer); },
                           m_links.log_line,
                           accept_loss,
@@ -37,7 +39,7 @@ base::Result<> Node::open(bool accept_loss) {
     if (!life) {
         const base::Error error = failed(life.error());
         std::lock_guard lock(m_mutex);
-        if (error.code == base::ErrorCode::data_loss) m_problem += ". To go on without what is lost: indoubtctl node restart " + id().name() + " --accept-loss --reason TEXT";
+        if (error.code == base::ErrorCode::data_loss) m_problem = msg("%1. To go on without what is lost: indoubtctl node restart %2 --accept-loss --reason TEXT", m_problem, id().name());
         return error;
     }
     m_opening = std::move(life).value();
@@ -66,7 +68,7 @@ void Node::put_away(const base::Error& why) {
 base::Error Node::failed(const base::Error& error) {
     std::lock_guard lock(m_mutex);
     m_problem = error.message;
-    return {error.code, "node " + id().name() + ": " + error.message, error.reason};
+    return {error.code, msg("node %1: %2", id().name(), error.message), error.reason};
 }
 
 void Node::go(const std::map<base::NodeId, std::string>& addresses, const std::function<bool(base::NodeId)>& eager) {
@@ -76,7 +78,7 @@ void Node::go(const std::map<base::NodeId, std::string>& addresses, const std::f
     own->go();
 }
 
-void Node::end(const std::string& why, bool gently, std::string problem) {
+void Node::end(const Text& why, bool gently, Text problem) {
     std::shared_ptr<Life> own;
     {
         std::lock_guard lock(m_mutex);
@@ -123,10 +125,10 @@ std::shared_ptr<Life> Node::life() const {
 
 base::Result<std::shared_ptr<Life>> Node::reach() const {
     std::lock_guard lock(m_mutex);
-    const std::string name = "node " + id().name() + (m_settings.member.title.empty() ? "" : " (" + m_settings.member.title + ")");
-    if (!m_life) return base::unavailable(name + " is down" + (m_problem.empty() ? "; start it first" : ": " + m_problem));
-    if (m_life->paused()) return base::unavailable(name + " is suspended; resume it first");
-    return m_life;
+    if (m_life && !m_life->paused()) return m_life;
+    const std::string name = id().name() + (m_settings.member.title.empty() ? "" : " (" + m_settings.member.title + ")");
+    if (m_life) return base::unavailable(msg("node %1 is suspended; resume it first", name));
+    return base::unavailable(m_problem.empty() ? msg("node %1 is down; start it first", name) : msg("node %1 is down: %2", name, m_problem));
 }
 
 std::string Node::address() const {

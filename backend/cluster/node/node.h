@@ -8,6 +8,7 @@
 #include <mutex>
 #include <string>
 
+#include "base/text.h"
 #include "cluster/node/life.h"
 
 namespace indoubt::cluster {
@@ -25,7 +26,7 @@ struct NodeSettings {
 struct NodeLinks {
     std::function<void(const base::Xid& xid)> announce;                                // a reason to keep a trace
     // Its Life of that incarnation ended by itself.
-    std::function<void(base::NodeId node, base::Incarnation incarnation, const std::string& why, bool broken)> ended;
+    std::function<void(base::NodeId node, base::Incarnation incarnation, const Text& why, bool broken)> ended;
     std::function<void(base::NodeId node, base::NodeId peer)> linked;
     std::function<void(const std::string&)> log_line;
 };
@@ -45,7 +46,7 @@ class Node {
     base::Result<> begin(std::shared_ptr<const events::ClusterShape> shape);
     // Dials its peers and runs. `eager`: dial now. Addresses of peers that never listened are left out.
     void go(const std::map<base::NodeId, std::string>& addresses, const std::function<bool(base::NodeId)>& eager);
-    void end(const std::string& why, bool gently, std::string problem = {});
+    void end(const Text& why, bool gently, Text problem = {});
 
     // Somebody has a reason to keep this payment's trace, also what this node made before it went down: its ring is the shell's.
     // False: the node is down; promote() is due, on the control thread. Any thread; only enqueues.
@@ -71,7 +72,8 @@ class Node {
     mutable std::mutex m_mutex;
     std::shared_ptr<Life> m_opening;                                   // control thread
     std::shared_ptr<Life> m_life;
-    std::string m_address, m_problem;
+    std::string m_address;
+    Text m_problem;
     std::optional<base::Error> m_broken;                               // what ended the last life
     // Wanted since nobody runs, and the last ones told to the Life at hand: one that has crashed reads its mailbox no more.
     std::deque<base::Xid> m_wanted;

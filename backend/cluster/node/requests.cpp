@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/node/requests.h"
 
+#include "base/text.h"
+
 namespace indoubt::cluster {
 
 using operators::Progress;
@@ -61,7 +63,7 @@ void Requests::answer(const runtime::OutAnswer& answer) {
     pending->progress(progress);
 }
 
-void Requests::fail_all(const std::string& why) {
+void Requests::fail_all(const Text& why) {
     std::unordered_map<std::uint64_t, Pending> pending;
     {
         std::lock_guard lock(m_mutex);

@@ -5,6 +5,7 @@
 #include <unordered_map>
 #include <variant>
 
+#include "base/text.h"
 #include "service/host/host.h"
 
 namespace indoubt::cluster {
@@ -18,7 +19,7 @@ class Requests {
     void accepted(std::uint64_t id, const base::Xid& xid);  // a payment has its XID
     void answer(const runtime::OutAnswer& answer);
     // The incarnation is over: everybody who still waits is told that nothing is known.
-    void fail_all(const std::string& why);
+    void fail_all(const Text& why);
 
   private:
     struct Pending {

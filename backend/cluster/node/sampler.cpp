@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "events/fetch_ahead.h"
 #include "events/replication.h"
 
@@ -44,7 +45,7 @@ std::string_view word(TraceLevel level) {
 base::Result<TraceLevel> parse_trace_level(std::string_view text) {
     for (TraceLevel level : {TraceLevel::off, TraceLevel::sampled, TraceLevel::all})
         if (word(level) == text) return level;
-    return base::invalid_argument("trace: '" + std::string(text) + "' is not off, sampled or all");
+    return base::invalid_argument(msg("trace: '%1' is not off, sampled or all", text));
 }
 
 Sampler::Sampler(operators::HubSource& hub, TraceLevel level, std::function<void(const base::Xid&)> announce, std::size_t ring_events_max)
@@ -105,7 +106,7 @@ void Sampler::keep(const base::Xid& xid) {
     if (m_stored <= m_ring_max || slots.empty() || found_start) return;
     // The ring has run over this payment's first events: say so, where they would have been.
     auto note = std::make_shared<events::Note>();
-    note->text = "older trace of this payment was overwritten";
+    note->text = msg("older trace of this payment was overwritten");
     events::Event gap;
     gap.node = m_out[before].node;
     gap.incarnation = m_out[before].incarnation;

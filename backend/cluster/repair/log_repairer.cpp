@@ -6,6 +6,7 @@
 #include <future>
 #include <thread>
 
+#include "base/text.h"
 #include "engine/runtime/repair_records.h"
 
 namespace indoubt::cluster {
@@ -23,7 +24,7 @@ constexpr std::int64_t apart_most_ns = 60'000'000'000;
 
 std::shared_ptr<const events::OperatorNote> note_of() {
     return std::make_shared<const events::OperatorNote>(
-        events::OperatorNote{"indoubt", "its records were lost; the coordinator's prove it", {}, "book again", {}, 0});
+        events::OperatorNote{"indoubt", msg("its records were lost; the coordinator's prove it"), {}, msg("book again"), {}, 0});
 }
 
 // Returns the first record that is not before `hlc`. A log is ordered by time.
@@ -182,7 +183,7 @@ std::optional<std::uint64_t> LogRepairer::write_records(Life& life, std::vector<
         if (m_task.stopping() || left < between_looks) return std::nullopt;
     const auto said = answer.get();
     if (said.code != base::ErrorCode::ok) return std::nullopt;
-    return std::strtoull(said.text.c_str(), nullptr, 10);
+    return std::strtoull(said.text.english().c_str(), nullptr, 10);
 }
 
 }  // namespace indoubt::cluster

@@ -3,24 +3,25 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "engine/runtime/repair_records.h"
 
 namespace indoubt::cluster {
 
-std::string LostRecords::what_is_missing(Node& node) const {
+Text LostRecords::what_is_missing(Node& node) const {
     const Life& life = node.opening();
     if (life.missing()) return life.missing()->what;
     const auto& log = life.recovered();
     if (log.last_lsn == 0) {
         const bool never_wrote = life.remembered() && life.last_begun() > 0;  // it ended before its first record was on disk
-        return never_wrote || !m_witnesses.lived() ? "" : "its log is empty, and the others tell of payments, accounts or orders";
+        return never_wrote || !m_witnesses.lived() ? Text() : msg("its log is empty, and the others tell of payments, accounts or orders");
     }
     if (const auto before = node.last_figures().log.synced_lsn; before > log.last_lsn)
-        return "its log ends at record " + std::to_string(log.last_lsn) + ", and it had written record " + std::to_string(before);
-    if (std::string missed = m_witnesses.missed(node.id(), log, life.remembered() ? life.last_begun() : 0); !missed.empty()) return missed;
+        return msg("its log ends at record %1, and it had written record %2", log.last_lsn, before);
+    if (Text missed = m_witnesses.missed(node.id(), log, life.remembered() ? life.last_begun() : 0); !missed.empty()) return missed;
     for (const auto& other : m_members)
         if (!life.remembered() && other.get() != &node && (other->life() || (other->is_open() && other->opening().remembered())))
-            return "the file beside its log is gone, so nobody knows whether the log is whole";
+            return msg("the file beside its log is gone, so nobody knows whether the log is whole");
     return {};
 }
 
@@ -65,7 +66,7 @@ void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
     Life& life = node.opening();
     const base::Incarnation reported = std::max(m_witnesses.last_life(node.id()), life.last_begun());
     life.begin_after(reported);
-    const std::string what = what_is_missing(node);
+    const Text what = what_is_missing(node);
     if (what.empty()) return;
     runtime::Loss loss;
     loss.what = what;
@@ -86,10 +87,10 @@ void LostRecords::tell(Node& node, const events::OperatorNote* accepted) {
     if (accepted)
         *order = *accepted;
     else
-        order->actor = "indoubt", order->reason = "its files were removed or exchanged";
-    order->action = "go on without lost records";
+        order->actor = "indoubt", order->reason = msg("its files were removed or exchanged");
+    order->action = msg("go on without lost records");
     loss.order = std::move(order);
-    m_log("node " + node.id().name() + " has lost records: " + what, Remark::trouble);
+    m_log("node " + node.id().name() + " has lost records: " + what.english(), Remark::trouble);
     life.go_on_without(runtime::record_of(loss, life.recovered()));
 }
 

@@ -7,9 +7,9 @@
 //
 // Call this after a node is opened and before it starts.
 #pragma once
-#include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "cluster/config/program_log.h"
 #include "cluster/node/members.h"
 #include "cluster/repair/witnesses.h"
@@ -29,7 +29,7 @@ class LostRecords {
 
   private:
     // Describes what an opened node's log lacks. Empty if no loss is detectable.
-    std::string what_is_missing(Node& node) const;
+    Text what_is_missing(Node& node) const;
     base::Xid newest_of(base::NodeId manager, const Node& for_whom);
 
     const Members& m_members;

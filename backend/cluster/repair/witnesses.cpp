@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "engine/runtime/finished.h"
 #include "engine/runtime/repair_records.h"
 
@@ -67,8 +68,8 @@ base::Xid Witnesses::newest(base::NodeId manager) const {
     return newest == m_newest.end() ? base::Xid{} : newest->second;
 }
 
-std::string Witnesses::missed(base::NodeId node, const ports::Recovered& log, base::Incarnation life) const {
-    if (std::string what = m_expected.lacking(node, log.last_lsn, std::max(life, runtime::last_life_in(log))); !what.empty()) return what;
+Text Witnesses::missed(base::NodeId node, const ports::Recovered& log, base::Incarnation life) const {
+    if (Text what = m_expected.lacking(node, log.last_lsn, std::max(life, runtime::last_life_in(log))); !what.empty()) return what;
     const auto votes = m_votes.find(node);
     if (votes == m_votes.end()) return {};
     std::map<base::Xid, runtime::Stands> payments;
@@ -79,7 +80,7 @@ std::string Witnesses::missed(base::NodeId node, const ports::Recovered& log, ba
         const auto found = payments.find(vote.xid);
         // An older payment may be absent from the snapshot and the tail without being lost.
         if (found == payments.end() || (found->second == runtime::Stands::unheard && vote.hlc <= log.last_hlc)) continue;
-        if (std::string what = runtime::lacking(vote.xid, found->second, m_ended.contains(vote.xid)); !what.empty()) return what;
+        if (Text what = runtime::lacking(vote.xid, found->second, m_ended.contains(vote.xid)); !what.empty()) return what;
     }
     return {};
 }

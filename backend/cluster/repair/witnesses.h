@@ -5,9 +5,9 @@
 #pragma once
 #include <deque>
 #include <map>
-#include <string>
 #include <unordered_set>
 
+#include "base/text.h"
 #include "engine/ports/ports.h"
 #include "engine/runtime/expected.h"
 
@@ -22,8 +22,8 @@ class Witnesses {
     base::Xid newest(base::NodeId manager) const;                                           // the last XID it issued, or empty
     std::uint64_t term() const { return m_term; }                                           // the highest Raft term in any log
     bool lived() const { return m_lived; }  // some log has accounts, payments or operator actions
-    // Describes what the log of `node` lacks, or returns an empty string. `life` is the last incarnation known to have started.
-    std::string missed(base::NodeId node, const ports::Recovered& log, base::Incarnation life) const;
+    // Describes what the log of `node` lacks, or returns an empty text. `life` is the last incarnation known to have started.
+    Text missed(base::NodeId node, const ports::Recovered& log, base::Incarnation life) const;
 
   private:
     static constexpr std::size_t votes_max = 256;  // a truncated log loses the newest votes first

@@ -7,6 +7,7 @@
 #include <future>
 #include <utility>
 
+#include "base/text.h"
 #include "cluster/xa/decision_reader.h"
 #include "cluster/xa/server_facts.h"
 #include "events/notes.h"
@@ -35,7 +36,7 @@ events::PaymentPtr described(const databases::Maker& maker) {
     if (payment->debtor.name.empty()) payment->debtor.name = "an application";
     if (!maker.instance.empty()) payment->debtor.name += ", " + maker.instance;
     const databases::Keeping kept = databases::keeping(maker);
-    payment->remark = kept.where + '\n' + kept.absent + '\n' + kept.by_itself;  // the Desk says them one by one
+    payment->remark = kept.where + "\n" + kept.absent + "\n" + kept.by_itself;  // the Desk says them one by one
     return payment;
 }
 
@@ -44,7 +45,7 @@ bool settles(OrderKind kind) { return commits(kind) || kind == OrderKind::force_
 
 }  // namespace
 
-events::ClusterShape shape_of(const ClusterOptions& options) {  // translated: a node's title
+events::ClusterShape shape_of(const ClusterOptions& options) {
     events::ClusterShape shape;
     shape.name = options.name;
     shape.environment = options.environment;
@@ -142,29 +143,29 @@ base::Result<> DatabaseNode::look() {
     // What a replica lists belongs to its primary. After a failover it says nothing of what this server held before.
     m_replica = look->replica;
     if (m_replica) {
-        tells_nothing("the server is a replica: its primary has the branches");
-        return base::failed_precondition(m_attached.name + " is a replica now: its primary has the branches");
+        tells_nothing(msg("the server is a replica: its primary has the branches"));
+        return base::failed_precondition(msg("%1 is a replica now: its primary has the branches", m_attached.name));
     }
     m_failed = 0;
     const Node* node = m_parts.members.find(m_id);
     if (!node->life()) {
-        const events::OperatorNote note{"Indoubt", "the server answers again", "", "", ""};
+        const events::OperatorNote note{"Indoubt", msg("the server answers again"), {}, {}, {}};
         if (auto started = m_parts.control.control(m_id, operators::NodeAction::start, note, true); !started) return started.error();
     }
     if (!m_recalled) recall();
-    if (!m_recalled) return base::unavailable("the log of " + m_attached.name + " is still being read");
+    if (!m_recalled) return base::unavailable(msg("the log of %1 is still being read", m_attached.name));
     take(look->branches);
     return base::Ok{};
 }
 
-void DatabaseNode::tells_nothing(const std::string& why) {
+void DatabaseNode::tells_nothing(const Text& why) {
     if (++m_failed >= failures_until_down && m_parts.members.find(m_id)->life())
-        static_cast<void>(m_parts.control.control(m_id, operators::NodeAction::stop, {"Indoubt", why, "", "", ""}, true));
+        static_cast<void>(m_parts.control.control(m_id, operators::NodeAction::stop, {"Indoubt", why, {}, {}, {}}, true));
 }
 
 base::Error DatabaseNode::unreachable(const base::Error& why) {
-    tells_nothing("the server does not answer: " + why.message);
-    return base::unavailable(m_attached.name + " does not answer: " + why.message);
+    tells_nothing(msg("the server does not answer: %1", why.message));
+    return base::unavailable(msg("%1 does not answer: %2", m_attached.name, why.message));
 }
 
 void DatabaseNode::take(const std::vector<databases::Branch>& branches) {
@@ -188,7 +189,7 @@ void DatabaseNode::take(const std::vector<databases::Branch>& branches) {
     }
     for (const auto& [xid, one] : m_held)
         if (one.stands && !one.begun && !one.branches.empty()) m_parts.transactions.has_all(xid, m_id);
-    for (const auto& xid : ended) finish(xid, {m_attached.name, "it was settled at the server", "", "", ""});
+    for (const auto& xid : ended) finish(xid, {m_attached.name, msg("it was settled at the server"), {}, {}, {}});
     for (const auto& xid : before)
         if (!m_held.contains(xid)) m_parts.transactions.forget(xid);
     if (!found.empty()) write_down(found);
@@ -246,12 +247,16 @@ void DatabaseNode::join_earlier(const base::Xid& xid) {
         if (branch.prepared_ms == 0) return unique;
         return branch.prepared_ms * 1'000'000 <= (unique && !earlier->had_branch ? earlier->ended_ns : open_until_ns);
     };
-    const std::string how = earlier->outcome == events::Outcome::commit ? "committed" : "rolled back";
+    const bool committed = earlier->outcome == events::Outcome::commit;
     if (!std::all_of(branches.begin(), branches.end(), belongs))
-        return note(xid, "a transaction of the same name was " + how + " before. If this branch belongs to it, it is to end so, too");
+        return note(xid,
+                    committed
+                        ? msg("a transaction of the same name was committed before. If this branch belongs to it, it is to end so, too")
+                        : msg("a transaction of the same name was rolled back before. If this branch belongs to it, it is to end so, too"));
     events::OperatorNote by;
     by.actor = m_attached.name;
-    by.reason = "the other branches of this transaction were " + how + " before this one was found";
+    by.reason = committed ? msg("the other branches of this transaction were committed before this one was found")
+                          : msg("the other branches of this transaction were rolled back before this one was found");
     static_cast<void>(m_parts.transactions.decide(xid, earlier->outcome, by));
 }
 
@@ -288,16 +293,16 @@ void DatabaseNode::end(const GoneBranch& gone) {
     HeldBranches& held = m_held.at(gone.xid);
     const bool another = !gone.identity.empty() && gone.identity != m_server->about().identity;
     const Settled ended =
-        another ? Settled{Settled::End::before, {}, "another server answers at this address now"} : m_server->ended(gone.branch);
+        another ? Settled{Settled::End::before, {}, msg("another server answers at this address now")} : m_server->ended(gone.branch);
     if (ended.end == Settled::End::unknown) return held.branches.push_back(gone.branch);  // asked again at the next look
     const bool begun = std::exchange(held.begun, true);
     if (!ended.resolution) {
         held.unclear = true;
-        return note(gone.xid, ended.text + ". Look at its data there, and say how it ended");
+        return note(gone.xid, msg("%1. Look at its data there, and say how it ended", ended.text));
     }
     events::OperatorNote by;
     by.actor = m_attached.name;
-    by.reason = "it was settled at the server: " + ended.text;
+    by.reason = msg("it was settled at the server: %1", ended.text);
     const auto outcome = *ended.resolution == Resolution::commit ? events::Outcome::commit : events::Outcome::abort;
     const auto decision = m_parts.transactions.decide(gone.xid, outcome, by, {.ended = held.known_end ? base::NodeId{} : m_id});
     if (!decision) {
@@ -314,20 +319,20 @@ runtime::OutAnswer DatabaseNode::finish(const base::Xid& xid, events::OperatorNo
     const auto decision = m_parts.transactions.decision(xid);
     runtime::OutAnswer answer;
     answer.code = base::ErrorCode::unavailable;
-    answer.text = "nothing is decided yet";
+    answer.text = msg("nothing is decided yet");
     if (decision.lsn == 0) return answer;
     if (m_parts.transactions.is_over(xid, m_id)) {  // nothing is left to write down, and its machine takes no order any more
         m_held.erase(xid);
         m_parts.transactions.forget(xid);
         answer.code = base::ErrorCode::ok;
-        answer.text = "it has ended";
+        answer.text = msg("it has ended");
         return answer;
     }
     if (m_held.at(xid).against) {
         runtime::OperatorOrder forced;
         forced.xid = xid;
         forced.kind = decision.outcome == events::Outcome::commit ? OrderKind::force_rollback : OrderKind::force_commit;
-        by.action = events::word(forced.kind);
+        by.action = base::term(events::word(forced.kind));
         forced.note = std::make_shared<const events::OperatorNote>(by);
         tell(std::move(forced));
     }
@@ -347,7 +352,7 @@ runtime::OutAnswer DatabaseNode::deliver(const base::Xid& xid, const ForeignTran
     order.proof_lsn = decision.lsn;
     order.proof_node = decision.node;
     auto note = by;
-    note.action = events::word(order.kind);  // which way it ended, for whoever reads the audit
+    note.action = base::term(events::word(order.kind));  // which way it ended, for whoever reads the audit
     order.note = std::make_shared<const events::OperatorNote>(std::move(note));
     return tell(std::move(order));
 }
@@ -360,11 +365,11 @@ runtime::OutAnswer DatabaseNode::tell(runtime::OperatorOrder order) {
         life ? (*life)->order(std::move(order), [response](const auto& said) { response->set_value(said); }) : base::Result<>(life.error());
     runtime::OutAnswer failed;
     failed.code = sent ? base::ErrorCode::unavailable : sent.error().code;
-    failed.text = sent ? "it could not be written down in time" : sent.error().message;
+    failed.text = sent ? msg("it could not be written down in time") : sent.error().message;
     return sent && answer.wait_for(10s) == std::future_status::ready ? answer.get() : failed;
 }
 
-void DatabaseNode::note(const base::Xid& xid, const std::string& text) {
+void DatabaseNode::note(const base::Xid& xid, const Text& text) {
     events::OperatorNote by;
     by.actor = m_attached.name;
     auto written = std::make_shared<events::OperatorNote>(events::with_facts(by, {.kind = events::NoteKind::remark, .comment = text}));
@@ -401,54 +406,54 @@ void DatabaseNode::explain(const base::Xid& xid) {
 std::optional<base::Error> DatabaseNode::objection(const base::Xid& xid, OrderKind kind) {
     if (xid.coordinator == base::NodeId::of(databases::node_name(databases::Manager::subscription)))
         return base::failed_precondition(
-            "it belongs to a subscription, which settles it by itself and stops for good if somebody else does: leave it alone");
-    if (const auto looked = look(); !looked) return base::Error{looked.error().code, looked.error().message + ". Nothing was sent to it"};
+            msg("it belongs to a subscription, which settles it by itself and stops for good if somebody else does: leave it alone"));
+    if (const auto looked = look(); !looked)
+        return base::Error{looked.error().code, msg("%1. Nothing was sent to it", looked.error().message)};
     const auto found = m_held.find(xid);
     if (found == m_held.end()) return std::nullopt;
     HeldBranches& held = found->second;
     if (held.unclear && !held.reported_unclear) {
         held.reported_unclear = true;
         return base::failed_precondition(
-            m_attached.name +
-            " no longer holds a branch of it, and nobody knows how that ended. Look at its data there. Then give "
-            "the order that fits the data, and it is written down as you say");
+            msg("%1 no longer holds a branch of it, and nobody knows how that ended. Look at its data there. Then give the order that fits "
+                "the data, and it is written down as you say",
+                m_attached.name));
     }
     if (!held.hidden.empty())
         return base::failed_precondition(
-            m_attached.name +
-            " has said OK and done nothing: the branch keeps its locks and is listed again after the server's next "
-            "restart. It can be settled then");
+            msg("%1 has said OK and done nothing: the branch keeps its locks and is listed again after the server's next restart. It can "
+                "be settled then",
+                m_attached.name));
     for (const auto& branch : held.branches)
-        if (const auto why = m_server->refuses(branch)) return base::failed_precondition(m_attached.name + ": " + *why);
+        if (const auto why = m_server->refuses(branch)) return base::failed_precondition(msg("%1: %2", m_attached.name, *why));
     const auto outcome = commits(kind) ? events::Outcome::commit : events::Outcome::abort;
     const auto logged = m_parts.transactions.consult(xid);
     const bool as_data_say = held.unclear && held.branches.empty();
     if (logged == events::Outcome::none || logged == outcome || as_data_say || m_parts.transactions.decision(xid).outcome == logged ||
         m_parts.transactions.carried_out(xid, outcome))
         return std::nullopt;
-    return base::failed_precondition(
-        logged == events::Outcome::commit
-            ? "its manager has decided to commit it, and a person to roll it back, which no server is known to have done. Look at its "
-              "data at every server that does not answer here"
-            : "its manager has decided to roll it back, and no server is known to have committed it. Check its data at every server that "
-              "does not answer");
+    return base::failed_precondition(logged == events::Outcome::commit
+                                         ? msg("its manager has decided to commit it, and a person to roll it back, which no server is "
+                                               "known to have done. Look at its data at every server that does not answer here")
+                                         : msg("its manager has decided to roll it back, and no server is known to have committed it. "
+                                               "Check its data at every server that does not answer"));
 }
 
 // The order does not cover this server, so it must not hold a branch of the transaction.
 std::optional<base::Error> DatabaseNode::unlisted_branch(const base::Xid& xid) {
     const auto looked = look();
     if (!looked && m_replica) return std::nullopt;  // its primary has the branches
-    if (!looked) return base::Error{looked.error().code, looked.error().message + ". It may hold a branch of this transaction"};
+    if (!looked) return base::Error{looked.error().code, msg("%1. It may hold a branch of this transaction", looked.error().message)};
     const auto found = m_held.find(xid);
     if (found == m_held.end() || found->second.branches.empty()) return std::nullopt;
     return base::failed_precondition(
-        m_attached.name + " has a branch that was only just found, so its manager may still be running. Try again in a few seconds");
+        msg("%1 has a branch that was only just found, so its manager may still be running. Try again in a few seconds", m_attached.name));
 }
 
 void DatabaseNode::settle(Job job) {
     runtime::OutAnswer answer;
     answer.xid = job.order.xid;
-    const auto fail = [&](base::ErrorCode code, const std::string& text) {
+    const auto fail = [&](base::ErrorCode code, const Text& text) {
         answer.code = code;
         answer.text = text;
         job.answer(answer);
@@ -469,21 +474,22 @@ void DatabaseNode::settle(Job job) {
     if (as_data_say) {
         says.reason = events::by_word(says.reason, m_attached.name);
         // The facts must still render to the reason, or `log verify` reports the record as changed.
-        std::string& last_words = says.facts.informed.empty() ? says.facts.comment : says.facts.informed.front();
-        last_words = events::by_word(last_words, m_attached.name);
+        if (auto& informed = says.facts.informed; informed.empty())
+            says.facts.comment = events::by_word(says.facts.comment, m_attached.name);
+        else
+            informed.front() = events::by_word(base::verbatim(informed.front()), m_attached.name).english();
     }
     const DecidedAt at{as_data_say && !held.known_end ? m_id : base::NodeId{}, m_id, delivers, as_data_say};
     const auto decision = m_parts.transactions.decide(xid, outcome, says, at);
     if (!decision) return fail(decision.error().code, decision.error().message);
     if (decision->outcome != outcome && !as_data_say)
-        return fail(base::ErrorCode::failed_precondition, "it is decided otherwise: " + std::string(events::word(decision->outcome)) +
-                                                              ", by record " + std::to_string(decision->lsn) + " at " +
-                                                              decision->node.name());
+        return fail(base::ErrorCode::failed_precondition, msg("it is decided otherwise: %1, by record %2 at %3",
+                                                              events::word(decision->outcome), decision->lsn, decision->node.name()));
     bool untouched = !std::exchange(held.begun, true);
     for (; !held.branches.empty(); untouched = false) {
         const databases::Branch branch = held.branches.front();
         const Settled settled = m_server->settle(branch, resolution);
-        const std::string said = m_attached.name + ": " + settled.text;
+        const Text said = msg("%1: %2", m_attached.name, settled.text);
         if (settled.end == Settled::End::refused) {
             held.begun = !untouched;
             if (untouched) m_parts.transactions.has_all(xid, m_id);
@@ -498,13 +504,14 @@ void DatabaseNode::settle(Job job) {
         if (!settled.resolution) {
             held.unclear = held.reported_unclear = true;
             return fail(base::ErrorCode::failed_precondition,
-                        said + ". Look at its data there, and then give the order that fits the data");
+                        msg("%1. Look at its data there, and then give the order that fits the data", said));
         }
         held.known_end = true;
         if (*settled.resolution == resolution) continue;
         held.against = true;
         if (held.over()) static_cast<void>(finish(xid, by));
-        return fail(base::ErrorCode::failed_precondition, m_attached.name + " had settled it before, the other way: " + settled.text);
+        return fail(base::ErrorCode::failed_precondition,
+                    msg("%1 had settled it before, the other way: %2", m_attached.name, settled.text));
     }
     held.against = held.against || decision->outcome != outcome;
     held.unclear = false;  // a person has looked
@@ -548,16 +555,16 @@ base::Result<> DatabaseNodes::check(const base::Xid& xid, OrderKind kind, const 
         if (alone && !one.listed) break;
         const auto checked = one.answer.wait_until(until) == std::future_status::ready
                                  ? one.answer.get()
-                                 : DatabaseNode::Checked{base::unavailable(one.server.name() + " did not answer in time")};
+                                 : DatabaseNode::Checked{base::unavailable(msg("%1 did not answer in time", one.server.name()))};
         alone = alone || checked.alone;
         if (!checked.objection) continue;
         if (!objections)
             objections = checked.objection;
         else if (objections->message != checked.objection->message)
-            objections->message += "; " + checked.objection->message;
+            objections->message = msg("%1; %2", objections->message, checked.objection->message);
     }
     if (!objections) return base::Ok{};
-    return base::Error{objections->code, "no branch was resolved: " + objections->message};
+    return base::Error{objections->code, msg("no branch was resolved: %1", objections->message)};
 }
 
 DatabaseNode* DatabaseNodes::find(base::NodeId id) const {

@@ -19,6 +19,7 @@
 #include <thread>
 #include <vector>
 
+#include "base/text.h"
 #include "cluster/control/node_control.h"
 #include "cluster/xa/foreign_transactions.h"
 #include "cluster/xa/held_branches.h"
@@ -70,10 +71,10 @@ class DatabaseNode {
     void settle(Job job);
     void explain(const base::Xid& xid);
     base::Error unreachable(const base::Error& why);
-    void tells_nothing(const std::string& why);             // at this look; after another one like it the node is down
+    void tells_nothing(const Text& why);                    // at this look; after another one like it the node is down
     runtime::OutAnswer tell(runtime::OperatorOrder order);  // the node's machine, and waits for it
     runtime::OutAnswer deliver(const base::Xid& xid, const ForeignTransactions::Decision& decision, const events::OperatorNote& by);
-    void note(const base::Xid& xid, const std::string& text);
+    void note(const base::Xid& xid, const Text& text);
 
     const databases::AttachedServer m_attached;
     const base::NodeId m_id;

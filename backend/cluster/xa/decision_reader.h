@@ -5,10 +5,10 @@
 #pragma once
 #include <map>
 #include <mutex>
-#include <string>
 #include <vector>
 
 #include "base/periodic_task.h"
+#include "base/text.h"
 #include "cluster/xa/foreign_transactions.h"
 
 namespace indoubt::cluster {
@@ -25,7 +25,7 @@ class DecisionReader {
     operators::Hub& m_hub;
     ForeignTransactions& m_transactions;
     std::mutex m_reading;
-    std::map<base::Xid, std::string> m_noted;  // what was written down last, where that is no decision
+    std::map<base::Xid, Text> m_noted;  // what was written down last, where that is no decision
     base::PeriodicTask m_task;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/xa/for_databases.h"
 
+#include "base/text.h"
 #include "xa/databases/survey.h"
 #include "xa/databases/terminal_password.h"
 
@@ -13,15 +14,16 @@ base::Result<> choose_databases(ClusterOptions& options) {
         if (server.environment == options.environment) options.databases.push_back(server);
     if (!options.databases.empty()) return base::Ok{};
     return base::not_found(
-        "no database of the environment " + options.environment +
-        " is attached. `indoubtctl database add NAME URI` attaches one, and `indoubtctl database drill` starts two to practise on");
+        msg("no database of the environment %1 is attached. `indoubtctl database add NAME URI` attaches one, and `indoubtctl database "
+            "drill` starts two to practise on",
+            options.environment));
 }
 
 std::vector<std::string> ask_for_passwords(const std::vector<databases::AttachedServer>& servers) {
-    std::vector<std::string> without;  // untranslated: for the daemon's log
+    std::vector<std::string> without;
     for (const auto& one : databases::survey(servers, databases::terminal_password))
         if (!one.look && one.look.error().code == base::ErrorCode::unauthenticated)
-            without.push_back(one.attached.name + ": " + one.look.error().message +
+            without.push_back(one.attached.name + ": " + one.look.error().message.english() +
                               ". Write it into ~/.pgpass or an option file of MariaDB, or start this program at a terminal and type it");
     return without;
 }

@@ -6,6 +6,7 @@
 #include <future>
 
 #include "base/hash.h"
+#include "base/text.h"
 #include "xa/databases/global.h"
 
 namespace indoubt::cluster {
@@ -167,7 +168,7 @@ base::Result<ForeignTransactions::Decision> ForeignTransactions::decide(const ba
         return sent.error();
     if (done.wait_for(10s) == std::future_status::ready)
         if (const Decision made = decision(xid); made.lsn > known.lsn) return made;
-    return base::unavailable("the decision could not be written down in time; nothing was sent to a server");
+    return base::unavailable(msg("the decision could not be written down in time; nothing was sent to a server"));
 }
 
 }  // namespace indoubt::cluster
