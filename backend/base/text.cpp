@@ -12,7 +12,10 @@ namespace indoubt::base {
 namespace {
 
 constexpr std::size_t message_arguments_max = 9;
-constexpr int message_depth_max = 32;
+// A list built with msg("%1; %2", list, item) nests once per item.
+constexpr int message_depth_max = 256;
+// A translation may repeat an argument, so damaged ids could double the output at each level.
+constexpr std::size_t translation_growth_max = 16, translation_slack_bytes = 1024;
 
 struct MessageSpan {
     struct Argument {
@@ -56,7 +59,7 @@ std::vector<MessageSpan> spans_of(std::string_view english, std::string_view ids
         std::size_t id = 0, count = 0, covered = 0;
         for (std::size_t* number : {&id, &span.begin, &span.size, &count})
             if (!take_span_number(ids, *number)) return {};
-        if (count > message_arguments_max || !boundary(span.begin) || !boundary(span.end())) return {};
+        if (span.size == 0 || count > message_arguments_max || !boundary(span.begin) || !boundary(span.end())) return {};
         span.id = static_cast<MessageId>(id);
         span.arguments.resize(count);
         for (auto& argument : span.arguments) {
@@ -123,7 +126,7 @@ class MessageRenderer {
                 out += (*pattern)[at];
             }
         }
-        return out;
+        return out.size() <= english.size() * translation_growth_max + translation_slack_bytes ? out : std::string(english);
     }
 
     std::string_view m_english;
