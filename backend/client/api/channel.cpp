@@ -4,7 +4,6 @@
 #include <cstdlib>
 
 #include "base/reason_code.h"
-#include "client/api/convert.h"
 #include "client/api/running.h"
 #include "net/security/address.h"
 #include "net/security/listener.h"
@@ -22,8 +21,8 @@ Result<std::string> Target::token_file() const {
     for (const auto& running : security::running_clusters())
         if (security::same_address(running.address, name())) return running.token_file;
     if (const char* file = std::getenv(token_variable); file && *file) return std::string(file);
-    return base::not_found("no cluster of this user is known at " + name() +
-                           "; is the address right? For another one, name the file with its token: --token-file or INDOUBT_TOKEN_FILE", base::ReasonCode::token_unavailable);
+    return base::not_found(msg("no cluster of this user is known at %1; is the address right? For another one, name the file with its token: "
+                               "--token-file or INDOUBT_TOKEN_FILE", name()), base::ReasonCode::token_unavailable);
 }
 
 Result<std::string> Target::token() {
@@ -31,13 +30,13 @@ Result<std::string> Target::token() {
     auto file = token_file();
     if (!file) return file.error();
     auto token = security::read_token_file(*file);
-    if (!token) return base::Error{token.error().code, "the token of " + name() + ": " + token.error().message, base::ReasonCode::token_unavailable};
+    if (!token) return base::Error{token.error().code, msg("the token of %1: %2", name(), token.error().message), base::ReasonCode::token_unavailable};
     return m_token = std::move(token).value();
 }
 
 Result<std::string> Target::sign(grpc::ClientContext& context) {
     if (security::stranger_listens(name()))
-        return base::Error{base::ErrorCode::permission_denied, "at " + name() + " listens a program of another user: it is not shown the token; is your cluster still running there?"};
+        return base::Error{base::ErrorCode::permission_denied, msg("at %1 listens a program of another user: it is not shown the token; is your cluster still running there?", name())};
     std::lock_guard lock(m_mutex);
     auto known = token();
     if (known) context.AddMetadata(std::string(security::token_header), std::string(security::token_scheme) + *known);
@@ -54,6 +53,24 @@ bool Target::has_other_token(const std::string& refused) {
     if (m_token == refused) m_token.clear();
     const auto now = token();
     return now && *now != refused;
+}
+
+Result<> Target::call(std::chrono::milliseconds deadline, const std::stop_token& stop, const std::function<Result<grpc::Status>(grpc::ClientContext&)>& attempt) {
+    for (bool first = true;; first = false) {
+        grpc::ClientContext context;
+        const auto signed_with = sign(context);
+        if (!signed_with) return signed_with.error();
+        context.set_deadline(std::chrono::system_clock::now() + deadline);
+        const UnderWay under_way(*this, context);
+        if (under_way.ended()) return base::unavailable(msg("the program is closing"));
+        const std::stop_callback stops(stop, [&context] { context.TryCancel(); });
+        const auto status = attempt(context);
+        if (!status) return status.error();
+        if (status->ok()) return base::Ok{};
+        if (stop.stop_requested()) return base::unavailable(msg("nobody waits for the answer any more"));
+        if (under_way.ended()) return base::unavailable(msg("the program closed before the answer came"));
+        if (status->error_code() != grpc::StatusCode::UNAUTHENTICATED || !first || !has_other_token(*signed_with)) return error(*status);
+    }
 }
 
 base::Error Target::error(const grpc::Status& status) const { return from_status(status, name()); }

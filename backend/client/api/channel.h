@@ -5,12 +5,14 @@
 #include <grpcpp/client_context.h>
 
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <set>
 #include <stop_token>
 #include <string>
 
+#include "client/api/convert.h"
 #include "client/api/operator_client.h"
 #include "indoubt/v1/operator_service.grpc.pb.h"
 
@@ -32,55 +34,45 @@ class Target {
     template <class Request, class Reply>
     using Method = grpc::Status (v1::OperatorService::Stub::*)(grpc::ClientContext*, const Request&, Reply*);
 
+    // One call. `coverage` receives that of the reply.
     template <class Request, class Reply>
-    Result<> call(Method<Request, Reply> method, const Request& request, Reply& reply, std::chrono::milliseconds deadline,
-                  const std::stop_token& stop = {}) {
-        for (int attempt = 0;; ++attempt) {
-            grpc::ClientContext context;
-            const auto token = sign(context);
-            if (!token) return token.error();
-            context.set_deadline(std::chrono::system_clock::now() + deadline);
-            const UnderWay under_way(*this, context);
-            if (under_way.ended()) return base::unavailable("the program is closing");
-            const std::stop_callback stops(stop, [&context] { context.TryCancel(); });
-            const grpc::Status status = (stub().*method)(&context, request, &reply);
-            if (status.ok()) return base::Ok{};
-            if (stop.stop_requested()) return base::unavailable("nobody waits for the answer any more");
-            if (under_way.ended()) return base::unavailable("the program closed before the answer came");
-            if (status.error_code() == grpc::StatusCode::UNAUTHENTICATED && attempt == 0 && has_other_token(*token)) continue;
-            return error(status);
-        }
+    Result<Reply> ask(Method<Request, Reply> method, const Request& request, std::chrono::milliseconds deadline, Coverages* coverage = nullptr,
+                      const std::stop_token& stop = {}) {
+        Reply reply;
+        const auto done = call(deadline, stop, [&](grpc::ClientContext& context) { return (stub().*method)(&context, request, &reply); });
+        if (!done) return done.error();
+        if constexpr (requires { reply.coverage(); })
+            if (coverage) *coverage = from_message(reply.coverage());
+        return reply;
     }
-    // An answer that comes in several parts; `take` may refuse one.
+    // An answer that comes in several parts, of which the last is complete(); `take` may refuse one.
     template <class Request, class Reply>
     using Stream = std::unique_ptr<grpc::ClientReader<Reply>> (v1::OperatorService::Stub::*)(grpc::ClientContext*, const Request&);
     template <class Request, class Reply, class Take>
-    Result<> call(Stream<Request, Reply> method, const Request& request, std::chrono::milliseconds deadline, const Take& take,
+    Result<> read(Stream<Request, Reply> method, const Request& request, std::chrono::milliseconds deadline, const Take& take,
                   const std::stop_token& stop = {}) {
-        for (int attempt = 0;; ++attempt) {
-            grpc::ClientContext context;
-            const auto token = sign(context);
-            if (!token) return token.error();
-            context.set_deadline(std::chrono::system_clock::now() + deadline);
-            const UnderWay under_way(*this, context);
-            if (under_way.ended()) return base::unavailable("the program is closing");
-            const std::stop_callback stops(stop, [&context] { context.TryCancel(); });
+        bool complete = false;
+        auto done = call(deadline, stop, [&](grpc::ClientContext& context) -> Result<grpc::Status> {
             auto reader = (stub().*method)(&context, request);
             Result<> taken = base::Ok{};
-            for (Reply reply; taken.ok() && reader->Read(&reply); reply.Clear()) taken = take(reply);
+            for (Reply reply; taken.ok() && reader->Read(&reply); reply.Clear()) {
+                complete = reply.complete();
+                taken = take(reply);
+            }
             if (!taken) context.TryCancel();
             const grpc::Status status = reader->Finish();
-            if (!taken || status.ok()) return taken;
-            if (stop.stop_requested()) return base::unavailable("nobody waits for the answer any more");
-            if (under_way.ended()) return base::unavailable("the program closed before the answer came");
-            if (status.error_code() == grpc::StatusCode::UNAUTHENTICATED && attempt == 0 && has_other_token(*token)) continue;
-            return error(status);
-        }
+            if (!taken) return taken.error();
+            return status;
+        });
+        if (done && !complete) return base::unavailable(msg("the answer of %1 broke off; try again", name()));
+        return done;
     }
     base::Error error(const grpc::Status& status) const;
     void end_calls();
 
   private:
+    // Runs `attempt` with a signed context, and once more if the token was replaced meanwhile.
+    Result<> call(std::chrono::milliseconds deadline, const std::stop_token& stop, const std::function<Result<grpc::Status>(grpc::ClientContext&)>& attempt);
     Result<std::string> token_file() const;
     Result<std::string> token();  // m_mutex
     class UnderWay {

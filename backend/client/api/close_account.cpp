@@ -24,7 +24,7 @@ Result<view::AccountRow> one_account(OperatorClient& client, const std::string& 
     std::erase_if(found->accounts, [&](const view::AccountRow& row) { return node && row.node != *node; });
     auto chosen = view::choose_account(found->accounts, bank);
     if (!chosen.unclear.empty()) return base::invalid_argument(chosen.unclear);
-    if (!chosen.row) return base::not_found("no account '" + text + "' is known here");
+    if (!chosen.row) return base::not_found(msg("no account '%1' is known here", text));
     return std::move(*chosen.row);
 }
 
@@ -35,10 +35,11 @@ bool touches(const events::Payment& payment, const view::AccountRow& row) {
 
 std::string filter_for(const view::AccountRow& row) { return "account:\"" + base::parts_of(row.account).number + "\""; }
 
-std::string listed(const std::vector<std::string>& references) {
-    std::string all;
-    for (std::size_t i = 0; i < std::min<std::size_t>(references.size(), 5); ++i) all += (i == 0 ? "" : ", ") + references[i];
-    return references.size() > 5 ? all + " and " + std::to_string(references.size() - 5) + " more" : all;
+Text listed(const std::vector<std::string>& references) {
+    constexpr std::size_t shown_most = 5;
+    std::vector<Text> shown;
+    for (std::size_t i = 0; i < std::min(references.size(), shown_most); ++i) shown.push_back(base::verbatim(references[i]));
+    return references.size() > shown_most ? msg("%1 and %2 more", base::join(shown), references.size() - shown_most) : base::join(shown);
 }
 
 std::vector<std::string> under_way_at(OperatorClient& client, const view::AccountRow& row) {
@@ -75,28 +76,28 @@ Result<ClosePlan> plan_to_close(OperatorClient& client, const std::string& accou
     if (!row) return row.error();
     ClosePlan plan{std::move(*row), {}, {}, {}};
     const view::AccountRow& closing = plan.account;
-    const std::string name = "account " + view::full_name(closing);
-    if (closing.state == AccountState::closed) return base::failed_precondition(name + " is closed already");
+    const std::string name = view::full_name(closing);
+    if (closing.state == AccountState::closed) return base::failed_precondition(msg("account %1 is closed already", name));
     using Kind = events::AccountKind;
     if (closing.kind != Kind::current && closing.kind != Kind::wallet && closing.kind != Kind::loan)
-        return base::failed_precondition(closing.account +
-                                         " is the bank's own account, and is never closed: payments and settlement need it");
+        return base::failed_precondition(
+            msg("%1 is the bank's own account, and is never closed: payments and settlement need it", closing.account));
     if (closing.state == AccountState::frozen || closing.state == AccountState::no_payments_out)
-        return base::failed_precondition(name + " is frozen and cannot be closed; unfreeze it first");
+        return base::failed_precondition(msg("account %1 is frozen and cannot be closed; unfreeze it first", name));
     if (closing.posted_minor < 0)
-        return base::failed_precondition(name + " is " + base::text({-closing.posted_minor, closing.currency}) +
-                                         " below zero; that has to be paid back before it is closed");
+        return base::failed_precondition(msg("account %1 is %2 below zero; that has to be paid back before it is closed", name,
+                                             base::text({-closing.posted_minor, closing.currency})));
     if (!to.empty()) {
         auto target = one_account(client, to, {});
         if (!target) return target.error();
         if (target->node == closing.node && target->account == closing.account)
-            return base::invalid_argument(name + " cannot get its own money; name another one");
+            return base::invalid_argument(msg("account %1 cannot get its own money; name another one", name));
         if (target->currency != closing.currency)
-            return base::failed_precondition(name + " is kept in " + closing.currency.code() + ", and " + view::full_name(*target) +
-                                             " in " + target->currency.code());
+            return base::failed_precondition(msg("account %1 is kept in %2, and %3 in %4", name, closing.currency.code(),
+                                                 view::full_name(*target), target->currency.code()));
         if (target->state != AccountState::open && target->state != AccountState::no_payments_out)
-            return base::failed_precondition("account " + view::full_name(*target) + " is " + std::string(events::word(target->state)) +
-                                             ", and takes no money");
+            return base::failed_precondition(
+                msg("account %1 is %2, and takes no money", view::full_name(*target), base::term(events::word(target->state))));
         plan.to = std::move(*target);
     }
     plan.under_way = under_way_at(client, closing);
@@ -110,9 +111,8 @@ Result<ClosePlan> plan_to_close(OperatorClient& client, const std::string& accou
 Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& plan, AccountOrder order) {
     ClosedAccount done{plan.account, 0, {}};
     const auto unnamed = [&done] {
-        return base::invalid_argument("account " + view::full_name(done.account) + " has " +
-                                      base::text({done.account.posted_minor, done.account.currency}) +
-                                      "; name the account that is to get it");
+        return base::invalid_argument(msg("account %1 has %2; name the account that is to get it", view::full_name(done.account),
+                                          base::text({done.account.posted_minor, done.account.currency})));
     };
     if (!plan.to && plan.account.posted_minor != 0) return unnamed();
     const auto set = [&](AccountState state) {
@@ -129,7 +129,7 @@ Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& pla
         done.account = std::move(*row);
     }
     const auto until = std::chrono::steady_clock::now() + under_way_most;
-    std::string lock_blockers;
+    Text lock_blockers;
     for (int attempt = 1;; ++attempt) {
         if (done.account.posted_minor > 0 && done.account.held_minor == 0) {
             if (!plan.to) return unnamed();  // it has come since
@@ -140,8 +140,9 @@ Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& pla
                 done.moved_minor += done.account.posted_minor;
                 done.account.posted_minor = 0;
             } else if (paid->refusal != events::Refusal::account_closed) {  // else a payment to it is still under way
-                return base::failed_precondition("what is left could not be paid to " + view::full_name(*plan.to) + ": " + paid->text +
-                                                 "; the account is closing, and nothing else comes or goes");
+                return base::failed_precondition(
+                    msg("what is left could not be paid to %1: %2; the account is closing, and nothing else comes or goes",
+                        view::full_name(*plan.to), paid->text));
             }
         }
         if (done.account.posted_minor == 0) {
@@ -160,9 +161,9 @@ Result<ClosedAccount> close_account(OperatorClient& client, const ClosePlan& pla
         done.account = std::move(*row);
     }
     const auto under_way = under_way_at(client, done.account);
-    return base::unavailable("account " + view::full_name(done.account) + " is closing, and takes and pays nothing new. " +
-                             (under_way.empty() ? lock_blockers : "Under way: " + listed(under_way)) +
-                             ". Close it again once that is over");
+    return base::unavailable(msg("account %1 is closing, and takes and pays nothing new. %2. Close it again once that is over",
+                                 view::full_name(done.account),
+                                 under_way.empty() ? lock_blockers : msg("Under way: %1", listed(under_way))));
 }
 
 }  // namespace indoubt::client

@@ -5,15 +5,10 @@
 namespace indoubt::client {
 
 Result<std::unique_ptr<OperatorClient>> connect(const std::vector<Connection>& targets) {
-    if (targets.empty()) {
+    if (targets.empty() || (targets.size() == 1 && targets.front().target.empty())) {
         auto running = security::find_running_cluster();
         if (!running) return running.error();
-        return make_grpc_client({running->address, running->token_file});
-    }
-    if (targets.size() == 1 && targets.front().target.empty()) {
-        auto running = security::find_running_cluster();
-        if (!running) return running.error();
-        return make_grpc_client({running->address, targets.front().token_file});
+        return make_grpc_client({running->address, targets.empty() ? running->token_file : targets.front().token_file});
     }
     if (targets.size() == 1) return make_grpc_client(targets.front());
     std::vector<std::unique_ptr<OperatorClient>> parts;

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/api/convert.h"
 
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+
 #include "base/reason_code.h"
 #include "net/transport/status.h"
 #include "view/export/fields.h"
@@ -9,7 +13,8 @@
 
 namespace indoubt::client {
 namespace {
-base::Error odd(const std::string& what) { return base::data_loss("the service sent something this program cannot read: " + what); }
+template <class What>
+base::Error odd(const What& what) { return base::data_loss(msg("the service sent something this program cannot read: %1", what)); }
 
 Result<NodeId> node_of(const std::string& name) {
     if (name.empty()) return NodeId{};
@@ -23,7 +28,6 @@ base::ReasonCode legacy_reason(std::string_view message) {
         std::string_view prefix, infix;
         base::ReasonCode reason;
     };
-    // untranslated: patterns, which are never shown
     constexpr Entry entries[] = {
         {"the request is made", "", approval_pending},
         {"not carried out, and ", "", request_superseded},
@@ -43,18 +47,24 @@ base::Error from_status(const grpc::Status& status, const std::string& target) {
     // Only a daemon sends details. Any other status comes from an older daemon or from the gRPC library.
     if (!status.error_details().empty()) return transport::to_error(status);
     auto code = static_cast<base::ErrorCode>(status.error_code());
-    std::string message = status.error_message();
-    if (code == base::ErrorCode::unavailable && (message.starts_with("failed to connect") || message.starts_with("connections to all") || message.empty()))
-        message = "no cluster answers at " + target + "; is it running? (" + message.substr(message.rfind(": ") == message.npos ? 0 : message.rfind(": ") + 2) + ")";  // "Connection refused"
-    // untranslated: the library's words for a connection that ended under a call, which say nothing to a person
+    const std::string& message = status.error_message();
+    // The library's words for a connection that ended under a call say nothing to a person.
     constexpr const char* ended[] = {"Cancelling all calls", "Socket closed", "Connection reset", "GOAWAY", "recvmsg", "CANCELLED", "Broken pipe"};
-    for (const char* library : ended)
-        if (message.find(library) != std::string::npos) message = "the cluster at " + target + " went away; what was under way is answered by asking again";
+    Text text = base::verbatim(message);
+    if (code == base::ErrorCode::unavailable && (message.starts_with("failed to connect") || message.starts_with("connections to all") || message.empty()))
+        text = msg("no cluster answers at %1; is it running? (%2)", target, message.substr(message.rfind(": ") == message.npos ? 0 : message.rfind(": ") + 2));  // "Connection refused"
+    if (std::ranges::any_of(ended, [&](const char* words) { return text.english().find(words) != std::string::npos; }))
+        text = msg("the cluster at %1 went away; what was under way is answered by asking again", target);
     if (status.error_code() == grpc::StatusCode::CANCELLED || status.error_code() == grpc::StatusCode::UNKNOWN) code = base::ErrorCode::unavailable;
-    if (status.error_code() == grpc::StatusCode::UNIMPLEMENTED && message.empty()) message = "the cluster at " + target + " runs an older version, which cannot do this; start it with this one";
-    if (message.empty()) message = "the call to " + target + " could not be made, or its answer not be read: one of its texts may be no UTF-8";
-    if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED && message == "Deadline Exceeded") message = target + " did not answer in time; whether the call was carried out is not known";
-    return {code, message, legacy_reason(message)};
+    if (status.error_code() == grpc::StatusCode::UNIMPLEMENTED && text.empty()) text = msg("the cluster at %1 runs an older version, which cannot do this; start it with this one", target);
+    if (text.empty()) text = msg("the call to %1 could not be made, or its answer not be read: one of its texts may be no UTF-8", target);
+    if (status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED && message == "Deadline Exceeded") text = msg("%1 did not answer in time; whether the call was carried out is not known", target);
+    return {code, text, legacy_reason(text.english())};
+}
+
+std::string key_or_fresh(const std::string& key, const std::string& prefix) {
+    static std::atomic<std::uint64_t> count{0};
+    return key.empty() ? prefix + std::to_string(std::chrono::system_clock::now().time_since_epoch().count()) + "-" + std::to_string(++count) : key;
 }
 
 Result<Xid> from_message(const v1::Xid& xid) {
@@ -140,7 +150,7 @@ SubmitReply from_message(const v1::SubmitReply& message) {
     if (auto xid = from_message(message.xid()); xid) reply.xid = *xid;
     reply.outcome = static_cast<events::Outcome>(message.outcome());
     reply.refusal = static_cast<events::Refusal>(message.refusal());
-    reply.text = message.text();
+    reply.text = text_of(message);
     reply.duplicate = message.duplicate();
     reply.applied = message.applied();
     reply.parked_until = message.parked_until();
@@ -149,7 +159,7 @@ SubmitReply from_message(const v1::SubmitReply& message) {
     reply.applied_us = message.applied_us();
     if (message.has_earlier()) {
         const auto& earlier = message.earlier();
-        reply.earlier = EarlierPayment{{}, earlier.paid_on(), earlier.execution_date(), earlier.end_to_end_id(), earlier.reference(), earlier.file(), earlier.parked_until(), earlier.withdrawn_on(), earlier.withdrawn_by(), earlier.withdrawn_reason()};
+        reply.earlier = EarlierPayment{{}, earlier.paid_on(), earlier.execution_date(), earlier.end_to_end_id(), earlier.reference(), earlier.file(), earlier.parked_until(), earlier.withdrawn_on(), earlier.withdrawn_by(), Text::decoded(earlier.withdrawn_reason(), earlier.withdrawn_reason_ids())};
         if (auto xid = from_message(earlier.xid()); xid) reply.earlier->xid = *xid;
     }
     return reply;

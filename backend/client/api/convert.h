@@ -10,6 +10,12 @@
 namespace indoubt::client {
 
 base::Error from_status(const grpc::Status& status, const std::string& target);
+// Mutating calls carry a key made once per intent. A call that names none is an intent of its own.
+std::string key_or_fresh(const std::string& key, const std::string& prefix);
+template <class Reply>
+Text missing_of(const Reply& reply) { return Text::decoded(reply.missing(), reply.missing_ids()); }
+template <class Reply>
+Text text_of(const Reply& reply) { return Text::decoded(reply.text(), reply.text_ids()); }
 Result<Xid> from_message(const v1::Xid& xid);
 void to_message(const Xid& xid, v1::Xid& out);
 Result<view::TransactionPtr> from_message(const v1::Transaction& message);

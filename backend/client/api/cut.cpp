@@ -5,13 +5,14 @@
 #include "client/api/convert.h"
 #include "net/security/registry.h"
 
-namespace indoubt::client {  // untranslated: the command line says this
+namespace indoubt::client {
 namespace {
 constexpr std::chrono::milliseconds cut_most{15000};
 }
 
 Result<LogCut> cut_logs(const std::vector<Connection>& targets) {
-    if (targets.size() > 1) return base::invalid_argument("connect: the logs of one cluster are cut at a time; name one address");
+    if (targets.size() > 1)
+        return base::invalid_argument(base::verbatim("connect: the logs of one cluster are cut at a time; name one address"));
     Connection connection;
     if (targets.empty()) {
         auto running = security::find_running_cluster();
@@ -22,13 +23,13 @@ Result<LogCut> cut_logs(const std::vector<Connection>& targets) {
     }
     Target target(std::move(connection));
     using Stub = v1::OperatorService::Stub;
-    v1::ClusterInfo info;
-    if (auto done = target.call(&Stub::GetInfo, v1::GetInfoRequest(), info, cut_most); !done) return done.error();
-    auto facts = from_message(info);
+    const auto info = target.ask(&Stub::GetInfo, v1::GetInfoRequest(), cut_most);
+    if (!info) return info.error();
+    auto facts = from_message(*info);
     if (!facts) return facts.error();
-    v1::CutLogsReply reply;
-    if (auto done = target.call(&Stub::CutLogs, v1::CutLogsRequest(), reply, cut_most); !done) return done.error();
-    LogCut cut{reply.hlc(), std::move(facts->shape), std::move(facts->data_directory), {}};
+    const auto reply = target.ask(&Stub::CutLogs, v1::CutLogsRequest(), cut_most);
+    if (!reply) return reply.error();
+    LogCut cut{reply->hlc(), std::move(facts->shape), std::move(facts->data_directory), {}};
     for (auto& node : facts->nodes) cut.logs.push_back({node.node, std::move(node.database)});
     return cut;
 }

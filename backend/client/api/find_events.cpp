@@ -89,12 +89,12 @@ Result<std::vector<Text>> find_events(OperatorClient& client, const EventQuestio
     if (!info) return info.error();
     auto span = client.history_span();
     if (!span) return span.error();
-    std::vector<std::string> missing;
+    std::vector<Text> missing;
     std::vector<Source> sources;
     for (const auto& node : info->nodes)
         sources.emplace_back([&client, &missing, id = node.node, next = std::uint64_t{1}]() mutable {
             auto page = client.records(id, next, records_at_once);
-            if (!page) missing.push_back("the log of " + id.name() + " could not be read to its end: " + page.error().message);
+            if (!page) missing.push_back(msg("the log of %1 could not be read to its end: %2", id.name(), page.error().message));
             if (!page || page->empty()) return std::vector<events::Event>();
             next = page->back().lsn + 1;
             return std::move(*page);

@@ -8,6 +8,7 @@
 #include "base/account_number.h"
 #include "client/api/channel.h"
 #include "client/api/convert.h"
+#include "client/api/merged_parts.h"
 #include "client/api/past.h"
 #include "client/api/payment_pages.h"
 #include "client/api/rule_calls.h"
@@ -31,20 +32,13 @@ constexpr auto accounts_most = 120s;
 constexpr std::size_t open_bytes_most = 1u << 20;  // lines of one call: gRPC takes 4 MiB at most
 constexpr std::size_t list_default = 1000;         // a limit of 0
 
-// Mutating calls carry a key made once per intent; those of this interface that name none are intents of their own.
-std::string fresh_key(const char* what) {
-    static std::atomic<std::uint64_t> count{0};
-    const auto now = std::chrono::system_clock::now().time_since_epoch().count();
-    return std::string(what) + "-" + std::to_string(now) + "-" + std::to_string(++count);
-}
-
 // Who orders it, why, and the key under which it is carried out once.
 template <class Request, class Order>
-void sign(Request& request, const Order& order, const char* what) {
+void sign(Request& request, const Order& order, const char* prefix) {
     request.set_actor(order.actor);
     request.set_reason(order.reason);
     request.set_ticket(order.ticket);
-    request.set_idempotency_key(order.idempotency_key.empty() ? fresh_key(what) : order.idempotency_key);
+    request.set_idempotency_key(key_or_fresh(order.idempotency_key, prefix));
 }
 
 class GrpcClient final : public OperatorClient, public HasSettlement {
@@ -52,13 +46,13 @@ class GrpcClient final : public OperatorClient, public HasSettlement {
     explicit GrpcClient(Connection connection) : m_target(std::make_shared<Target>(std::move(connection))), m_rules(make_rule_calls(m_target)), m_settlement(make_settlement_calls(m_target)) {}
 
     Result<ClusterInfo> info() override {
-        const auto reply = ask(&Stub::GetInfo, v1::GetInfoRequest(), question_most);
+        const auto reply = m_target->ask(&Stub::GetInfo, v1::GetInfoRequest(), question_most);
         if (!reply) return reply.error();
         return from_message(*reply);
     }
     std::unique_ptr<Subscription> watch(EventSink& sink, std::uint64_t tail) override { return std::make_unique<WatchThread>(m_target, sink, tail); }
     Result<ClusterClock> clock() override {
-        const auto reply = ask(&Stub::GetClock, v1::GetClockRequest(), clock_most);
+        const auto reply = m_target->ask(&Stub::GetClock, v1::GetClockRequest(), clock_most);
         if (!reply) return reply.error();
         return ClusterClock{reply->now_hlc(), reply->told_hlc(), reply->newest_hlc()};
     }
@@ -71,8 +65,8 @@ class GrpcClient final : public OperatorClient, public HasSettlement {
     Result<ParkedPayment> withdraw_scheduled(const WithdrawOrder& order, Coverages* coverage) override {
         v1::WithdrawParkedRequest request;
         request.set_payment(order.payment);
-        sign(request, order, "withdraw");
-        const auto reply = ask(&Stub::WithdrawParked, request, act, coverage);
+        sign(request, order, "withdraw-");
+        const auto reply = m_target->ask(&Stub::WithdrawParked, request, act, coverage);
         if (!reply) return reply.error();
         return from_message(reply->payment());
     }
@@ -82,7 +76,7 @@ class GrpcClient final : public OperatorClient, public HasSettlement {
     Result<Xid> resolve_reference(const std::string& text) override {
         v1::ResolveReferenceRequest request;
         request.set_text(text);
-        const auto reply = ask(&Stub::ResolveReference, request, question_most);
+        const auto reply = m_target->ask(&Stub::ResolveReference, request, question_most);
         if (!reply) return reply.error();
         return from_message(reply->xid());
     }
@@ -90,22 +84,18 @@ class GrpcClient final : public OperatorClient, public HasSettlement {
         v1::ResolveReferenceRequest request;
         request.set_text(text);
         request.set_exact(true);
-        const auto reply = ask(&Stub::ResolveReference, request, question_most);
+        const auto reply = m_target->ask(&Stub::ResolveReference, request, question_most);
         if (!reply) return reply.error();
         if (reply->matches().empty())
-            return base::Error{base::ErrorCode::unimplemented, "this cluster runs an older version that cannot match exactly; name the payment by its XID"};
+            return base::Error{base::ErrorCode::unimplemented, msg("this cluster runs an older version that cannot match exactly; name the payment by its XID")};
         std::vector<Xid> matches;
-        for (const auto& match : reply->matches()) {
-            const Result<Xid> xid = from_message(match);
-            if (!xid) return xid.error();
-            matches.push_back(*xid);
-        }
+        if (auto read = read_all(reply->matches(), matches); !read) return read.error();
         return matches;
     }
     Result<view::TransactionPtr> show(const Xid& xid, Coverages* coverage) override {
         v1::GetTransactionRequest request;
         to_message(xid, *request.mutable_xid());
-        const auto reply = ask(&Stub::GetTransaction, request, question_most, coverage);
+        const auto reply = m_target->ask(&Stub::GetTransaction, request, question_most, coverage);
         if (!reply) return reply.error();
         return from_message(reply->transaction());
     }
@@ -134,8 +124,8 @@ class GrpcClient final : public OperatorClient, public HasSettlement {
         request.set_action(action);
         request.set_actor(actor);
         request.set_reason(reason);
-        request.set_idempotency_key(fresh_key("node"));
-        const auto reply = ask(&Stub::ControlNode, request, act, coverage);
+        request.set_idempotency_key(key_or_fresh({}, "node-"));
+        const auto reply = m_target->ask(&Stub::ControlNode, request, act, coverage);
         if (!reply) return reply.error();
         return from_message(reply->node());
     }
@@ -143,13 +133,13 @@ class GrpcClient final : public OperatorClient, public HasSettlement {
         v1::AddFaultRequest request;
         request.set_rule(rule);
         request.set_actor(actor);
-        request.set_idempotency_key(fresh_key("fault"));
-        const auto reply = ask(&Stub::AddFault, request, act, coverage);
+        request.set_idempotency_key(key_or_fresh({}, "fault-"));
+        const auto reply = m_target->ask(&Stub::AddFault, request, act, coverage);
         if (!reply) return reply.error();
         return from_message(reply->fault());
     }
     Result<std::vector<Fault>> faults(Coverages* coverage) override {
-        const auto reply = ask(&Stub::ListFaults, v1::ListFaultsRequest(), question_most, coverage);
+        const auto reply = m_target->ask(&Stub::ListFaults, v1::ListFaultsRequest(), question_most, coverage);
         if (!reply) return reply.error();
         std::vector<Fault> faults;
         if (auto read = read_all(reply->faults(), faults); !read) return read.error();
@@ -159,8 +149,8 @@ class GrpcClient final : public OperatorClient, public HasSettlement {
         v1::ClearFaultsRequest request;
         if (id) request.set_id(*id);
         request.set_actor(actor);
-        request.set_idempotency_key(fresh_key("clear"));
-        const auto reply = ask(&Stub::ClearFaults, request, act, coverage);
+        request.set_idempotency_key(key_or_fresh({}, "clear-"));
+        const auto reply = m_target->ask(&Stub::ClearFaults, request, act, coverage);
         if (!reply) return reply.error();
         return static_cast<std::size_t>(reply->cleared());
     }
@@ -173,44 +163,34 @@ class GrpcClient final : public OperatorClient, public HasSettlement {
     Result<> keep_trace(const Xid& xid) override {
         v1::KeepTraceRequest request;
         to_message(xid, *request.mutable_xid());
-        v1::KeepTraceReply reply;
-        return m_target->call(&Stub::KeepTrace, request, reply, question_most);
+        const auto reply = m_target->ask(&Stub::KeepTrace, request, question_most);
+        return reply ? Result<>(base::Ok{}) : reply.error();
     }
     RuleCalls& rules() override { return *m_rules; }
     SettlementCalls& settlement() override { return *m_settlement; }
     Result<view::Users> people() override {
-        const auto reply = ask(&Stub::ListPeople, v1::ListPeopleRequest(), question_most);
+        const auto reply = m_target->ask(&Stub::ListPeople, v1::ListPeopleRequest(), question_most);
         if (!reply) return reply.error();
         return from_message(*reply);
     }
     Result<std::string> change_users(const view::UserChange& order) override {
-        const auto reply = ask(&Stub::ChangePeople, to_message(order), act);
+        const auto reply = m_target->ask(&Stub::ChangePeople, to_message(order), act);
         if (!reply) return reply.error();
         return reply->token();
     }
     void end_calls() override { m_target->end_calls(); }
 
   private:
-    // One call; `coverage` is told on what its answer rests.
-    template <class Request, class Reply>
-    Result<Reply> ask(Target::Method<Request, Reply> method, const Request& request, std::chrono::milliseconds within, Coverages* coverage = nullptr) {
-        Reply reply;
-        if (auto done = m_target->call(method, request, reply, within); !done) return done.error();
-        if constexpr (requires { reply.coverage(); })
-            if (coverage) *coverage = from_message(reply.coverage());
-        return reply;
-    }
-
     // Asks page by page until `take(reply)` has enough (false) or nothing is left.
     template <class Request, class Reply, class Take>
     Result<> pages(Target::Method<Request, Reply> method, Request& request, const Take& take) {
         for (;;) {
-            Reply reply;
-            if (auto done = m_target->call(method, request, reply, question_most); !done) return done.error();
-            Result<bool> more = take(reply);
+            const auto reply = m_target->ask(method, request, question_most);
+            if (!reply) return reply.error();
+            Result<bool> more = take(*reply);
             if (!more) return more.error();
-            if (!*more || reply.next_page_token().empty()) return base::Ok{};
-            request.set_page_token(reply.next_page_token());
+            if (!*more || reply->next_page_token().empty()) return base::Ok{};
+            request.set_page_token(reply->next_page_token());
         }
     }
 
@@ -231,7 +211,7 @@ class GrpcClient final : public OperatorClient, public HasSettlement {
         const auto service = info();
         if (!service) return service.error();
         if (!service->reminds)
-            return base::failed_precondition("this cluster runs an older version, which cannot remind anybody; leave out the time to look again, or start it with this one");
+            return base::failed_precondition(msg("this cluster runs an older version, which cannot remind anybody; leave out the time to look again, or start it with this one"));
         m_reminds = true;
         return base::Ok{};
     }
@@ -250,7 +230,7 @@ Result<SubmitReply> GrpcClient::submit(const events::Payment& payment, std::opti
         request.mutable_protocol()->set_cooperative(protocol->cooperative);
     }
     request.set_wait(static_cast<v1::Wait>(wait));
-    const auto reply = ask(&Stub::Submit, request, payment_most);
+    const auto reply = m_target->ask(&Stub::Submit, request, payment_most);
     if (!reply) return reply.error();
     return from_message(*reply);
 }
@@ -261,7 +241,7 @@ Result<std::size_t> GrpcClient::open_accounts(NodeId node, const std::vector<eve
         v1::OpenAccountsRequest request;
         request.set_node(node.name());
         request.set_actor(actor);
-        request.set_idempotency_key(fresh_key("open"));
+        request.set_idempotency_key(key_or_fresh({}, "open-"));
         for (std::size_t bytes = 0; at < lines.size() && bytes < open_bytes_most; ++at) {
             auto* line = request.add_lines();
             line->set_account(lines[at].account);
@@ -278,7 +258,7 @@ Result<std::size_t> GrpcClient::open_accounts(NodeId node, const std::vector<eve
             line->set_bank(lines[at].bank);
             bytes += line->ByteSizeLong();
         }
-        const auto reply = ask(&Stub::OpenAccounts, request, accounts_most);
+        const auto reply = m_target->ask(&Stub::OpenAccounts, request, accounts_most);
         if (!reply) return reply.error();
         opened += reply->opened();
     }
@@ -289,7 +269,7 @@ Result<view::AccountRow> GrpcClient::set_account(const AccountOrder& order, Cove
     v1::SetAccountRequest request;
     request.set_account(order.account);
     if (order.node) request.set_node(order.node->name());
-    sign(request, order, "account");
+    sign(request, order, "account-");
     if (order.settings.alone) request.set_alone(*order.settings.alone);
     if (order.settings.state) request.set_state(static_cast<v1::AccountState>(*order.settings.state));
     if (order.settings.floor_minor) request.set_floor_minor(*order.settings.floor_minor);
@@ -297,7 +277,7 @@ Result<view::AccountRow> GrpcClient::set_account(const AccountOrder& order, Cove
     if (order.settings.day_limit_minor) request.set_day_limit_minor(*order.settings.day_limit_minor);
     if (order.settings.aliases) request.set_aliases(*order.settings.aliases);
     if (order.settings.bank) request.set_bank(*order.settings.bank);
-    const auto reply = ask(&Stub::SetAccount, request, act, coverage);
+    const auto reply = m_target->ask(&Stub::SetAccount, request, act, coverage);
     if (!reply) return reply.error();
     return from_message(reply->account());
 }
@@ -307,10 +287,10 @@ Result<ScheduledList> GrpcClient::scheduled(const std::string& filter, std::size
     ScheduledList list;
     v1::ListParkedRequest request;
     request.set_limit(limit);
-    auto done = filtered_pages<v1::ListParkedRequest, v1::ListParkedReply>(&Stub::ListParked, request, filter, [&](const auto& reply) -> Result<bool> {
+    auto done = filtered_pages(&Stub::ListParked, request, filter, [&](const auto& reply) -> Result<bool> {
         if (request.page_token().empty()) list.matched = reply.matched();
         if (auto read = read_all(reply.payments(), list.payments); !read) return read.error();
-        list.missing = reply.missing();
+        list.missing = missing_of(reply);
         list.coverage = from_message(reply.coverage());
         request.set_limit(limit - std::min(limit, list.payments.size()));
         return list.payments.size() < limit;
@@ -326,16 +306,16 @@ Result<OrderList> GrpcClient::orders(const OrderQuestion& asked) {
     request.set_limit(limit);
     request.set_from_hlc(asked.from_hlc);
     request.set_until_hlc(asked.until_hlc);
-    auto done = filtered_pages<v1::ListOrdersRequest, v1::ListOrdersReply>(&Stub::ListOrders, request, asked.filter, [&](const auto& reply) -> Result<bool> {
+    auto done = filtered_pages(&Stub::ListOrders, request, asked.filter, [&](const auto& reply) -> Result<bool> {
         if (auto read = read_all(reply.orders(), list.orders); !read) return read.error();
-        if (!reply.missing().empty()) list.missing = reply.missing();
+        if (!reply.missing().empty()) list.missing = missing_of(reply);
         list.coverage = from_message(reply.coverage());
         list.more = !reply.next_page_token().empty();
         request.set_limit(limit - std::min(limit, list.orders.size()));
         return list.orders.size() < limit;
     });
     if (!done && done.error().code == base::ErrorCode::unimplemented)
-        return base::Error{base::ErrorCode::unimplemented, "this cluster runs an older version, which cannot list orders; start it with this one"};
+        return base::Error{base::ErrorCode::unimplemented, msg("this cluster runs an older version, which cannot list orders; start it with this one")};
     if (!done) return done.error();
     return list;
 }
@@ -348,7 +328,7 @@ Result<TransactionList> GrpcClient::list(const std::string& filter, std::size_t 
     bool gaps = false;  // some page lacked a log, or payments that were not indexed yet
     v1::ListTransactionsRequest request;
     request.set_limit(limit);
-    auto done = filtered_pages<v1::ListTransactionsRequest, v1::ListTransactionsReply>(&Stub::ListTransactions, request, filter, [&](const auto& reply) -> Result<bool> {
+    auto done = filtered_pages(&Stub::ListTransactions, request, filter, [&](const auto& reply) -> Result<bool> {
         const bool first = request.page_token().empty(), last = reply.next_page_token().empty();
         if (first) {
             list.matched = reply.matched();
@@ -365,7 +345,7 @@ Result<TransactionList> GrpcClient::list(const std::string& filter, std::size_t 
         list.complete = !gaps && !reply.incomplete() && (last || (first && rows >= limit));
         if (!first) list.matched = last ? rows : std::max<std::uint64_t>(list.matched, rows);
         list.looked_back_hlc = reply.looked_back_hlc();
-        if (!reply.missing().empty()) list.missing = reply.missing();
+        if (!reply.missing().empty()) list.missing = missing_of(reply);
         if (reply.indexed_hlc() != 0) list.indexed_hlc = list.indexed_hlc == 0 ? reply.indexed_hlc() : std::min<std::int64_t>(list.indexed_hlc, reply.indexed_hlc());
         request.set_limit(limit - std::min(limit, list.transactions.size()));
         // A page may be short because its time ran out. Only one that made no progress ends the search early.
@@ -380,10 +360,10 @@ Result<std::vector<events::Event>> GrpcClient::timeline(const Xid& xid, Coverage
     v1::GetTimelineRequest request;
     to_message(xid, *request.mutable_xid());
     request.set_packed(true);
-    auto done = pages<v1::GetTimelineRequest, v1::GetTimelineReply>(&Stub::GetTimeline, request, [&](const auto& reply) -> Result<bool> {
+    auto done = pages(&Stub::GetTimeline, request, [&](const auto& reply) -> Result<bool> {
         auto events = events_of(reply.batch());
         if (!events) return events.error();
-        all.insert(all.end(), std::make_move_iterator(events->begin()), std::make_move_iterator(events->end()));
+        append(all, std::move(*events));
         if (coverage) *coverage = from_message(reply.coverage());
         return true;
     });
@@ -399,12 +379,12 @@ Result<std::vector<events::Event>> GrpcClient::records(NodeId node, std::uint64_
     while (all.size() < most) {
         request.set_from_lsn(all.empty() ? from_lsn : all.back().lsn + 1);
         request.set_most(most - all.size());
-        const auto reply = ask(&Stub::ReadRecords, request, question_most, coverage);
+        const auto reply = m_target->ask(&Stub::ReadRecords, request, question_most, coverage);
         if (!reply) return reply.error();
         auto events = events_of(reply->batch());
         if (!events) return events.error();
         const bool last = events->empty() || events->back().lsn >= reply->last_lsn();
-        all.insert(all.end(), std::make_move_iterator(events->begin()), std::make_move_iterator(events->end()));
+        append(all, std::move(*events));
         if (last) break;
     }
     return all;
@@ -419,10 +399,10 @@ Result<OrderReply> GrpcClient::order(const OrderRequest& order) {
     request.set_asked_hlc(order.asked_hlc);
     request.set_look_again_ns(order.look_again_ns);
     if (auto can = reminds(order); !can) return can.error();
-    sign(request, order, "order");
-    const auto reply = ask(&Stub::Order, request, act);
+    sign(request, order, "order-");
+    const auto reply = m_target->ask(&Stub::Order, request, act);
     if (!reply) return reply.error();
-    OrderReply answer{reply->text(), from_message(reply->coverage())};
+    OrderReply answer{text_of(*reply), from_message(reply->coverage())};
     for (const auto& name : reply->missed())
         if (auto node = NodeId::parse(name)) answer.missed.push_back(*node);
     return answer;
@@ -435,14 +415,11 @@ Result<AccountList> GrpcClient::accounts(const std::string& filter, std::size_t 
     request.set_filter(filter);
     request.set_limit(limit);
     request.set_at_hlc(at_hlc);
-    auto done = pages<v1::ListAccountsRequest, v1::ListAccountsReply>(&Stub::ListAccounts, request, [&](const auto& reply) -> Result<bool> {
+    auto done = pages(&Stub::ListAccounts, request, [&](const auto& reply) -> Result<bool> {
         if (request.page_token().empty()) list.matched = reply.matched();
-        for (const auto& message : reply.accounts()) {
-            auto row = from_message(message);
-            if (!row) return row.error();
-            list.accounts.push_back(std::move(row).value());
+        if (auto read = read_all(reply.accounts(), list.accounts); !read) return read.error();
+        for (const auto& message : reply.accounts())
             if (at_hlc != 0) list.at_minor.push_back(message.has_at_minor() ? std::optional(message.at_minor()) : std::nullopt);
-        }
         list.coverage = from_message(reply.coverage());
         request.set_limit(limit - std::min(limit, list.accounts.size()));
         return list.accounts.size() < limit;
@@ -456,7 +433,7 @@ Result<AccountList> GrpcClient::accounts_of(const std::vector<std::string>& numb
     v1::ListAccountsRequest request;
     const std::set<std::string_view> asked(numbers.begin(), numbers.end());
     for (const auto& number : numbers) request.add_numbers(number);
-    const auto reply = ask(&Stub::ListAccounts, request, question_most);
+    const auto reply = m_target->ask(&Stub::ListAccounts, request, question_most);
     if (!reply) return reply.error();
     for (const auto& message : reply->accounts()) {
         auto row = from_message(message);
@@ -478,7 +455,7 @@ Result<AccountHistory> GrpcClient::history(NodeId node, const std::string& accou
     request.set_account(account);
     request.set_node(node.name());
     request.set_before_hlc(before_hlc);
-    auto done = pages<v1::GetAccountHistoryRequest, v1::GetAccountHistoryReply>(&Stub::GetAccountHistory, request, [&](const auto& reply) -> Result<bool> {
+    auto done = pages(&Stub::GetAccountHistory, request, [&](const auto& reply) -> Result<bool> {
         auto row = from_message(reply.account());
         if (!row) return row.error();
         history.account = std::move(row).value();

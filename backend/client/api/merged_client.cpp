@@ -203,7 +203,7 @@ std::optional<base::Error> MergedClient::strangers() {
     for (const auto& [part, shape] : m_shapes) {
         const auto& first = m_shapes.begin()->second;
         if (shape.identity != first.identity)
-            return base::invalid_argument("the services named with --connect belong to different clusters (" + first.name + " and " + shape.name + "); name those of one cluster");
+            return base::invalid_argument(msg("the services named with --connect belong to different clusters (%1 and %2); name those of one cluster", first.name, shape.name));
     }
     return std::nullopt;
 }
@@ -217,7 +217,7 @@ Result<OperatorClient*> MergedClient::host_of(NodeId node) {
         }
         if (attempt == 0) learn();
     }
-    return base::unavailable("none of the " + std::to_string(m_parts.size()) + " services that were named hosts node " + node.name());
+    return base::unavailable(msg("none of the %1 services that were named hosts node %2", m_parts.size(), node.name()));
 }
 
 Result<OperatorClient*> MergedClient::host_of_coordinator() {
@@ -227,7 +227,7 @@ Result<OperatorClient*> MergedClient::host_of_coordinator() {
         std::lock_guard lock(m_mutex);
         coordinator = m_coordinator;
     }
-    if (coordinator.empty()) return base::unavailable("none of the services that were named answers");
+    if (coordinator.empty()) return base::unavailable(msg("none of the services that were named answers"));
     return host_of(coordinator);
 }
 
@@ -264,7 +264,7 @@ Result<ClusterInfo> MergedClient::info() {
         status.bic = member.bic;
         status.coordinator = merged->shape.manages(member.node) && !merged->shape.participates(member.node);
         status.state = "unreachable";
-        status.problem = error ? error->message : "no service that was named hosts it";
+        status.problem = error ? error->message : msg("no service that was named hosts it");
         merged->nodes.push_back(std::move(status));
     }
     return merged;
@@ -291,7 +291,7 @@ Result<Xid> MergedClient::resolve_reference(const std::string& text) {
     if (!answers) return answers.error();
     const std::set<Xid> found(answers->begin(), answers->end());
     if (found.size() == 1) return *found.begin();
-    return base::failed_precondition("'" + text + "' fits more than one payment: " + found.begin()->text() + ", " + std::next(found.begin())->text());
+    return base::failed_precondition(msg("'%1' fits more than one payment: %2, %3", text, found.begin()->text(), std::next(found.begin())->text()));
 }
 
 Result<std::vector<Xid>> MergedClient::exact_matches(const std::string& text) {
@@ -341,12 +341,11 @@ Result<OrderReply> MergedClient::order(const OrderRequest& request) {
 // Each service has the logs of its own nodes.
 Result<OrderList> MergedClient::orders(const OrderQuestion& asked) {
     std::optional<base::Error> refused;  // the filter: the same everywhere
-    std::string missing;
+    Text missing;
     auto merged = together<OrderList>([&](OperatorClient& part) {
         auto list = part.orders(asked);
         if (!list && list.error().code == base::ErrorCode::invalid_argument) refused = list.error();
-        const std::string& lacking = list ? list->missing : list.error().message;
-        if (!lacking.empty()) missing += (missing.empty() ? "" : "; ") + lacking;
+        add_clause(missing, list ? list->missing : list.error().message);
         return list;
     });
     if (refused) return *refused;
@@ -394,7 +393,7 @@ Result<AccountHistory> MergedClient::history(const std::string& account) {
     auto found = everyone<AccountHistory>(nullptr, [&](OperatorClient& part, Coverages*) { return part.history(account); });
     if (!found) return found.error();
     if (found->size() == 1) return std::move(found->front());
-    return base::invalid_argument("'" + account + "' exists at " + found->front().account.node.name() + " and " + found->back().account.node.name() + "; ask the service of one of them");
+    return base::invalid_argument(msg("'%1' exists at %2 and %3; ask the service of one of them", account, found->front().account.node.name(), found->back().account.node.name()));
 }
 
 Result<view::AccountRow> MergedClient::set_account(const AccountOrder& order, Coverages* coverage) {

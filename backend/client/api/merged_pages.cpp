@@ -59,7 +59,7 @@ TransactionList merged(std::vector<TransactionList>&& parts) {
 
 OrderReply merged(std::vector<OrderReply>&& parts) {
     OrderReply all;
-    for (const OrderReply& part : parts) all.text += (all.text.empty() ? "" : "; ") + part.text;
+    for (const OrderReply& part : parts) add_clause(all.text, part.text);
     return all;
 }
 

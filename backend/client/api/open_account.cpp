@@ -10,10 +10,10 @@ Result<> open_account(OperatorClient& client, NodeId node, const events::Account
     if (!others) return others.error();
     for (const view::AccountRow& row : others->accounts)
         if (row.account == line.name())
-            return base::Error{base::ErrorCode::already_exists, "the account " + line.name() + " is at " + row.node.name() + " already"};
-    const std::string fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : "";
+            return base::Error{base::ErrorCode::already_exists, msg("the account %1 is at %2 already", line.name(), row.node.name())};
+    const Text fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : Text();
     if (!fault.empty() && others->accounts.empty())
-        return base::invalid_argument("the account " + line.account + " cannot be opened: " + fault);
+        return base::invalid_argument(msg("the account %1 cannot be opened: %2", line.account, fault));
     const auto opened = client.open_accounts(node, {line}, actor);
     return opened ? Result<>(base::Ok{}) : opened.error();
 }

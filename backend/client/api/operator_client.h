@@ -30,6 +30,11 @@ using base::NodeId;
 using base::Result;
 using base::Xid;
 
+// Appends a clause after a semicolon. Either text may be empty.
+inline void add_clause(Text& text, const Text& clause) {
+    if (!clause.empty()) text = text.empty() ? clause : msg("%1; %2", text, clause);
+}
+
 // Per node: reached or not, as of when. Every answer carries it, or puts it where a call's `coverage` points.
 struct Coverage { NodeId node; bool reached = false; std::int64_t as_of_ns = 0; };
 using Coverages = std::vector<Coverage>;
@@ -54,7 +59,8 @@ struct EarlierPayment {                 // that a row of a payment file repeats,
     std::string parked_until = {};      // it is not paid yet: it waits for this day, and has no XID
     // It waited for its execution date, was withdrawn on this day and never paid. `withdrawn_by` empty: records were lost, and nobody knows
     // whether it was withdrawn.
-    std::string withdrawn_on = {}, withdrawn_by = {}, withdrawn_reason = {};
+    std::string withdrawn_on = {}, withdrawn_by = {};
+    Text withdrawn_reason = {};
 };
 struct SubmitReply {
     Xid xid;

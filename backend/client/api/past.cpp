@@ -25,7 +25,6 @@ Result<PointInTime> read_point_in_time(Target& target, std::int64_t at_hlc, std:
     request.set_most(most);
     request.set_packed(true);
     PointInTime moment;
-    bool complete = false;
     const auto take = [&](const v1::ReadMomentReply& reply) -> Result<> {
         for (const bool state : {true, false}) {
             auto some = events_of(state ? reply.state() : reply.events());
@@ -33,40 +32,38 @@ Result<PointInTime> read_point_in_time(Target& target, std::int64_t at_hlc, std:
             append(state ? moment.state : moment.events, std::move(some).value());
         }
         if (!reply.complete()) return base::Ok{};
-        complete = true;
         moment.from_hlc = reply.from_hlc();
         moment.until_hlc = reply.until_hlc();
         moment.first = reply.first();
         moment.last = reply.last();
-        moment.missing = reply.missing();
+        moment.missing = missing_of(reply);
         moment.coverage = from_message(reply.coverage());
         return base::Ok{};
     };
-    const auto done = target.call<v1::ReadMomentRequest, v1::ReadMomentReply>(&Stub::ReadMoment, request, past_most, take);
+    const auto done = target.read(&Stub::ReadMoment, request, past_most, take);
     if (!done) return done.error();
-    if (!complete) return base::unavailable("the answer of " + target.name() + " broke off; try again");
     return moment;
 }
 
 Result<HistorySpan> read_history_span(Target& target) {
     v1::GetHistorySpanRequest request;
     request.set_packed(true);
-    v1::GetHistorySpanReply reply;
-    if (auto done = target.call(&Stub::GetHistorySpan, request, reply, past_most); !done) return done.error();
+    const auto reply = target.ask(&Stub::GetHistorySpan, request, past_most);
+    if (!reply) return reply.error();
     HistorySpan span;
-    span.first_hlc = reply.first_hlc();
-    span.last_hlc = reply.last_hlc();
-    span.indexed_hlc = reply.indexed_hlc();
-    span.told_hlc = reply.told_hlc();
+    span.first_hlc = reply->first_hlc();
+    span.last_hlc = reply->last_hlc();
+    span.indexed_hlc = reply->indexed_hlc();
+    span.told_hlc = reply->told_hlc();
     std::int64_t minute = 0;
-    for (int i = 0; i < std::min(reply.minutes_size(), reply.records_size()); ++i) {
-        minute += static_cast<std::int64_t>(reply.minutes(i));
-        span.activity.emplace_back(minute * 60, reply.records(i));
+    for (int i = 0; i < std::min(reply->minutes_size(), reply->records_size()); ++i) {
+        minute += static_cast<std::int64_t>(reply->minutes(i));
+        span.activity.emplace_back(minute * 60, reply->records(i));
     }
-    auto marks = events_of(reply.marks());
+    auto marks = events_of(reply->marks());
     if (!marks) return marks.error();
     span.marks = std::move(marks).value();
-    span.coverage = from_message(reply.coverage());
+    span.coverage = from_message(reply->coverage());
     return span;
 }
 

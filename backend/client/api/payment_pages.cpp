@@ -28,11 +28,11 @@ Result<TransactionList> page_of_payments(Target& target, const PageRequest& aske
     request.set_within_ms(asked.within_ms);
     if (!asked.below.empty()) to_message(asked.below, *request.mutable_below());
     for (;;) {
-        v1::ListTransactionsReply reply;
-        if (auto done = target.call(&Stub::ListTransactions, request, reply, longest, stop); !done) return done.error();
+        const auto reply = target.ask(&Stub::ListTransactions, request, longest, nullptr, stop);
+        if (!reply) return reply.error();
         TransactionList page;
-        if (auto read = read_all(reply.transactions(), page.transactions); !read) return read.error();
-        page.next = reply.next_page_token();
+        if (auto read = read_all(reply->transactions(), page.transactions); !read) return read.error();
+        page.next = reply->next_page_token();
         // An older service knows no `below` and begins with the newest: what stands above is passed over here.
         const std::size_t listed = page.transactions.size();
         if (!asked.below.empty())
@@ -42,13 +42,13 @@ Result<TransactionList> page_of_payments(Target& target, const PageRequest& aske
             request.set_limit(passed_over_at_once);
             continue;
         }
-        page.matched = reply.matched();
-        page.now_hlc = reply.now_hlc();
-        page.indexed_hlc = reply.indexed_hlc();
-        page.looked_back_hlc = reply.looked_back_hlc();
-        page.complete = !reply.incomplete();
-        page.missing = reply.missing();
-        page.coverage = from_message(reply.coverage());
+        page.matched = reply->matched();
+        page.now_hlc = reply->now_hlc();
+        page.indexed_hlc = reply->indexed_hlc();
+        page.looked_back_hlc = reply->looked_back_hlc();
+        page.complete = !reply->incomplete();
+        page.missing = missing_of(*reply);
+        page.coverage = from_message(reply->coverage());
         return page;
     }
 }

@@ -49,7 +49,8 @@ class StateReader final : public EventSink {
             return m_came.wait_for(lock, 3s, [&] { return what; });
         };
         if (!comes(m_answers) || (m_says && !comes(m_whole)))
-            return base::unavailable("the cluster has not told all of its state" + (m_trouble.empty() ? "" : ": " + m_trouble));
+            return base::unavailable(m_trouble.empty() ? msg("the cluster has not told all of its state")
+                                                       : msg("the cluster has not told all of its state: %1", m_trouble));
         if (m_says) return base::Ok{};
         // An older service does not say: it has told all when events are younger than the question, or none come any more.
         while (m_newest_hlc <= asked_ns)
@@ -70,7 +71,7 @@ class StateReader final : public EventSink {
     std::condition_variable m_came;
     std::uint64_t m_seen = 0;
     std::int64_t m_newest_hlc = 0;
-    std::string m_trouble;
+    Text m_trouble;
     bool m_answers = false, m_says = false, m_whole = false;
 };
 

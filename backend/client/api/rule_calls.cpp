@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "client/api/rule_calls.h"
 
-#include <atomic>
 #include <chrono>
 #include <utility>
 
@@ -21,11 +20,6 @@ constexpr auto channel_timeout = 60s;  // a webhook has 10 seconds to answer, an
 constexpr auto trial_most = 10min;     // the service ends it sooner
 constexpr auto causes_most = 60s;      // with hundreds of thousands of payments there is much to tell
 
-std::string fresh_rule_key() {
-    static std::atomic<std::uint64_t> count{0};
-    return "rule-" + std::to_string(std::chrono::system_clock::now().time_since_epoch().count()) + "-" + std::to_string(++count);
-}
-
 view::Cause cause_from(const v1::Cause& message) {
     using Kind = view::Cause::Kind;
     view::Cause cause;
@@ -42,7 +36,7 @@ view::Cause cause_from(const v1::Cause& message) {
     for (const auto& held : message.held()) cause.held_minor[base::Currency::of(held.currency())] = held.minor();
     cause.first_due_ns = message.first_due_ns();
     cause.rule = message.rule();
-    cause.said = message.said();
+    cause.said = Text::decoded(message.said(), message.said_ids());
     cause.filter = message.filter();
     return cause;
 }
@@ -52,17 +46,17 @@ class GrpcRules final : public RuleCalls {
     explicit GrpcRules(std::shared_ptr<Target> target) : m_target(std::move(target)), m_types(make_type_calls(m_target)) {}
 
     Result<RuleList> list() override {
-        v1::ListRulesReply reply;
-        if (auto done = m_target->call(&Stub::ListRules, v1::ListRulesRequest(), reply, rule_question_most); !done) return done.error();
+        const auto reply = m_target->ask(&Stub::ListRules, v1::ListRulesRequest(), rule_question_most);
+        if (!reply) return reply.error();
         RuleList list;
-        for (const auto& one : reply.rules()) {
+        for (const auto& one : reply->rules()) {
             auto rule = rules::from_message(one.rule());
             if (!rule) return rule.error();
-            list.rules.push_back({std::move(rule).value(), one.since_hlc(), one.says()});
+            list.rules.push_back({std::move(rule).value(), one.since_hlc(), Text::decoded(one.says(), one.says_ids())});
         }
-        list.channels = rules::from_message(reply.ways());
-        list.trouble = reply.trouble();
-        list.coverage = from_message(reply.coverage());
+        list.channels = rules::from_message(reply->ways());
+        list.trouble = Text::decoded(reply->trouble(), reply->trouble_ids());
+        list.coverage = from_message(reply->coverage());
         return list;
     }
     Result<rules::Rule> set(const rules::Rule& rule, const By& by) override {
@@ -84,8 +78,8 @@ class GrpcRules final : public RuleCalls {
         request.set_name(name);
         request.set_reason(by.reason);
         sign(request, by);
-        v1::RemoveRuleReply reply;
-        return m_target->call(&Stub::RemoveRule, request, reply, rule_act_most);
+        const auto reply = m_target->ask(&Stub::RemoveRule, request, rule_act_most);
+        return reply ? Result<>(base::Ok{}) : reply.error();
     }
     Result<RuleTrial> attempt(const rules::Rule& rule, std::int64_t from_hlc, const std::function<void(double)>& progress,
                               std::stop_token stop) override {
@@ -93,48 +87,38 @@ class GrpcRules final : public RuleCalls {
         rules::to_message(rule, *request.mutable_rule());
         request.set_from_hlc(from_hlc);
         RuleTrial trial;
-        bool complete = false;
         const auto take = [&](const v1::TryRuleReply& reply) -> Result<> {
             if (progress) progress(reply.done());
             if (!reply.complete()) return base::Ok{};
-            complete = true;
-            for (const auto& alert : reply.alerts()) trial.alerts.push_back({alert.from_hlc(), alert.until_hlc(), alert.text()});
+            for (const auto& alert : reply.alerts()) trial.alerts.push_back({alert.from_hlc(), alert.until_hlc(), text_of(alert)});
             trial.count = reply.count();
             trial.from_hlc = reply.from_hlc();
             trial.until_hlc = reply.until_hlc();
             trial.payments = reply.payments();
-            trial.missing = reply.missing();
+            trial.missing = missing_of(reply);
             trial.coverage = from_message(reply.coverage());
             return base::Ok{};
         };
-        if (auto done = m_target->call<v1::TryRuleRequest, v1::TryRuleReply>(&Stub::TryRule, request, trial_most, take, stop); !done)
-            return done.error();
-        if (!complete) return base::unavailable("the answer of " + m_target->name() + " broke off; try again");
+        if (auto done = m_target->read(&Stub::TryRule, request, trial_most, take, stop); !done) return done.error();
         return trial;
     }
     Result<Text> test(rules::ChannelKind channel, const By& by) override {
         v1::TestWayRequest request;
         request.set_way(std::string(rules::word(channel)));
         sign(request, by);
-        v1::TestWayReply reply;
-        if (auto done = m_target->call(&Stub::TestWay, request, reply, channel_timeout); !done) return done.error();
-        return reply.text();
+        const auto reply = m_target->ask(&Stub::TestWay, request, channel_timeout);
+        if (!reply) return reply.error();
+        return text_of(*reply);
     }
     Result<WhatIsWrong> what_is_wrong() override {
         v1::ListCausesRequest request;
         request.set_evidence(true);
         WhatIsWrong wrong;
         std::string last;
-        bool complete = false;
         const auto take = [&](const v1::ListCausesReply& reply) -> Result<> {
-            complete = reply.complete();
             for (const auto& part : reply.causes()) {
                 if (std::exchange(last, part.id()) != part.id() || wrong.causes.empty()) wrong.causes.push_back(cause_from(part));
-                for (const auto& message : part.payments()) {
-                    auto xid = from_message(message);
-                    if (!xid) return xid.error();
-                    wrong.causes.back().payments.push_back(*xid);
-                }
+                if (auto read = read_all(part.payments(), wrong.causes.back().payments); !read) return read;
             }
             if (!reply.has_events()) return base::Ok{};
             const auto events = events_of(reply.events());
@@ -142,9 +126,7 @@ class GrpcRules final : public RuleCalls {
             for (const auto& event : *events) wrong.known.fold(event);
             return base::Ok{};
         };
-        if (auto done = m_target->call<v1::ListCausesRequest, v1::ListCausesReply>(&Stub::ListCauses, request, causes_most, take); !done)
-            return done.error();
-        if (!complete) return base::unavailable("the answer of " + m_target->name() + " broke off; try again");
+        if (auto done = m_target->read(&Stub::ListCauses, request, causes_most, take); !done) return done.error();
         return wrong;
     }
     TypeCalls& types() override { return *m_types; }
@@ -153,14 +135,12 @@ class GrpcRules final : public RuleCalls {
     template <class Request>
     static void sign(Request& request, const By& by) {
         request.set_actor(by.actor);
-        request.set_idempotency_key(by.idempotency_key.empty() ? fresh_rule_key() : by.idempotency_key);
+        request.set_idempotency_key(key_or_fresh(by.idempotency_key, "rule-"));
     }
     Result<v1::SetRuleReply> set(v1::SetRuleRequest& request, const By& by) {
         request.set_reason(by.reason);
         sign(request, by);
-        v1::SetRuleReply reply;
-        if (auto done = m_target->call(&Stub::SetRule, request, reply, rule_act_most); !done) return done.error();
-        return reply;
+        return m_target->ask(&Stub::SetRule, request, rule_act_most);
     }
     const std::shared_ptr<Target> m_target;
     const std::unique_ptr<TypeCalls> m_types;
@@ -179,7 +159,9 @@ class NoRules final : public RuleCalls {
     Result<Text> test(rules::ChannelKind, const By&) override { return none(); }
 
   private:
-    static base::Error none() { return {base::ErrorCode::unimplemented, "there are no alert rules here; they need a running cluster"}; }
+    static base::Error none() {
+        return {base::ErrorCode::unimplemented, msg("there are no alert rules here; they need a running cluster")};
+    }
 };
 
 }  // namespace

@@ -82,12 +82,12 @@ class Session : public SubmitSession {
             std::size_t count = 0;
         };
         auto answers = std::make_shared<Answers>();
-        answers->list.assign(file.size(), base::unavailable("no answer"));
+        answers->list.assign(file.size(), base::unavailable(msg("no answer")));
         const PayCall* stream = nullptr;
         for (std::size_t i = 0; i < file.size(); ++i) {
             std::unique_lock lock(m_mutex);
             m_room.wait(lock, [&] { return m_queued.compare_size() < compare_queued_max; });
-            if (i > 0 && m_call != stream) return base::unavailable("the connection to " + m_target->name() + " broke");
+            if (i > 0 && m_call != stream) return base::unavailable(msg("the connection to %1 broke", m_target->name()));
             if (auto opened = open(); !opened) return opened.error();
             stream = m_call;
             add(file[i], Wait::decided, [answers, i](const Result<SubmitReply>& reply) {
@@ -102,7 +102,7 @@ class Session : public SubmitSession {
         std::unique_lock lock(answers->mutex);
         for (std::size_t before = 0; answers->count < file.size(); before = answers->count)
             if (!answers->came.wait_for(lock, compare_most, [&] { return answers->count > before; }))
-                return base::unavailable("the cluster at " + m_target->name() + " did not say in time what was paid before");
+                return base::unavailable(msg("the cluster at %1 did not say in time what was paid before", m_target->name()));
         return std::move(answers->list);
     }
 
@@ -131,7 +131,7 @@ class Session : public SubmitSession {
                     waiting = &last.mapped();
                 }
             }
-            if (failed) waiting->done(base::Error{static_cast<base::ErrorCode>(result.code()), result.error(), base::reason_named(result.reason())});
+            if (failed) waiting->done(base::Error{static_cast<base::ErrorCode>(result.code()), Text::decoded(result.error(), result.error_ids()), base::reason_named(result.reason())});
             else waiting->done(from_message(result.reply()));
         }
         std::lock_guard lock(m_mutex);
@@ -185,14 +185,14 @@ class Session : public SubmitSession {
     };
     // m_mutex. The stream that is open, or a new one.
     Result<> open() {
-        if (m_closing) return base::unavailable("the session is being closed");
+        if (m_closing) return base::unavailable(msg("the session is being closed"));
         if (m_call) return base::Ok{};
         auto* call = new PayCall(*this, *m_target);
         if (!call->start()) {
             delete call;
             grpc::ClientContext context;  // for its message
             auto reason = m_target->sign(context);
-            return reason ? base::unavailable("the stream to " + m_target->name() + " did not open") : reason.error();
+            return reason ? base::unavailable(msg("the stream to %1 did not open", m_target->name())) : reason.error();
         }
         m_call = call;
         return base::Ok{};

@@ -2,7 +2,6 @@
 #include "client/api/settlement_calls.h"
 
 #include <algorithm>
-#include <atomic>
 #include <chrono>
 #include <utility>
 
@@ -16,11 +15,6 @@ using namespace std::chrono_literals;
 using Stub = v1::OperatorService::Stub;
 constexpr auto positions_most = 20s;
 constexpr auto settle_most = 130s;  // a payment for each currency, and one may wait for a node
-
-std::string fresh_settlement_key() {
-    static std::atomic<std::uint64_t> count{0};
-    return std::to_string(std::chrono::system_clock::now().time_since_epoch().count()) + "-" + std::to_string(++count);
-}
 
 NodeId node_from(const std::string& name) {
     const auto node = NodeId::parse(name);
@@ -63,12 +57,12 @@ class GrpcSettlement final : public SettlementCalls {
     Result<PositionList> positions_of(const std::string& filter) override {
         v1::GetPositionsRequest request;
         request.set_filter(filter);
-        v1::GetPositionsReply reply;
-        if (auto done = m_target->call(&Stub::GetPositions, request, reply, positions_most); !done) return done.error();
+        const auto reply = m_target->ask(&Stub::GetPositions, request, positions_most);
+        if (!reply) return reply.error();
         PositionList list;
-        list.agent = node_from(reply.agent());
-        for (const auto& one : reply.currencies()) list.currencies.push_back(positions_from(one));
-        list.coverage = from_message(reply.coverage());
+        list.agent = node_from(reply->agent());
+        for (const auto& one : reply->currencies()) list.currencies.push_back(positions_from(one));
+        list.coverage = from_message(reply->coverage());
         return list;
     }
     Result<SettleResult> settle(const SettleOrder& order) override {
@@ -82,22 +76,22 @@ class GrpcSettlement final : public SettlementCalls {
         request.set_cover(order.cover);
         request.set_actor(order.actor);
         request.set_reason(order.reason);
-        request.set_idempotency_key(order.idempotency_key.empty() ? fresh_settlement_key() : order.idempotency_key);
-        v1::SettleReply reply;
-        if (auto done = m_target->call(&Stub::Settle, request, reply, settle_most); !done) return done.error();
+        request.set_idempotency_key(key_or_fresh(order.idempotency_key, ""));
+        const auto reply = m_target->ask(&Stub::Settle, request, settle_most);
+        if (!reply) return reply.error();
         SettleResult result;
-        for (const auto& message : reply.payments()) {
+        for (const auto& message : reply->payments()) {
             SettlementPayment payment;
             if (const auto xid = from_message(message.xid())) payment.xid = *xid;
             payment.window = message.window();
             payment.amount = {message.amount().minor(), base::Currency::of(message.amount().currency())};
             payment.outcome = static_cast<events::Outcome>(message.outcome());
-            payment.text = message.text();
+            payment.text = text_of(message);
             payment.covers = message.covers();
             for (const auto& bank : message.lacking()) payment.lacking.push_back(position_from(bank));
             result.payments.push_back(std::move(payment));
         }
-        result.coverage = from_message(reply.coverage());
+        result.coverage = from_message(reply->coverage());
         return result;
     }
 
@@ -111,7 +105,7 @@ class NoSettlement final : public SettlementCalls {
     Result<SettleResult> settle(const SettleOrder&) override { return none(); }
 
   private:
-    static base::Error none() { return {base::ErrorCode::unimplemented, "banks do not settle here; that needs a running cluster"}; }
+    static base::Error none() { return {base::ErrorCode::unimplemented, msg("banks do not settle here; that needs a running cluster")}; }
 };
 
 }  // namespace

@@ -26,9 +26,9 @@ class GrpcTypes final : public TypeCalls {
     Result<std::vector<PaymentType>> fitting(const std::string& filter) override {
         v1::ListTypesRequest request;
         request.set_filter(filter);
-        v1::ListTypesReply reply;
-        if (auto done = m_target->call(&Stub::ListTypes, request, reply, type_question_most); !done) return done.error();
-        return types_of(reply);
+        const auto reply = m_target->ask(&Stub::ListTypes, request, type_question_most);
+        if (!reply) return reply.error();
+        return types_of(*reply);
     }
     Result<std::vector<PaymentType>> load(const std::string& text, const By& by) override {
         v1::LoadTypesRequest request;
@@ -36,17 +36,17 @@ class GrpcTypes final : public TypeCalls {
         request.set_actor(by.actor);
         request.set_reason(by.reason);
         request.set_idempotency_key(by.idempotency_key);
-        v1::LoadTypesReply reply;
-        if (auto done = m_target->call(&Stub::LoadTypes, request, reply, type_act_most); !done) return done.error();
-        return types_of(reply);
+        const auto reply = m_target->ask(&Stub::LoadTypes, request, type_act_most);
+        if (!reply) return reply.error();
+        return types_of(*reply);
     }
     Result<std::vector<ChainedPayment>> chain(const Xid& xid) override {
         v1::GetFollowUpsRequest request;
         to_message(xid, *request.mutable_xid());
-        v1::GetFollowUpsReply reply;
-        if (auto done = m_target->call(&Stub::GetFollowUps, request, reply, type_question_most); !done) return done.error();
+        const auto reply = m_target->ask(&Stub::GetFollowUps, request, type_question_most);
+        if (!reply) return reply.error();
         std::vector<ChainedPayment> chain;
-        for (const auto& one : reply.payments()) {
+        for (const auto& one : reply->payments()) {
             auto id = from_message(one.xid());
             if (!id) return id.error();
             auto payment = wire::decode_payment(one.payment().SerializeAsString());
@@ -85,7 +85,9 @@ class NoTypes final : public TypeCalls {
     Result<std::vector<ChainedPayment>> chain(const Xid&) override { return none(); }
 
   private:
-    static base::Error none() { return {base::ErrorCode::unimplemented, "there are no payment types here; they need a running cluster"}; }
+    static base::Error none() {
+        return {base::ErrorCode::unimplemented, msg("there are no payment types here; they need a running cluster")};
+    }
 };
 
 }  // namespace

@@ -16,7 +16,7 @@ constexpr auto again_first = 100ms;
 constexpr auto again_most = 2000ms;
 
 // A frame of which nothing can be read: it will not be sent again, and nobody shall take what came for all there is.
-events::Event missing(std::uint64_t count, std::int64_t hlc, const std::string& why) {
+events::Event missing(std::uint64_t count, std::int64_t hlc, const Text& why) {
     auto note = std::make_shared<events::Note>();
     note->count = count;
     note->text = why;
@@ -61,7 +61,7 @@ void WatchThread::run() {
 
 void WatchThread::read() {
     grpc::ClientContext context;
-    const auto trouble = [&](const std::string& text) {
+    const auto trouble = [&](const Text& text) {
         std::unique_lock lock(m_mutex);
         if (m_stopping) return;
         lock.unlock();

@@ -57,13 +57,13 @@ Outcome changed(client::OperatorClient& client, const view::Transaction& payment
     const auto ordered = last_order(client, payment);
     if (!ordered) return outcome;  // by itself or not: nobody can tell
     if (const OrderPtr& first = *ordered) {
-        if (first->actor != actor) outcome.text += "; " + first->actor + " was first: " + first->action;
+        if (first->actor != actor) outcome.text = msg("%1; %2 was first: %3", outcome.text, first->actor, first->action);
     } else if (outcome.ended) {
         const bool committed = payment.decision == events::Outcome::commit || payment.state == view::PaymentState::committed;
         outcome.by_itself = committed ? events::Outcome::commit : events::Outcome::abort;
-        outcome.text = committed                ? "it was committed by then"
-                       : payment.reason.empty() ? "it was aborted by then"
-                                                : "it was aborted by then: " + payment.reason;
+        outcome.text = committed                ? msg("it was committed by then")
+                       : payment.reason.empty() ? msg("it was aborted by then")
+                                                : msg("it was aborted by then: %1", payment.reason);
     }
     return outcome;
 }
@@ -82,7 +82,7 @@ class Run {
         : m_client(client), m_nodes(nodes), m_wanted(wanted), m_group(group), m_intent(intent) {}
 
     // What keeps all others from being tried; empty: nothing does.
-    std::string gone() const {
+    Text gone() const {
         const std::lock_guard lock(m_mutex);
         return m_gone;
     }
@@ -131,10 +131,9 @@ class Run {
     std::optional<Outcome> look_again(const Member& member) {
         const auto payment = m_client.show(member.xid);
         if (!payment) {
-            if (payment.error().code == ErrorCode::unavailable || payment.error().code == ErrorCode::deadline_exceeded) {
-                if (is_gone(payment.error())) return outcome_of_error(End::not_tried, payment.error());
-            }
-            return outcome_of_error(End::refused, payment.error());
+            const base::Error& error = payment.error();
+            const bool no_answer = error.code == ErrorCode::unavailable || error.code == ErrorCode::deadline_exceeded;
+            return outcome_of_error(no_answer && is_gone(error) ? End::not_tried : End::refused, error);
         }
         const Judgement now = judge(m_nodes.now(m_client), **payment, m_wanted);
         if (now.order == m_group.order && now.verdict == m_group.verdict) return std::nullopt;
@@ -155,7 +154,7 @@ class Run {
     const Group& m_group;
     const Intent& m_intent;
     mutable std::mutex m_mutex;
-    std::string m_gone;
+    Text m_gone;
 };
 
 }  // namespace
@@ -168,17 +167,17 @@ bool is_settled(const Outcome& outcome, client::Action order) {
 std::string_view word(End end) {
     switch (end) {
         case End::not_tried:
-            return "not tried";
+            return translatable("not tried");
         case End::done:
-            return "done";
+            return translatable("done");
         case End::in_part:
-            return "done in part";
+            return translatable("done in part");
         case End::refused:
-            return "refused";
+            return translatable("refused");
         case End::changed:
-            return "changed since";
+            return translatable("changed since");
         case End::not_known:
-            return "not known";
+            return translatable("not known");
     }
     return "";
 }

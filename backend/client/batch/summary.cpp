@@ -23,7 +23,7 @@ constexpr const char* forced_or_awaited = "is:uncompared,uncorrected,to-tell,loo
 constexpr std::uint32_t forced_within_ms = 500;
 constexpr std::int64_t index_lag_ns = 1'000'000'000;  // the service still has newer payments in memory
 
-Judgement leave(Judgement judged, Left why, std::string reason) {
+Judgement leave(Judgement judged, Left why, Text reason) {
     judged.order.reset();
     judged.left = why;
     judged.reason = std::move(reason);
@@ -35,14 +35,14 @@ Judgement order(Judgement judged, advice::Remedy remedy) {
     return judged;
 }
 
-std::string over_text(const view::Transaction& payment) {
-    return payment.state == view::PaymentState::committed ? "it is committed, nothing is left to do"
-                                                          : "it is aborted, nothing is left to do";
+Text over_text(const view::Transaction& payment) {
+    return payment.state == view::PaymentState::committed ? msg("it is committed, nothing is left to do")
+                                                          : msg("it is aborted, nothing is left to do");
 }
 
 // The last reason to leave one out: the order would find nobody who could take it.
 Judgement to_those_in_reach(Judgement judged, const view::View& nodes, const view::Transaction& payment) {
-    std::string away;
+    Text away;
     bool anybody = judged.start.empty() && advice::reached(nodes, payment.xid.coordinator) && judged.order->order == Action::retry &&
                    payment.decision != events::Outcome::none;
     bool waits = anybody;
@@ -53,11 +53,12 @@ Judgement to_those_in_reach(Judgement judged, const view::View& nodes, const vie
         if (advice::reached(nodes, branch.node))
             anybody = true;
         else
-            away += (away.empty() ? "" : " and ") + branch.node.name();
+            away = away.empty() ? base::verbatim(branch.node.name()) : msg("%1 and %2", away, branch.node.name());
     }
     if (!waits)
-        return leave(std::move(judged), Left::other, "nobody waits for an answer: no branch is in doubt, and no decision is under way");
-    if (!anybody) return leave(std::move(judged), Left::out_of_reach, "it can be told once " + away + " can be reached");
+        return leave(std::move(judged), Left::other,
+                     msg("nobody waits for an answer: no branch is in doubt, and no decision is under way"));
+    if (!anybody) return leave(std::move(judged), Left::out_of_reach, msg("it can be told once %1 can be reached", away));
     return judged;
 }
 
@@ -77,11 +78,11 @@ Judgement judge(const view::View& nodes, const view::Transaction& payment, const
         return leave(std::move(judged), Left::over, over_text(payment));
     }
     if (wanted.order == events::OrderKind::release_claim && payment.claimed_by.empty())
-        return leave(std::move(judged), Left::over, "nobody has claimed it: there is nothing to release");
+        return leave(std::move(judged), Left::over, msg("nobody has claimed it: there is nothing to release"));
     if (wanted.order == Action::claim && payment.claimed_by == wanted.actor)
-        return leave(std::move(judged), Left::over, "you have claimed it already");
+        return leave(std::move(judged), Left::over, msg("you have claimed it already"));
     if (!payment.claimed_by.empty() && payment.claimed_by != wanted.actor)
-        return leave(std::move(judged), Left::claimed, payment.claimed_by + " has claimed it");
+        return leave(std::move(judged), Left::claimed, msg("%1 has claimed it", payment.claimed_by));
     if (remarks) return order(std::move(judged), {*wanted.order});
 
     judged.verdict = advice.verdict;
@@ -91,7 +92,7 @@ Judgement judge(const view::View& nodes, const view::Transaction& payment, const
     judged.for_a_person = advice.verdict == Verdict::undetermined && !advice::remedy_of(advice);
     const auto forced = [](const view::Branch& branch) { return branch.heuristic != events::Heuristic::none; };
     if (std::any_of(payment.branches.begin(), payment.branches.end(), forced))
-        return leave(std::move(judged), Left::other, "a branch of it was forced: it has to be looked at by itself");
+        return leave(std::move(judged), Left::other, msg("a branch of it was forced: it has to be looked at by itself"));
     const auto remedy = advice::remedy_of(advice);
     const Left kind = advice.verdict == Verdict::settled        ? Left::over
                       : advice.verdict == Verdict::undetermined ? Left::undetermined
@@ -154,7 +155,7 @@ base::Result<Summary> summarize(client::OperatorClient& client, const view::View
                                 const std::function<bool(std::size_t found)>& found) {
     const auto parsed = view::Filter::parse(filter);
     if (!parsed) return parsed.error();
-    if (parsed->empty()) return base::invalid_argument("filter: say which payments are meant, for example state:in-doubt");
+    if (parsed->empty()) return base::invalid_argument(msg("filter: say which payments are meant, for example state:in-doubt"));
     // Of those that are over only a note says anything; all others are counted, and not told one by one.
     const bool all = wanted.order == Action::note;
     client::PageRequest request;
@@ -164,7 +165,7 @@ base::Result<Summary> summarize(client::OperatorClient& client, const view::View
     Summary summary(std::move(wanted));
     std::unordered_set<base::Xid, base::IdHash>
         known;  // between two pages a payment may leave the service's memory: then the logs tell it again
-    std::string missing;
+    Text missing;
     do {
         const auto page = client.page(request);
         if (!page) return page.error();
@@ -172,9 +173,9 @@ base::Result<Summary> summarize(client::OperatorClient& client, const view::View
             if (known.insert(payment->xid).second) summary.add(nodes, *payment);
         if (!page->missing.empty()) missing = page->missing;
         if (missing.empty() && page->indexed_hlc != 0 && page->indexed_hlc + index_lag_ns <= page->now_hlc)
-            missing = "The newest payments are still being indexed, and some may be missing.";
+            missing = msg("The newest payments are still being indexed, and some may be missing.");
         request.from = page->next;
-        if (!found(summary.payments())) return base::unavailable("given up while payments were looked for");
+        if (!found(summary.payments())) return base::unavailable(msg("given up while payments were looked for"));
     } while (!request.from.empty());
     summary.missing = std::move(missing);
     if (all) return summary;
@@ -188,7 +189,7 @@ base::Result<Summary> summarize(client::OperatorClient& client, const view::View
         if (!also) return also.error();
         for (const auto& payment : also->transactions)
             if (known.insert(payment->xid).second) summary.add(nodes, *payment);
-        if (!found(summary.payments())) return base::unavailable("given up while payments were looked for");
+        if (!found(summary.payments())) return base::unavailable(msg("given up while payments were looked for"));
         more = !also->next.empty() && also->next != rest.from && also->looked_back_hlc == 0;  // else the logs come next
         rest.from = also->next;
     }

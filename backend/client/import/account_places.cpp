@@ -24,8 +24,8 @@ bool is_meant_as_iban(const events::Party& party, NumberKind kind) {
     return kind == NumberKind::other ? base::is_iban(party.account) : base::means_iban(party.account, party.bic);
 }
 
-std::string fault_of(const events::Party& party, NumberKind kind) {
-    return is_meant_as_iban(party, kind) ? base::number_fault(party.account) : "";
+Text fault_of(const events::Party& party, NumberKind kind) {
+    return is_meant_as_iban(party, kind) ? base::number_fault(party.account) : Text();
 }
 
 constexpr std::size_t grouped_digits_least = 8;
@@ -53,11 +53,11 @@ bool is_card_number(const std::string& name) {
 }
 
 // Why a name that matches no account must not become one; empty: it may.
-std::string why_never_opened(const std::string& name, NumberKind kind) {
+Text why_never_opened(const std::string& name, NumberKind kind) {
     if (is_card_number(name))
-        return "it is a full card number, which is never stored; give the account number or an alias such as card:4471";
+        return msg("it is a full card number, which is never stored; give the account number or an alias such as card:4471");
     const bool alias = kind == NumberKind::alias || starts_with_any(name, {"mail:", "phone:", "card:"});
-    return alias ? "no account has this alias" : "";
+    return alias ? msg("no account has this alias") : Text();
 }
 
 // A pain.001 proxy is written without our prefixes, and a phone number has hyphens there: +49-40-123.
@@ -176,38 +176,40 @@ class Places {
         const auto banks = view::banks_of(*chosen.row);
         if (const std::string bank = bank_code(party.bic);
             !bank.empty() && !banks.empty() && std::find(banks.begin(), banks.end(), bank) == banks.end())
-            return Mapping::Place{{}, "", "it stands for " + view::full_name(*chosen.row) + ", which is not at the bank " + bank};
+            return Mapping::Place{{}, "", msg("it stands for %1, which is not at the bank %2", view::full_name(*chosen.row), bank)};
         const auto name = base::parts_of(chosen.row->account);
-        return Mapping::Place{chosen.row->node, name.bank, "", std::make_shared<const view::AccountRow>(*chosen.row), name.number, true};
+        return Mapping::Place{chosen.row->node, name.bank, {}, std::make_shared<const view::AccountRow>(*chosen.row), name.number, true};
     }
 
     Mapping::Place of_iban(const Named& one, const std::vector<view::AccountRow>& rows) {
-        if (!rows.empty()) return {rows.front().node, "", "", std::make_shared<const view::AccountRow>(rows.front())};
-        if (const std::string fault = fault_of(*one.party, one.kind); !fault.empty()) return {{}, "", fault};
+        if (!rows.empty()) return {rows.front().node, "", {}, std::make_shared<const view::AccountRow>(rows.front())};
+        if (const Text fault = fault_of(*one.party, one.kind); !fault.empty()) return {{}, "", fault};
         const auto [first, is_new] = m_new.try_emplace(one.party->account, m_mapping.node_of(*one.party).value_or(base::NodeId{}));
-        return {first->second, "", ""};
+        return {first->second, "", {}};
     }
 
     Mapping::Place of_number(const events::Party& party, const std::vector<view::AccountRow>& rows) {
         const std::string bank = bank_code(party.bic);
         const auto chosen = view::choose_account(rows, bank);
         if (!chosen.unclear.empty()) return {{}, "", chosen.unclear};
-        if (const std::string fault = base::number_fault(party.account); rows.empty() && bank.empty() && !fault.empty())
-            return {{}, "", "it looks like an IBAN, but " + fault + "; if it is none, name its bank"};
+        if (const Text fault = base::number_fault(party.account); rows.empty() && bank.empty() && !fault.empty())
+            return {{}, "", msg("it looks like an IBAN, but %1; if it is none, name its bank", fault)};
         if (chosen.row)
-            return {chosen.row->node, bank.empty() ? base::parts_of(chosen.row->account).bank : bank, "",
+            return {chosen.row->node,
+                    bank.empty() ? base::parts_of(chosen.row->account).bank : bank,
+                    {},
                     std::make_shared<const view::AccountRow>(*chosen.row)};
         auto& banks = m_banks[party.account];
         if (!bank.empty()) {
             const auto node = m_mapping.node_of(party);
             banks.emplace(bank, node.value_or(base::NodeId{}));
-            return {node.value_or(base::NodeId{}), bank, ""};
+            return {node.value_or(base::NodeId{}), bank, {}};
         }
-        if (banks.size() == 1) return {banks.begin()->second, banks.begin()->first, ""};
+        if (banks.size() == 1) return {banks.begin()->second, banks.begin()->first, {}};
         if (banks.empty()) return {};
-        std::string all;
-        for (const auto& [code, node] : banks) all += (all.empty() ? "" : ", ") + code;
-        return {{}, "", "the file has accounts with this number at several banks (" + all + "); name the bank here too"};
+        std::vector<Text> all;
+        for (const auto& [code, node] : banks) all.push_back(base::verbatim(code));
+        return {{}, "", msg("the file has accounts with this number at several banks (%1); name the bank here too", base::join(all))};
     }
 
     Mapping& m_mapping;
@@ -236,14 +238,13 @@ base::Result<> place_accounts(client::OperatorClient& client, const PaymentFile&
 }
 
 std::vector<Text> doubtful_accounts(const PaymentFile& file) {
-    std::vector<std::string> doubts;
+    std::vector<Text> doubts;
     for (const PaymentOrder& order : file.orders) {
-        const auto look = [&](const events::Party& party, NumberKind kind, const char* whose) {
-            if (const std::string fault = fault_of(party, kind); !fault.empty())
-                doubts.push_back(order.where + ": " + whose + " account " + party.account + ": " + fault);
+        const auto look = [&](const events::Party& party, NumberKind kind, const Text& account) {
+            if (const Text fault = fault_of(party, kind); !fault.empty()) doubts.push_back(msg("%1: %2: %3", order.where, account, fault));
         };
-        look(order.debtor, order.debtor_number, "the debtor's");
-        look(order.creditor, order.creditor_number, "the creditor's");
+        look(order.debtor, order.debtor_number, msg("the debtor's account %1", order.debtor.account));
+        look(order.creditor, order.creditor_number, msg("the creditor's account %1", order.creditor.account));
     }
     return doubts;
 }

@@ -256,9 +256,10 @@ class Forecaster {
         if (best_fails && worst_fails) return {Forecast::Result::rejected, best.refusal, best.text};
         if (best_fails || worst_fails) {
             const ledger::Verdict& no = best_fails ? best : worst;
-            return {Forecast::Result::unknown, no.refusal, "it depends on other payments, and may be rejected: " + no.text};
+            return {Forecast::Result::unknown, no.refusal, msg("it depends on other payments, and may be rejected: %1", no.text)};
         }
-        if (!m_clearing_known) return {Forecast::Result::unknown, events::Refusal::none, "the banks' clearing accounts could not be read"};
+        if (!m_clearing_known)
+            return {Forecast::Result::unknown, events::Refusal::none, msg("the banks' clearing accounts could not be read")};
         return {};
     }
 
@@ -268,7 +269,7 @@ class Forecaster {
             if (m_down.contains(leg.node)) down = leg.node;
         Forecast row = down.empty() ? judge(payment, legs)
                                     : Forecast{Forecast::Result::unknown, events::Refusal::none,
-                                               "node " + down.name() + " is not up, so the result cannot be predicted"};
+                                               msg("node %1 is not up, so the result cannot be predicted", down.name())};
         row.skipped = row.result == Forecast::Result::rejected && std::any_of(legs.begin(), legs.end(), [&](const ForecastLeg& one) {
                           return m_contended.contains(one.account) && vote_of(one.leg.node, legs, false).vote != events::Vote::no;
                       });

@@ -130,8 +130,9 @@ std::optional<OrderResult> rejection_before_its_day(const Plan& plan, const Paym
 std::optional<OrderResult> rejection_before_its_time(const PaymentOrder& order, std::int64_t now_ns) {
     if (is_start_of_day(order.execution_time) || execution_ns(order.execution_date, order.execution_time) <= now_ns) return std::nullopt;
     return rejection_of(order, "DT01",
-                        "the execution time " + order.execution_time + " may still be ahead, and payments are scheduled only by day; " +
-                            "import the file again after that time, or remove the time to pay now");
+                        msg("the execution time %1 may still be ahead, and payments are scheduled only by day; "
+                            "import the file again after that time, or remove the time to pay now",
+                            order.execution_time));
 }
 
 std::string purpose_of(const Payment& payment) {
@@ -159,8 +160,9 @@ void tell_of_cancelled_that_wait(client::OperatorClient& client, const PaymentFi
             if (const auto* place = plan.mapping.placed(*party); place && place->by_alias) party->account = place->number;
         payment.amount = order.amount;
         if (const auto day = days.find(purpose_of(payment)); day != days.end())
-            plan.results[i].reason = "an equal payment is scheduled and will be paid on " + day->second +
-                                     " unless you cancel it; this row is rejected: " + plan.results[i].reason;
+            plan.results[i].reason =
+                msg("an equal payment is scheduled and will be paid on %1 unless you cancel it; this row is rejected: %2", day->second,
+                    plan.results[i].reason);
     }
 }
 
@@ -222,7 +224,7 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& 
     for (std::size_t k = 0; k < places.size(); ++k) plan.payments[places[k]] = std::move(rows[k]);
     if (!answers)
         return base::Error{answers.error().code,
-                           "whether the file was paid before cannot be told, so nothing was paid: " + answers.error().message};
+                           msg("whether the file was paid before cannot be told, so nothing was paid: %1", answers.error().message)};
     for (std::size_t k = 0; k < places.size(); ++k) {
         const std::size_t i = places[k];
         const base::Result<client::SubmitReply>& answer = (*answers)[k];
@@ -269,7 +271,7 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
         const bool refused = reply.error().code == base::ErrorCode::invalid_argument;
         result.outcome = refused ? OrderOutcome::rejected : OrderOutcome::unknown;
         result.code = refused ? "FF01" : "";
-        result.reason = refused ? reply.error().message : "no answer (" + reply.error().message + "); importing the file again is safe";
+        result.reason = refused ? reply.error().message : msg("no answer (%1); importing the file again is safe", reply.error().message);
         return result;
     }
     result.xid = reply->xid;
@@ -280,14 +282,14 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
         case events::Outcome::commit:
             result.outcome = OrderOutcome::committed;
             if (result.duplicate) {
-                result.reason = "paid before";
+                result.reason = msg("paid before");
                 result.remark.clear();  // of what would be done today
             }
             break;
         case events::Outcome::abort:
             result.outcome = OrderOutcome::rejected;
-            result.code = events::iso_reason(reply->refusal, reply->text, payment);
-            result.reason = reply->text.empty() ? std::string(events::word(reply->refusal)) : reply->text;
+            result.code = events::iso_reason(reply->refusal, reply->text.english(), payment);
+            result.reason = reply->text.empty() ? base::term(events::word(reply->refusal)) : reply->text;
             break;
         case events::Outcome::none:
             if (!reply->parked_until.empty()) {
@@ -297,16 +299,18 @@ OrderResult result_of(const Payment& payment, std::uint32_t position, const base
                 result.reason = reply->text;
                 break;
             }
-            result.reason = reply->text.empty() ? "not decided yet; see `indoubtctl tx show " + reply->xid.text() + "`" : reply->text;
+            result.reason = reply->text.empty() ? msg("not decided yet; see `indoubtctl tx show %1`", reply->xid.text()) : reply->text;
             break;
     }
     return result;
 }
 
-Text remark_on_twin(const Plan& plan, const PaymentFile& file, std::size_t order) {
-    const auto twin = plan.again.find(order);
-    if (twin == plan.again.end()) return "";
-    return "paid too, though end-to-end id, parties and amount are those of " + file.orders[twin->second].where;
+void add_remarks(Text& remark, const Plan& plan, const PaymentFile& file, std::size_t order, bool paid) {
+    if (const auto allowed = plan.allowed.find(order); allowed != plan.allowed.end()) client::add_clause(remark, allowed->second.reason);
+    if (const auto before = plan.tries.find(order); before != plan.tries.end()) client::add_clause(remark, before->second);
+    if (const auto twin = plan.again.find(order); paid && twin != plan.again.end())
+        client::add_clause(remark,
+                           msg("paid too, though end-to-end id, parties and amount are those of %1", file.orders[twin->second].where));
 }
 
 }  // namespace indoubt::workload

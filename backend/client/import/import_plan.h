@@ -47,7 +47,7 @@ base::Result<std::vector<std::size_t>> compare_with_paid(client::SubmitSession& 
 OrderResult rejection_of(const PaymentOrder& order, std::string_view code, Text reason);
 // What became of a payment that was submitted or compared.
 OrderResult result_of(const events::Payment& payment, std::uint32_t position, const base::Result<client::SubmitReply>& reply);
-// "paid too, though end-to-end id, parties and amount are those of line 2"; empty: the file names it once.
-Text remark_on_twin(const Plan& plan, const PaymentFile& file, std::size_t order);
+// Appends what the plan knows of an order: an allowed duplicate, earlier attempts and, if it is `paid`, an equal order in the same file.
+void add_remarks(Text& remark, const Plan& plan, const PaymentFile& file, std::size_t order, bool paid);
 
 }  // namespace indoubt::workload

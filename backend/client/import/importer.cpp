@@ -102,7 +102,7 @@ class Import {
             return base::Ok{};
         }
         if (opened.error().code != base::ErrorCode::failed_precondition)
-            return base::Error{opened.error().code, "opening accounts at " + node.name() + ": " + opened.error().message};
+            return base::Error{opened.error().code, msg("opening accounts at %1: %2", node.name(), opened.error().message)};
         if (lines.size() == 1) return base::Ok{};
         const auto middle = lines.begin() + static_cast<std::ptrdiff_t>(lines.size() / 2);
         if (auto first = open(node, {lines.begin(), middle}); !first) return first;
@@ -171,14 +171,11 @@ class Import {
             OrderResult result;
             result.position = m_file.orders[i].position;
             if (i >= next && m_options.stop.stop_requested()) {
-                result.outcome = OrderOutcome::rejected;
+                result = rejection_of(m_file.orders[i], events::iso_reason(events::Refusal::operator_order), msg("the import was stopped before; importing the file again pays it"));
                 result.not_begun = true;
-                result.code = events::iso_reason(events::Refusal::operator_order);
-                result.reason = "the import was stopped before; importing the file again pays it";
-                settle(i, std::move(result));
-                continue;
+            } else {
+                result.reason = msg("no answer for %1 s; importing the file again is safe", m_options.patience_ms / 1000);
             }
-            result.reason = "no answer for " + std::to_string(m_options.patience_ms / 1000) + " s; importing the file again is safe";
             settle(i, std::move(result));
         }
         return base::Ok{};
@@ -211,7 +208,7 @@ class Import {
             if (result.outcome == OrderOutcome::committed) open.push_back(&result);
         for (bool reached = m_options.booked_ms > 0; reached && !open.empty();) {
             std::erase_if(open, [&](OrderResult* result) {
-                const auto transaction = reached ? m_client.show(result->xid) : base::unavailable("");
+                const auto transaction = reached ? m_client.show(result->xid) : base::unavailable({});
                 reached = reached && (transaction.ok() || transaction.error().code != base::ErrorCode::unavailable);
                 if (!transaction.ok() || !*transaction) return false;
                 result->decided_ns = (*transaction)->decided_hlc;
@@ -228,15 +225,8 @@ class Import {
     }
 
     void settle(std::size_t index, OrderResult result) {
-        if (const auto allowed = m_plan.allowed.find(index); allowed != m_plan.allowed.end()) {
-            result.earlier = allowed->second.earlier;
-            result.remark += (result.remark.empty() ? "" : "; ") + allowed->second.reason;
-        }
-        if (const auto before = m_plan.tries.find(index); before != m_plan.tries.end())
-            result.remark += (result.remark.empty() ? "" : "; ") + before->second;
-        if (result.outcome == OrderOutcome::committed && !result.duplicate)
-            if (const std::string twin = remark_on_twin(m_plan, m_file, index); !twin.empty())
-                result.remark += (result.remark.empty() ? "" : "; ") + twin;
+        if (const auto allowed = m_plan.allowed.find(index); allowed != m_plan.allowed.end()) result.earlier = allowed->second.earlier;
+        add_remarks(result.remark, m_plan, m_file, index, result.outcome == OrderOutcome::committed && !result.duplicate);
         m_report.results[index] = std::move(result);
         if (m_options.progress) m_options.progress(m_file.orders[index], m_report.results[index]);
     }
@@ -264,13 +254,6 @@ class Import {
     // Shared: an answer may still come after patience ran out.
     std::shared_ptr<Answers> m_answers = std::make_shared<Answers>();
 };
-
-std::optional<Payment> reject(OrderResult& rejection, const char* code, std::string reason) {
-    rejection.outcome = OrderOutcome::rejected;
-    rejection.code = code;
-    rejection.reason = std::move(reason);
-    return std::nullopt;
-}
 
 }  // namespace
 
@@ -309,14 +292,17 @@ std::string idempotency_key_of(const PaymentOrder& order) {
 std::optional<Payment> payment_of(const PaymentOrder& order, const Mapping& mapping, std::int64_t now_ns, OrderResult& rejection) {
     rejection = {};
     rejection.position = order.position;
-    if (!order.withheld.empty()) return reject(rejection, "DS02", order.withheld);
+    const auto reject = [&](std::string_view code, Text reason) {
+        rejection = rejection_of(order, code, std::move(reason));
+        return std::nullopt;
+    };
+    if (!order.withheld.empty()) return reject("DS02", order.withheld);
     const std::string today = date_of_ns(now_ns);
     const auto debit_at = mapping.node_of(order.debtor), credit_at = mapping.node_of(order.creditor);
     if (!debit_at || !credit_at) {
         const events::Party& party = debit_at ? order.creditor : order.debtor;
-        return reject(rejection, "RC01",
-                      "no participant for " + (party.bic.empty() ? "an account without BIC" : "BIC " + party.bic) +
-                          "; the mapping has default=refuse");
+        return reject("RC01", party.bic.empty() ? msg("no participant for an account without BIC; the mapping has default=refuse")
+                                                : msg("no participant for BIC %1; the mapping has default=refuse", party.bic));
     }
     const auto leg = [&](base::NodeId node, LegKind kind, const events::Party& party, NumberKind number) {
         const Mapping::Place* known = mapping.placed(party);
@@ -325,10 +311,10 @@ std::optional<Payment> payment_of(const PaymentOrder& order, const Mapping& mapp
     };
     for (const events::Party* party : {&order.debtor, &order.creditor})
         if (const Mapping::Place* known = mapping.placed(*party); known && !known->refusal.empty())
-            return reject(rejection, "AC01", "no account " + shown_account(party->account) + ": " + known->refusal + " (" + order.where + ")");
+            return reject("AC01", msg("no account %1: %2 (%3)", shown_account(party->account), known->refusal, order.where));
     const events::Leg debit = leg(*debit_at, LegKind::debit, order.debtor, order.debtor_number), credit = leg(*credit_at, LegKind::credit, order.creditor, order.creditor_number);
     if (debit.node == credit.node && debit.name() == credit.name())  // however its bank was spelt
-        return reject(rejection, "AC03", "debtor and creditor are the same account");
+        return reject("AC03", msg("debtor and creditor are the same account"));
     Payment payment;
     payment.idempotency_key = idempotency_key_of(order);
     payment.refs = order.refs;
@@ -342,9 +328,9 @@ std::optional<Payment> payment_of(const PaymentOrder& order, const Mapping& mapp
     payment.legs = {debit, credit};
     payment.remark = order.remark;
     if (!order.execution_date.empty() && order.execution_date < today)
-        payment.remark += (order.remark.empty() ? "" : "; ") + ("execution date " + order.execution_date + " is past: paid today");
+        client::add_clause(payment.remark, msg("execution date %1 is past: paid today", order.execution_date));
     if (order.execution_date > today && !is_start_of_day(order.execution_time))
-        payment.remark += (order.remark.empty() ? "" : "; ") + ("paid when its day begins, not at " + order.execution_time);
+        client::add_clause(payment.remark, msg("paid when its day begins, not at %1", order.execution_time));
     if (order.execution_date >= today) payment.due_at_ns = end_of_day_ns(order.execution_date);
     rejection.remark = payment.remark;
     return events::with_date(payment);
@@ -354,7 +340,7 @@ base::Result<Mapping> mapping_of(client::OperatorClient& client) {
     const auto info = client.info();
     if (!info) return info.error();
     if (!info->compares_files || !info->keeps_dated)
-        return base::failed_precondition("the cluster runs an older version, which cannot tell what other files have paid, so nothing was paid: restart it with the indoubtd of this version, or import with the indoubtctl that came with it");
+        return base::failed_precondition(msg("the cluster runs an older version, which cannot tell what other files have paid, so nothing was paid: restart it with the indoubtd of this version, or import with the indoubtctl that came with it"));
     return Mapping(info->shape);
 }
 

@@ -19,39 +19,38 @@ Mapping::Mapping(const events::ClusterShape& shape) {
 }
 
 base::Result<base::NodeId> Mapping::participant(std::string_view name) const {
-    std::string known;
+    std::vector<Text> known;
     for (base::NodeId node : m_participants) {
         if (node.name() == name) return node;
-        known += (known.empty() ? "" : ", ") + node.name();
+        known.push_back(base::verbatim(node.name()));
     }
-    return base::invalid_argument("\"" + std::string(name.substr(0, 16)) + "\" is no participant; there are " + known);
+    return base::invalid_argument(msg("\"%1\" is no participant; there are %2", name.substr(0, 16), base::join(known)));
 }
 
 base::Result<> Mapping::read(std::string_view text) {
     std::istringstream in{std::string(text)};
     std::string line;
     for (int number = 1; std::getline(in, line); ++number) {
-        const std::string where = "mapping, line " + std::to_string(number) + ": ";
+        const auto rejected = [number](const Text& why) { return base::invalid_argument(msg("mapping, line %1: %2", number, why)); };
         const std::string rule = collapse(std::string_view(line).substr(0, line.find('#')));
         if (rule.empty()) continue;
         const std::size_t equals = rule.find('=');
         if (equals == rule.npos)
-            return base::invalid_argument(where + "\"" + rule.substr(0, 40) +
-                                          "\" is not a rule; write BIC=NODE, or default=hash, default=NODE or default=refuse");
+            return rejected(msg("\"%1\" is not a rule; write BIC=NODE, or default=hash, default=NODE or default=refuse", rule.substr(0, 40)));
         const std::string key = collapse(rule.substr(0, equals)), value = collapse(rule.substr(equals + 1));
         if (key == "default" && (value == "hash" || value == "refuse")) {
             m_default = value == "hash" ? Default::hash : Default::refuse;
             continue;
         }
         const auto node = participant(value);
-        if (!node) return base::invalid_argument(where + node.error().message);
+        if (!node) return rejected(node.error().message);
         if (key == "default") {
             m_default = Default::node;
             m_default_node = *node;
         } else if (base::looks_like_bank(key)) {
             m_banks[bank_code(key)] = *node;
         } else {
-            return base::invalid_argument(where + "\"" + key.substr(0, 40) + "\" does not have the form of a BIC (8 or 11 characters)");
+            return rejected(msg("\"%1\" does not have the form of a BIC (8 or 11 characters)", key.substr(0, 40)));
         }
     }
     return base::Ok{};

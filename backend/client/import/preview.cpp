@@ -30,7 +30,7 @@ PreviewRow row_of(OrderResult result) {
             fate_of(result),
             std::move(result.code),
             std::move(result.reason),
-            "",
+            {},
             std::move(result.parked_until),
             std::move(result.earlier),
             waits};
@@ -52,15 +52,8 @@ PreviewRow row_to_pay(const Plan& plan, const PaymentFile& file, std::size_t i, 
     }
     row.position = file.orders[i].position;
     row.remark = plan.payments[i]->remark;
-    const auto add = [&row](const std::string& remark) {
-        if (!remark.empty()) row.remark += (row.remark.empty() ? "" : "; ") + remark;
-    };
-    if (const auto allowed = plan.allowed.find(i); allowed != plan.allowed.end()) {
-        row.earlier = allowed->second.earlier;
-        add(allowed->second.reason);
-    }
-    if (const auto before = plan.tries.find(i); before != plan.tries.end()) add(before->second);
-    if (row.fate != Fate::refused) add(remark_on_twin(plan, file, i));
+    if (const auto allowed = plan.allowed.find(i); allowed != plan.allowed.end()) row.earlier = allowed->second.earlier;
+    add_remarks(row.remark, plan, file, i, row.fate != Fate::refused);
     return row;
 }
 

@@ -152,7 +152,7 @@ struct Summary {
 std::string in_words(const OrderResult& result) {
     if (result.outcome == OrderOutcome::committed && !result.booked) return "decided to be paid; not every branch has booked it yet";
     if (!result.parked_until.empty()) return "accepted, and paid on " + result.parked_until;
-    return result.reason.empty() ? result.remark : result.reason;
+    return (result.reason.empty() ? result.remark : result.reason).english();
 }
 
 class Report {

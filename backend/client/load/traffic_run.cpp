@@ -51,14 +51,12 @@ struct TrafficRun::Shared {
 
     bool full() const { return counts.in_flight >= options.in_flight_max || unsettled >= options.in_flight_max; }  // mutex
 
-    std::string held_up() const {  // mutex
+    Text held_up() const {  // mutex
         if (!full() || finished || Clock::now() - room < held_up_after) return {};
         if (counts.in_flight >= options.in_flight_max)
-            return std::to_string(counts.in_flight) +
-                   " of its payments are not decided: it sends no more until one of them is, so that a stopped cluster is not buried in "
-                   "payments";
-        return std::to_string(unsettled) +
-               " of its payments are decided and not booked everywhere: until some are, it sends one a second at most";
+            return msg("%1 of its payments are not decided: it sends no more until one of them is, so that a stopped cluster is not buried in "
+                       "payments", counts.in_flight);
+        return msg("%1 of its payments are decided and not booked everywhere: until some are, it sends one a second at most", unsettled);
     }
 
     void answered(const base::Result<client::SubmitReply>& reply) {  // mutex

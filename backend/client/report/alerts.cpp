@@ -52,7 +52,7 @@ std::vector<PastCause> alerts_in(client::OperatorClient& client, const view::Vie
                                  std::int64_t now_hlc) {
     const auto alerts_between = [&](std::int64_t from_hlc, std::int64_t until_hlc) {
         client::OrderQuestion question;
-        question.filter = "alert";  // untranslated: a filter
+        question.filter = "alert";
         question.limit = std::numeric_limits<std::size_t>::max();
         question.from_hlc = from_hlc;
         question.until_hlc = until_hlc;

@@ -45,7 +45,7 @@ std::vector<PastCause> breaks_of(const std::vector<events::Event>& marks, view::
             const std::string id = cause.id();
             const auto known = std::find_if(lasting.begin(), lasting.end(), [&](std::size_t i) { return all[i].cause.id() == id; });
             const std::size_t place = known == lasting.end() ? all.size() : *known;
-            std::string text = view::text_at_the_door(view, cause);
+            Text text = view::text_at_the_door(view, cause);
             if (known == lasting.end())
                 all.push_back({cause, std::move(text), cause.since_hlc, 0, {}});
             else if (cause.both_ways != all[place].cause.both_ways || view::turns_payments_away(view, cause))

@@ -9,6 +9,6 @@ namespace indoubt::report {
 
 Report of_transaction(const KnownPayment& known, const view::Transaction& transaction, const Reader& reader);  // pure; any thread
 // What had been prepared before the stretch ended, and was not settled before it began. Asks the cluster; not for a GUI's thread.
-base::Result<Report> of_databases(client::OperatorClient& client, const char* title, const AtOnce& known, Span span, const Reader& reader);
+base::Result<Report> of_databases(client::OperatorClient& client, const Text& title, const AtOnce& known, Span span, const Reader& reader);
 
 }  // namespace indoubt::report

@@ -69,7 +69,7 @@ double commits_ms(const std::vector<view::FlowBucket>& flow, double share) {
     return -1;
 }
 
-std::string took(double ms) { return base::duration_text(static_cast<std::int64_t>(ms * 1e6)); }
+Text took(double ms) { return base::duration_text(static_cast<std::int64_t>(ms * 1e6)); }
 
 Plot frame(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s, const std::vector<Trouble>& troubles, view::Zone zone) {
     Plot plot;
@@ -84,21 +84,21 @@ Plot frame(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s, con
                      end = one.until_hlc == 0 ? last : std::min(place(one.until_hlc), last);
         if (end > begin) plot.troubles.emplace_back(begin, end);
     }
-    plot.trouble = "something was wrong";
+    plot.trouble = msg("something was wrong");
     return plot;
 }
 
 // A last bar of a shorter time would look like a drop.
-std::string bars_text(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s) {
+Text bars_text(std::int64_t from_s, std::int64_t until_s, std::int64_t bucket_s) {
     const std::int64_t rest = (until_s - from_s) % bucket_s;
-    const std::string each = base::duration_text(bucket_s * second_ns);
-    return rest == 0 ? "Each bar stands for " + each + "."
-                     : "Each bar stands for " + each + ", the last one for " + base::duration_text(rest * second_ns) + ".";
+    const Text each = base::duration_text(bucket_s * second_ns);
+    return rest == 0 ? msg("Each bar stands for %1.", each)
+                     : msg("Each bar stands for %1, the last one for %2.", each, base::duration_text(rest * second_ns));
 }
 
 Plot outcomes(Plot plot, const std::vector<view::FlowPoint>& points, std::int64_t until_s, const Clock& clock) {
-    plot.title = "Payments by outcome";
-    plot.series = {{"committed", Series::Look::full, {}}, {"aborted", Series::Look::hollow, {}}};
+    plot.title = msg("Payments by outcome");
+    plot.series = {{msg("committed"), Series::Look::full, {}}, {msg("aborted"), Series::Look::hollow, {}}};
     std::uint64_t committed = 0, aborted = 0;
     for (const auto& point : points) {
         plot.series[0].values.push_back(point.committed);
@@ -106,16 +106,16 @@ Plot outcomes(Plot plot, const std::vector<view::FlowPoint>& points, std::int64_
         committed += point.committed;
         aborted += point.aborted;
     }
-    plot.caption = {"Committed: " + count_text(committed) + ", aborted: " + count_text(aborted) + ", from " + clock(plot.from_s) +
-                        " until " + clock(until_s) + ".",
+    plot.caption = {msg("Committed: %1, aborted: %2, from %3 until %4.", count_text(committed), count_text(aborted), clock(plot.from_s),
+                        clock(until_s)),
                     bars_text(plot.from_s, until_s, plot.bucket_s)};
     return plot;
 }
 
 Plot latencies(Plot plot, const std::vector<view::FlowPoint>& points, const std::vector<view::FlowBucket>& flow, const Clock& clock) {
-    plot.title = "How long commits took";
+    plot.title = msg("How long commits took");
     plot.durations = true;
-    plot.series = {{"half of them at most", Series::Look::line, {}}, {"99 of 100 at most", Series::Look::dashed, {}}};
+    plot.series = {{msg("half of them at most"), Series::Look::line, {}}, {msg("99 of 100 at most"), Series::Look::dashed, {}}};
     for (const auto& point : points) {
         plot.series[0].values.push_back(point.p50_ms);
         plot.series[1].values.push_back(point.p99_ms);
@@ -127,8 +127,8 @@ Plot latencies(Plot plot, const std::vector<view::FlowPoint>& points, const std:
             if (worst_s == 0 || us > worst_us) worst_s = one.second, worst_us = us;
     if (worst_s == 0) return plot;
     plot.caption = {
-        "Half of the commits took at most " + took(commits_ms(flow, 0.5)) + ", 99 of 100 at most " + took(commits_ms(flow, 0.99)) + ".",
-        "Those that ended everywhere at " + clock(worst_s) + " took longest: up to " + took(worst_us / 1000.0) + "."};
+        msg("Half of the commits took at most %1, 99 of 100 at most %2.", took(commits_ms(flow, 0.5)), took(commits_ms(flow, 0.99))),
+        msg("Those that ended everywhere at %1 took longest: up to %2.", clock(worst_s), took(worst_us / 1000.0))};
     return plot;
 }
 

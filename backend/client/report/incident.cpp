@@ -14,7 +14,7 @@
 #include "view/fold/damage.h"
 #include "view/fold/foreign.h"
 
-namespace indoubt::report {  // translated: people read each word of a report
+namespace indoubt::report {
 
 namespace {
 
@@ -27,14 +27,17 @@ struct Figure {
         ++count;
         if (t.payment) events::add(money, t.payment->amount);
     }
+    Text sum() const { return money.empty() ? msg("an unknown amount") : verbatim(amounts_text(money)); }
 };
 
-void add_row(Table& table, const std::string& what, const Figure& figure) {
-    table.rows.push_back({what, std::to_string(figure.count), figure.money.empty() ? "-" : amounts_text(figure.money)});
+Text money_cell(const events::Sums& money) { return verbatim(money.empty() ? "-" : amounts_text(money)); }
+
+void add_row(Table& table, const Text& what, const Figure& figure) {
+    table.rows.push_back({what, verbatim(std::to_string(figure.count)), money_cell(figure.money)});
 }
 
-Table figures_table(const std::string& title) {
-    return {title, {{"How they stand now"}, {"Payments", Of::count}, {"Money", Of::number}}, {}};
+Table figures_table(const Text& title) {
+    return {title, {{msg("How they stand now")}, {msg("Payments"), Of::count}, {msg("Money"), Of::number}}, {}};
 }
 
 // Where there are too many, those for which most payments waited.
@@ -49,64 +52,72 @@ std::vector<const PastCause*> weightiest(const std::vector<PastCause>& causes) {
 }
 
 Table causes_table(const Waited& waited, Span span, const Reader& reader) {
-    Table table{"What was wrong", {{"Since", Of::as_is}, {"Until"}, {"What"}, {"Payments", Of::count}, {"Money", Of::number}}, {}};
+    Table table{msg("What was wrong"),
+                {{msg("Since"), Of::as_is}, {msg("Until")}, {msg("What")}, {msg("Payments"), Of::count}, {msg("Money"), Of::number}},
+                {}};
     bool longer = false;
     for (const PastCause* one : weightiest(waited.causes)) {
         longer = longer || one->since_hlc < span.from_hlc || (one->until_hlc > span.until_hlc);
-        table.rows.push_back({time_beside(one->since_hlc, span.until_hlc, reader.zone),
-                              one->until_hlc == 0 ? "it lasts" : time_beside(one->until_hlc, span.until_hlc, reader.zone), one->text,
-                              std::to_string(one->payments.size()), one->money.empty() ? "-" : amounts_text(one->money)});
+        table.rows.push_back({verbatim(time_beside(one->since_hlc, span.until_hlc, reader.zone)),
+                              one->until_hlc == 0 ? msg("it lasts") : verbatim(time_beside(one->until_hlc, span.until_hlc, reader.zone)),
+                              one->text, verbatim(std::to_string(one->payments.size())), money_cell(one->money)});
     }
     if (waited.causes.size() > table.rows.size())
-        table.remarks.push_back("And " + count_text(waited.causes.size() - table.rows.size()) + " more, for which fewer payments waited.");
-    if (waited.for_several == 1) table.remarks.emplace_back("1 payment waited for more than one of these, and counts for each.");
+        table.remarks.push_back(msg("And %1 more, for which fewer payments waited.", count_text(waited.causes.size() - table.rows.size())));
+    if (waited.for_several == 1) table.remarks.push_back(msg("1 payment waited for more than one of these, and counts for each."));
     if (waited.for_several > 1)
-        table.remarks.push_back(count_text(waited.for_several) + " payments waited for more than one of these, and count for each.");
-    if (longer) table.remarks.emplace_back("Some of it began earlier or went on later; only payments of this time are counted.");
-    if (table.rows.empty()) table.remarks.emplace_back("Nothing was wrong for more than two seconds, as far as the logs tell.");
+        table.remarks.push_back(msg("%1 payments waited for more than one of these, and count for each.", count_text(waited.for_several)));
+    if (longer) table.remarks.push_back(msg("Some of it began earlier or went on later; only payments of this time are counted."));
+    if (table.rows.empty()) table.remarks.push_back(msg("Nothing was wrong for more than two seconds, as far as the logs tell."));
     return table;
 }
 
 Table outcomes_table(const Waited& waited) {
-    std::map<std::string, Figure> ends;
+    std::map<Text, Figure> ends;
     for (const auto& payment : waited.payments) ends[state_text(*payment)].add(*payment);
-    Table table = figures_table("Payments that had to wait");
+    Table table = figures_table(msg("Payments that had to wait"));
     for (const auto& [end, figure] : ends) add_row(table, end, figure);
     return table;
 }
 
 Table payments_table(const Waited& waited, Span span, const Reader& reader) {
-    Table table{
-        "One by one",
-        {{"Payment", Of::as_is}, {"From", Of::as_is}, {"To", Of::as_is}, {"Amount", Of::number}, {"Begun", Of::as_is}, {"Now"}, {"After"}},
-        {}};
+    Table table{msg("One by one"),
+                {{msg("Payment"), Of::as_is},
+                 {msg("From"), Of::as_is},
+                 {msg("To"), Of::as_is},
+                 {msg("Amount"), Of::number},
+                 {msg("Begun"), Of::as_is},
+                 {msg("Now")},
+                 {msg("After")}},
+                {}};
     for (const auto& payment : waited.payments) {
         if (table.rows.size() == payments_shown) break;
         const view::Transaction& t = *payment;
         static const events::Payment unknown;
         const events::Payment& paid = t.payment ? *t.payment : unknown;
-        table.rows.push_back({t.payment ? events::best_reference(paid) : t.xid.short_text(), party_name(paid.debtor, reader),
-                              party_name(paid.creditor, reader), t.payment ? base::text(paid.amount, true) : "",
-                              time_beside(t.begun_hlc, span.until_hlc, reader.zone), state_text(t),
+        table.rows.push_back({verbatim(t.payment ? events::best_reference(paid) : t.xid.short_text()),
+                              verbatim(party_name(paid.debtor, reader)), verbatim(party_name(paid.creditor, reader)),
+                              verbatim(t.payment ? base::text(paid.amount, true) : ""),
+                              verbatim(time_beside(t.begun_hlc, span.until_hlc, reader.zone)), state_text(t),
                               base::duration_text(t.age_ns(reader.now_hlc))});
     }
     if (waited.payments.size() > table.rows.size())
-        table.remarks.push_back("And " + count_text(waited.payments.size() - table.rows.size()) +
-                                " more; those that were forced stand first, then those that are still open.");
+        table.remarks.push_back(msg("And %1 more; those that were forced stand first, then those that are still open.",
+                                    count_text(waited.payments.size() - table.rows.size())));
     return table;
 }
 
 // "312 payments of 41,200.00 EUR had to wait."
-std::string waited_text(const Waited& waited) {
-    if (waited.payments.empty()) return "No payment had to wait.";
+Text waited_text(const Waited& waited) {
+    if (waited.payments.empty()) return msg("No payment had to wait.");
     Figure all;
     for (const auto& payment : waited.payments) all.add(*payment);
-    const std::string money = all.money.empty() ? "an unknown amount" : amounts_text(all.money);
-    return all.count == 1 ? "1 payment of " + money + " had to wait." : count_text(all.count) + " payments of " + money + " had to wait.";
+    return all.count == 1 ? msg("1 payment of %1 had to wait.", all.sum())
+                          : msg("%1 payments of %2 had to wait.", count_text(all.count), all.sum());
 }
 
 // What people forced, and what came of it: the worst comes first.
-std::vector<std::string> forced_sentences(const Waited& waited) {
+std::vector<Text> forced_sentences(const Waited& waited) {
     Figure damaged, compensated, forced, unsure;
     events::Sums at_stake;
     for (const auto& payment : waited.payments) {
@@ -125,26 +136,25 @@ std::vector<std::string> forced_sentences(const Waited& waited) {
             if (branch.damage || against(branch)) stake.add_branch(*t.payment, branch.node);
         for (const auto& [currency, minor] : stake.sums()) events::add(at_stake, currency, minor);
     }
-    const auto money = [](const Figure& figure) { return figure.money.empty() ? "an unknown amount" : amounts_text(figure.money); };
-    std::vector<std::string> sentences;
+    std::vector<Text> sentences;
     if (damaged.count == 1)
-        sentences.push_back("1 payment of " + money(damaged) + " was forced against the decision: damage of " + amounts_text(at_stake) +
-                            ".");
+        sentences.push_back(msg("1 payment of %1 was forced against the decision: damage of %2.", damaged.sum(), amounts_text(at_stake)));
     if (damaged.count > 1)
-        sentences.push_back(count_text(damaged.count) + " payments of " + money(damaged) + " were forced against the decision: damage of " +
-                            amounts_text(at_stake) + ".");
+        sentences.push_back(msg("%1 payments of %2 were forced against the decision: damage of %3.", count_text(damaged.count),
+                                damaged.sum(), amounts_text(at_stake)));
     if (compensated.count == 1)
-        sentences.push_back("1 payment of " + money(compensated) + " was forced against the decision, and that is compensated.");
+        sentences.push_back(msg("1 payment of %1 was forced against the decision, and that is compensated.", compensated.sum()));
     if (compensated.count > 1)
-        sentences.push_back(count_text(compensated.count) + " payments of " + money(compensated) +
-                            " were forced against the decision, and that is compensated.");
+        sentences.push_back(msg("%1 payments of %2 were forced against the decision, and that is compensated.",
+                                count_text(compensated.count), compensated.sum()));
     if (unsure.count == 1)
-        sentences.push_back("1 payment of " + money(unsure) + " was forced, and whether that is damage is not known yet.");
+        sentences.push_back(msg("1 payment of %1 was forced, and whether that is damage is not known yet.", unsure.sum()));
     if (unsure.count > 1)
-        sentences.push_back(count_text(unsure.count) + " payments of " + money(unsure) +
-                            " were forced, and whether that is damage is not known yet.");
-    if (forced.count == 1) sentences.push_back("1 payment of " + money(forced) + " was forced, without damage.");
-    if (forced.count > 1) sentences.push_back(count_text(forced.count) + " payments of " + money(forced) + " were forced, without damage.");
+        sentences.push_back(
+            msg("%1 payments of %2 were forced, and whether that is damage is not known yet.", count_text(unsure.count), unsure.sum()));
+    if (forced.count == 1) sentences.push_back(msg("1 payment of %1 was forced, without damage.", forced.sum()));
+    if (forced.count > 1)
+        sentences.push_back(msg("%1 payments of %2 were forced, without damage.", count_text(forced.count), forced.sum()));
     return sentences;
 }
 
@@ -153,9 +163,9 @@ std::ptrdiff_t lasting_at_end(const Waited& waited, Span span) {
                          [&](const auto& one) { return one.meets(span.until_hlc, span.until_hlc); });
 }
 
-std::string end_text(std::ptrdiff_t lasting) {
-    if (lasting == 0) return "nothing was wrong";
-    return lasting == 1 ? "1 thing was still wrong" : std::to_string(lasting) + " things were still wrong";
+Text end_text(std::ptrdiff_t lasting) {
+    if (lasting == 0) return msg("nothing was wrong");
+    return lasting == 1 ? msg("1 thing was still wrong") : msg("%1 things were still wrong", lasting);
 }
 
 void add_plots(Report& report, const Waited& waited, Span span, const Reader& reader) {
@@ -170,8 +180,9 @@ void add_plots(Report& report, const Waited& waited, Span span, const Reader& re
             return payment->open() && hlc >= span.from_hlc && hlc <= span.until_hlc;
         }));
     if (unbooked > 0)
-        report.plots.front().caption.push_back(unbooked == 1 ? "1 of those committed is not booked everywhere yet."
-                                                             : count_text(unbooked) + " of those committed are not booked everywhere yet.");
+        report.plots.front().caption.push_back(unbooked == 1
+                                                   ? msg("1 of those committed is not booked everywhere yet.")
+                                                   : msg("%1 of those committed are not booked everywhere yet.", count_text(unbooked)));
 }
 
 client::OrderList orders_given(client::OperatorClient& client, Span span) {
@@ -181,17 +192,8 @@ client::OrderList orders_given(client::OperatorClient& client, Span span) {
     question.until_hlc = span.until_hlc + 1;
     auto orders = client.orders(question);
     client::OrderList none;
-    if (!orders) none.missing = "not known: " + orders.error().message;
+    if (!orders) none.missing = msg("not known: %1", orders.error().message);
     return orders ? std::move(*orders) : none;
-}
-
-Report report_of(const char* title, Span span, const Reader& reader) {
-    Report report;
-    report.title = title;
-    report.subject = span_text(span, reader.zone);
-    report.facts = {{"from", time_text(span.from_hlc, reader.zone), Of::as_is},
-                    {"until", time_text(span.until_hlc, reader.zone), Of::as_is}};
-    return report;
 }
 
 std::vector<Step> steps_in(const client::HistorySpan& history, Span span) {
@@ -217,17 +219,17 @@ view::View nodes_of(client::OperatorClient& client) {
 }
 
 // What needs no look at payments.
-Report begun(const AtOnce& known, const char* title, Span span, const Reader& reader) {
+Report begun(const AtOnce& known, const Text& title, Span span, const Reader& reader) {
     Report report = report_of(title, span, reader);
     report.tables = {steps_table(steps_in(known.history, span), known.nodes, span.until_hlc, reader),
                      orders_table(known.orders, span.until_hlc, reader, true)};
-    add_reader(report, known.nodes.shape() ? known.nodes.shape()->name : "", reader);
+    add_reader(report, known.nodes, reader);
     return report;
 }
 
 // How much was paid, and why the rest was not.
 void add_figures(const Waited& waited, Report& report) {
-    std::map<std::string, Figure> refusals;
+    std::map<Text, Figure> refusals;
     Figure committed, open;
     for (const auto& payment : waited.paid.begun) {
         const view::Transaction& t = *payment;
@@ -236,17 +238,17 @@ void add_figures(const Waited& waited, Report& report) {
         else if (t.state == view::PaymentState::committed)
             committed.add(t);
         else
-            refusals[t.refusal == events::Refusal::none ? "not told" : std::string(events::word(t.refusal))].add(t);
+            refusals[t.refusal == events::Refusal::none ? msg("not told") : base::term(events::word(t.refusal))].add(t);
     }
-    Table table = figures_table("Payments that began in this time");
-    add_row(table, "committed", committed);
-    for (const auto& [why, figure] : refusals) add_row(table, "not carried out: " + why, figure);
-    add_row(table, "open", open);
-    if (!waited.paid.complete) table.remarks.emplace_back("These counts and sums are lower bounds.");
+    Table table = figures_table(msg("Payments that began in this time"));
+    add_row(table, msg("committed"), committed);
+    for (const auto& [why, figure] : refusals) add_row(table, msg("not carried out: %1", why), figure);
+    add_row(table, msg("open"), open);
+    if (!waited.paid.complete) table.remarks.push_back(msg("These counts and sums are lower bounds."));
     report.tables.insert(report.tables.begin(), std::move(table));
 }
 
-base::Result<Report> of_span(client::OperatorClient& client, const char* title, bool figures, Span span, const Reader& reader,
+base::Result<Report> of_span(client::OperatorClient& client, const Text& title, bool figures, Span span, const Reader& reader,
                              const Reading& reading) {
     auto history = client.history_span();
     if (!history) return history.error();
@@ -260,30 +262,29 @@ base::Result<Report> of_span(client::OperatorClient& client, const char* title, 
     Report report = report_of(title, span, reader);
     report.summary = rejected_in(known.history.marks, span).sentences;
     report.summary.insert(report.summary.begin(), waited_text(waited));
-    const std::vector<std::string> forced = forced_sentences(waited);
+    const std::vector<Text> forced = forced_sentences(waited);
     report.summary.insert(report.summary.begin() + 1, forced.begin(), forced.end());
     const std::ptrdiff_t lasting = lasting_at_end(waited, span);
-    if (std::string pause = pause_text(waited.paid, span, lasting > 0, reader.zone); !pause.empty())
-        report.summary.push_back(std::move(pause));
+    if (Text pause = pause_text(waited.paid, span, lasting > 0, reader.zone); !pause.empty()) report.summary.push_back(std::move(pause));
     report.summary.insert(report.summary.end(), waited.missing.begin(), waited.missing.end());
-    report.facts.push_back({"at its end", end_text(lasting)});
+    report.facts.push_back({msg("at its end"), end_text(lasting)});
     add_plots(report, waited, span, reader);
     report.tables = {causes_table(waited, span, reader), steps_table(steps_in(known.history, span), known.nodes, span.until_hlc, reader),
                      outcomes_table(waited), payments_table(waited, span, reader),
                      orders_table(known.orders, span.until_hlc, reader, true)};
     if (figures) add_figures(waited, report);
-    add_reader(report, known.nodes.shape() ? known.nodes.shape()->name : "", reader);
+    add_reader(report, known.nodes, reader);
     return report;
 }
 
 }  // namespace
 
 base::Result<Report> of_incident(client::OperatorClient& client, Span span, const Reader& reader, const Reading& reading) {
-    return of_span(client, "Incident", false, span, reader, reading);
+    return of_span(client, msg("Incident"), false, span, reader, reading);
 }
 
 base::Result<Report> of_shift(client::OperatorClient& client, Span span, const Reader& reader, const Reading& reading) {
-    return of_span(client, "Shift", true, span, reader, reading);
+    return of_span(client, msg("Shift"), true, span, reader, reading);
 }
 
 }  // namespace indoubt::report

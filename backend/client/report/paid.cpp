@@ -16,17 +16,17 @@ constexpr std::size_t paid_most = 100'000, looked_up_most = 500, asked_at_once =
 constexpr std::int64_t ns_of_second = 1'000'000'000;
 
 std::string begun_between(std::int64_t from_hlc, std::int64_t until_hlc) {
-    return "at:" + view::utc_text(from_hlc) + ".." + view::utc_text(until_hlc);  // untranslated: a filter
+    return "at:" + view::utc_text(from_hlc) + ".." + view::utc_text(until_hlc);
 }
 
 void add_missing_of(const client::TransactionList& found, Paid& paid, const Reader& reader) {
     if (paid.begun.size() == paid_most)
-        paid.missing.push_back("Only the newest " + std::to_string(paid_most) + " payments are counted: those that began after " +
-                               time_text(paid.since_hlc, reader.zone) + ".");
+        paid.missing.push_back(
+            msg("Only the newest %1 payments are counted: those that began after %2.", paid_most, time_text(paid.since_hlc, reader.zone)));
     else if (!found.complete)
-        paid.missing.emplace_back("Older payments may be missing: not every log could be searched to its end.");
+        paid.missing.push_back(msg("Older payments may be missing: not every log could be searched to its end."));
     if (!found.missing.empty()) paid.missing.push_back(found.missing);
-    if (found.indexed_hlc != 0) paid.missing.emplace_back("The newest payments are still being indexed, and some may be missing.");
+    if (found.indexed_hlc != 0) paid.missing.push_back(msg("The newest payments are still being indexed, and some may be missing."));
 }
 
 // As they stand now. Thousands are asked for in one question: all that began while they did.
@@ -50,7 +50,7 @@ std::vector<view::TransactionPtr> now_of(client::OperatorClient& client, const s
         else
             unknown.push_back(&payment);
     if (unknown.size() > looked_up_most) {
-        paid.missing.push_back("Of " + std::to_string(unknown.size() - looked_up_most) + " payments it says how they stood then, not now.");
+        paid.missing.push_back(msg("Of %1 payments it says how they stood then, not now.", unknown.size() - looked_up_most));
         unknown.resize(looked_up_most);
     }
     // Each answer may wait for a disk: a few are asked for at once.
@@ -91,7 +91,7 @@ base::Result<Paid> paid_in(client::OperatorClient& client, Span span, const std:
 }
 
 base::Result<std::vector<view::TransactionPtr>> late_between(client::OperatorClient& client, Span span) {
-    const std::string late = " age>" + std::to_string(base::limits::stuck_after_ms) + "ms";  // untranslated: a filter
+    const std::string late = " age>" + std::to_string(base::limits::stuck_after_ms) + "ms";
     auto found = client.list(begun_between(span.from_hlc, span.until_hlc) + late, paid_most);
     if (!found) return found.error();
     return std::move(found->transactions);

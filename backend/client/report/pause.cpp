@@ -19,7 +19,7 @@ Text pause_text(const Paid& paid, Span span, bool lasts, view::Zone zone) {
             if (const std::int64_t hlc = committed_hlc(*payment); hlc >= known_from && hlc <= span.until_hlc) commits.push_back(hlc);
         }
     if (paid.begun.empty() && paid.before.empty()) return {};
-    if (commits.empty()) return "No decision to commit was made in this time.";
+    if (commits.empty()) return msg("No decision to commit was made in this time.");
     std::sort(commits.begin(), commits.end());
     commits.push_back(lasts ? span.until_hlc : last);
     std::int64_t longest = 0, from = 0, before = first;
@@ -28,8 +28,8 @@ Text pause_text(const Paid& paid, Span span, bool lasts, view::Zone zone) {
         before = hlc;
     }
     if (longest < noticed_ns) return {};
-    return "Longest without a decision to commit: " + base::duration_text(longest) + ", from " + time_beside(from, span.until_hlc, zone) +
-           " on.";
+    return msg("Longest without a decision to commit: %1, from %2 on.", base::duration_text(longest),
+               time_beside(from, span.until_hlc, zone));
 }
 
 }  // namespace indoubt::report

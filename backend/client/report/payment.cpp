@@ -22,7 +22,7 @@
 #include "view/queries/same_payer.h"
 #include "view/queries/state_since.h"
 
-namespace indoubt::report {  // translated: people read each word of a report
+namespace indoubt::report {
 
 namespace {
 
@@ -42,7 +42,6 @@ std::string quoted(const std::string& value) {
 // What else this payer has open: who has paid again already must not hear that they may.
 void add_others(OperatorClient& client, const Transaction& t, std::vector<events::Event>& events) {
     if (!t.payment || t.payment->debtor.account.empty()) return;
-    // untranslated: a filter
     const auto open = client.list("is:open account:" + quoted(t.payment->debtor.account), others_most);
     if (!open) return;
     for (const auto& other : open->transactions) {
@@ -53,49 +52,38 @@ void add_others(OperatorClient& client, const Transaction& t, std::vector<events
 
 void add_state(std::vector<Fact>& facts, const Transaction& t, const Reader& reader) {
     const std::int64_t since = view::stands_since(t);
-    facts.push_back({"state", state_text(t)});
-    facts.push_back({"begun at", time_text(t.begun_hlc, reader.zone), Of::as_is});
-    facts.push_back({"since", since == t.begun_hlc ? "" : time_beside(since, t.begun_hlc, reader.zone), Of::as_is});
-    facts.push_back({t.open() ? "for so long" : "took", base::duration_text(t.open() ? reader.now_hlc - since : t.age_ns(reader.now_hlc))});
-}
-
-// "A", "A and B", "A, B and C"
-std::string names_of(const std::vector<base::NodeId>& nodes) {
-    std::string names;
-    for (std::size_t i = 0; i < nodes.size(); ++i) names += (i == 0 ? "" : i + 1 == nodes.size() ? " and " : ", ") + nodes[i].name();
-    return names;
+    facts.push_back({msg("state"), state_text(t)});
+    facts.push_back({msg("begun at"), time_text(t.begun_hlc, reader.zone)});
+    facts.push_back({msg("since"), since == t.begun_hlc ? "" : time_beside(since, t.begun_hlc, reader.zone)});
+    facts.push_back(
+        {t.open() ? msg("for so long") : msg("took"), base::duration_text(t.open() ? reader.now_hlc - since : t.age_ns(reader.now_hlc))});
 }
 
 // What is safe, why, and the step that takes it on without forcing anything.
 void add_advice(std::vector<Fact>& facts, const View& view, const Transaction& t) {
     const auto against = t.damage && !t.damage_open() ? advice::ForcedAgainst{} : advice::forced_against(view, t);
-    if (!against.branches.empty())
-        facts.push_back({"damage", "the decision is " + std::string(events::word(against.proved)) + ", and the other way was forced at " +
-                                       names_of(against.branches)});
-    facts.push_back({"wrong there", against.stake.empty() ? "" : amounts_text(against.stake), Of::number});
+    std::vector<Text> branches;
+    for (const base::NodeId node : against.branches) branches.push_back(verbatim(node.name()));
+    if (!branches.empty())
+        facts.push_back({msg("damage"), msg("the decision is %1, and the other way was forced at %2", events::word(against.proved),
+                                            base::join_and(branches))});
+    facts.push_back({msg("wrong there"), against.stake.empty() ? "" : amounts_text(against.stake)});
     const auto advised = advice::advise(view, t);
     if (against.branches.empty() || advised.verdict != commit::Verdict::settled) {  // else there is something left to do
-        facts.push_back({"advice", advice::verdict_text(advised, against)});
-        facts.push_back({"why so", advice::reason_of(advised)});
+        facts.push_back({msg("advice"), advice::verdict_text(advised, against)});
+        facts.push_back({msg("why so"), advice::reason_of(advised)});
     }
-    facts.push_back({"would settle it", advice::settled_by(advised)});
-    facts.push_back({"next step, which forces nothing", advice::next_command(view, t, advised), Of::as_is});
-}
-
-void add_sentences(std::vector<Fact>& facts, const char* name, const std::vector<std::string>& sentences) {
-    for (const std::string& sentence : sentences) {
-        facts.push_back({name, sentence});
-        name = "";
-    }
+    facts.push_back({msg("would settle it"), advice::settled_by(advised)});
+    facts.push_back({msg("next step, which forces nothing"), advice::next_command(view, t, advised)});
 }
 
 // What to tell the customer now, and what they have heard last.
 void add_customer(std::vector<Fact>& facts, const Transaction& t, const KnownPayment& known, const Reader& reader) {
-    add_sentences(facts, "tell the customer", advice::customer_words(known.view, t, known.attempts));
+    add_sentences(facts, msg("tell the customer"), advice::customer_words(known.view, t, known.attempts));
     const auto informed = advice::last_informed(known.orders.orders);
     if (!informed) return;
-    add_sentences(facts, "the customer was told", informed->sentences);
-    facts.push_back({"told by", informed->by + ", " + time_beside(informed->hlc, t.begun_hlc, reader.zone), Of::as_is});
+    add_sentences(facts, msg("the customer was told"), informed->sentences);
+    facts.push_back({msg("told by"), informed->by + ", " + time_beside(informed->hlc, t.begun_hlc, reader.zone)});
 }
 
 std::string others_text(const View& view, const Transaction& t) {
@@ -109,37 +97,37 @@ std::vector<Fact> facts_of(const KnownPayment& known, const Transaction& t, cons
     const View& view = known.view;
     std::vector<Fact> facts;
     add_state(facts, t, reader);
-    facts.push_back({"aborted because", view::why_aborted(t)});
-    facts.push_back({t.open() ? "waits because" : "remark", view::why(t, known.broken)});
-    facts.push_back({"on hold", t.held_minor() > 0 ? amounts_text(t.held()) : "", Of::number});
+    facts.push_back({msg("aborted because"), view::why_aborted(t)});
+    facts.push_back({t.open() ? msg("waits because") : msg("remark"), view::why(t, known.broken)});
+    facts.push_back({msg("on hold"), t.held_minor() > 0 ? amounts_text(t.held()) : ""});
     add_advice(facts, view, t);
     add_customer(facts, t, known, reader);
-    facts.push_back({"also open for this payer", others_text(view, t), Of::as_is});
-    facts.push_back({"worked on by", t.claimed_by, Of::as_is});
-    facts.push_back({"look at it again", time_text(t.look_again_ns, reader.zone), Of::as_is});
+    facts.push_back({msg("also open for this payer"), others_text(view, t)});
+    facts.push_back({msg("worked on by"), t.claimed_by});
+    facts.push_back({msg("look at it again"), time_text(t.look_again_ns, reader.zone)});
     if (t.payment) {
         const events::Payment& payment = *t.payment;
-        facts.push_back({"payer", party_text(payment.debtor, reader), Of::as_is});
-        facts.push_back({"payee", party_text(payment.creditor, reader), Of::as_is});
-        facts.push_back({"due", time_text(payment.due_at_ns, reader.zone), Of::as_is});
-        facts.push_back({"execution date", payment.execution_date, Of::as_is});
+        facts.push_back({msg("payer"), party_text(payment.debtor, reader)});
+        facts.push_back({msg("payee"), party_text(payment.creditor, reader)});
+        facts.push_back({msg("due"), time_text(payment.due_at_ns, reader.zone)});
+        facts.push_back({msg("execution date"), payment.execution_date});
         for (const events::ReferenceKind& kind : events::reference_kinds)
-            facts.push_back({std::string(kind.title), payment.refs.*kind.text, Of::as_is});
-        facts.push_back({"reason code", payment.reason_code, Of::as_is});
-        facts.push_back({"made by", payment.by, Of::as_is});
-        facts.push_back({"remark on it", payment.remark, Of::as_is});
+            facts.push_back({base::term(kind.title), payment.refs.*kind.text});
+        facts.push_back({msg("reason code"), payment.reason_code});
+        facts.push_back({msg("made by"), payment.by});
+        facts.push_back({msg("remark on it"), payment.remark});
     }
-    facts.push_back({"status in pain.002", view::iso_text(t), Of::as_is});
-    // untranslated: a name
-    facts.push_back({"xid", t.xid.text(), Of::as_is});
+    facts.push_back({msg("status in pain.002"), view::iso_text(t)});
+    facts.push_back({verbatim("xid"), t.xid.text()});
     return facts;
 }
 
 // Who did it, and why; of an outcome that takes two people, both.
-std::string by_whom(const auto& order) {  // untranslated: people have typed it
+Text by_whom(const auto& order) {
     const std::string& approver = order.facts.approved_by;
-    const std::string why = approver.empty() ? order.reason : events::requester_words(order.facts);
-    return order.actor + (approver.empty() ? "" : " and " + approver) + (why.empty() ? "" : ": " + why);
+    const Text why = approver.empty() ? order.reason : events::requester_words(order.facts);
+    const Text who = approver.empty() ? verbatim(order.actor) : msg("%1 and %2", order.actor, approver);
+    return why.empty() ? who : msg("%1: %2", who, why);
 }
 
 // When it was forced, by whom and why: its order in the branch's log tells. What made that good later is a step of its own.
@@ -149,28 +137,27 @@ void add_forced(std::vector<Step>& steps, const Transaction& t, const view::Bran
     const auto order = std::find_if(known.orders.begin(), known.orders.end(),
                                     [&](const view::GivenOrder& one) { return one.node == branch.node && one.action == action; });
     const bool informed = order != known.orders.end();
-    const std::string by = informed ? by_whom(*order) : "";
+    const Text by = informed ? by_whom(*order) : Text();
     const Step forced{informed ? order->hlc : branch.decided_hlc, branch.node,
-                      by.empty() ? "was forced: " + std::string(events::word(branch.heuristic))
-                      : commits  ? "was forced to COMMIT by " + by
-                                 : "was forced to ROLLBACK by " + by,
+                      by.empty() ? msg("was forced: %1", base::term(events::word(branch.heuristic)))
+                      : commits  ? msg("was forced to COMMIT by %1", by)
+                                 : msg("was forced to ROLLBACK by %1", by),
                       compensated && informed ? order->lsn : branch.decided_lsn};  // the branch's newest record tells what is now
     if (informed || !compensated) steps.push_back(forced);
     if (!compensated || !branch.closed_by) return;
-    const std::string corrected = by_whom(*branch.closed_by);
-    steps.push_back({branch.decided_hlc, branch.node, "was compensated by " + corrected, branch.decided_lsn});
+    steps.push_back({branch.decided_hlc, branch.node, msg("was compensated by %1", by_whom(*branch.closed_by)), branch.decided_lsn});
 }
 
-std::string ended_text(const view::Branch& branch) {
-    if (branch.vote == events::Vote::no) return branch.reason.empty() ? "said NO" : "said NO: " + branch.reason;
-    return branch.phase == view::BranchPhase::committed ? "committed" : "rolled back";
+Text ended_text(const view::Branch& branch) {
+    if (branch.vote == events::Vote::no) return branch.reason.empty() ? msg("said NO") : msg("said NO: %1", branch.reason);
+    return branch.phase == view::BranchPhase::committed ? msg("committed") : msg("rolled back");
 }
 
 // In short, with crashes and faults meanwhile; what people did has a table of its own.
 std::vector<Step> steps_of(const KnownPayment& known, const Transaction& t, const Reader& reader) {
-    std::vector<Step> steps{{t.begun_hlc, t.xid.coordinator, "began it"}};
+    std::vector<Step> steps{{t.begun_hlc, t.xid.coordinator, msg("began it")}};
     for (const auto& branch : t.branches) {
-        if (branch.prepared_hlc != 0) steps.push_back({branch.prepared_hlc, branch.node, "said YES", branch.prepared_lsn});
+        if (branch.prepared_hlc != 0) steps.push_back({branch.prepared_hlc, branch.node, msg("said YES"), branch.prepared_lsn});
         if (branch.decided_hlc == 0) continue;
         if (branch.heuristic != events::Heuristic::none)
             add_forced(steps, t, branch, known.orders);
@@ -178,35 +165,36 @@ std::vector<Step> steps_of(const KnownPayment& known, const Transaction& t, cons
             steps.push_back({branch.decided_hlc, branch.node, ended_text(branch), branch.decided_lsn});
     }
     if (t.decided_hlc != 0 && !t.decided_at.empty())
-        steps.push_back({t.decided_hlc, t.decided_at, "decided " + std::string(events::word(t.decision)), t.decision_lsn});
-    const auto nodes = steps_of_nodes(known.marks, {t.begun_hlc, t.open() || t.ended_hlc == 0 ? reader.now_hlc : t.ended_hlc});
-    steps.insert(steps.end(), nodes.begin(), nodes.end());
+        steps.push_back({t.decided_hlc, t.decided_at, msg("decided %1", events::word(t.decision)), t.decision_lsn});
+    add_steps_of_nodes(steps, known.marks, t, reader);
     return steps;
 }
 
 Table evidence_table(const View& view, const Transaction& t, const Reader& reader) {
-    Table table{"Evidence", {{"Node"}, {"Part"}, {"Says"}, {"Record", Of::number}, {"Read at"}}, {}};
+    Table table{msg("Evidence"), {{msg("Node")}, {msg("Part")}, {msg("Says")}, {msg("Record"), Of::number}, {msg("Read at")}}, {}};
     for (const auto& reading : advice::readings_of(view, t))
-        table.rows.push_back({name_in(view, reading.node), reading.coordinator ? "coordinator" : "branch",
-                              std::string(commit::word(reading)), reading.lsn > 0 ? std::to_string(reading.lsn) : "-",
-                              reading.reached        ? "now"
-                              : reading.as_of_ns > 0 ? time_text(reading.as_of_ns, reader.zone)
-                                                     : "never"});
+        table.rows.push_back({name_in(view, reading.node), reading.coordinator ? msg("coordinator") : msg("branch"),
+                              base::term(commit::word(reading)), verbatim(reading.lsn > 0 ? std::to_string(reading.lsn) : "-"),
+                              reading.reached        ? msg("now")
+                              : reading.as_of_ns > 0 ? verbatim(time_text(reading.as_of_ns, reader.zone))
+                                                     : msg("never")});
     return table;
 }
 
 Table money_table(const View& view, const Transaction& t, const Reader& reader) {
-    Table table{"Money", {{"Account", Of::as_is}, {"Bank"}, {"Leg"}, {"Amount", Of::number}, {"Booking"}}, {}};
+    Table table{
+        msg("Money"), {{msg("Account"), Of::as_is}, {msg("Bank")}, {msg("Leg")}, {msg("Amount"), Of::number}, {msg("Booking")}}, {}};
     if (!t.payment) return table;
     for (const events::Leg& leg : t.payment->legs) {
         const auto* branch = t.branch(leg.node);
-        std::string is = "not booked";
+        Text is = msg("not booked");
         if (branch && view::posted(*branch))
-            is = "booked";
+            is = msg("booked");
         else if (branch && branch->in_doubt())
-            is = events::takes(leg.kind) ? "on hold" : "expected";
-        table.rows.push_back({account_text(leg.account, reader), name_in(view, leg.node), std::string(events::word(leg.kind)),
-                              base::text({leg.signed_minor(), leg.amount.currency}, true), leg.moves_money() ? is : "moves nothing"});
+            is = events::takes(leg.kind) ? msg("on hold") : msg("expected");
+        table.rows.push_back({verbatim(account_text(leg.account, reader)), name_in(view, leg.node), base::term(events::word(leg.kind)),
+                              verbatim(base::text({leg.signed_minor(), leg.amount.currency}, true)),
+                              leg.moves_money() ? is : msg("moves nothing")});
     }
     return table;
 }
@@ -215,7 +203,7 @@ Table money_table(const View& view, const Transaction& t, const Reader& reader) 
 
 client::OrderList orders_in(const std::vector<events::Event>& events) {
     client::OrderList found;
-    std::set<std::tuple<std::string, std::string, std::string, std::string>> known;  // several logs may have the same one
+    std::set<std::tuple<std::string, Text, Text, std::string>> known;  // several logs may have the same one
     for (const auto& event : events)
         if (event.kind == events::EventKind::append)
             if (auto order = view::given_order(event);
@@ -237,13 +225,13 @@ Report of_payment(const KnownPayment& known, const Transaction& t, const Reader&
     if (view::is_other_program(known.view, t.xid.coordinator)) return of_transaction(known, t, reader);
     const std::int64_t begun = t.begun_hlc;
     Report report;
-    report.title = "Payment";
+    report.title = msg("Payment");
     report.subject = t.payment ? events::best_reference(*t.payment) + ", " + base::text(t.payment->amount, true) : t.xid.short_text();
     report.summary = known.missing;
     report.facts = facts_of(known, t, reader);
     report.tables = {steps_table(steps_of(known, t, reader), known.view, begun, reader), evidence_table(known.view, t, reader),
                      money_table(known.view, t, reader), orders_table(known.orders, begun, reader, false)};
-    add_reader(report, known.view.shape() ? known.view.shape()->name : "", reader);
+    add_reader(report, known.view, reader);
     return report;
 }
 
@@ -262,15 +250,14 @@ base::Result<Report> of_payment(OperatorClient& client, const base::Xid& xid, co
     if (const auto payment = alone.find(xid)) add_others(client, *payment, *events);
     known.view = batch::known_of(client, std::move(*events), *info);
     const auto payment = known.view.find(xid);
-    if (!payment) return base::failed_precondition("nothing is known of this payment any more: no node in reach has a record of it");
+    if (!payment) return base::failed_precondition(msg("nothing is known of this payment any more: no node in reach has a record of it"));
     known.broken = batch::broken_around(client, coverage, {payment});
     known.missing = not_reached(coverage, reader.zone);
     if (auto span = client.history_span())
         known.marks = std::move(span->marks);
     else
-        known.missing.emplace_back("What befell the nodes meanwhile could not be read.");
+        known.missing.push_back(msg("What befell the nodes meanwhile could not be read."));
     client::OrderQuestion question;
-    // untranslated: a filter
     question.filter = "xid:" + xid.text();
     question.limit = orders_of_payment_most;
     if (auto orders = client.orders(question))

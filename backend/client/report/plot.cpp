@@ -7,7 +7,7 @@
 
 #include "client/report/markup.h"
 
-namespace indoubt::report {  // untranslated: marks of SVG
+namespace indoubt::report {
 
 namespace {
 
@@ -80,7 +80,7 @@ class Drawing {
                 attribute("viewBox", "0 0 " + std::to_string(plot_width) + " " + std::to_string(plot_height)) +
                 attribute("width", std::to_string(plot_width)) + attribute("height", std::to_string(plot_height)) +
                 attribute("font-family", "sans-serif") + attribute("font-size", "13") + " role=\"img\">\n" +
-                element("title", m_plot.title) + "\n";
+                element("title", m_plot.title.english()) + "\n";
         m_out += box(0, 0, plot_width, plot_height, attribute("fill", "#ffffff"));
         for (const auto& [from, until] : m_plot.troubles)
             m_out += box(x_of(from), edge_top, std::max(x_of(until) - x_of(from), 1.0), plot_height - edge_top - edge_foot,
@@ -184,11 +184,11 @@ class Drawing {
             else
                 m_out += "<polyline" + attribute("points", number(x) + ",11 " + number(x + 15) + ",11") +
                          stroke(dashed ? grey_ink : dark_ink, dashed ? 1.2 : 1.6, dashed) + "/>\n";
-            name(one.name);
+            name(one.name.english());
         }
         if (m_plot.troubles.empty()) return;
         m_out += box(x + 2, 5, 13, 12, attribute("fill", trouble_ink));
-        name(m_plot.trouble);
+        name(m_plot.trouble.english());
     }
 
     const Plot& m_plot;

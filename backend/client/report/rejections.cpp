@@ -16,7 +16,7 @@ Rejections rejected_in(const std::vector<events::Event>& marks, Span span) {
     };
     constexpr std::int64_t pause_ns = 60'000'000'000;
     std::vector<Run> runs;
-    std::map<std::string, std::uint64_t> reasons;
+    std::map<Text, std::uint64_t> reasons;
     std::set<base::NodeId> back;  // who was away, and is not any more: what they turn away next has another cause
     for (const events::Event& mark : marks) {
         if (mark.kind == events::EventKind::restart || mark.kind == events::EventKind::resume) back.insert(mark.node);
@@ -30,10 +30,10 @@ Rejections rejected_in(const std::vector<events::Event>& marks, Span span) {
         runs.back().payments += payments;
     }
     Rejections all;
-    for (const auto& [why, payments] : reasons) all.sentences.push_back(events::title(view::rejected_at({}, payments, why, 0)) + ".");
+    for (const auto& [why, payments] : reasons) all.sentences.push_back(msg("%1.", events::title(view::rejected_at({}, payments, why, 0))));
     for (const Run& run : runs)
-        all.steps.push_back({run.first_hlc, run.node,
-                             run.payments == 1 ? "turned away 1 payment" : "turned away " + std::to_string(run.payments) + " payments"});
+        all.steps.push_back(
+            {run.first_hlc, run.node, run.payments == 1 ? msg("turned away 1 payment") : msg("turned away %1 payments", run.payments)});
     return all;
 }
 

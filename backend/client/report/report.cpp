@@ -35,29 +35,30 @@ void write_line(std::string& out, std::string line) {
 bool at_the_right(Of of) { return of == Of::number || of == Of::count; }
 
 // A program reads counts without separators, people read them with.
-std::string cell_text(const std::string& text, Of of) {
-    std::string shown = text;
-    if (of == Of::count && text.find_first_not_of("0123456789") == text.npos)
+std::string cell_text(const Text& text, Of of) {
+    std::string shown = text.english();
+    if (of == Of::count && shown.find_first_not_of("0123456789") == shown.npos)
         for (std::size_t i = shown.size(); i > 3; i -= 3) shown.insert(i - 3, ",");
     return shown;
 }
 
 // "tell the customer" stands at the beginning of a line.
-std::string at_begin(std::string name) {
+std::string at_begin(const Text& text) {
+    std::string name = text.english();
     if (!name.empty()) name.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(name.front())));
     return name;
 }
 
-std::string sentences_text(const std::vector<std::string>& sentences) {
+std::string sentences_text(const std::vector<Text>& sentences) {
     std::string out;
-    for (const std::string& sentence : sentences) out += (out.empty() ? "" : " ") + at_begin(sentence);
+    for (const Text& sentence : sentences) out += (out.empty() ? "" : " ") + at_begin(sentence);
     return out;
 }
 
 void write_plain(std::string& out, const Table& table) {
-    out += "\n" + table.title + "\n";
+    out += "\n" + table.title.english() + "\n";
     std::vector<std::vector<std::string>> lines(1);
-    for (const Column& column : table.columns) lines.front().push_back(column.title);
+    for (const Column& column : table.columns) lines.front().push_back(column.title.english());
     for (const auto& row : table.rows) {
         lines.emplace_back();
         for (std::size_t i = 0; i < row.size(); ++i) lines.back().push_back(base::shown(cell_text(row[i], table.columns[i].of)));
@@ -79,7 +80,7 @@ void write_plain(std::string& out, const Table& table) {
         }
         write_line(out, std::move(text));
     }
-    for (const std::string& sentence : table.remarks) out += "  " + base::shown(at_begin(sentence)) + "\n";
+    for (const Text& sentence : table.remarks) out += "  " + base::shown(at_begin(sentence)) + "\n";
 }
 
 // "16,006.54 EUR + 46,263 JPY" has two lines where there is no room for one, and no amount is torn apart.
@@ -119,12 +120,12 @@ std::string cell(const std::string& text, Of of) {
 constexpr std::size_t columns_of_full_size = 5;
 
 void write_html(std::string& out, const Table& table) {
-    out += element("h2", table.title) + "\n";
+    out += element("h2", table.title.english()) + "\n";
     if (!table.rows.empty()) {
         const std::string wide = table.columns.size() > columns_of_full_size ? " class=\"wide\"" : "";
         out += "<table" + wide + " width=\"100%\">\n<thead><tr>";
         for (const Column& column : table.columns)
-            out += element("th", column.title, at_the_right(column.of) ? " class=\"number\" align=\"right\"" : " align=\"left\"");
+            out += element("th", column.title.english(), at_the_right(column.of) ? " class=\"number\" align=\"right\"" : " align=\"left\"");
         out += "</tr></thead>\n<tbody>\n";
         for (const auto& row : table.rows) {
             out += "<tr>";
@@ -167,15 +168,16 @@ constexpr const char* on_screen = "<style>@media screen { body { max-width: 700p
 void translate(Report& report, const std::function<std::string(const Text&)>& render,
                const std::function<std::string(const std::string&)>& reason) {
     const auto change = [&](Text& text, Of of = Of::words) {
-        if (text.empty()) return;
-        if (of == Of::words) text = base::verbatim(render(text));
-        if (of == Of::reason && reason) text = base::verbatim(reason(text.english()));
+        if (!text.ids().empty())
+            text = base::verbatim(render(text));
+        else if (of == Of::reason && reason && !text.empty())
+            text = base::verbatim(reason(text.english()));
     };
     change(report.title);
     for (Text& sentence : report.summary) change(sentence);
     for (Fact& fact : report.facts) {
         change(fact.name);
-        change(fact.text, fact.of);
+        change(fact.text);
     }
     for (Plot& plot : report.plots) {
         change(plot.title);
@@ -192,21 +194,22 @@ void translate(Report& report, const std::function<std::string(const Text&)>& re
     }
 }
 
-std::string heading(const Report& report) { return report.title + (report.subject.empty() ? "" : " " + report.subject); }
+std::string heading(const Report& report) { return report.title.english() + (report.subject.empty() ? "" : " " + report.subject); }
 
 std::string plain_text(const Report& report) {
     std::string out = base::shown(heading(report)) + "\n";
-    for (const std::string& sentence : report.summary) out += base::shown(at_begin(sentence)) + "\n";
+    for (const Text& sentence : report.summary) out += base::shown(at_begin(sentence)) + "\n";
     std::size_t width = 0;
     for (const Fact& fact : report.facts)
-        if (!fact.text.empty()) width = std::max(width, letters(fact.name) + 1);
+        if (!fact.text.empty()) width = std::max(width, letters(fact.name.english()) + 1);
     if (width > 0) out += "\n";
     for (const Fact& fact : report.facts)
         if (!fact.text.empty())
-            write_line(out, padded(at_begin(fact.name) + (fact.name.empty() ? "" : ":"), width, false) + " " + base::shown(fact.text));
+            write_line(out,
+                       padded(at_begin(fact.name) + (fact.name.empty() ? "" : ":"), width, false) + " " + base::shown(fact.text.english()));
     for (const Plot& plot : report.plots) {
-        out += "\n" + plot.title + "\n";
-        for (const std::string& sentence : plot.caption) out += "  " + base::shown(sentence) + "\n";
+        out += "\n" + plot.title.english() + "\n";
+        for (const Text& sentence : plot.caption) out += "  " + base::shown(sentence.english()) + "\n";
     }
     for (const Table& table : report.tables)
         if (says_something(table)) write_plain(out, table);
@@ -221,15 +224,16 @@ std::string html(const Report& report, Pictures pictures) {
     out += element("title", heading(report)) + "\n" + style;
     if (pictures == Pictures::drawn) out += on_screen;
     out += "</head>\n<body>\n" + element("h1", heading(report)) + "\n";
-    for (const std::string& sentence : report.summary) out += element("p", at_begin(sentence)) + "\n";
+    for (const Text& sentence : report.summary) out += element("p", at_begin(sentence)) + "\n";
     std::string facts;
     for (const Fact& fact : report.facts)
         if (!fact.text.empty())
-            facts += "<tr>" + element("th", at_begin(fact.name), " align=\"left\" width=\"150\"") + element("td", fact.text) + "</tr>\n";
+            facts += "<tr>" + element("th", at_begin(fact.name), " align=\"left\" width=\"150\"") + element("td", fact.text.english()) +
+                     "</tr>\n";
     if (!facts.empty()) out += "<table class=\"facts\" width=\"100%\">\n" + facts + "</table>\n";
     for (std::size_t i = 0; i < report.plots.size(); ++i) {
         const Plot& plot = report.plots[i];
-        out += element("h2", plot.title) + "\n";
+        out += element("h2", plot.title.english()) + "\n";
         if (pictures == Pictures::drawn)
             out += svg(plot);
         else

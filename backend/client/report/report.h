@@ -4,6 +4,7 @@
 #pragma once
 #include <functional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/text.h"
@@ -11,13 +12,14 @@
 
 namespace indoubt::report {
 
-// What a text is: words of the program's own, which the console translates; names, times and what people typed, which stay; a number; how
-// many there were; why somebody did something, in their words or, where nobody was asked, in the program's.
+// What a column holds: words of the program's own; names, times and what people typed; a number; how many there were; why somebody did
+// something, in their words or, where nobody was asked, in the program's.
 enum class Of : unsigned char { words, as_is, number, reason, count };
 
 struct Fact {
+    Fact(Text fact_name, Text words) : name(std::move(fact_name)), text(std::move(words)) {}
+    Fact(Text fact_name, const std::string& data) : name(std::move(fact_name)), text(base::verbatim(data)) {}
     Text name, text;  // without a name it goes on with the fact before it
-    Of of = Of::words;
 };
 
 struct Column {
@@ -42,7 +44,7 @@ struct Report {
     std::string language = "en";   // as HTML names it
 };
 
-// Replaces each text by its rendering. `reason` gets the cells of Of::reason, which are stored without ids.
+// Replaces each text that holds messages by its rendering. `reason` gets the other cells of Of::reason.
 void translate(Report& report, const std::function<std::string(const Text&)>& render,
                const std::function<std::string(const std::string&)>& reason = {});
 std::string heading(const Report& report);     // "Payment INV-2042, 120.00 EUR"

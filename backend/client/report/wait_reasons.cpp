@@ -100,7 +100,7 @@ void KeptWaiting::put(One one) {
     const Kept& kept = one.kept;
     const bool slow = kept.kind == Kind::not_delivered || kept.kind == Kind::no_answer;  // with votes or with what it is told
     std::string who = std::string(view::word(slow ? Kind::no_answer : kept.kind)) + "." + kept.node.name();
-    std::string reason = kept.reason;
+    Text reason = kept.reason;
     m_all[{std::move(who), std::move(reason)}].push_back(std::move(one));
 }
 
@@ -159,7 +159,7 @@ std::vector<PastCause> KeptWaiting::causes(const view::View& nodes) const {
             const bool gets_on = last_over_hlc != 0 && last_begun_hlc - last_over_hlc <= quiet_ns;  // though some wait for it now
             one.cause.late = !lost && gets_on && (one.cause.kind == Kind::no_answer || one.cause.kind == Kind::not_delivered);
             one.text = !place.second.empty() ? place.second
-                       : unsure ? "decisions of " + one.cause.node.name() + " came late: it was slow, or votes were long on their way"
+                       : unsure ? msg("decisions of %1 came late: it was slow, or votes were long on their way", one.cause.node.name())
                                 : view::text(nodes, one.cause);
             causes.push_back(std::move(one));
         }

@@ -39,7 +39,7 @@ class KeptWaiting {
         view::TransactionPtr payment;
     };
     void put(One one);
-    std::map<std::pair<std::string, std::string>, std::vector<One>> m_all;  // by who, and by what an abort says
+    std::map<std::pair<std::string, Text>, std::vector<One>> m_all;  // by who, and by what an abort says
     std::set<base::Xid> m_known;
 };
 

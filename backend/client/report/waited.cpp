@@ -41,7 +41,7 @@ class Search {
         auto paid = paid_in(m_client, m_span, open_in(*begin), m_reader);
         if (!paid) return paid.error();
         m_waited.paid = std::move(*paid);
-        for (const std::string& sentence : m_waited.paid.missing) add_missing(sentence);
+        for (const Text& sentence : m_waited.paid.missing) add_missing(sentence);
         take(m_waited.paid.begun);
         take(m_waited.paid.before);
         if (auto looked = look_around(); !looked) return looked.error();
@@ -52,14 +52,14 @@ class Search {
 
   private:
     base::Result<> next() {
-        if (m_reading.stop.stop_requested()) return base::unavailable("nobody waits for this report any more");
+        if (m_reading.stop.stop_requested()) return base::unavailable(msg("nobody waits for this report any more"));
         if (m_reading.step) m_reading.step(m_done, m_looks);
         ++m_done;
         return base::Ok{};
     }
 
-    void add_missing(const std::string& sentence) {
-        std::vector<std::string>& missing = m_waited.missing;
+    void add_missing(const Text& sentence) {
+        std::vector<Text>& missing = m_waited.missing;
         if (!sentence.empty() && std::find(missing.begin(), missing.end(), sentence) == missing.end()) missing.push_back(sentence);
     }
 
@@ -200,10 +200,10 @@ class Search {
         constexpr std::int64_t behind_ns = 5 * second_long;  // the index always follows a little behind
         const client::HistorySpan& history = m_known.history;
         if (const std::int64_t known = history.indexed_hlc; known != 0 && known + behind_ns < std::min(m_span.until_hlc, history.last_hlc))
-            add_missing("The history is still being read: of crashes and faults after " + time_text(known, m_reader.zone) +
-                        " some may be missing.");
+            add_missing(msg("The history is still being read: of crashes and faults after %1 some may be missing.",
+                            time_text(known, m_reader.zone)));
         if (m_waited.missing.empty())  // else the same nodes are named already
-            for (const std::string& sentence : not_reached(history.coverage, m_reader.zone)) add_missing(sentence);
+            for (const Text& sentence : not_reached(history.coverage, m_reader.zone)) add_missing(sentence);
     }
 
     client::OperatorClient& m_client;

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <map>
 #include <tuple>
+#include <utility>
 
 #include "base/wide_sum.h"
 #include "view/audit/bulk_actions.h"
@@ -14,7 +15,7 @@
 #include "view/fold/damage.h"
 #include "view/fold/forced_outcomes.h"
 
-namespace indoubt::report {  // translated: people read each word of a report
+namespace indoubt::report {
 
 std::string time_text(std::int64_t utc_ns, view::Zone zone) {
     if (utc_ns == 0) return {};
@@ -69,40 +70,58 @@ std::string party_name(const events::Party& party, const Reader& reader) {
     return party.name.empty() ? account_text(party.account, reader) : party.name;
 }
 
-static std::string harm_text(const view::Transaction& t) {
-    if (view::compensated(t)) return "damage compensated";
-    if (t.damage) return "damage of " + amounts_text(t.damages());
-    return view::forced_text(t);
+// The name of a cluster or the title of a node. The shape stores it without ids, and only the defaults are the program's own words.
+static Text stored_name(const std::string& name) {
+    const std::string last = name.substr(name.rfind(' ') + 1);
+    for (const Text& own : {msg("Coordinator"), msg("Manager %1", last), msg("Participant %1", last), msg("Local %1", base::term(last))})
+        if (own == name) return own;
+    return verbatim(name);
 }
 
 Text state_text(const view::Transaction& t) {
-    std::string text(view::word(t.state));
-    std::replace(text.begin(), text.end(), '-', ' ');
-    if (t.contradictory()) text = "ended both ways";
-    return joined({text, harm_text(t)}, ", ");
+    const Text state = t.contradictory()                         ? msg("ended both ways")
+                       : t.state == view::PaymentState::in_doubt ? msg("in doubt")
+                                                                 : base::term(view::word(t.state));
+    const Text harm = view::compensated(t) ? msg("damage compensated")
+                      : t.damage           ? msg("damage of %1", amounts_text(t.damages()))
+                                           : view::forced_text(t);
+    return harm.empty() ? state : msg("%1, %2", state, harm);
 }
 
-void add_reader(Report& report, const std::string& cluster, const Reader& reader) {
-    report.facts.push_back({"cluster", cluster});
-    report.facts.push_back({"as of", time_text(reader.now_hlc, reader.zone), Of::as_is});
-    report.facts.push_back({"made for", reader.name, Of::as_is});
-    if (!reader.unmasked) report.summary.emplace_back("Account numbers are shortened.");
+void add_reader(Report& report, const view::View& view, const Reader& reader, bool has_accounts) {
+    report.facts.push_back({msg("cluster"), view.shape() ? stored_name(view.shape()->name) : Text()});
+    report.facts.push_back({msg("as of"), time_text(reader.now_hlc, reader.zone)});
+    report.facts.push_back({msg("made for"), reader.name});
+    if (has_accounts && !reader.unmasked) report.summary.push_back(msg("Account numbers are shortened."));
+}
+
+void add_sentences(std::vector<Fact>& facts, Text name, const std::vector<Text>& sentences) {
+    for (const Text& sentence : sentences) facts.push_back({std::exchange(name, {}), sentence});
+}
+
+Report report_of(const Text& title, Span span, const Reader& reader) {
+    Report report;
+    report.title = title;
+    report.subject = span_text(span, reader.zone);
+    report.facts = {{msg("from"), time_text(span.from_hlc, reader.zone)}, {msg("until"), time_text(span.until_hlc, reader.zone)}};
+    return report;
 }
 
 std::vector<Text> not_reached(const client::Coverages& coverage, view::Zone zone) {
-    std::vector<std::string> sentences;
+    std::vector<Text> sentences;
     for (const auto& one : coverage) {
         if (one.reached) continue;
-        sentences.push_back(one.as_of_ns > 0 ? "What " + one.node.name() + " alone knows since " + time_text(one.as_of_ns, zone) +
-                                                   " is missing here: it was not reached."
-                                             : "What " + one.node.name() + " alone knows is missing here: it was not reached.");
+        sentences.push_back(one.as_of_ns > 0 ? msg("What %1 alone knows since %2 is missing here: it was not reached.", one.node.name(),
+                                                   time_text(one.as_of_ns, zone))
+                                             : msg("What %1 alone knows is missing here: it was not reached.", one.node.name()));
     }
     return sentences;
 }
 
 Text name_in(const view::View& view, base::NodeId node) {
     const auto* row = view.node(node);
-    return row && !row->title.empty() && row->title != node.name() ? node.name() + " (" + row->title + ")" : node.name();
+    return row && !row->title.empty() && row->title != node.name() ? msg("%1 (%2)", node.name(), stored_name(row->title))
+                                                                   : verbatim(node.name());
 }
 
 std::vector<Step> steps_of_nodes(const std::vector<events::Event>& marks, Span span) {
@@ -111,30 +130,30 @@ std::vector<Step> steps_of_nodes(const std::vector<events::Event>& marks, Span s
     std::map<std::uint64_t, base::NodeId> faults;  // where each began: any node may tell of its end
     for (const events::Event& mark : marks) {
         const events::Note* note = mark.note();
-        const std::string more = note ? note->text : "";
+        const Text more = note ? note->text : Text();
         base::NodeId where = mark.node;
-        std::string text;
+        Text text;
         switch (mark.kind) {
             case events::EventKind::crash:
                 away.push_back(mark.node);
-                text = more.empty() ? "went down" : "went down: " + more;
+                text = more.empty() ? msg("went down") : msg("went down: %1", more);
                 break;
             case events::EventKind::restart:
-                if (std::erase(away, mark.node) > 0) text = "is back";
+                if (std::erase(away, mark.node) > 0) text = msg("is back");
                 break;
             case events::EventKind::suspend:
-                text = "was suspended";
+                text = msg("was suspended");
                 break;
             case events::EventKind::resume:
-                text = "goes on";
+                text = msg("goes on");
                 break;
             case events::EventKind::fault_on:
                 if (note) faults[note->count] = mark.node;
-                text = more.empty() ? "fault begins" : "fault begins: " + more;
+                text = more.empty() ? msg("fault begins") : msg("fault begins: %1", more);
                 break;
             case events::EventKind::fault_off:
                 if (const auto begun = note ? faults.find(note->count) : faults.end(); begun != faults.end()) where = begun->second;
-                text = more.empty() ? "fault ends" : "fault ends: " + more;
+                text = more.empty() ? msg("fault ends") : msg("fault ends: %1", more);
                 break;
             default:
                 break;
@@ -144,14 +163,20 @@ std::vector<Step> steps_of_nodes(const std::vector<events::Event>& marks, Span s
     return steps;
 }
 
+void add_steps_of_nodes(std::vector<Step>& steps, const std::vector<events::Event>& marks, const view::Transaction& t,
+                        const Reader& reader) {
+    const auto nodes = steps_of_nodes(marks, {t.begun_hlc, t.open() || t.ended_hlc == 0 ? reader.now_hlc : t.ended_hlc});
+    steps.insert(steps.end(), nodes.begin(), nodes.end());
+}
+
 Table steps_table(std::vector<Step> steps, const view::View& view, std::int64_t known_ns, const Reader& reader) {
     std::stable_sort(steps.begin(), steps.end(), [](const Step& a, const Step& b) { return a.hlc < b.hlc; });
     const bool recorded = std::any_of(steps.begin(), steps.end(), [](const Step& step) { return step.record != 0; });
-    Table table{"What happened", {{"Time", Of::as_is}, {"Where"}, {"What"}}, {}};
-    if (recorded) table.columns.push_back({"Record", Of::number});
+    Table table{msg("What happened"), {{msg("Time"), Of::as_is}, {msg("Where")}, {msg("What")}}, {}};
+    if (recorded) table.columns.push_back({msg("Record"), Of::number});
     for (const Step& step : steps) {
-        table.rows.push_back({time_beside(step.hlc, known_ns, reader.zone), name_in(view, step.node), step.text});
-        if (recorded) table.rows.back().push_back(step.record == 0 ? "" : std::to_string(step.record));
+        table.rows.push_back({verbatim(time_beside(step.hlc, known_ns, reader.zone)), name_in(view, step.node), step.text});
+        if (recorded) table.rows.back().push_back(verbatim(step.record == 0 ? "" : std::to_string(step.record)));
     }
     return table;
 }
@@ -164,16 +189,18 @@ constexpr std::size_t orders_shown = 100;
 struct Done {
     const view::GivenOrder* order = nullptr;  // the first
     std::size_t payments = 1;
-    std::map<std::string, std::size_t> results = {};  // what became of so many of them
+    std::map<Text, std::size_t> results = {};  // what became of so many of them
     std::int64_t last_hlc = 0;
 };
 
-// "done", or "done: 20, without effect: 10": each is known by itself, for those who read another language.
-std::string result_of(const Done& done) {
+// "done", or "done: 20, without effect: 10".
+Text result_of(const Done& done) {
     if (done.results.size() == 1) return done.results.begin()->first;
-    std::string text;
-    for (const auto& [result, payments] : done.results)
-        text += (text.empty() ? "" : ", ") + result + ": " + base::decimal_text(static_cast<std::int64_t>(payments), 0, true);
+    Text text;
+    for (const auto& [result, payments] : done.results) {
+        const Text one = msg("%1: %2", result, count_text(payments));
+        text = text.empty() ? one : msg("%1, %2", text, one);
+    }
     return text;
 }
 
@@ -191,7 +218,7 @@ std::vector<Done> done_in(const std::vector<view::GivenOrder>& found, bool count
     }
     using Key = std::tuple<base::Xid, std::string, std::string, std::string, std::string>;
     const auto key_of = [](const view::GivenOrder& order, const base::Xid& xid) {
-        return Key{xid, order.actor, order.action, order.reason, order.ticket};
+        return Key{xid, order.actor, order.action.english(), order.reason.english(), order.ticket};
     };
     std::vector<const view::GivenOrder*> orders;
     std::map<Key, std::int64_t> known;
@@ -231,32 +258,33 @@ std::vector<Done> done_in(const std::vector<view::GivenOrder>& found, bool count
 }  // namespace
 
 Table orders_table(const client::OrderList& found, std::int64_t known_ns, const Reader& reader, bool with_payment, bool databases) {
-    Table table{"Who did what", {{"Time", Of::as_is}, {"Who", Of::as_is}, {"What"}}, {}};
-    if (with_payment) table.columns.push_back({databases ? "Transaction" : "Payment", Of::as_is});
-    table.columns.push_back({"Why", Of::reason});
-    table.columns.push_back({"Ticket", Of::as_is});
-    table.columns.push_back({"What became of it"});
+    Table table{msg("Who did what"), {{msg("Time"), Of::as_is}, {msg("Who"), Of::as_is}, {msg("What")}}, {}};
+    if (with_payment) table.columns.push_back({databases ? msg("Transaction") : msg("Payment"), Of::as_is});
+    table.columns.push_back({msg("Why"), Of::reason});
+    table.columns.push_back({msg("Ticket"), Of::as_is});
+    table.columns.push_back({msg("What became of it")});
     std::vector<Done> done = done_in(found.orders, with_payment);
     const bool more = found.more || done.size() > orders_shown;
     if (done.size() > orders_shown) done.erase(done.begin(), done.end() - orders_shown);
     for (const Done& one : done) {
         const view::GivenOrder& order = *one.order;
         const bool many = one.payments > 1;
-        table.rows.push_back({time_beside(order.hlc, known_ns, reader.zone), order.actor,
-                              !many       ? order.action
-                              : databases ? order.action + ", for " + std::to_string(one.payments) + " transactions"
-                                          : order.action + ", for " + std::to_string(one.payments) + " payments"});
+        auto& row = table.rows.emplace_back();
+        row = {verbatim(time_beside(order.hlc, known_ns, reader.zone)), verbatim(order.actor),
+               !many       ? order.action
+               : databases ? msg("%1, for %2 transactions", order.action, one.payments)
+                           : msg("%1, for %2 payments", order.action, one.payments)};
         if (with_payment)
-            table.rows.back().push_back(many                     ? ""
-                                        : !order.payment.empty() ? order.payment
-                                        : order.xid.empty()      ? account_text(order.account, reader)
-                                                                 : order.xid.short_text());
-        for (const std::string& text : {order.reason, order.ticket, result_of(one)}) table.rows.back().push_back(text);
+            row.push_back(verbatim(many                     ? ""
+                                   : !order.payment.empty() ? order.payment
+                                   : order.xid.empty()      ? account_text(order.account, reader)
+                                                            : order.xid.short_text()));
+        row.insert(row.end(), {order.reason, verbatim(order.ticket), result_of(one)});
     }
-    if (more) table.remarks.push_back("The last " + std::to_string(done.size()) + " only: the audit has all.");
-    if (found.more) table.remarks.push_back("Only the newest " + count_text(found.orders.size()) + " operator actions are counted.");
+    if (more) table.remarks.push_back(msg("The last %1 only: the audit has all.", done.size()));
+    if (found.more) table.remarks.push_back(msg("Only the newest %1 operator actions are counted.", count_text(found.orders.size())));
     if (!found.missing.empty()) table.remarks.push_back(found.missing);
-    if (table.rows.empty() && table.remarks.empty()) table.remarks.emplace_back("Nobody has ordered or noted anything.");
+    if (table.rows.empty() && table.remarks.empty()) table.remarks.push_back(msg("Nobody has ordered or noted anything."));
     return table;
 }
 

@@ -13,6 +13,8 @@
 
 namespace indoubt::report {
 
+using base::verbatim;
+
 // Of whoever asks for a report.
 struct Reader {
     std::int64_t now_hlc = 0;  // what time it is in the cluster
@@ -33,11 +35,14 @@ std::string count_text(std::uint64_t count);         // "5,569"
 std::string amounts_text(const events::Sums& sums);  // "119.40 EUR + 100 JPY"
 std::string joined(const std::vector<std::string>& parts, const std::string& between);
 std::string account_text(std::string_view account, const Reader& reader);
-std::string party_text(const events::Party& party, const Reader& reader);           // "Mara Lindholm, DE37 .. 1108, HAFBDEH0XXX"
-std::string party_name(const events::Party& party, const Reader& reader);           // "Mara Lindholm"
-Text state_text(const view::Transaction& transaction);                              // "in doubt", "committed, damage of 120.00 EUR"
-void add_reader(Report& report, const std::string& cluster, const Reader& reader);  // of what, when and for whom it was made
-Text name_in(const view::View& view, base::NodeId node);                            // "B (Banque du Lac)"
+std::string party_text(const events::Party& party, const Reader& reader);  // "Mara Lindholm, DE37 .. 1108, HAFBDEH0XXX"
+std::string party_name(const events::Party& party, const Reader& reader);  // "Mara Lindholm"
+Text state_text(const view::Transaction& transaction);                     // "in doubt", "committed, damage of 120.00 EUR"
+// Of which cluster, when and for whom it was made.
+void add_reader(Report& report, const view::View& view, const Reader& reader, bool has_accounts = true);
+void add_sentences(std::vector<Fact>& facts, Text name, const std::vector<Text>& sentences);  // the name stands beside the first
+Report report_of(const Text& title, Span span, const Reader& reader);                         // with its subject, begin and end
+Text name_in(const view::View& view, base::NodeId node);                                      // "B (Banque du Lac)"
 // A sentence for each node that did not answer.
 std::vector<Text> not_reached(const client::Coverages& coverage, view::Zone zone);
 
@@ -50,6 +55,9 @@ struct Step {
 };
 // Crashes, suspensions, returns and faults of that time, out of all that the history has (client::HistorySpan::marks).
 std::vector<Step> steps_of_nodes(const std::vector<events::Event>& marks, Span span);
+// Appends those that happened while the transaction was open.
+void add_steps_of_nodes(std::vector<Step>& steps, const std::vector<events::Event>& marks, const view::Transaction& t,
+                        const Reader& reader);
 // In their order. `known_ns`: time_beside, here and below.
 Table steps_table(std::vector<Step> steps, const view::View& view, std::int64_t known_ns, const Reader& reader);
 
