@@ -20,15 +20,9 @@ void CommandRegistry::add(QObject* owner, Command command) {
     if (!known)
         connect(owner, &QObject::destroyed, this, [this](QObject* gone) {
             std::erase_if(m_entries, [gone](const Entry& e) { return e.owner == gone; });
-            emit changed();
         });
     std::erase_if(m_entries, [&command](const Entry& e) { return e.command.id == command.id; });
     m_entries.push_back({owner, std::move(command)});
-    emit changed();
-}
-
-void CommandRegistry::remove(const QString& id) {
-    if (std::erase_if(m_entries, [&id](const Entry& e) { return e.command.id == id; })) emit changed();
 }
 
 QList<Command> CommandRegistry::list() const {

@@ -26,13 +26,9 @@ class CommandRegistry : public QObject {
   public:
     using QObject::QObject;
     void add(QObject* owner, Command command);
-    void remove(const QString& id);
     QList<Command> list() const;
     std::optional<Command> find(const QString& id) const;
     bool run(const QString& id);            // false: unknown or not possible now
-
-  signals:
-    void changed();
 
   private:
     struct Entry {

@@ -55,17 +55,11 @@ void Executor::endOrders(std::size_t payments) {
 }
 
 void Executor::begin(const QString& what) {
-    if (what.isEmpty()) return;  // housekeeping of a pane: nobody waits for it
-    ++m_running;
-    emit started(what);
-    emit runningChanged(m_running);
+    if (!what.isEmpty()) emit started(what);  // a pane's own housekeeping has no name
 }
 
 void Executor::finish(const QString& what) {
-    if (what.isEmpty()) return;
-    --m_running;
-    emit finished(what);
-    emit runningChanged(m_running);
+    if (!what.isEmpty()) emit finished(what);
 }
 
 void Executor::deliver(QObject* context, const QString& what, std::function<void()> call) {

@@ -29,7 +29,6 @@ class Executor : public QObject {
     // Null: no cluster; every call answers UNAVAILABLE at once, also those under way. The client that goes takes no more calls.
     void setClient(std::shared_ptr<client::OperatorClient> client);
     bool hasClient() const { return m_client != nullptr; }
-    int running() const { return m_running; }
     // Payments that still get their order, one after another: who closes the window, or builds it anew, leaves them without.
     std::size_t ordersToGo() const { return m_ordersToGo; }
     void addOrders(std::size_t payments);
@@ -40,19 +39,8 @@ class Executor : public QObject {
     template <class Call, class Done>
     void run(QObject* context, const QString& what, Call call, Done done) {
         using Answer = std::invoke_result_t<Call, client::OperatorClient&>;
-        auto client = m_client;
-        if (!client) {
-            deliver(context, what, [done] { done(Answer(base::unavailable("no cluster is connected"))); });
-            return;
-        }
-        begin(what);
-        m_pool.start([this, what, client, call, done, guard = QPointer<QObject>(context)] {
-            auto answer = std::make_shared<Answer>(call(*client));
-            QMetaObject::invokeMethod(this, [this, what, guard, done, answer] {
-                finish(what);
-                if (guard) done(*answer);
-            }, Qt::QueuedConnection);
-        });
+        if (m_client) return background(context, what, [client = m_client, call] { return call(*client); }, std::move(done));
+        deliver(context, what, [done] { done(Answer(base::unavailable(msg("no cluster is connected")))); });
     }
     // Any other slow work (reading a file, counting; empty `what`: not announced): `work()` on a worker, `done(result)` on the GUI thread.
     template <class Work, class Done>
@@ -92,7 +80,6 @@ class Executor : public QObject {
   signals:
     void started(const QString& what);
     void finished(const QString& what);
-    void runningChanged(int calls);
     void ordersChanged();   // ordersToGo()
     void ordersUnwanted();  // to whoever gives them: no other is to begin
 
@@ -105,7 +92,6 @@ class Executor : public QObject {
     std::shared_ptr<client::OperatorClient> m_client;
     QThreadPool m_pool, m_scans;
     std::vector<std::stop_source> m_underWay;  // scans that were not asked to stop; some are over
-    int m_running = 0;
     std::size_t m_ordersToGo = 0;
 };
 

@@ -61,19 +61,16 @@ void Selection::remember() {
     m_history.push_back(m_xid);
     if (m_history.size() > history_max) m_history.erase(m_history.begin());
     m_at = m_history.size() - 1;
-    emit historyChanged();
 }
 
 void Selection::back() {
     if (!canGoBack()) return;
     show(m_history[--m_at]);
-    emit historyChanged();
 }
 
 void Selection::forward() {
     if (!canGoForward()) return;
     show(m_history[++m_at]);
-    emit historyChanged();
 }
 
 }  // namespace indoubt::console::feed

@@ -35,7 +35,6 @@ class Selection : public QObject {
     void nodeChanged();
     void eventChanged();
     void accountChanged();
-    void historyChanged();
 
   private:
     void remember();

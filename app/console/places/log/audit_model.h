@@ -22,7 +22,6 @@ class AuditModel : public widgets::ColumnsModel<widgets::TextColumn<view::GivenO
     const AuditList& list() const { return *m_list; }
     const QString& problem() const { return m_problem; }  // why the last question had no answer; empty: it had one
     bool asked() const { return m_asked; }                // it had, or had none
-    bool asking() const { return m_asking; }
     const view::GivenOrder* orderAt(int row) const;
     bool isHead(int row) const;  // of what one press ordered for many payments
     bool isOpen(int row) const;  // their orders stand below it

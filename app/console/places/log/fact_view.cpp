@@ -45,7 +45,6 @@ FactView::FactView(QWidget* parent) : QTreeView(parent), m_model(new FactModel(t
     header()->setStretchLastSection(true);
     header()->resizeSection(0, valueX);
     setAccessibleName(tr("Detail of the event"));
-    m_emptyText = tr("Choose an event: who, when, what it carried, what caused it and what it led to.");
     connect(this, &QTreeView::doubleClicked, this, &FactView::jump);
     connect(this, &QTreeView::collapsed, this, [this](const QModelIndex& i) {
         if (const Fact* fact = m_model->factAt(i); fact && !m_quiet) m_closed.insert(fact->name);
@@ -143,11 +142,12 @@ void FactView::drawRow(QPainter* painter, const QStyleOptionViewItem& option, co
 
 void FactView::paintEvent(QPaintEvent* event) {
     QTreeView::paintEvent(event);
-    if (m_model->rowCount() > 0 || m_emptyText.isEmpty()) return;
+    if (m_model->rowCount() > 0) return;
     QPainter painter(viewport());
     painter.setFont(theme::font(theme::TextRole::Small));
     painter.setPen(theme::tokensOf(this).muted);
-    painter.drawText(viewport()->rect().adjusted(12, 12, -12, -12), Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap, m_emptyText);
+    painter.drawText(viewport()->rect().adjusted(12, 12, -12, -12), Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap,
+                     tr("Choose an event: who, when, what it carried, what caused it and what it led to."));
 }
 
 void FactView::jump(const QModelIndex& index) {

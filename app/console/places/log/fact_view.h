@@ -12,7 +12,6 @@ class FactView : public QTreeView {
     Q_OBJECT
   public:
     explicit FactView(QWidget* parent = nullptr);
-    void setEmptyText(const QString& text) { m_emptyText = text; }
     void setFacts(const QList<Fact>& facts);  // keeps which headings are folded and, where possible, the chosen field
     void choosePath(const QString& path);     // without pathChosen
     FactModel* facts() const { return m_model; }
@@ -36,7 +35,7 @@ class FactView : public QTreeView {
     void jump(const QModelIndex& index);
     FactModel* m_model;
     QSet<QString> m_closed;
-    QString m_path, m_emptyText;
+    QString m_path;
     bool m_quiet = false;
 };
 

@@ -92,19 +92,19 @@ void paintSpans(QPainter& p, const DiagramFrame& f, const Tokens& t) {
                 theme::drawSyncSpan(p, t, box.left(), box.right(), y);
                 break;
             case SceneSpan::Kind::InDoubt:
-                theme::drawInDoubtBand(p, t, box.left(), box.right(), y, {});
+                theme::drawInDoubtBand(p, t, box.left(), box.right(), y);
                 break;
             case SceneSpan::Kind::Blocked:
-                theme::drawBlockedBand(p, t, box.left(), box.right(), y, {});
+                theme::drawBlockedBand(p, t, box.left(), box.right(), y);
                 break;
             case SceneSpan::Kind::Heuristic:
-                theme::drawHeuristicBar(p, t, box.left(), std::max(box.right(), box.left() + 18), y, {});
+                theme::drawHeuristicBar(p, t, box.left(), std::max(box.right(), box.left() + 18), y);
                 break;
             case SceneSpan::Kind::Damage:
-                theme::drawDamageBar(p, t, box.left(), std::max(box.right(), box.left() + 44), y, {});
+                theme::drawDamageBar(p, t, box.left(), std::max(box.right(), box.left() + 44), y);
                 break;
             case SceneSpan::Kind::Lock:
-                theme::drawLockRail(p, t, box.left(), box.right(), y, {}, span.to >= 0);
+                theme::drawLockRail(p, t, box.left(), box.right(), y, span.to >= 0);
                 break;
             case SceneSpan::Kind::Waiting:
                 paintWaiting(p, box, t);
@@ -145,14 +145,12 @@ void paintMessages(QPainter& p, const DiagramFrame& f, const Tokens& t) {
     }
     for (const PlacedMessage& placed : f.layout.messages) {
         const SceneMessage& m = f.scene.messages[static_cast<std::size_t>(placed.index)];
-        theme::MessageLook look;
-        look.repeat = m.repeat;
-        if (!m.lost) theme::drawMessage(p, t, m.kind, placed.from, placed.to, look);
+        if (!m.lost) theme::drawMessage(p, t, m.kind, placed.from, placed.to, m.repeat);
     }
     // Lost ones above the rest: they are short, and what one looks for.
     for (const PlacedMessage& placed : f.layout.messages) {
         const SceneMessage& m = f.scene.messages[static_cast<std::size_t>(placed.index)];
-        if (m.lost) theme::drawLostMessage(p, t, m.kind, placed.from, placed.to, placed.gapEndY, {});
+        if (m.lost) theme::drawLostMessage(p, t, m.kind, placed.from, placed.to, placed.gapEndY);
     }
     for (const PlacedMessage& placed : f.layout.messages) {
         const SceneMessage& m = f.scene.messages[static_cast<std::size_t>(placed.index)];
@@ -210,7 +208,7 @@ void paintMarks(QPainter& p, const DiagramFrame& f, const Tokens& t) {
                 theme::drawRestart(p, t, {x, y});
                 break;
             case SceneMark::Kind::End:
-                theme::drawEndTick(p, t, x, y, {});
+                theme::drawEndTick(p, t, x, y);
                 break;
             case SceneMark::Kind::Order:
                 p.fillRect(QRectF(x - 7, y - 7, 14, 14), t.surface);
@@ -344,7 +342,7 @@ void paintPlot(QPainter& p, const DiagramFrame& f, const Tokens& t, const Story&
         for (const Fold& fold : f.projection.axis->folds()) {
             if (fold.ahead) continue;
             const double x = f.projection.at(fold.middle);
-            if (f.projection.sees(x - 8, x + 8)) theme::drawFold(p, t, x, f.geometry.compact ? 46 : 48, f.geometry.size.height() - 2, {});
+            if (f.projection.sees(x - 8, x + 8)) theme::drawFold(p, t, x, f.geometry.compact ? 46 : 48, f.geometry.size.height() - 2);
         }
     paintMessages(p, f, t);
     paintMarks(p, f, t);

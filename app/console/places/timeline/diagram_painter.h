@@ -14,7 +14,6 @@ struct DiagramFrame {
     const Projection& projection;
     const Geometry& geometry;
     const Layout& layout;
-    qint64 nowNs = 0;
 };
 
 void paintPlot(QPainter& painter, const DiagramFrame& frame, const theme::Tokens& tokens, const Story& story = {});

@@ -23,7 +23,6 @@ class EventsModel : public widgets::ColumnsModel<widgets::TextColumn<int>> {  //
     void setShort(bool brief);
     // The longest there is to read in a column of numbers (Number, Since, CausedBy).
     QString widest(Column column) const;
-    const view::TimelineModel& diagram() const { return *m_model; }
     // Every column named, the time of each event whole, and how far it is from the first one as a number of microseconds.
     QString asCsv() const;
 

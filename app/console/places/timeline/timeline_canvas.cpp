@@ -161,7 +161,7 @@ DiagramFrame TimelineCanvas::frameNow() {
         m_layout = layOut(*m_scene, m_projection, m_geometry, m_nowNs);
         m_layoutValid = true;
     }
-    return {*m_scene, m_projection, m_geometry, m_layout, m_nowNs};
+    return {*m_scene, m_projection, m_geometry, m_layout};
 }
 
 void TimelineCanvas::invalidate() {
@@ -306,7 +306,7 @@ void TimelineCanvas::paintWhole(QPainter& painter, const QSize& size, const them
     p.visibleFrom = g.head;
     p.visibleTo = size.width();
     const Layout layout = layOut(*m_scene, p, g, m_nowNs);
-    const DiagramFrame frame{*m_scene, p, g, layout, m_nowNs};
+    const DiagramFrame frame{*m_scene, p, g, layout};
     paintPlot(painter, frame, tokens, m_story);
     paintLaneHeads(painter, frame, tokens, m_axisKind == AxisKind::Clock);
 }

@@ -9,7 +9,6 @@
 #include "ui/widgets/fwd.h"
 #include "ui/widgets/seldom.h"
 
-class QLabel;
 class QPushButton;
 class QHBoxLayout;
 

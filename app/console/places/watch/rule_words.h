@@ -6,7 +6,6 @@
 #include "alerts/rules/rule.h"
 #include "feed/stream/place.h"
 
-class QWidget;
 
 namespace indoubt::console::watch {
 

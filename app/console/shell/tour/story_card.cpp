@@ -81,7 +81,7 @@ class Mark : public QWidget {
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
         const auto& tokens = theme::tokensOf(this);
-        if (m_kind == Kind::Band) theme::drawInDoubtBand(painter, tokens, 0, 26, 12, {});
+        if (m_kind == Kind::Band) theme::drawInDoubtBand(painter, tokens, 0, 26, 12);
         else theme::drawForcedWrite(painter, tokens, 8, 12, m_kind == Kind::Solid);
     }
 

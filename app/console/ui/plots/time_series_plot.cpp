@@ -46,7 +46,6 @@ struct Series {
     SeriesStyle style;
     QVector<double> times, values;
     QCPGraph* graph = nullptr;
-    QCPItemText* label = nullptr;
 };
 
 }  // namespace
@@ -114,8 +113,14 @@ struct TimeSeriesPlot::Impl {
             part = (value - low) / (high - low);
         return box.bottom() - std::clamp(part, 0.0, 1.0) * box.height();
     }
-    QCPItemLine* line(const QColor& colour, Qt::PenStyle style, double width) {
+    static void place(QCPItemPosition* position, QPointF pixel) {
+        position->setType(QCPItemPosition::ptAbsolute);
+        position->setCoords(pixel);
+    }
+    QCPItemLine* line(QPointF start, QPointF end, const QColor& colour, Qt::PenStyle style, double width) {
         auto* made = new QCPItemLine(plot);
+        place(made->start, start);
+        place(made->end, end);
         QPen pen(colour, width, style, Qt::FlatCap);
         if (style == Qt::DotLine) pen.setDashPattern({1.4, 1.4});
         made->setPen(pen);
@@ -232,14 +237,10 @@ void TimeSeriesPlot::Impl::placeItems() {
     const QRectF box = axisBox();
     const auto xOf = [&](double ms) { return std::round(box.left() + std::clamp((ms - from) / (to - from), 0.0, 1.0) * box.width()); };
     if (std::isfinite(threshold)) {
-        QCPItemLine* limit = line(t.text, Qt::DashLine, 1);
+        QCPItemLine* limit = line({box.left(), pixelOf(threshold)}, {box.right(), pixelOf(threshold)}, t.text, Qt::DashLine, 1);
         QPen pen = limit->pen();
         pen.setDashPattern({4, 3});
         limit->setPen(pen);
-        limit->start->setType(QCPItemPosition::ptAbsolute);
-        limit->end->setType(QCPItemPosition::ptAbsolute);
-        limit->start->setCoords(box.left(), pixelOf(threshold));
-        limit->end->setCoords(box.right(), pixelOf(threshold));
     }
     const auto gap = [&](double begin, double end, const QString& text) {
         if (text.isEmpty() || end <= begin) return;
@@ -247,10 +248,8 @@ void TimeSeriesPlot::Impl::placeItems() {
         shade->setPen(QPen(Qt::NoPen));
         shade->setBrush(QBrush(t.panel));
         shade->setClipToAxisRect(false);
-        shade->topLeft->setType(QCPItemPosition::ptAbsolute);
-        shade->bottomRight->setType(QCPItemPosition::ptAbsolute);
-        shade->topLeft->setCoords(begin, box.top());
-        shade->bottomRight->setCoords(end, box.bottom());
+        place(shade->topLeft, {begin, box.top()});
+        place(shade->bottomRight, {end, box.bottom()});
         shade->setLayer(QStringLiteral("background"));
         items << shade;
         if (end - begin <= 16) return;
@@ -265,24 +264,11 @@ void TimeSeriesPlot::Impl::placeItems() {
         if (marker.atMs < from || marker.atMs > to) continue;
         const double x = xOf(marker.atMs);
         const bool crash = marker.kind == MarkerKind::Crash;
-        QCPItemLine* upright = line(crash ? t.blocked : t.muted,
-                                    crash                                ? Qt::SolidLine
-                                    : marker.kind == MarkerKind::Restart ? Qt::DotLine
-                                                                         : Qt::DashLine,
-                                    1.5);
-        upright->start->setType(QCPItemPosition::ptAbsolute);
-        upright->end->setType(QCPItemPosition::ptAbsolute);
-        upright->start->setCoords(x, box.bottom());
-        upright->end->setCoords(x, box.top());
+        const Qt::PenStyle style = crash ? Qt::SolidLine : marker.kind == MarkerKind::Restart ? Qt::DotLine : Qt::DashLine;
+        line({x, box.bottom()}, {x, box.top()}, crash ? t.blocked : t.muted, style, 1.5);
         if (!crash) continue;
-        for (const double side : {-1.0, 1.0}) {
-            QCPItemLine* arm = line(t.blocked, Qt::SolidLine, 2);
-            arm->setAntialiased(true);
-            arm->start->setType(QCPItemPosition::ptAbsolute);
-            arm->end->setType(QCPItemPosition::ptAbsolute);
-            arm->start->setCoords(x - 4, box.top() - 4 * side);
-            arm->end->setCoords(x + 4, box.top() + 4 * side);
-        }
+        for (const double rise : {-4.0, 4.0})
+            line({x - 4, box.top() - rise}, {x + 4, box.top() + rise}, t.blocked, Qt::SolidLine, 2)->setAntialiased(true);
     }
     if (const auto [at, value] = highest(); value > high) {
         const bool left = xOf(at) < box.center().x();

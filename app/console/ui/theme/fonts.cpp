@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/theme/fonts.h"
 
-#include <QCoreApplication>
 #include <QFontDatabase>
 #include <QGlyphRun>
 #include <QHash>
@@ -22,7 +21,6 @@ namespace {
 
 struct Families {
     QStringList sans, mono;  // each with the one that stands in for characters it lacks
-    QStringList notes;
 };
 
 // Asked once: the set of installed fonts does not change while the program runs.
@@ -30,16 +28,13 @@ const Families& families() {
     static const Families found = [] {
         Families f;
         const QStringList have = QFontDatabase::families();
-        const auto pick = [&](const QStringList& wanted, QFontDatabase::SystemFont other, const char* package) {
+        const auto pick = [&](const QStringList& wanted, QFontDatabase::SystemFont other) {
             for (const QString& name : wanted)
                 if (have.contains(name)) return name;
-            const QString instead = QFontDatabase::systemFont(other).family();
-            f.notes << QCoreApplication::translate("theme", "%1 is not installed (package %2); %3 stands in")
-                           .arg(wanted.first(), QString::fromLatin1(package), instead);
-            return instead;
+            return QFontDatabase::systemFont(other).family();
         };
-        f.sans << pick({QStringLiteral("Inter"), QStringLiteral("Inter Variable")}, QFontDatabase::GeneralFont, "fonts-inter");
-        f.mono << pick({QStringLiteral("JetBrains Mono NL"), QStringLiteral("JetBrains Mono")}, QFontDatabase::FixedFont, "fonts-jetbrains-mono");
+        f.sans << pick({QStringLiteral("Inter"), QStringLiteral("Inter Variable")}, QFontDatabase::GeneralFont);
+        f.mono << pick({QStringLiteral("JetBrains Mono NL"), QStringLiteral("JetBrains Mono")}, QFontDatabase::FixedFont);
         // Neither has Chinese. Left to the system, the stand-in may change from one character to the next, and be a Japanese one.
         for (const char* name : {"Noto Sans CJK SC", "Source Han Sans SC", "WenQuanYi Micro Hei"}) {
             if (!have.contains(QLatin1String(name))) continue;
@@ -87,16 +82,10 @@ RoleType typeOf(TextRole role) {
             return {18, QFont::DemiBold};
         case TextRole::Counter:
             return {20, QFont::DemiBold};
-        case TextRole::Room:
-            return {18, QFont::Normal};
-        case TextRole::RoomStrong:
-            return {18, QFont::DemiBold};
         case TextRole::Mono:
             return {12, QFont::Normal, true};
         case TextRole::MonoStrong:
             return {12, QFont::DemiBold, true};
-        case TextRole::MonoSmall:
-            return {11, QFont::Normal, true};
     }
     return {13, QFont::Normal};
 }
@@ -223,8 +212,6 @@ QFont font(TextRole role) {
     if (type.spacing > 0) f.setLetterSpacing(QFont::AbsoluteSpacing, type.spacing);
     return copyable_texts > 0 ? copyable(f) : f;
 }
-
-QStringList fontNotes() { return families().notes; }
 
 qreal tabularWidth(const QFont& font, const QString& text) { return widthOf(cellsOf(font), text); }
 

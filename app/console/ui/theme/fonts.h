@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Type: Inter and JetBrains Mono by role. Without the Debian packages fonts-inter and fonts-jetbrains-mono the system's
-// sans and fixed fonts stand in at the same sizes, and `fontNotes()` says so for the About dialog.
+// sans and fixed fonts stand in at the same sizes.
 // Qt 6.4 cannot ask a font for tabular figures: `drawTabular` paints each digit in a cell as wide as "0".
 #pragma once
 #include <QFont>
@@ -27,11 +27,8 @@ enum class TextRole {
     Parties,     // 15 regular: who pays whom
     Title,       // 18 semibold
     Counter,     // 20 semibold
-    Room,        // 18 regular: presentation
-    RoomStrong,
     Mono,        // 12 mono: xid, filter, time, bytes
     MonoStrong,
-    MonoSmall    // 11 mono: key hints
 };
 
 QFont font(TextRole role);
@@ -46,8 +43,6 @@ class CopyableText {
     ~CopyableText();
     Q_DISABLE_COPY_MOVE(CopyableText)
 };
-
-QStringList fontNotes();  // empty when both families are there
 
 // Width of `text` when every digit takes a "0" cell.
 qreal tabularWidth(const QFontMetricsF& metrics, const QString& text);

@@ -41,8 +41,6 @@ QString glyphWord(Glyph glyph) {
             return word(QT_TRANSLATE_NOOP("Glyph", "no vote yet"));
         case Glyph::VoteNotEnrolled:
             return word(QT_TRANSLATE_NOOP("Glyph", "not enrolled"));
-        case Glyph::RaftVote:
-            return word(QT_TRANSLATE_NOOP("Glyph", "Raft vote"));
         case Glyph::Durable:
             return word(QT_TRANSLATE_NOOP("Glyph", "durable"));
         case Glyph::Syncing:

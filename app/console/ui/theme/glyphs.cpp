@@ -65,7 +65,6 @@ struct Shapes {
     QPainterPath ring = circle(5.5);
     QPainterPath leftRing = pathFrom("M8 2.5A5.5 5.5 0 0 0 8 13.5");
     QPainterPath halfDisc = pathFrom("M8 1A7 7 0 0 0 8 15Z");
-    QPainterPath hexagon = regular(6, 7.1, M_PI / 2);
     QPainterPath lock = pathFrom("M3.5 7.5H12.5V14H3.5ZM5.5 7.5V4.7a2.5 2.5 0 0 1 5 0V7.5");
     QPainterPath letterR = pathFrom("M6 12V4.6H8.5a1.95 1.95 0 0 1 0 3.9H6M8.2 8.5L10.6 12");
 };
@@ -200,9 +199,6 @@ void paintVote(QPainter& p, Glyph glyph, const Tokens& t) {
         case Glyph::VoteNotEnrolled:
             p.fillRect(QRectF(7.25, 7.25, 1.5, 1.5), t.muted);
             return;
-        case Glyph::RaftVote:
-            line(p, s.hexagon, t.active, 1.5);
-            return;
         default:
             return;
     }
@@ -330,7 +326,7 @@ void paintGlyph(QPainter& painter, Glyph glyph, const QRectF& box, const Tokens&
     painter.scale(box.width() / side, box.height() / side);
     if (glyph <= Glyph::Damage) {
         paintState(painter, glyph, tokens);
-    } else if (glyph <= Glyph::RaftVote) {
+    } else if (glyph <= Glyph::VoteNotEnrolled) {
         paintVote(painter, glyph, tokens);
     } else if (!paintMark(painter, glyph, tokens, text, muted)) {
         const bool strong = glyph == Glyph::Check;

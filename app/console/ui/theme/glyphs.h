@@ -9,7 +9,6 @@
 #include "ui/theme/tokens.h"
 
 class QPainter;
-class QWidget;
 
 namespace indoubt::console::theme {
 
@@ -18,7 +17,7 @@ enum class Glyph {
     // states
     Active, Preparing, InDoubt, Blocked, Committing, Committed, Aborting, Aborted, Heuristic, Damage,
     // votes
-    VoteYes, VoteNo, VoteReadOnly, VotePending, VoteNotEnrolled, RaftVote,
+    VoteYes, VoteNo, VoteReadOnly, VotePending, VoteNotEnrolled,
     // marks
     Durable, Syncing, LazyWrite, Crash, Restart, Suspended, HeldBack, Lock, Lost, Undetermined, FaultTag,
     Check, Bell, Clock, Send, Receive, Partition, Person, Dot,

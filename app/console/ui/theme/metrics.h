@@ -27,9 +27,9 @@ inline constexpr int button = 28, buttonCompact = 24, field = 28, chip = 20, pop
 inline constexpr int minimumTarget = 24;
 inline constexpr int glyph = 16, railIcon = 20, plate = 16;
 inline constexpr int amountFraction = 32;
-// A lane is 40 high, measured from its top: line, band, bar, lock rail.
-inline constexpr int lane = 40, laneLine = 18, laneBand = 16, laneBar = 22, laneRail = 38, laneRailHeight = 4;
-inline constexpr int lanePitchDesk = 54, lanePitchTimeline = 84, laneRoom = 64;
+// A lane is 40 high, and its line is measured from its top.
+inline constexpr int lane = 40, laneLine = 18;
+inline constexpr int lanePitchDesk = 54, lanePitchTimeline = 84;
 
 }  // namespace grid
 

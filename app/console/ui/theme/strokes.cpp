@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Messages: lines, heads, labels. Bands and marks on a lane are in lane_strokes.cpp.
+// Messages: lines and heads. Bands and marks on a lane are in lane_strokes.cpp.
 #include "ui/theme/strokes.h"
 
 #include <QLineF>
 #include <QPainter>
 #include <QPainterPath>
 #include <cmath>
-
-#include "ui/theme/fonts.h"
 
 namespace indoubt::console::theme {
 namespace {
@@ -23,7 +21,7 @@ struct Stroke {
     bool twin = false;
 };
 
-Stroke strokeOf(MessageKind kind, const MessageLook& look, const Tokens& t) {
+Stroke strokeOf(MessageKind kind, bool repeat, const Tokens& t) {
     Stroke s;
     switch (kind) {
         case MessageKind::Prepare:
@@ -52,7 +50,7 @@ Stroke strokeOf(MessageKind kind, const MessageLook& look, const Tokens& t) {
             s = {t.muted, 1.5, Dash::Solid, Head::Open};
             break;
     }
-    if (look.repeat) {
+    if (repeat) {
         // A repeat is dashed whatever it repeats, and thin: it is not the word itself but its echo.
         s.dash = Dash::Dashed;
         s.twin = false;
@@ -60,8 +58,6 @@ Stroke strokeOf(MessageKind kind, const MessageLook& look, const Tokens& t) {
         s.head = Head::Open;
         s.colour = t.muted;
     }
-    if (look.dimmed) s.colour.setAlphaF(s.colour.alphaF() * 0.35f);
-    s.width *= look.scale;
     return s;
 }
 
@@ -79,9 +75,9 @@ QPointF unit(QPointF from, QPointF to) {
     return l.length() < 0.01 ? QPointF(1, 0) : QPointF(l.dx() / l.length(), l.dy() / l.length());
 }
 
-void drawHead(QPainter& p, const Stroke& s, QPointF tip, QPointF d, qreal scale) {
+void drawHead(QPainter& p, const Stroke& s, QPointF tip, QPointF d) {
     const QPointF n(-d.y(), d.x());
-    const qreal length = (s.width > 2 * scale ? 7 : 6) * scale, half = (s.width > 2 * scale ? 3.6 : 3) * scale;
+    const qreal length = s.width > 2 ? 7 : 6, half = s.width > 2 ? 3.6 : 3;
     const QPointF back = tip - d * length;
     if (s.head == Head::Filled) {
         QPainterPath head;
@@ -90,37 +86,31 @@ void drawHead(QPainter& p, const Stroke& s, QPointF tip, QPointF d, qreal scale)
         p.fillPath(head, s.colour);
         return;
     }
-    p.setPen(QPen(s.colour, 1.5 * scale, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
-    p.drawPolyline(QPolygonF({back + n * half * 1.15, tip - d * scale, back - n * half * 1.15}));
-    if (s.head == Head::Barred) p.drawLine(tip + n * 5 * scale, tip - n * 5 * scale);
+    p.setPen(QPen(s.colour, 1.5, Qt::SolidLine, Qt::FlatCap, Qt::MiterJoin));
+    p.drawPolyline(QPolygonF({back + n * half * 1.15, tip - d, back - n * half * 1.15}));
+    if (s.head == Head::Barred) p.drawLine(tip + n * 5, tip - n * 5);
 }
 
 }  // namespace
 
-void drawMessage(QPainter& painter, const Tokens& t, MessageKind kind, QPointF from, QPointF to, const MessageLook& look) {
-    const Stroke s = strokeOf(kind, look, t);
+void drawMessage(QPainter& painter, const Tokens& t, MessageKind kind, QPointF from, QPointF to, bool repeat) {
+    const Stroke s = strokeOf(kind, repeat, t);
     const QPointF d = unit(from, to), n(-d.y(), d.x());
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setBrush(Qt::NoBrush);
-    const qreal back = (s.head == Head::Filled ? 5 : 1.5) * look.scale;
+    const qreal back = s.head == Head::Filled ? 5 : 1.5;
     const QPointF end = QLineF(from, to).length() > back ? to - d * back : to;
-    if (look.halo) {
-        painter.setPen(QPen(t.surface, s.width + 3 * look.scale, Qt::SolidLine, Qt::FlatCap));
-        painter.drawLine(from, end);
-    }
+    painter.setPen(QPen(t.surface, s.width + 3, Qt::SolidLine, Qt::FlatCap));
+    painter.drawLine(from, end);
     if (s.twin) {
-        painter.setPen(QPen(s.colour, 1.1 * look.scale, Qt::SolidLine, Qt::FlatCap));
-        for (const qreal side : {-1.7, 1.7}) painter.drawLine(from + n * side * look.scale, end + n * side * look.scale);
+        painter.setPen(QPen(s.colour, 1.1, Qt::SolidLine, Qt::FlatCap));
+        for (const qreal side : {-1.7, 1.7}) painter.drawLine(from + n * side, end + n * side);
     } else {
         painter.setPen(penOf(s.colour, s.width, s.dash));
         painter.drawLine(from, end);
     }
-    drawHead(painter, s, to, d, look.scale);
-    if (look.selected) {
-        painter.setPen(QPen(t.accent, 2));
-        painter.drawEllipse((from + to) / 2, 11 * look.scale, 11 * look.scale);
-    }
+    drawHead(painter, s, to, d);
     painter.restore();
 }
 
@@ -131,44 +121,21 @@ QPointF lostEnd(QPointF from, QPointF to, qreal firstGapEndY) {
     return from + (to - from) * part;
 }
 
-void drawLostMessage(QPainter& painter, const Tokens& t, MessageKind kind, QPointF from, QPointF to, qreal firstGapEndY,
-                     const MessageLook& look) {
-    Stroke s = strokeOf(kind, look, t);
+void drawLostMessage(QPainter& painter, const Tokens& t, MessageKind kind, QPointF from, QPointF to, qreal firstGapEndY) {
+    Stroke s = strokeOf(kind, false, t);
     s.colour = t.blocked;
-    s.width = (kind == MessageKind::Commit || kind == MessageKind::Abort ? 2.5 : 2) * look.scale;
-    if (look.dimmed) s.colour.setAlphaF(0.35f);
+    s.width = kind == MessageKind::Commit || kind == MessageKind::Abort ? 2.5 : 2;
     const QPointF end = lostEnd(from, to, firstGapEndY), d = unit(from, to), n(-d.y(), d.x());
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setBrush(Qt::NoBrush);
-    if (look.halo) {
-        painter.setPen(QPen(t.surface, s.width + 3 * look.scale, Qt::SolidLine, Qt::FlatCap));
-        painter.drawLine(from, end);
-    }
+    painter.setPen(QPen(t.surface, s.width + 3, Qt::SolidLine, Qt::FlatCap));
+    painter.drawLine(from, end);
     painter.setPen(penOf(s.colour, s.width, s.dash));
     painter.drawLine(from, end);
-    painter.setPen(QPen(s.colour, 2 * look.scale, Qt::SolidLine, Qt::FlatCap));
-    painter.drawLine(end + n * 6.5 * look.scale, end - n * 6.5 * look.scale);
-    if (look.selected) {
-        painter.setPen(QPen(t.accent, 2));
-        painter.drawEllipse(end, 12 * look.scale, 12 * look.scale);
-    }
+    painter.setPen(QPen(s.colour, 2, Qt::SolidLine, Qt::FlatCap));
+    painter.drawLine(end + n * 6.5, end - n * 6.5);
     painter.restore();
-}
-
-QRectF drawMessageLabel(QPainter& painter, const Tokens& t, QPointF centre, const QString& text, qreal scale) {
-    QFont f = font(TextRole::Axis);
-    f.setPixelSize(static_cast<int>(std::lround(11 * (scale > 1.2 ? 1.65 : scale))));
-    const QFontMetricsF metrics(f);
-    const qreal w = tabularWidth(metrics, text) + 4, h = metrics.height();
-    const QRectF box(centre.x() - w / 2, centre.y() - h / 2, w, h);
-    painter.save();
-    painter.fillRect(box, t.surface);
-    painter.setFont(f);
-    painter.setPen(t.muted);
-    drawTabular(painter, box, Qt::AlignCenter, text);
-    painter.restore();
-    return box;
 }
 
 }  // namespace indoubt::console::theme

@@ -29,9 +29,7 @@ class Theme : public QObject {
     ThemeChoice choice() const { return m_choice; }
     void setChoice(ThemeChoice choice);  // takes effect at once, everywhere
     const Tokens& tokens() const { return *m_tokens; }
-    bool isDark() const { return m_tokens->dark; }
     // Reduced motion: no transition at all. Read from INDOUBT_REDUCED_MOTION and settable.
-    bool reducedMotion() const { return m_reducedMotion; }
     void setReducedMotion(bool reduced) { m_reducedMotion = reduced; }
     int transitionMs() const { return m_reducedMotion ? 0 : 120; }
 

@@ -5,13 +5,11 @@
 
 #include "ui/theme/glyphs.h"
 
-class QHBoxLayout;
 class QPushButton;
 class QTimer;
 
 namespace indoubt::console::widgets {
 
-class ElidedLabel;
 class TextLabel;
 
 class AlertBar : public QWidget {

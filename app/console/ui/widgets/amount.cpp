@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/amount.h"
 
-#include <QHash>
 #include <QPainter>
 #include <algorithm>
 #include <cmath>
@@ -38,14 +37,6 @@ Parts partsOf(const Amount& amount, bool sign) {
 }
 
 }  // namespace
-
-int currencyDigits(const QString& currency) {
-    static const QHash<QString, int> special = {{"BIF", 0}, {"CLP", 0}, {"DJF", 0}, {"GNF", 0}, {"ISK", 0}, {"JPY", 0}, {"KMF", 0},
-                                                {"KRW", 0}, {"PYG", 0}, {"RWF", 0}, {"UGX", 0}, {"VND", 0}, {"VUV", 0}, {"XAF", 0},
-                                                {"XOF", 0}, {"XPF", 0}, {"BHD", 3}, {"IQD", 3}, {"JOD", 3}, {"KWD", 3}, {"LYD", 3},
-                                                {"OMR", 3}, {"TND", 3}, {"CLF", 4}, {"UYW", 4}};
-    return special.value(currency, 2);
-}
 
 QString amountNumber(const Amount& amount, bool sign) {
     const Parts parts = partsOf(amount, sign);

@@ -22,7 +22,6 @@ struct Amount {
     int digits = 2;          // JPY 0, EUR 2, KWD 3
     bool operator==(const Amount&) const = default;
 };
-int currencyDigits(const QString& currency);                       // ISO 4217; 2 where unknown
 QString amountNumber(const Amount& amount, bool sign = false);     // "184,000", "120.00", "−120.00"
 QString amountText(const Amount& amount, bool sign = false);       // "120.00 EUR"
 

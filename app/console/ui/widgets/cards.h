@@ -6,8 +6,6 @@
 
 #include "ui/theme/glyphs.h"
 
-class QHBoxLayout;
-class QLabel;
 class QPushButton;
 class QVBoxLayout;
 
@@ -57,7 +55,6 @@ class CauseCard : public QWidget {
     QPushButton* addAside(theme::Glyph glyph, const QString& name);  // under the sign, where it takes no room; once
     QList<QPushButton*> actions() const;  // from the left
     void setSelected(bool selected);
-    bool isSelected() const { return m_selected; }
     void setTight(bool tight);  // leaves out what it can spare
     void fitInto(int height);   // after setText: of what does not fit the figures go first, and what to do stays
 

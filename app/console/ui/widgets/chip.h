@@ -15,7 +15,6 @@ class Chip : public QAbstractButton {
     void setGlyph(theme::Glyph glyph);
     void setPressable(bool pressable);
     void setTail(const QString& tail);  // lighter text after the words: "41 s", "after 7.2 ms"
-    QString tail() const { return m_tail; }
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
 

@@ -5,7 +5,6 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QPainter>
-#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QShortcut>
 #include <QVBoxLayout>
@@ -133,25 +132,6 @@ QLineEdit* DialogFrame::addField(const QString& label, bool required) {
     return field;
 }
 
-QPlainTextEdit* DialogFrame::addArea(const QString& label, bool required) {
-    auto* name = new TextLabel(buttonText(label), TextRole::Small, Ink::Muted);
-    name->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    auto* area = new QPlainTextEdit;
-    area->setAccessibleName(label);
-    area->setTabChangesFocus(true);
-    area->setFixedHeight(64);
-    name->setBuddy(area);
-    auto* column = new QVBoxLayout;
-    column->setSpacing(4);
-    column->addWidget(name);
-    column->addWidget(area);
-    m_body->addLayout(column);
-    if (required) m_needs.append(Need{area, QString()});
-    connect(area, &QPlainTextEdit::textChanged, this, &DialogFrame::review);
-    review();
-    return area;
-}
-
 QLineEdit* DialogFrame::addTypeToContinue(const QString& label, const QString& expected, std::function<bool(const QString&)> means) {
     QLineEdit* field = addField(label, false);
     field->setPlaceholderText(expected);
@@ -190,8 +170,7 @@ void DialogFrame::setBusy(bool busy, const QString& words) {
 }
 
 bool DialogFrame::Need::met() const {
-    const auto* line = qobject_cast<QLineEdit*>(field);
-    const QString text = (line != nullptr ? line->text() : static_cast<QPlainTextEdit*>(field)->toPlainText()).trimmed();
+    const QString text = field->text().trimmed();
     return expected.isEmpty() ? !text.isEmpty() : text == expected || (means && means(text));
 }
 

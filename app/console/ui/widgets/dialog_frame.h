@@ -12,7 +12,6 @@
 #include "ui/widgets/typed_text.h"
 
 class QLineEdit;
-class QPlainTextEdit;
 class QPushButton;
 class QHBoxLayout;
 class QVBoxLayout;
@@ -33,7 +32,6 @@ class DialogFrame : public QDialog {
     void beginRow();
     void endRow() { m_row = nullptr; }
     QLineEdit* addField(const QString& label, bool required = true);                    // reason, ticket
-    QPlainTextEdit* addArea(const QString& label, bool required = true);
     // "Type the amount to continue": `expected`, "1,200.00", or whatever else `means` the same.
     QLineEdit* addTypeToContinue(const QString& label, const QString& expected, std::function<bool(const QString&)> means = {});
     void setSafeButton(const QString& label);                                           // "Keep waiting"
@@ -57,7 +55,7 @@ class DialogFrame : public QDialog {
     void review();
     void moveOn();
     struct Need {
-        QWidget* field;
+        QLineEdit* field;
         QString expected;  // empty: anything
         std::function<bool(const QString&)> means = {};
         bool met() const;

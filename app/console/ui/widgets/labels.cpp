@@ -2,9 +2,7 @@
 #include "ui/widgets/labels.h"
 
 #include <QApplication>
-#include <QContextMenuEvent>
 #include <QHelpEvent>
-#include <QMenu>
 #include <QPainter>
 #include <QToolTip>
 #include <algorithm>
@@ -21,7 +19,7 @@ using theme::TextRole;
 
 namespace {
 
-const QColor& inkOf(Ink ink, const theme::Tokens& t) { return ink == Ink::Text ? t.text : ink == Ink::Muted ? t.muted : t.faint; }
+const QColor& inkOf(Ink ink, const theme::Tokens& t) { return ink == Ink::Text ? t.text : t.muted; }
 
 }  // namespace
 
@@ -129,27 +127,6 @@ bool ElidedLabel::event(QEvent* event) {
     return QWidget::event(event);
 }
 
-QString shortXid(const QString& xid) {
-    QString plain = xid;
-    plain.remove(QLatin1Char('-'));
-    return plain.size() <= 12 ? xid : plain.left(4) + QStringLiteral("..") + plain.right(4);
-}
-
-XidLabel::XidLabel(const QString& xid, QWidget* parent) : ElidedLabel({}, TextRole::Mono, Ink::Muted, parent) { setXid(xid); }
-
-void XidLabel::setXid(const QString& xid) {
-    m_xid = xid;
-    setText(shortXid(xid));
-    setToolTip(xid);
-    setAccessibleName(tr("xid %1").arg(xid));
-}
-
-void XidLabel::contextMenuEvent(QContextMenuEvent* event) {
-    QMenu menu(this);
-    connect(menu.addAction(tr("Copy xid")), &QAction::triggered, this, [this] { copyText(m_xid); });
-    menu.exec(event->globalPos());
-}
-
 KeyHint::KeyHint(const QString& key, QWidget* parent) : QWidget(parent), m_key(key) {
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     setAccessibleName(tr("key %1").arg(key));
@@ -199,14 +176,9 @@ Plate::Plate(const QString& id, QWidget* parent) : QWidget(parent), m_id(id) {
     setAccessibleName(tr("node %1").arg(id));
 }
 
-void Plate::setMuted(bool muted) {
-    m_muted = muted;
-    update();
-}
-
 void Plate::paintEvent(QPaintEvent*) {
     QPainter p(this);
-    theme::paintPlate(p, rect(), m_id, theme::tokensOf(this), m_muted);
+    theme::paintPlate(p, rect(), m_id, theme::tokensOf(this));
 }
 
 namespace {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Texts: elided, in a role of the type scale, monospace xid, key hint, node plate, link.
+// Texts: elided, in a role of the type scale, key hint, node plate, link.
 #pragma once
 #include <QLabel>
 #include <QPushButton>
@@ -10,7 +10,7 @@
 
 namespace indoubt::console::widgets {
 
-enum class Ink { Text, Muted, Faint };
+enum class Ink { Text, Muted };
 
 // A QLabel in a role and an ink that follows the theme. Wraps when told (`setWordWrap`). Selectable by mouse on request. Shows its text
 // to the letter; marks such as bold words come as a Markup.
@@ -59,22 +59,6 @@ class ElidedLabel : public QWidget {
     Qt::TextElideMode m_mode = Qt::ElideRight;
 };
 
-// 7f3a..91c2 for any longer hexadecimal id. Full value in the tool tip and for copying.
-QString shortXid(const QString& xid);
-class XidLabel : public ElidedLabel {
-    Q_OBJECT
-  public:
-    explicit XidLabel(const QString& xid = {}, QWidget* parent = nullptr);
-    void setXid(const QString& xid);
-    QString xid() const { return m_xid; }
-
-  protected:
-    void contextMenuEvent(QContextMenuEvent*) override;
-
-  private:
-    QString m_xid;
-};
-
 // A key in its little frame: "Ctrl K".
 class KeyHint : public QWidget {
     Q_OBJECT
@@ -112,7 +96,6 @@ class Plate : public QWidget {
     Q_OBJECT
   public:
     explicit Plate(const QString& id, QWidget* parent = nullptr);
-    void setMuted(bool muted);
     QSize sizeHint() const override { return {16, 16}; }
 
   protected:
@@ -120,7 +103,6 @@ class Plate : public QWidget {
 
   private:
     QString m_id;
-    bool m_muted = false;
 };
 
 // Buttons of the four kinds; plain QPushButtons, so the style draws them.

@@ -2,11 +2,9 @@
 #include "ui/widgets/segmented_control.h"
 
 #include <QAccessible>
-#include <QHelpEvent>
 #include <QKeyEvent>
 #include <QPainter>
 #include <QPainterPath>
-#include <QToolTip>
 #include <cmath>
 
 #include "ui/theme/fonts.h"
@@ -25,10 +23,6 @@ QFont segmentFont(bool chosen) {
 }  // namespace
 
 SegmentedControl::SegmentedControl(const QStringList& labels, QWidget* parent) : QWidget(parent), m_labels(labels) {
-    for (int i = 0; i < labels.size(); ++i) {
-        m_enabled << true;
-        m_why << QString();
-    }
     setFocusPolicy(Qt::TabFocus);
     setMouseTracking(true);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
@@ -44,14 +38,8 @@ void SegmentedControl::setLabel(int index, const QString& label) {
     update();
 }
 
-void SegmentedControl::setSegmentEnabled(int index, bool enabled, const QString& why) {
-    m_enabled[index] = enabled;
-    m_why[index] = why;
-    update();
-}
-
 void SegmentedControl::setCurrentIndex(int index) {
-    if (index < 0 || index >= count() || index == m_current || !m_enabled.value(index)) return;
+    if (index < 0 || index >= count() || index == m_current) return;
     m_current = index;
     setAccessibleDescription(tr("%1 chosen").arg(m_labels.value(index)));
     update();
@@ -98,7 +86,7 @@ void SegmentedControl::paintEvent(QPaintEvent*) {
     for (int i = 0; i < count(); ++i) {
         if (m_labels[i].isEmpty()) continue;
         const QRect box = segment(i);
-        const bool chosen = i == m_current, on = isEnabled() && m_enabled[i];
+        const bool chosen = i == m_current, on = isEnabled();
         if (chosen && isEnabled()) {
             p.fillRect(box, t.selection);
         } else if (i == m_hover && on) {
@@ -147,23 +135,10 @@ void SegmentedControl::keyPressEvent(QKeyEvent* event) {
         return;
     }
     for (int i = m_current + step; i >= 0 && i < count(); i += step)
-        if (m_enabled[i] && !m_labels[i].isEmpty()) {
+        if (!m_labels[i].isEmpty()) {
             setCurrentIndex(i);
             return;
         }
-}
-
-bool SegmentedControl::event(QEvent* event) {
-    if (event->type() == QEvent::ToolTip) {
-        auto* help = static_cast<QHelpEvent*>(event);
-        const QString why = m_why.value(at(help->pos()));
-        if (why.isEmpty())
-            QToolTip::hideText();
-        else
-            QToolTip::showText(help->globalPos(), why, this);
-        return true;
-    }
-    return QWidget::event(event);
 }
 
 }  // namespace indoubt::console::widgets

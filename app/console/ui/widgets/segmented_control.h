@@ -15,7 +15,6 @@ class SegmentedControl : public QWidget {
     int count() const { return static_cast<int>(m_labels.size()); }
     QString label(int index) const { return m_labels.value(index); }
     void setLabel(int index, const QString& label);        // "Events 20"; empty: it is not there to be chosen now
-    void setSegmentEnabled(int index, bool enabled, const QString& why = {});
     void setCurrentIndex(int index);                        // emits when it changes
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
@@ -29,14 +28,12 @@ class SegmentedControl : public QWidget {
     void mouseMoveEvent(QMouseEvent*) override;
     void leaveEvent(QEvent*) override;
     void keyPressEvent(QKeyEvent*) override;
-    bool event(QEvent*) override;
 
   private:
     int widthOf(int index) const;
     QRect segment(int index) const;
     int at(QPoint pos) const;
-    QStringList m_labels, m_why;
-    QList<bool> m_enabled;
+    QStringList m_labels;
     int m_current = 0, m_hover = -1;
 };
 

@@ -80,7 +80,7 @@ void swatches(QPainter& p, const theme::Tokens& t) {
 void signs(QPainter& p, const theme::Tokens& t) {
     const QList<QList<Glyph>> rows = {{Glyph::Active, Glyph::Preparing, Glyph::InDoubt, Glyph::Blocked, Glyph::Committing},
                                       {Glyph::Committed, Glyph::Aborting, Glyph::Aborted, Glyph::Heuristic, Glyph::Damage},
-                                      {Glyph::VoteYes, Glyph::VoteNo, Glyph::VoteReadOnly, Glyph::VotePending, Glyph::RaftVote},
+                                      {Glyph::VoteYes, Glyph::VoteNo, Glyph::VoteReadOnly, Glyph::VotePending, Glyph::VoteNotEnrolled},
                                       {Glyph::Durable, Glyph::Syncing, Glyph::LazyWrite, Glyph::Crash, Glyph::Restart},
                                       {Glyph::Suspended, Glyph::HeldBack, Glyph::Lock, Glyph::Lost, Glyph::Undetermined}};
     const int tops[] = {450, 473, 522, 545, 568};
@@ -106,9 +106,7 @@ void messages(QPainter& p, const theme::Tokens& t) {
     p.setFont(theme::font(TextRole::Small));
     for (int i = 0; i < 8; ++i) {
         const double x = 24 + 228 * (i % 3), y = 634 + 26 * (i / 3);
-        theme::MessageLook look;
-        look.repeat = all[i].repeat;
-        theme::drawMessage(p, t, all[i].kind, {x, y}, {x + 96, y}, look);
+        theme::drawMessage(p, t, all[i].kind, {x, y}, {x + 96, y}, all[i].repeat);
         p.setPen(t.text);
         p.drawText(QPointF(x + 108, y + 4), QString::fromUtf8(all[i].word));
     }
@@ -122,13 +120,13 @@ void lanes(QPainter& p, const theme::Tokens& t) {
     theme::drawLaneLine(p, t, 20, 640, y);
     theme::drawSyncSpan(p, t, 44, 90, y);
     theme::drawForcedWrite(p, t, 44, y, false);
-    theme::drawInDoubtBand(p, t, 92, 230, y, "in doubt 2.9 ms");
-    theme::drawBlockedBand(p, t, 230, 390, y, "blocked 41 s");
+    theme::drawInDoubtBand(p, t, 92, 230, y);
+    theme::drawBlockedBand(p, t, 230, 390, y);
     theme::drawForcedWrite(p, t, 90, y, true);
     theme::drawForcedWrite(p, t, 392, y, true);
-    theme::drawLockRail(p, t, 90, 392, y, "120.00 EUR", true);
-    theme::drawHeuristicBar(p, t, 424, 520, y, "heuristic");
-    theme::drawDamageBar(p, t, 535, 633, y, "120.00");
+    theme::drawLockRail(p, t, 90, 392, y, true);
+    theme::drawHeuristicBar(p, t, 424, 520, y);
+    theme::drawDamageBar(p, t, 535, 633, y);
     const double z = 788;
     theme::drawLaneLine(p, t, 20, 133, z);
     theme::drawCrash(p, t, {140, z});
@@ -137,7 +135,7 @@ void lanes(QPainter& p, const theme::Tokens& t) {
     theme::drawLaneLine(p, t, 288, 350, z);
     theme::drawSuspended(p, t, 370, 447, z);
     theme::drawPartition(p, t, {472, z - 7, 96, 14});
-    theme::drawFold(p, t, 639, z - 16, z + 16, {});
+    theme::drawFold(p, t, 639, z - 16, z + 16);
     p.setFont(theme::font(TextRole::SmallStrong));
     p.setPen(t.muted);
     theme::drawTabularAt(p, {654, z + 4}, "41 s");

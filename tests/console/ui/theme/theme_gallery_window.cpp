@@ -46,7 +46,7 @@ class Payments : public QAbstractTableModel {
     const QList<Line> lines = {{"12:15, in 10 min",
                                 PaymentState::Blocked,
                                 "INV-2042",
-                                "7f3a00000000000091c2",
+                                "7f3a..91c2",
                                 "Mara Lindholm → Velo Atelier",
                                 {12000, "EUR", 2},
                                 {12000, "EUR", 2},
@@ -55,7 +55,7 @@ class Payments : public QAbstractTableModel {
                                {"12:30, in 25 min",
                                 PaymentState::Blocked,
                                 "PO-7719",
-                                "7f3a000000000000c41d",
+                                "7f3a..c41d",
                                 "Reederei Voss → Sakura Import",
                                 {184000, "JPY", 0},
                                 {184000, "JPY", 0},
@@ -64,7 +64,7 @@ class Payments : public QAbstractTableModel {
                                {"12:45, in 40 min",
                                 PaymentState::InDoubt,
                                 "TEA-0588",
-                                "7f3a0000000000005e90",
+                                "7f3a..5e90",
                                 "Al Noor → Pia Sandvik",
                                 {76375, "KWD", 3},
                                 {0, "KWD", 3},
@@ -73,7 +73,7 @@ class Payments : public QAbstractTableModel {
                                {"16:00",
                                 PaymentState::Committed,
                                 "INV-2038",
-                                "7f3a000000000000e6f1",
+                                "7f3a..e6f1",
                                 "Pia Sandvik → Studio Halde",
                                 {31820, "EUR", 2},
                                 {0, "EUR", 2},
@@ -82,7 +82,7 @@ class Payments : public QAbstractTableModel {
                                {"16:00",
                                 PaymentState::Aborted,
                                 "SUB-9118",
-                                "7f3a000000000000a69b",
+                                "7f3a..a69b",
                                 "Marais Optique → Leila Haddad",
                                 {1233, "EUR", 2},
                                 {0, "EUR", 2},
@@ -91,7 +91,7 @@ class Payments : public QAbstractTableModel {
                                {"17:30",
                                 PaymentState::Preparing,
                                 "RENT-0116",
-                                "7f3a0000000000007348",
+                                "7f3a..7348",
                                 "Louise Adam → Leila Haddad",
                                 {249586'00, "EUR", 2},
                                 {0, "EUR", 2},
@@ -100,7 +100,7 @@ class Payments : public QAbstractTableModel {
                                {"17:30",
                                 PaymentState::Heuristic,
                                 "SAL-0007",
-                                "7f3a0000000000000b7e",
+                                "7f3a..0b7e",
                                 "Nordlicht Verlag → Louise Adam",
                                 {241055, "EUR", 2},
                                 {241055, "EUR", 2},
@@ -109,7 +109,7 @@ class Payments : public QAbstractTableModel {
                                {"21 Nov",
                                 PaymentState::Damage,
                                 "SAL-0008",
-                                "7f3a0000000000000b7f",
+                                "7f3a..0b7f",
                                 "Nordlicht Verlag → Louise Adam",
                                 {-241055, "EUR", 2},
                                 {0, "EUR", 2},
@@ -143,7 +143,7 @@ class Payments : public QAbstractTableModel {
                 case 2:
                     return line.reference;
                 case 3:
-                    return widgets::shortXid(line.xid);
+                    return line.xid;
                 case 4:
                     return QString::fromUtf8(line.parties);
                 case 5:

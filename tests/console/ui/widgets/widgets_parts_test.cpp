@@ -8,7 +8,6 @@
 #include <QHelpEvent>
 #include <QLineEdit>
 #include <QPainter>
-#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QStandardItemModel>
@@ -81,12 +80,11 @@ class WidgetsPartsTest : public QObject {
     void palette_finds_by_words_and_returns_focus();
     void no_key_completes_a_dangerous_act_by_accident();
     void dangerous_act_needs_every_answer();
-    void segments_move_by_arrows_and_skip_disabled_ones();
+    void segments_move_by_arrows_and_skip_absent_ones();
     void time_bar_asks_and_never_moves_itself();
     void band_opens_the_palette_with_the_first_letter();
     void rail_hides_the_lab_and_names_its_badge();
     void exports_are_written_whole_or_not_at_all();
-    void long_ids_are_shortened_and_kept_for_copying();
     void a_notice_is_never_cut_short();
     void a_notice_of_a_window_that_is_being_built_finds_its_place();
 
@@ -236,7 +234,7 @@ void WidgetsPartsTest::dangerous_act_needs_every_answer() {
     dialog.addConsequence(theme::Glyph::Check, "If T decided rollback", "all agree, difference 0.00");
     dialog.addConsequence(theme::Glyph::Damage, "If T decided commit", "120.00 EUR missing; a damage case opens in your name");
     QLineEdit* ticket = dialog.addField("Ticket");
-    QPlainTextEdit* reason = dialog.addArea("Reason");
+    QLineEdit* reason = dialog.addField("Reason");
     QLineEdit* typed = dialog.addTypeToContinue("Type the amount to continue", "120.00");
     dialog.setSafeButton("Keep waiting");
     dialog.setActButton("Force ROLLBACK");
@@ -244,7 +242,7 @@ void WidgetsPartsTest::dangerous_act_needs_every_answer() {
     QVERIFY(QTest::qWaitForWindowExposed(&dialog));
     QVERIFY(!dialog.actButton()->isEnabled());
     ticket->setText("T-1");
-    reason->setPlainText("the bank confirmed");
+    reason->setText("the bank confirmed");
     typed->setText("120");
     QVERIFY(!dialog.actButton()->isEnabled());
     write(gallery::shot(dialog, 1), "dialog");
@@ -254,11 +252,11 @@ void WidgetsPartsTest::dangerous_act_needs_every_answer() {
     QVERIFY(!dialog.actButton()->isEnabled());
 }
 
-void WidgetsPartsTest::segments_move_by_arrows_and_skip_disabled_ones() {
+void WidgetsPartsTest::segments_move_by_arrows_and_skip_absent_ones() {
     SegmentedControl control({"Folded", "Order", "Clock"});
     control.show();
     QSignalSpy moved(&control, &SegmentedControl::currentChanged);
-    control.setSegmentEnabled(1, false, "one node only");
+    control.setLabel(1, {});
     QTest::keyClick(&control, Qt::Key_Right);
     QCOMPARE(control.currentIndex(), 2);
     control.setCurrentIndex(2);
@@ -341,13 +339,6 @@ void WidgetsPartsTest::exports_are_written_whole_or_not_at_all() {
     QVERIFY(!exportByName(folder.filePath("a.docx"), {200, 40}, "INV-2042", paint).ok);
     const ExportResult nowhere = exportByName(folder.filePath("no/such/folder/a.svg"), {200, 40}, "INV-2042", paint);
     QVERIFY(!nowhere.ok && nowhere.message.contains("a.svg"));
-}
-
-void WidgetsPartsTest::long_ids_are_shortened_and_kept_for_copying() {
-    XidLabel label("7f3a0c1e-5b52-4f0e-9d3a-00c2b1d991c2");
-    QCOMPARE(label.text(), QString("7f3a..91c2"));
-    QCOMPARE(label.xid(), QString("7f3a0c1e-5b52-4f0e-9d3a-00c2b1d991c2"));
-    QCOMPARE(shortXid("xa-1"), QString("xa-1"));
 }
 
 void WidgetsPartsTest::a_notice_is_never_cut_short() {

@@ -63,9 +63,9 @@ void WidgetsTableTest::digits_stand_in_cells_of_one_width() {
 }
 
 void WidgetsTableTest::money_of_every_currency_has_its_own_minor_units() {
-    QCOMPARE(amountText({12000, "EUR", currencyDigits("EUR")}), QString("120.00 EUR"));
-    QCOMPARE(amountText({184000, "JPY", currencyDigits("JPY")}), QString("184,000 JPY"));
-    QCOMPARE(amountText({812450, "KWD", currencyDigits("KWD")}), QString("812.450 KWD"));
+    QCOMPARE(amountText({12000, "EUR", 2}), QString("120.00 EUR"));
+    QCOMPARE(amountText({184000, "JPY", 0}), QString("184,000 JPY"));
+    QCOMPARE(amountText({812450, "KWD", 3}), QString("812.450 KWD"));
     QCOMPARE(amountText({5, "EUR", 2}), QString("0.05 EUR"));
     QCOMPARE(amountText({-12000, "EUR", 2}), QString("−120.00 EUR"));
     QCOMPARE(amountText({11940, "EUR", 2}, true), QString("+119.40 EUR"));
