@@ -11,6 +11,11 @@
 #include "client/api/operator_client.h"
 #include "cli/common/say.h"
 
+template <>
+struct nlohmann::adl_serializer<indoubt::Text> {
+    static void to_json(auto& json, const indoubt::Text& text) { json = text.english(); }
+};
+
 namespace indoubt::cli {
 
 using Json = nlohmann::ordered_json;

@@ -9,6 +9,15 @@
 #include <string_view>
 #include <type_traits>
 
+#include "base/text.h"
+
+template <>
+struct fmt::formatter<indoubt::Text> : fmt::formatter<std::string_view> {
+    auto format(const indoubt::Text& text, fmt::format_context& out) const {
+        return formatter<std::string_view>::format(text.english(), out);
+    }
+};
+
 namespace indoubt::cli {
 
 // A text that may begin with a word in a colour of ours. Only a terminal gets the colour, and not where NO_COLOR is set.
@@ -34,17 +43,17 @@ std::string text_for(std::FILE* stream, const Coloured& text);
 std::string text_for(std::FILE* stream, const Lines& lines);
 
 template <class Gap>
-concept Text = std::is_convertible_v<const Gap&, std::string_view> || std::is_same_v<Gap, Coloured> || std::is_same_v<Gap, Lines>;
+concept TextGap = std::is_convertible_v<const Gap&, std::string_view> || std::is_same_v<Gap, Coloured> || std::is_same_v<Gap, Lines>;
 
 template <class Gap>
-using Filled = std::conditional_t<Text<Gap>, std::string, Gap>;  // for fmt to check the sentence
+using Filled = std::conditional_t<TextGap<Gap>, std::string, Gap>;  // for fmt to check the sentence
 
 template <class... Gaps>
 void write(std::FILE* stream, fmt::format_string<const Filled<Gaps>&...> sentence, const Gaps&... gaps) {
     [[maybe_unused]] const auto filled = [stream]<class Gap>(const Gap& gap) -> Filled<Gap> {
         if constexpr (std::is_convertible_v<const Gap&, std::string_view>)
             return text_for(stream, std::string_view(gap));
-        else if constexpr (Text<Gap>)
+        else if constexpr (TextGap<Gap>)
             return text_for(stream, gap);
         else
             return gap;

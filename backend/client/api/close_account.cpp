@@ -64,7 +64,7 @@ events::Payment rest_of(const view::AccountRow& row, const view::AccountRow& to,
     payment.amount = {row.posted_minor, row.currency};
     payment.legs = {{row.node, events::LegKind::debit, from.number, payment.amount, from.bank},
                     {to.node, events::LegKind::credit, into.number, payment.amount, into.bank}};
-    payment.remark = order.reason;
+    payment.remark = base::verbatim(order.reason);
     payment.by = order.actor;
     return payment;
 }
