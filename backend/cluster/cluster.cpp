@@ -155,13 +155,11 @@ base::Result<> Cluster::Impl::open_first_accounts() {
         const auto reached = node->reach();  // it may have failed already, with its very first record
         if (!reached && !m_node_control.is_young()) continue;
         if (!reached) return failed(reached.error());
-        const auto& life = *reached;
         auto lines = first_accounts(m_options, node->id());
         if (lines.empty()) continue;
-        auto promise = std::make_shared<std::promise<runtime::OutAnswer>>();
-        waiting.push_back(promise->get_future());
-        auto sent = life->open_accounts(std::move(lines), nullptr, [promise](const runtime::OutAnswer& answer) { promise->set_value(answer); });
+        auto sent = (*reached)->ask(runtime::OpenAccounts{0, std::move(lines)});
         if (!sent) return failed(sent.error());
+        waiting.push_back(std::move(*sent));
     }
     for (auto& future : waiting) {
         if (future.wait_for(accounts_most) != std::future_status::ready) return base::unavailable(msg("the first accounts could not be opened in time"));

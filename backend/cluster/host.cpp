@@ -86,7 +86,8 @@ base::Result<> Cluster::Impl::withdraw_scheduled(const std::string& idempotency_
     for (auto other = others.begin(); !life && other != others.end(); ++other)
         if (auto there = (*other)->reach()) life = std::move(there);
     if (!life) return life.error();
-    return (*life)->withdraw(idempotency_key, note, std::move(answer));
+    return (*life)->request(runtime::WithdrawParked{0, idempotency_key, std::make_shared<const events::OperatorNote>(note)},
+                            std::move(answer));
 }
 
 base::Result<> Cluster::Impl::order(base::NodeId id, runtime::OperatorOrder order, operators::AnswerCallback answer) {
@@ -96,18 +97,17 @@ base::Result<> Cluster::Impl::order(base::NodeId id, runtime::OperatorOrder orde
         server->order(std::move(order), std::move(answer));
         return base::Ok{};
     }
-    return (*life)->order(std::move(order), std::move(answer));
+    return (*life)->request(std::move(order), std::move(answer));
 }
 
 base::Result<> Cluster::Impl::open_accounts(base::NodeId id, std::vector<events::AccountLine> lines, const events::OperatorNote& note,
                                             operators::AnswerCallback answer) {
-    auto node = m_members.known(id);
-    if (!node) return node.error();
-    if (!m_members.shape().participates(id))
+    if (m_members.find(id) && !m_members.shape().participates(id))
         return base::invalid_argument(msg("node: %1 is a coordinator and keeps no accounts", id.name()));
-    auto life = (*node)->reach();
+    auto life = m_members.reach(id);
     if (!life) return life.error();
-    return (*life)->open_accounts(std::move(lines), std::make_shared<const events::OperatorNote>(note), std::move(answer));
+    return (*life)->request(runtime::OpenAccounts{0, std::move(lines), std::make_shared<const events::OperatorNote>(note)},
+                            std::move(answer));
 }
 
 base::Result<> Cluster::Impl::set_account(base::NodeId id, const std::string& account, const events::AccountSettings& settings,
@@ -121,14 +121,15 @@ base::Result<> Cluster::Impl::set_account(base::NodeId id, const std::string& ac
                 if (const auto there = keeper->life()) there->post(runtime::AccountChanged{id, account});
         answer(done);
     };
-    return (*life)->set_account({0, account, settings, std::make_shared<const events::OperatorNote>(note)}, std::move(notify));
+    return (*life)->request(runtime::SetAccount{0, account, settings, std::make_shared<const events::OperatorNote>(note)},
+                            std::move(notify));
 }
 
 base::Result<> Cluster::Impl::remark(base::NodeId id, const base::Xid& xid, std::shared_ptr<const events::OperatorNote> note,
                                      operators::AnswerCallback answer) {
     auto life = m_members.reach(id);
     if (!life) return life.error();
-    return (*life)->audit(std::move(note), std::move(answer), xid);
+    return (*life)->request(runtime::AuditOrder{0, std::move(note), xid}, std::move(answer));
 }
 
 }  // namespace indoubt::cluster

@@ -105,7 +105,7 @@ class LifeTest : public QObject {
         QCOMPARE(turned_away.error().code, base::ErrorCode::resource_exhausted);
         QVERIFY2(turned_away.error().message.find("node A") == 0 && turned_away.error().message.find("try again in a second") != std::string::npos,
                  turned_away.error().message.c_str());
-        QVERIFY((*life)->order({}, [](const runtime::OutAnswer&) {}).ok());
+        QVERIFY((*life)->request(runtime::OperatorOrder{}, [](const runtime::OutAnswer&) {}).ok());
         (*life)->finish("it is enough", false);
         QCOMPARE(failed, static_cast<int>(taken));  // whoever was taken in hears of the end
     }

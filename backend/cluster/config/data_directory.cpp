@@ -70,11 +70,6 @@ base::Result<DataDirectory> DataDirectory::lock(const std::filesystem::path& pat
 
 DataDirectory::DataDirectory(DataDirectory&& other) noexcept : m_path(std::move(other.m_path)), m_fd(std::exchange(other.m_fd, -1)) {}
 
-DataDirectory& DataDirectory::operator=(DataDirectory&& other) noexcept {
-    std::swap(m_path, other.m_path);
-    std::swap(m_fd, other.m_fd);
-    return *this;
-}
 
 DataDirectory::~DataDirectory() {
     if (m_fd >= 0) ::close(m_fd);  // gives up the lock

@@ -29,7 +29,6 @@ class DataDirectory {
     // Creates it if need be. Errors: FAILED_PRECONDITION names the process that holds it; PERMISSION_DENIED; RESOURCE_EXHAUSTED.
     static base::Result<DataDirectory> lock(const std::filesystem::path& path);
     DataDirectory(DataDirectory&& other) noexcept;
-    DataDirectory& operator=(DataDirectory&& other) noexcept;
     ~DataDirectory();
 
     const std::filesystem::path& path() const { return m_path; }

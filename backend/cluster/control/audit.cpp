@@ -24,12 +24,11 @@ bool Audit::write(Text action, const events::OperatorNote& note, base::NodeId st
     for (Node* node : candidates) {
         auto life = node->life();
         if (!life || life->paused()) continue;
-        auto promise = std::make_shared<std::promise<void>>();
-        auto written = promise->get_future();
-        if (!life->audit(order, [promise](const runtime::OutAnswer&) { promise->set_value(); })) continue;
-        if (written.wait_for(audit_most) == std::future_status::ready) return true;
-        m_log("node " + node->id().name() + " has not yet written down: " + order->action.english() + " by " + order->actor,
-              Remark::trouble);
+        const auto written = life->ask(runtime::AuditOrder{0, order});
+        if (!written) continue;
+        if (written->wait_for(audit_most) != std::future_status::ready)
+            m_log("node " + node->id().name() + " has not yet written down: " + order->action.english() + " by " + order->actor,
+                  Remark::trouble);
         return true;
     }
     return false;

@@ -9,13 +9,11 @@ namespace indoubt::cluster {
 
 namespace {
 operators::FaultFacts facts_of(const runtime::FaultRule& rule, const runtime::FaultBox& box) {
-    operators::FaultFacts facts;
-    facts.id = rule.id;
-    facts.rule = rule.text;
-    facts.active = rule.active();
-    facts.hits = rule.hits;
-    facts.held = static_cast<std::uint32_t>(box.held(rule.id));
-    return facts;
+    return {.id = rule.id,
+            .rule = rule.text,
+            .active = rule.active(),
+            .hits = rule.hits,
+            .held = static_cast<std::uint32_t>(box.held(rule.id))};
 }
 }  // namespace
 

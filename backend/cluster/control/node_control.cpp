@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/control/node_control.h"
 
-#include <condition_variable>
+#include <future>
 #include <thread>
 
 #include "base/text.h"
@@ -165,32 +165,21 @@ void NodeControl::announce(const base::Xid& xid) {
 }
 
 void NodeControl::keep_trace(const base::Xid& xid) {
-    struct Latch {
-        std::mutex mutex;
-        std::condition_variable changed;
-        int open = 0;
-    };
-    auto latch = std::make_shared<Latch>();
-    const auto done = [latch] {
-        std::lock_guard lock(latch->mutex);
-        --latch->open;
-        latch->changed.notify_all();
-    };
+    std::vector<std::future<void>> handed_over;
     for (const auto& node : m_members) {
         auto life = node->life();
         const bool reported = node->want_trace(xid);
         if (reported && (!life || life->paused())) continue;  // it promotes when it goes on
-        {
-            std::lock_guard lock(latch->mutex);
-            ++latch->open;
-        }
+        const auto promise = std::make_shared<std::promise<void>>();
+        handed_over.push_back(promise->get_future());
+        const auto done = [promise] { promise->set_value(); };
         if (!reported)
             promote_later(*node, done);
         else if (!life->after(done))
             done();
     }
-    std::unique_lock lock(latch->mutex);
-    latch->changed.wait_for(lock, promote_most, [&] { return latch->open == 0; });
+    const auto until = std::chrono::steady_clock::now() + promote_most;
+    for (const auto& one : handed_over) one.wait_until(until);
 }
 
 void NodeControl::promote_later(Node& node, std::function<void()> done) {

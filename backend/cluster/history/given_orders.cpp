@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/history/given_orders.h"
 
-#include <pthread.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <chrono>
 
@@ -28,42 +25,24 @@ bool is_newer_order(const storage::OrderPlace& a, const storage::OrderPlace& b) 
 }  // namespace
 
 void GivenOrders::start() {
-    m_thread = std::thread([this] {
-        pthread_setname_np(pthread_self(), "orders");
-        base::give_way(orders_behind_commits);
-        run();
-    });
-}
-
-void GivenOrders::stop() {
-    {
-        std::lock_guard lock(m_stop_mutex);
-        m_stopping = true;
-        m_wake.notify_all();
-    }
-    if (m_thread.joinable()) m_thread.join();
+    m_again = orders_pause;
+    m_task.wake(orders_after_start);
 }
 
 void GivenOrders::run() {
-    Clock::duration next = orders_after_start, again = orders_pause;
-    auto due_at = Clock::now();
-    for (;;) {
-        {
-            std::unique_lock lock(m_stop_mutex);
-            if (m_wake.wait_for(lock, next, [this] { return m_stopping; })) return;
-        }
-        const std::size_t up = m_up;
-        const bool more = follow_all();
-        if (m_up > up) {
-            due_at = Clock::now();
-            again = orders_pause;
-        }
-        next = more ? Clock::duration(orders_pause_behind) : Clock::duration(orders_pause);
-        if (more || !m_due || Clock::now() < due_at) continue;
-        if (do_what_is_due()) m_due = nullptr;
-        due_at = Clock::now() + again;
-        again *= 2;  // what cannot be read may never be
+    base::give_way(orders_behind_commits);
+    const std::size_t up = m_up;
+    const bool more = follow_all();
+    if (m_up > up) {
+        m_due_at = {};
+        m_again = orders_pause;
     }
+    if (!more && m_due && Clock::now() >= m_due_at) {
+        if (do_what_is_due()) m_due = nullptr;
+        m_due_at = Clock::now() + m_again;
+        m_again *= 2;  // what cannot be read may never be
+    }
+    m_task.wake(more ? Clock::duration(orders_pause_behind) : Clock::duration(orders_pause));
 }
 
 bool GivenOrders::do_what_is_due() {

@@ -2,12 +2,11 @@
 // Who did what, when and why, from the logs of the nodes that are up: their orders, newest first. A thread of its own follows the logs
 // (storage/history/order_index.h); a question reads on itself where that is a little behind, and says where it is more.
 #pragma once
-#include <condition_variable>
 #include <functional>
 #include <mutex>
 #include <optional>
-#include <thread>
 
+#include "base/periodic_task.h"
 #include "cluster/history/awaited_past.h"
 #include "cluster/node/members.h"
 #include "service/host/host.h"
@@ -18,13 +17,10 @@ namespace indoubt::cluster {
 class GivenOrders {
   public:
     GivenOrders(const Members& members, std::string file) : m_members(members), m_file(std::move(file)) {}
-    ~GivenOrders() { stop(); }
-    GivenOrders(const GivenOrders&) = delete;
-    GivenOrders& operator=(const GivenOrders&) = delete;
     // What is due when the index has every order, on its thread; false: it is due again later, and when a node is back. Before start().
     void once_all_known(std::function<bool(const SaidPlaces&)> due) { m_due = std::move(due); }
     void start();  // once the nodes run
-    void stop();
+    void stop() { m_task.stop(); }
 
     operators::Host::Orders newest(const events::Position& before, std::int64_t from_hlc, std::size_t most);
 
@@ -39,13 +35,12 @@ class GivenOrders {
     const Members& m_members;
     const std::string m_file;
     std::mutex m_mutex;
-    std::optional<storage::OrderIndex> m_index;  // m_mutex
-    std::mutex m_stop_mutex;
-    std::condition_variable m_wake;
-    bool m_stopping = false;                       // m_stop_mutex
+    std::optional<storage::OrderIndex> m_index;    // m_mutex
     std::function<bool(const SaidPlaces&)> m_due;  // none: nothing is
     std::size_t m_up = 0;                          // nodes whose logs were followed last; its thread
-    std::thread m_thread;
+    base::Clock::Time m_due_at;                    // when m_due is tried next
+    base::Clock::Duration m_again{};               // the pause after that attempt
+    base::PeriodicTask m_task{base::real_clock(), "orders", base::PeriodicTask::on_request, [this] { run(); }};
 };
 
 }  // namespace indoubt::cluster

@@ -235,10 +235,7 @@ base::Result<operators::Host::Records> LogQueries::records(base::NodeId id, std:
     if (!life) return base::Error{life.error().code, msg("%1 (nobody reads the file of a node that is not up)", life.error().message)};
     auto events = (*life)->read(from_lsn, most);
     if (!events) return events.error();
-    Records records;
-    records.events = std::move(events).value();
-    records.last_lsn = (*life)->figures().log.synced_lsn;
-    return records;
+    return Records{std::move(*events), (*life)->figures().log.synced_lsn};
 }
 
 }  // namespace indoubt::cluster

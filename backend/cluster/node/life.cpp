@@ -301,49 +301,6 @@ base::Result<> Life::submit(events::PaymentPtr payment, std::optional<events::Pr
     return gone();
 }
 
-base::Result<> Life::order(runtime::OperatorOrder order, operators::AnswerCallback answer) {
-    order.request = m_requests.add(std::move(answer));
-    const std::uint64_t request = order.request;
-    if (post(std::move(order))) return base::Ok{};
-    m_requests.remove(request);
-    return gone();
-}
-
-base::Result<> Life::open_accounts(std::vector<events::AccountLine> lines, std::shared_ptr<const events::OperatorNote> note, operators::AnswerCallback answer) {
-    const std::uint64_t request = m_requests.add(std::move(answer));
-    if (post(runtime::OpenAccounts{request, std::move(lines), std::move(note)})) return base::Ok{};
-    m_requests.remove(request);
-    return gone();
-}
-
-base::Result<> Life::set_account(runtime::SetAccount set, operators::AnswerCallback answer) {
-    const std::uint64_t request = set.request = m_requests.add(std::move(answer));
-    if (post(std::move(set))) return base::Ok{};
-    m_requests.remove(request);
-    return gone();
-}
-
-base::Result<> Life::withdraw(const std::string& idempotency_key, const events::OperatorNote& note, operators::AnswerCallback answer) {
-    const std::uint64_t request = m_requests.add(std::move(answer));
-    if (post(runtime::WithdrawParked{request, idempotency_key, std::make_shared<const events::OperatorNote>(note)})) return base::Ok{};
-    m_requests.remove(request);
-    return gone();
-}
-
-base::Result<> Life::amend(std::vector<events::RecordPtr> records, operators::AnswerCallback answer, bool found) {
-    const std::uint64_t request = m_requests.add(std::move(answer));
-    if (post(runtime::RepairRecords{request, std::move(records), found})) return base::Ok{};
-    m_requests.remove(request);
-    return gone();
-}
-
-base::Result<> Life::audit(std::shared_ptr<const events::OperatorNote> note, operators::AnswerCallback answer, const base::Xid& xid) {
-    const std::uint64_t request = m_requests.add(std::move(answer));
-    if (post(runtime::AuditOrder{request, std::move(note), xid})) return base::Ok{};
-    m_requests.remove(request);
-    return gone();
-}
-
 // ---- orders of the shell ----
 
 bool Life::pause(const Text& why) {

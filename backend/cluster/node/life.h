@@ -9,6 +9,7 @@
 #pragma once
 #include <atomic>
 #include <condition_variable>
+#include <future>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -79,18 +80,27 @@ class Life : public std::enable_shared_from_this<Life>, private transport::Recei
     bool searches_log() const { return m_searches_log; }  // since its start, for payments of before
     void go();
 
-    bool full() const { return m_mailbox.full(); }
     bool post(runtime::DriverInput input);                     // false: it has ended
     // `done` runs on the loop thread once all that was posted before was processed and handed to the hub. False: it has ended.
     bool after(std::function<void()> done);
     base::Result<> submit(events::PaymentPtr payment, std::optional<events::ProtocolChoice> protocol, operators::ProgressCallback progress,
                           std::optional<ports::Paid> paid = {});  // `paid`: what another node knows was paid under its key
-    base::Result<> order(runtime::OperatorOrder order, operators::AnswerCallback answer);
-    base::Result<> open_accounts(std::vector<events::AccountLine> lines, std::shared_ptr<const events::OperatorNote> note, operators::AnswerCallback answer);
-    base::Result<> set_account(runtime::SetAccount set, operators::AnswerCallback answer);
-    base::Result<> withdraw(const std::string& idempotency_key, const events::OperatorNote& note, operators::AnswerCallback answer);
-    base::Result<> amend(std::vector<events::RecordPtr> records, operators::AnswerCallback answer, bool found = false);
-    base::Result<> audit(std::shared_ptr<const events::OperatorNote> note, operators::AnswerCallback answer, const base::Xid& xid = {});
+    // Posts a core input and fills in its `request` number. Unless this fails, there is exactly one answer, also if the node goes down.
+    template <class Request>
+    base::Result<> request(Request input, operators::AnswerCallback answer) {
+        const std::uint64_t number = input.request = m_requests.add(std::move(answer));
+        if (post(std::move(input))) return base::Ok{};
+        m_requests.remove(number);
+        return gone();
+    }
+    // The same for a caller that waits for the answer.
+    template <class Request>
+    base::Result<std::future<runtime::OutAnswer>> ask(Request input) {
+        auto promise = std::make_shared<std::promise<runtime::OutAnswer>>();
+        auto answer = promise->get_future();
+        if (auto sent = request(std::move(input), [promise](const runtime::OutAnswer& given) { promise->set_value(given); }); !sent) return sent.error();
+        return answer;
+    }
 
     // They return once it processes nothing any more, or goes on. False: it has ended meanwhile.
     bool pause(const Text& why);

@@ -2,6 +2,7 @@
 // Which nodes the cluster has, and what each is there for. All of them live in this process, up or down, from before the cluster starts
 // until it is gone. The shape is final once their logs have told whose they are (NodeControl::open); from then on any thread may ask.
 #pragma once
+#include <future>
 #include <memory>
 #include <string>
 #include <vector>
@@ -25,6 +26,14 @@ class Members {
     Node* find(base::NodeId id) const;                                 // null: there is none
     base::Result<Node*> known(base::NodeId id) const;                  // NOT_FOUND names those that there are
     base::Result<std::shared_ptr<Life>> reach(base::NodeId id) const;  // as known(), and as Node::reach()
+
+    // As reach(), then Life::ask().
+    template <class Request>
+    base::Result<std::future<runtime::OutAnswer>> ask(base::NodeId id, Request input) const {
+        const auto life = reach(id);
+        if (!life) return life.error();
+        return (*life)->ask(std::move(input));
+    }
 
     bool replicated(const std::string& protocol) const;  // over several managers, any of which may lead
     std::vector<Node*> beginners() const;                // whose logs hold the BEGIN of a payment

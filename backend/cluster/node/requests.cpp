@@ -49,8 +49,12 @@ void Requests::answer(const runtime::OutAnswer& answer) {
             pending = &last.mapped();
         }
     }
-    if (pending->answer) return pending->answer(answer);
-    if (!pending->progress) return;
+    deliver(*pending, answer);
+}
+
+void Requests::deliver(const Pending& pending, const runtime::OutAnswer& answer) {
+    if (pending.answer) return pending.answer(answer);
+    if (!pending.progress) return;
     Progress progress;
     progress.stage = answer.code != base::ErrorCode::ok ? Progress::Stage::failed : answer.applied ? Progress::Stage::applied : Progress::Stage::decided;
     progress.xid = answer.xid;
@@ -60,7 +64,7 @@ void Requests::answer(const runtime::OutAnswer& answer) {
     progress.text = answer.text;
     progress.duplicate = answer.duplicate;
     progress.parked_until = answer.parked_until;
-    pending->progress(progress);
+    pending.progress(progress);
 }
 
 void Requests::fail_all(const Text& why) {
@@ -69,22 +73,7 @@ void Requests::fail_all(const Text& why) {
         std::lock_guard lock(m_mutex);
         pending.swap(m_pending);
     }
-    for (auto& [id, one] : pending) {
-        if (one.answer) {
-            runtime::OutAnswer answer;
-            answer.request = id;
-            answer.code = base::ErrorCode::unavailable;
-            answer.text = why;
-            one.answer(answer);
-        } else if (one.progress) {
-            Progress progress;
-            progress.stage = Progress::Stage::failed;
-            progress.xid = one.xid;
-            progress.code = base::ErrorCode::unavailable;
-            progress.text = why;
-            one.progress(progress);
-        }
-    }
+    for (const auto& [id, one] : pending) deliver(one, {.request = id, .xid = one.xid, .code = base::ErrorCode::unavailable, .text = why});
 }
 
 }  // namespace indoubt::cluster

@@ -3,7 +3,6 @@
 #pragma once
 #include <mutex>
 #include <unordered_map>
-#include <variant>
 
 #include "base/text.h"
 #include "service/host/host.h"
@@ -28,6 +27,7 @@ class Requests {
         base::Xid xid;
     };
     std::uint64_t put(Pending pending);
+    static void deliver(const Pending& pending, const runtime::OutAnswer& answer);
     std::mutex m_mutex;
     std::uint64_t m_next = 1;
     std::unordered_map<std::uint64_t, Pending> m_pending;

@@ -175,13 +175,11 @@ std::uint64_t LogRepairer::suppose(const Node& node, Life& life, RepairState& st
 }
 
 std::optional<std::uint64_t> LogRepairer::write_records(Life& life, std::vector<events::RecordPtr>& records) {
-    auto promise = std::make_shared<std::promise<runtime::OutAnswer>>();
-    auto answer = promise->get_future();
-    if (!life.amend(std::exchange(records, {}), [promise](const runtime::OutAnswer& said) { promise->set_value(said); }))
-        return std::nullopt;
-    for (auto left = answer_most; answer.wait_for(between_looks) != std::future_status::ready; left -= between_looks)
+    auto answer = life.ask(runtime::RepairRecords{0, std::exchange(records, {})});
+    if (!answer) return std::nullopt;
+    for (auto left = answer_most; answer->wait_for(between_looks) != std::future_status::ready; left -= between_looks)
         if (m_task.stopping() || left < between_looks) return std::nullopt;
-    const auto said = answer.get();
+    const auto said = answer->get();
     if (said.code != base::ErrorCode::ok) return std::nullopt;
     return std::strtoull(said.text.english().c_str(), nullptr, 10);
 }

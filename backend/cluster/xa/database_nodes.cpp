@@ -189,7 +189,7 @@ void DatabaseNode::take(const std::vector<databases::Branch>& branches) {
     }
     for (const auto& [xid, one] : m_held)
         if (one.stands && !one.begun && !one.branches.empty()) m_parts.transactions.has_all(xid, m_id);
-    for (const auto& xid : ended) finish(xid, {m_attached.name, msg("it was settled at the server"), {}, {}, {}});
+    for (const auto& xid : ended) finish(xid, by_server(msg("it was settled at the server")));
     for (const auto& xid : before)
         if (!m_held.contains(xid)) m_parts.transactions.forget(xid);
     if (!found.empty()) write_down(found);
@@ -221,13 +221,8 @@ void DatabaseNode::write_down(const std::vector<base::Xid>& found) {
         record->bytes = branches_as_bytes(held);
         records.push_back(std::move(record));
     }
-    auto written = std::make_shared<std::promise<void>>();
-    auto done = written->get_future();
-    const auto life = m_parts.members.reach(m_id);
-    if (!life || !(*life)->amend(
-                     std::move(records), [written](const auto&) { written->set_value(); }, true))
-        return;  // the next look tries again
-    if (done.wait_for(10s) != std::future_status::ready) return;
+    const auto written = m_parts.members.ask(m_id, runtime::RepairRecords{0, std::move(records), true});
+    if (!written || written->wait_for(10s) != std::future_status::ready) return;  // the next look tries again
     for (const auto& xid : found) {
         m_held.at(xid).stands = true;
         join_earlier(xid);
@@ -253,10 +248,8 @@ void DatabaseNode::join_earlier(const base::Xid& xid) {
                     committed
                         ? msg("a transaction of the same name was committed before. If this branch belongs to it, it is to end so, too")
                         : msg("a transaction of the same name was rolled back before. If this branch belongs to it, it is to end so, too"));
-    events::OperatorNote by;
-    by.actor = m_attached.name;
-    by.reason = committed ? msg("the other branches of this transaction were committed before this one was found")
-                          : msg("the other branches of this transaction were rolled back before this one was found");
+    const auto by = by_server(committed ? msg("the other branches of this transaction were committed before this one was found")
+                                        : msg("the other branches of this transaction were rolled back before this one was found"));
     static_cast<void>(m_parts.transactions.decide(xid, earlier->outcome, by));
 }
 
@@ -280,11 +273,9 @@ void DatabaseNode::recall() {
         if (!read) continue;
         HeldBranches& held = m_held[xid];
         held.stands = true;
-        for (const auto& event : read->events) {
-            const auto* record = event.record();
-            if (!record || record->kind != events::RecordKind::prepared) continue;
-            branches_from_bytes(record->bytes, held);
-        }
+        for (const auto& event : read->events)
+            if (const auto* record = event.record(); record && record->kind == events::RecordKind::prepared)
+                branches_from_bytes(record->bytes, held);
     }
 }
 
@@ -300,9 +291,7 @@ void DatabaseNode::end(const GoneBranch& gone) {
         held.unclear = true;
         return note(gone.xid, msg("%1. Look at its data there, and say how it ended", ended.text));
     }
-    events::OperatorNote by;
-    by.actor = m_attached.name;
-    by.reason = msg("it was settled at the server: %1", ended.text);
+    const auto by = by_server(msg("it was settled at the server: %1", ended.text));
     const auto outcome = *ended.resolution == Resolution::commit ? events::Outcome::commit : events::Outcome::abort;
     const auto decision = m_parts.transactions.decide(gone.xid, outcome, by, {.ended = held.known_end ? base::NodeId{} : m_id});
     if (!decision) {
@@ -358,24 +347,16 @@ runtime::OutAnswer DatabaseNode::deliver(const base::Xid& xid, const ForeignTran
 }
 
 runtime::OutAnswer DatabaseNode::tell(runtime::OperatorOrder order) {
-    auto response = std::make_shared<std::promise<runtime::OutAnswer>>();
-    auto answer = response->get_future();
-    const auto life = m_parts.members.reach(m_id);
-    const auto sent =
-        life ? (*life)->order(std::move(order), [response](const auto& said) { response->set_value(said); }) : base::Result<>(life.error());
+    auto sent = m_parts.members.ask(m_id, std::move(order));
     runtime::OutAnswer failed;
     failed.code = sent ? base::ErrorCode::unavailable : sent.error().code;
     failed.text = sent ? msg("it could not be written down in time") : sent.error().message;
-    return sent && answer.wait_for(10s) == std::future_status::ready ? answer.get() : failed;
+    return sent && sent->wait_for(10s) == std::future_status::ready ? sent->get() : failed;
 }
 
 void DatabaseNode::note(const base::Xid& xid, const Text& text) {
-    events::OperatorNote by;
-    by.actor = m_attached.name;
-    auto written = std::make_shared<events::OperatorNote>(events::with_facts(by, {.kind = events::NoteKind::remark, .comment = text}));
-    if (const auto life = m_parts.members.reach(m_id))
-        static_cast<void>((*life)->audit(
-            std::move(written), [](const auto&) {}, xid));
+    auto written = events::with_facts(by_server(), {.kind = events::NoteKind::remark, .comment = text});
+    static_cast<void>(m_parts.members.ask(m_id, runtime::AuditOrder{0, std::make_shared<events::OperatorNote>(std::move(written)), xid}));
 }
 
 void DatabaseNode::explain(const base::Xid& xid) {

@@ -74,6 +74,7 @@ class DatabaseNode {
     void tells_nothing(const Text& why);                    // at this look; after another one like it the node is down
     runtime::OutAnswer tell(runtime::OperatorOrder order);  // the node's machine, and waits for it
     runtime::OutAnswer deliver(const base::Xid& xid, const ForeignTransactions::Decision& decision, const events::OperatorNote& by);
+    events::OperatorNote by_server(Text reason = {}) const { return {m_attached.name, std::move(reason), {}, {}, {}}; }
     void note(const base::Xid& xid, const Text& text);
 
     const databases::AttachedServer m_attached;

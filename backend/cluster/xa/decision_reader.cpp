@@ -83,9 +83,8 @@ events::Outcome DecisionReader::read(const std::vector<base::Xid>& waiting) {
         if (std::exchange(m_noted[xid], judgement.why) == judgement.why) continue;
         by =
             events::with_facts(by, {.kind = events::NoteKind::remark, .comment = judgement.why, .manager_log = {.place = judgement.place}});
-        if (const auto life = m_members.coordinator().reach())
-            static_cast<void>((*life)->audit(
-                std::make_shared<const events::OperatorNote>(by), [](const auto&) {}, xid));
+        static_cast<void>(
+            m_members.ask(m_members.coordinator().id(), runtime::AuditOrder{0, std::make_shared<events::OperatorNote>(by), xid}));
     }
     return decided;
 }

@@ -158,15 +158,9 @@ base::Result<ForeignTransactions::Decision> ForeignTransactions::decide(const ba
     record->outcome = outcome;
     record->text = by.reason;
     record->order = std::make_shared<const events::OperatorNote>(by);
-    auto written = std::make_shared<std::promise<void>>();
-    auto done = written->get_future();
-    const auto life = m_members.coordinator().reach();
-    if (!life) return life.error();
-    if (const auto sent = (*life)->amend(
-            {std::move(record)}, [written](const auto&) { written->set_value(); }, true);
-        !sent)
-        return sent.error();
-    if (done.wait_for(10s) == std::future_status::ready)
+    const auto written = m_members.ask(m_members.coordinator().id(), runtime::RepairRecords{0, {std::move(record)}, true});
+    if (!written) return written.error();
+    if (written->wait_for(10s) == std::future_status::ready)
         if (const Decision made = decision(xid); made.lsn > known.lsn) return made;
     return base::unavailable(msg("the decision could not be written down in time; nothing was sent to a server"));
 }
