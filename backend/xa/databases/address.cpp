@@ -35,14 +35,6 @@ std::string part(CURLU* url, CURLUPart which) {
     return result;
 }
 
-std::string escaped(const std::string& text) {
-    char* const safe = curl_easy_escape(nullptr, text.data(), static_cast<int>(text.size()));
-    std::string result = safe ? safe : "";
-    curl_free(safe);
-    for (std::size_t at = 0; (at = result.find("%2F", at)) != std::string::npos;) result.replace(at, 3, "/");  // as people read a path
-    return result;
-}
-
 // A password with a "/" ends the server's name for whoever reads the URI, and what follows, up to the "@", stands where nobody expects it.
 base::Error cut_password() {
     return invalid_argument(
@@ -90,6 +82,14 @@ Result<> check_postgres(const std::string& uri) {
 }
 
 }  // namespace
+
+std::string escaped(const std::string& text) {
+    char* const safe = curl_easy_escape(nullptr, text.data(), static_cast<int>(text.size()));
+    std::string result = safe ? safe : "";
+    curl_free(safe);
+    for (std::size_t at = 0; (at = result.find("%2F", at)) != std::string::npos;) result.replace(at, 3, "/");  // as people read a path
+    return result;
+}
 
 std::string unescaped(std::string_view text) {
     int size = 0;

@@ -22,6 +22,7 @@ std::string uri_of_service(const std::string& name);
 std::string uri_of_option_file(const std::string& file, const std::string& group);
 std::vector<std::string> known_services();  // as libpq finds them
 
+std::string escaped(const std::string& text);  // for a part of a URI; slashes stay as they are
 std::string unescaped(std::string_view text);  // a part of a URI: "%2F" is a slash
 
 }  // namespace indoubt::databases

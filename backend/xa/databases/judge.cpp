@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "xa/databases/judge.h"
 
+#include <array>
 #include <map>
 
 #include "base/text.h"
@@ -65,17 +66,8 @@ std::string session_text(const Held::Session& session) {
 }
 
 std::string_view word(Judgement::Sure sure) {
-    switch (sure) {
-        case Judgement::Sure::certain:
-            return "certain";
-        case Judgement::Sure::likely:
-            return "likely";
-        case Judgement::Sure::unknown:
-            return "unknown";
-        case Judgement::Sure::leave_alone:
-            return "leave alone";
-    }
-    return {};
+    constexpr std::array<std::string_view, 4> words{"certain", "likely", "unknown", "leave alone"};
+    return words.at(static_cast<std::size_t>(sure));
 }
 
 Judgement judge(const Maker& maker, const std::vector<Decisions>& decisions) {

@@ -86,30 +86,25 @@ std::string locks_of(const Branch& branch) {
 
 Result<std::unique_ptr<Server>> PostgresServer::open(const Opening& opening) {
     std::unique_ptr<PostgresServer> server(new PostgresServer(opening));
-    Error error;
-    if (!server->connection({}, error)) return error;
+    if (const auto connected = server->connection({}); !connected) return connected.error();
     return std::unique_ptr<Server>(std::move(server));
 }
 
-PostgresConnection* PostgresServer::connection(const std::string& database, Error& error) {
+Result<PostgresConnection*> PostgresServer::connection(const std::string& database) {
     std::optional<Open>& place = database.empty() ? m_watched : m_looked_at;
     const bool is_new = !place || place->database != database;
     if (is_new) {
         place.reset();
         // Behind a pool, the URI may have an alias for this database, and the real name may lead elsewhere.
         auto opened = PostgresConnection::open(m_opening, database == m_database ? std::string() : database, m_password);
-        if (!opened) {
-            error = opened.error();
-            return nullptr;
-        }
+        if (!opened) return opened.error();
         place.emplace(Open{database, std::move(*opened)});
     }
     if (database.empty() && !is_new) return &place->connection;
     const auto checked = database.empty() ? read_about(place->connection) : verify(place->connection, database);
     if (checked) return &place->connection;
-    error = checked.error();
     place.reset();
-    return nullptr;
+    return checked.error();
 }
 
 Result<> PostgresServer::verify(PostgresConnection& server, const std::string& database) {
@@ -118,7 +113,7 @@ Result<> PostgresServer::verify(PostgresConnection& server, const std::string& d
     const bool same_system = reached->system.empty() || m_about.identity.empty() || reached->system == m_about.identity;
     if (same_system && reached->started != m_started) {  // the server was restarted, or this is a copy of it
         m_watched.reset();
-        if (Error error; !connection({}, error)) return error;
+        if (const auto watched = connection({}); !watched) return watched.error();
     }
     if (same_system && reached->started == m_started && reached->database == database) return base::Ok{};
     return base::failed_precondition(
@@ -147,10 +142,9 @@ Result<> PostgresServer::read_about(PostgresConnection& server) {
 
 Result<Look> PostgresServer::look() {
     const auto ask = [this]() -> Result<Rows> {
-        Error error;
-        PostgresConnection* const server = connection({}, error);
-        if (!server) return error;
-        auto rows = server->read(list_query);
+        const auto server = connection({});
+        if (!server) return server.error();
+        auto rows = (*server)->read(list_query);
         // A pool can move an open connection to another server.
         if (rows && !rows->empty() && text(rows->front(), 9) != m_started)
             rows = base::unavailable(msg("another server answers at this address now"));
@@ -179,9 +173,9 @@ Result<Look> PostgresServer::look() {
 }
 
 Result<Held> PostgresServer::held(const Branch& branch) {
-    Error error;
-    PostgresConnection* const server = connection(branch.database, error);
-    if (!server) return error;
+    const auto connected = connection(branch.database);
+    if (!connected) return connected.error();
+    PostgresConnection* const server = *connected;
     const auto failed = [&](const Error& why) {
         if (why.code == ErrorCode::unavailable) m_looked_at.reset();
         return why;
@@ -246,10 +240,10 @@ std::string PostgresServer::command(const Branch& branch, Resolution resolution)
 }
 
 Result<PostgresServer::Privileges> PostgresServer::rights(const Branch& branch) {
-    Error error;
     m_looked_at.reset();  // a pool or a failover may have put another server behind an old connection
-    PostgresConnection* const server = connection(branch.database, error);
-    if (!server) return error;
+    const auto connected = connection(branch.database);
+    if (!connected) return connected.error();
+    PostgresConnection* const server = *connected;
     constexpr int has_set_option = 160000;  // from this version on, membership alone does not permit SET ROLE
     const std::string needed = server->version() >= has_set_option ? "SET" : "MEMBER";
     const auto facts = server->read(
@@ -279,9 +273,9 @@ Settled PostgresServer::settle(const Branch& branch, Resolution resolution) {
     const auto may = rights(branch);
     if (!may) return {End::refused, {}, may.error().message};
     if (may->gone) return read_back(branch, resolution, {}, 0);
-    Error error;
-    PostgresConnection* const server = connection(branch.database, error);  // that same one
-    if (!server) return {End::refused, {}, error.message};
+    const auto connected = connection(branch.database);  // that same one
+    if (!connected) return {End::refused, {}, connected.error().message};
+    PostgresConnection* const server = *connected;
     if (may->takes_role)
         if (const auto role = server->command("SET ROLE " + server->quoted(branch.owner)); !role)
             return {End::refused, {}, role.error().message};
@@ -301,15 +295,14 @@ Settled PostgresServer::read_back(const Branch& branch, Resolution resolution, c
     using End = Settled::End;
     const bool sent = session != 0;
     if (!lost.empty()) m_looked_at.reset();
-    Error error;
-    PostgresConnection* server = connection(branch.database, error);
-    if (!server && !sent && error.code == ErrorCode::failed_precondition) server = connection({}, error);  // any database has the status
+    auto server = connection(branch.database);
+    if (!server && !sent && server.error().code == ErrorCode::failed_precondition) server = connection({});  // any database has the status
     const std::string number = std::to_string(branch.transaction);
-    const auto facts =
-        server ? server->read("SELECT txid_status(" + number + "), EXISTS (SELECT 1 FROM pg_prepared_xacts WHERE transaction = '" +
-                              low_bits(branch) + "'::xid), EXISTS (SELECT 1 FROM pg_stat_activity WHERE pid = " + std::to_string(session) +
-                              "), pg_is_in_recovery()")
-               : Result<Rows>(error);
+    const auto facts = server ? (*server)->read("SELECT txid_status(" + number +
+                                                "), EXISTS (SELECT 1 FROM pg_prepared_xacts WHERE transaction = '" + low_bits(branch) +
+                                                "'::xid), EXISTS (SELECT 1 FROM pg_stat_activity WHERE pid = " + std::to_string(session) +
+                                                "), pg_is_in_recovery()")
+                              : Result<Rows>(server.error());
     if (!facts) {
         m_looked_at.reset();
         return {End::unknown,

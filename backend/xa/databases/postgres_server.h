@@ -25,8 +25,8 @@ class PostgresServer : public Server {
 
   private:
     explicit PostgresServer(Opening opening) : m_opening(std::move(opening)) {}
-    // The connection to that database (empty: the URI's), opened again if it was lost. Null: `error` says why not.
-    PostgresConnection* connection(const std::string& database, base::Error& error);
+    // The connection to that database (empty: the URI's), opened again if it was lost.
+    Result<PostgresConnection*> connection(const std::string& database);
     Result<> read_about(PostgresConnection& server);
     // Fails unless this connection leads to that database of the server whose branches are listed.
     Result<> verify(PostgresConnection& server, const std::string& database);

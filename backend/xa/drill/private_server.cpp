@@ -14,6 +14,7 @@
 
 #include "base/text.h"
 #include "net/security/token.h"
+#include "xa/databases/address.h"
 
 namespace indoubt::drill {
 
@@ -48,20 +49,6 @@ std::string postgres_programs() {
 void write(const files::path& file, const std::string& text) {
     std::ofstream(file) << text;
     files::permissions(file, files::perms::owner_read | files::perms::owner_write);
-}
-
-std::string escaped(const std::string& path) {
-    std::string text;
-    for (const char letter : path) {
-        if (std::string_view("%?&=# +").find(letter) == std::string_view::npos) {
-            text += letter;
-            continue;
-        }
-        text += '%';
-        text += "0123456789ABCDEF"[static_cast<unsigned char>(letter) / 16];
-        text += "0123456789ABCDEF"[static_cast<unsigned char>(letter) % 16];
-    }
-    return text;
 }
 
 // A MariaDB that starts removes all temporary tables in this directory. In the system's own, it would take those of other servers.
@@ -104,7 +91,7 @@ Result<> PrivateServer::prepare_postgres() {
                                     first, "-N", "-E", "UTF8", "--locale", "C"},
                                    m_directory / "log", "postgres");
     if (!made) return made.error();
-    m_uri = "postgresql://drill@127.0.0.1:" + std::to_string(m_port) + "/postgres?passfile=" + escaped(kept);
+    m_uri = "postgresql://drill@127.0.0.1:" + std::to_string(m_port) + "/postgres?passfile=" + databases::escaped(kept);
     return base::Ok{};
 }
 
@@ -125,7 +112,7 @@ Result<> PrivateServer::prepare_mariadb() {
                                     "--auth-root-authentication-method=normal", own_temporary_tables(m_directory)},
                                    m_directory / "log", {});
     if (!made) return made.error();
-    m_uri = "mariadb://drill@127.0.0.1:" + std::to_string(m_port) + "/?defaults-file=" + escaped(options);
+    m_uri = "mariadb://drill@127.0.0.1:" + std::to_string(m_port) + "/?defaults-file=" + databases::escaped(options);
     return base::Ok{};
 }
 
@@ -136,10 +123,9 @@ Result<> PrivateServer::restart() {
     const std::string data = m_directory / "data", port = std::to_string(m_port);
     std::vector<std::string> command;
     if (m_engine == Engine::postgresql) {
-        command = {m_programs + "postgres", "-D", data};
-        for (const std::string& setting :
-             {"port=" + port, std::string("listen_addresses=127.0.0.1"), std::string("unix_socket_directories="),
-              std::string("max_prepared_transactions=12000"), std::string("shared_buffers=32MB")})
+        command = {m_programs + "postgres", "-D", data, "-c", "port=" + port};
+        for (const char* setting :
+             {"listen_addresses=127.0.0.1", "unix_socket_directories=", "max_prepared_transactions=12000", "shared_buffers=32MB"})
             command.insert(command.end(), {"-c", setting});
     } else {
         command = {
