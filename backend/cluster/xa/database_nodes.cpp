@@ -453,12 +453,13 @@ void DatabaseNode::settle(Job job) {
     const bool delivers = job.order.kind == OrderKind::deliver_commit || job.order.kind == OrderKind::deliver_abort;
     events::OperatorNote says = by;
     if (as_data_say) {
-        says.reason = events::by_word(says.reason, m_attached.name);
+        const std::string suffix = events::by_word({}, m_attached.name);
+        says.reason += suffix;
         // The facts must still render to the reason, or `log verify` reports the record as changed.
         if (auto& informed = says.facts.informed; informed.empty())
-            says.facts.comment = events::by_word(says.facts.comment, m_attached.name);
+            says.facts.comment += suffix;
         else
-            informed.front() = events::by_word(base::verbatim(informed.front()), m_attached.name).english();
+            informed.front() += suffix;
     }
     const DecidedAt at{as_data_say && !held.known_end ? m_id : base::NodeId{}, m_id, delivers, as_data_say};
     const auto decision = m_parts.transactions.decide(xid, outcome, says, at);

@@ -248,7 +248,7 @@ std::vector<Sequence> sequences_of(std::string_view searched) {
 
 std::string searched_in_reason(const events::Record& refusal) {
     std::string why;
-    add_text(refusal.text, why);
+    add_text(refusal.text.english(), why);
     add_text(events::word(refusal.refusal), why);
     return why;
 }

@@ -36,7 +36,7 @@ base::Result<std::string> unsqueeze(std::string_view packed) {
         return no_block(msg("its beginning is damaged"));
     std::string whole(size, '\0');
     const std::size_t got = ZSTD_decompress(whole.data(), whole.size(), packed.data(), packed.size());
-    if (ZSTD_isError(got)) return no_block(ZSTD_getErrorName(got));
+    if (ZSTD_isError(got)) return no_block(base::verbatim(ZSTD_getErrorName(got)));
     if (got != size) return no_block(msg("its end is missing"));
     return whole;
 }
