@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/text.h"
+
 namespace indoubt::commit {
 
 namespace {
@@ -33,18 +35,18 @@ std::optional<CostFigures> cost_seen(const std::string& protocol, std::uint32_t 
 std::vector<CostCase> cost_cases(const std::string& protocol, std::uint32_t n, std::uint32_t f, bool colocated) {
     std::vector<CostCase> list;
     if (colocated && n < f + 1) return list;  // each active manager needs a participant's node
-    const auto add = [&](const std::string& name, Convention convention, std::uint32_t noes, std::uint32_t readers) {
+    const auto add = [&](const Text& name, Convention convention, std::uint32_t noes, std::uint32_t readers) {
         if (const auto due = asked(protocol, {convention, n, f, noes, readers, colocated})) list.push_back({name, convention, noes, readers, *due});
     };
     if (colocated) {
-        add("commit, Gray-Lamport, co-located", Convention::gray_lamport, 0, 0);
+        add(msg("commit, Gray-Lamport, co-located"), Convention::gray_lamport, 0, 0);
         return list;
     }
-    add("commit, as built", Convention::as_built, 0, 0);
-    if (n > 1) add("commit, Gray-Lamport", Convention::gray_lamport, 0, 0);  // the initiator is one of several
-    add("commit, without final ACKs", Convention::unacknowledged, 0, 0);
-    for (std::uint32_t k = 1; k <= n; ++k) add("abort, " + std::to_string(k) + " NO", Convention::as_built, k, 0);
-    for (std::uint32_t r = 1; r <= n; ++r) add(r == n ? "commit, all read-only" : "commit, " + std::to_string(r) + " read-only", Convention::as_built, 0, r);
+    add(msg("commit, as built"), Convention::as_built, 0, 0);
+    if (n > 1) add(msg("commit, Gray-Lamport"), Convention::gray_lamport, 0, 0);  // the initiator is one of several
+    add(msg("commit, without final ACKs"), Convention::unacknowledged, 0, 0);
+    for (std::uint32_t k = 1; k <= n; ++k) add(msg("abort, %1 NO", k), Convention::as_built, k, 0);
+    for (std::uint32_t r = 1; r <= n; ++r) add(r == n ? msg("commit, all read-only") : msg("commit, %1 read-only", r), Convention::as_built, 0, r);
     return list;
 }
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text.h"
 #include "engine/commit/counterexample/counterexample.h"
 #include "engine/commit/machine.h"
 #include "engine/commit/paxos/paxos.h"
@@ -41,7 +42,7 @@ base::Result<const Protocol*> find_protocol(std::string_view name) {
         if (protocol.name == name) return &protocol;
         known += (known.empty() ? "" : ", ") + std::string(protocol.name);
     }
-    return base::invalid_argument("no protocol is named \"" + std::string(name.substr(0, 40)) + "\"; known: " + known);
+    return base::invalid_argument(msg("no protocol is named \"%1\"; known: %2", name.substr(0, 40), known));
 }
 
 }  // namespace indoubt::commit

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "base/text.h"
 #include "engine/commit/advisor.h"
 #include "engine/commit/machine.h"
 
@@ -6,63 +7,63 @@ namespace indoubt::commit {
 
 std::string_view word(TimerKind kind) {
     switch (kind) {
-        case TimerKind::prepare: return "prepare";
-        case TimerKind::retry: return "retry";
-        case TimerKind::inquiry: return "inquiry";
-        case TimerKind::lock: return "lock";
-        case TimerKind::election: return "election";
-        case TimerKind::heartbeat: return "heartbeat";
-        case TimerKind::collect: return "collect";
-        case TimerKind::scheduled: return "parked payments";
+        case TimerKind::prepare: return translatable("prepare");
+        case TimerKind::retry: return translatable("retry");
+        case TimerKind::inquiry: return translatable("inquiry");
+        case TimerKind::lock: return translatable("lock");
+        case TimerKind::election: return translatable("election");
+        case TimerKind::heartbeat: return translatable("heartbeat");
+        case TimerKind::collect: return translatable("collect");
+        case TimerKind::scheduled: return translatable("parked payments");
     }
-    return "unknown";
+    return translatable("unknown");
 }
 
-std::string_view word(Verdict verdict) {  // translated: reports and the Desk show these words
+std::string_view word(Verdict verdict) {
     switch (verdict) {
-        case Verdict::safe_to_commit: return "safe to commit";
-        case Verdict::safe_to_roll_back: return "safe to roll back";
-        case Verdict::safe_once_fenced: return "safe once fenced";
-        case Verdict::undetermined: return "undetermined";
-        case Verdict::settled: return "settled";
+        case Verdict::safe_to_commit: return translatable("safe to commit");
+        case Verdict::safe_to_roll_back: return translatable("safe to roll back");
+        case Verdict::safe_once_fenced: return translatable("safe once fenced");
+        case Verdict::undetermined: return translatable("undetermined");
+        case Verdict::settled: return translatable("settled");
     }
-    return "unknown";
+    return translatable("unknown");
 }
 
-std::string_view word(const Reading& reading) {  // translated: reports and the Desk show these words
+std::string_view word(const Reading& reading) {
     switch (reading.fact) {
-        case Fact::unknown: return reading.lost ? "records lost" : !reading.reached ? "no answer" : reading.leans == events::Outcome::commit ? "pre-committed" : "cannot tell";
-        case Fact::nothing: return reading.coordinator ? "no decision" : "has not voted";
-        case Fact::preparing: return "collects votes";
-        case Fact::prepared: return reading.leans == events::Outcome::none ? "prepared" : reading.leans == events::Outcome::commit ? "pre-committed" : "pre-aborted";
-        case Fact::read_only: return "read-only";
-        case Fact::refusing: return "refused, not on disk yet";
-        case Fact::refused: return "refused";
+        case Fact::unknown: return reading.lost ? translatable("records lost") : !reading.reached ? translatable("no answer") : reading.leans == events::Outcome::commit ? translatable("pre-committed") : translatable("cannot tell");
+        case Fact::nothing: return reading.coordinator ? translatable("no decision") : translatable("has not voted");
+        case Fact::preparing: return translatable("collects votes");
+        case Fact::prepared: return reading.leans == events::Outcome::none ? translatable("prepared") : reading.leans == events::Outcome::commit ? translatable("pre-committed") : translatable("pre-aborted");
+        case Fact::read_only: return translatable("read-only");
+        case Fact::refusing: return translatable("refused, not on disk yet");
+        case Fact::refused: return translatable("refused");
         case Fact::committed: return "COMMIT";
         case Fact::aborted: return "ABORT";
-        case Fact::forced_commit: return "forced COMMIT";
-        case Fact::forced_rollback: return "forced ROLLBACK";
+        case Fact::forced_commit: return translatable("forced COMMIT");
+        case Fact::forced_rollback: return translatable("forced ROLLBACK");
     }
-    return "unknown";
+    return translatable("unknown");
 }
 
 std::string_view word(Phase phase) {
     switch (phase) {
-        case Phase::none: return "none";
-        case Phase::active: return "active";
-        case Phase::preparing: return "preparing";
-        case Phase::prepared: return "prepared";
-        case Phase::deciding: return "deciding";
-        case Phase::committing: return "committing";
-        case Phase::aborting: return "aborting";
-        case Phase::committed: return "committed";
-        case Phase::aborted: return "aborted";
-        case Phase::heuristic: return "heuristic";
-        case Phase::pre_committed: return "pre-committed";
-        case Phase::pre_aborted: return "pre-aborted";
-        case Phase::read_only: return "read-only";
+        case Phase::none: return translatable("none");
+        case Phase::active: return translatable("active");
+        case Phase::preparing: return translatable("preparing");
+        case Phase::prepared: return translatable("prepared");
+        case Phase::deciding: return translatable("deciding");
+        case Phase::committing: return translatable("committing");
+        case Phase::aborting: return translatable("aborting");
+        case Phase::committed: return translatable("committed");
+        case Phase::aborted: return translatable("aborted");
+        case Phase::heuristic: return translatable("heuristic");
+        case Phase::pre_committed: return translatable("pre-committed");
+        case Phase::pre_aborted: return translatable("pre-aborted");
+        case Phase::read_only: return translatable("read-only");
     }
-    return "unknown";
+    return translatable("unknown");
 }
 
 }  // namespace indoubt::commit

@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "base/account_number.h"
+#include "base/text.h"
 
 namespace indoubt::ledger::wording {
 
@@ -16,13 +17,15 @@ bool looks_like_iban(const std::string& plain) {
     return letter(0) && letter(1) && digit(2) && digit(3);
 }
 
-Verdict no(Refusal refusal, std::string text) {
+Verdict no(Refusal refusal, Text text) {
     Verdict verdict;
     verdict.vote = Vote::no;
     verdict.refusal = refusal;
     verdict.text = std::move(text);
     return verdict;
 }
+
+Text milliseconds(std::int64_t ms) { return msg("%1 ms", ms); }
 
 }  // namespace
 
@@ -37,69 +40,66 @@ std::string tail(const std::string& account) {
 
 Verdict unknown_account(const std::string& account) {
     const auto [number, bank] = base::parts_of(account);
-    const std::string fault = bank.empty() ? base::number_fault(number) : "";
-    return no(Refusal::unknown_account, "there is no account " + tail(number) + (bank.empty() ? "" : " of " + bank) + " here" + (fault.empty() ? "" : ": " + fault));
+    if (!bank.empty()) return no(Refusal::unknown_account, msg("there is no account %1 of %2 here", tail(number), bank));
+    const Text fault = base::number_fault(number);
+    return no(Refusal::unknown_account, fault.empty() ? msg("there is no account %1 here", tail(number)) : msg("there is no account %1 here: %2", tail(number), fault));
 }
 
 Verdict bank_unclear(const std::string& number, const std::string& banks) {
-    std::string all;
-    for (const char c : banks) all += c == ' ' ? std::string(" and ") : std::string(1, c);
-    return no(Refusal::bank_unclear, "payments have named " + all + " as the bank of account " + number + "; say whose it is: indoubtctl account set " + number + " --bank " +
-                                         banks.substr(0, banks.find(' ')));
+    const std::string first = banks.substr(0, banks.find(' '));
+    Text all = base::verbatim(first);
+    for (std::size_t at = banks.find(' '); at != std::string::npos; at = banks.find(' ', at + 1))
+        all = msg("%1 and %2", all, banks.substr(at + 1, banks.find(' ', at + 1) - at - 1));
+    return no(Refusal::bank_unclear, msg("payments have named %1 as the bank of account %2; say whose it is: %3", all, number, "indoubtctl account set " + number + " --bank " + first));
 }
 
 Verdict wrong_currency(const std::string& account, Currency kept, Currency asked) {
-    return no(Refusal::wrong_currency, "account " + tail(account) + " is kept in " + kept.code() + ", not in " + asked.code());
+    return no(Refusal::wrong_currency, msg("account %1 is kept in %2, not in %3", tail(account), kept.code(), asked.code()));
 }
 
 Verdict over_limit(const std::string& account, std::int64_t limit_minor, std::int64_t asked_minor, Currency currency) {
-    return no(Refusal::over_limit, "account " + tail(account) + " may pay at most " + base::text({limit_minor, currency}) + " at once, " +
-                                       base::text({asked_minor, currency}) + " is asked");
+    return no(Refusal::over_limit, msg("account %1 may pay at most %2 at once, %3 is asked", tail(account), base::text({limit_minor, currency}), base::text({asked_minor, currency})));
 }
 
 Verdict insufficient_funds(const std::string& account, std::int64_t available_minor, std::int64_t asked_minor, Currency currency) {
     return no(Refusal::insufficient_funds,
-              "account " + tail(account) + " has " + base::text({available_minor, currency}) + " available, " + base::text({asked_minor, currency}) + " is asked");
+              msg("account %1 has %2 available, %3 is asked", tail(account), base::text({available_minor, currency}), base::text({asked_minor, currency})));
 }
 
 Verdict account_closed(const std::string& account, bool closing) {
-    return no(Refusal::account_closed, "account " + tail(account) + (closing ? " is being closed" : " is closed"));
+    return no(Refusal::account_closed, closing ? msg("account %1 is being closed", tail(account)) : msg("account %1 is closed", tail(account)));
 }
 
 Verdict account_frozen(const std::string& account, bool only_out) {
-    return no(Refusal::account_frozen, "account " + tail(account) + (only_out ? " may not pay at present" : " is frozen"));
+    return no(Refusal::account_frozen, only_out ? msg("account %1 may not pay at present", tail(account)) : msg("account %1 is frozen", tail(account)));
 }
 
 Verdict over_ceiling(const std::string& account, std::int64_t ceiling_minor, std::int64_t there_minor, std::int64_t asked_minor, Currency currency) {
-    return no(Refusal::over_ceiling, "account " + tail(account) + " may hold at most " + base::text({ceiling_minor, currency}) + "; " + base::text({there_minor, currency}) +
-                                         " is there or on its way, " + base::text({asked_minor, currency}) + " would come");
+    return no(Refusal::over_ceiling, msg("account %1 may hold at most %2; %3 is there or on its way, %4 would come", tail(account), base::text({ceiling_minor, currency}), base::text({there_minor, currency}), base::text({asked_minor, currency})));
 }
 
 Verdict over_cap(const std::string&, std::int64_t cap_minor, std::int64_t owed_minor, std::int64_t asked_minor, Currency currency) {
-    return no(Refusal::over_cap, "the payer's bank may owe other banks at most " + base::text({cap_minor, currency}) + "; " + base::text({owed_minor, currency}) +
-                                     " is owed or promised, " + base::text({asked_minor, currency}) + " would come");
+    return no(Refusal::over_cap, msg("the payer's bank may owe other banks at most %1; %2 is owed or promised, %3 would come", base::text({cap_minor, currency}), base::text({owed_minor, currency}), base::text({asked_minor, currency})));
 }
 
 Verdict over_day_limit(const std::string& account, std::int64_t limit_minor, std::int64_t spent_minor, std::int64_t asked_minor, Currency currency) {
-    return no(Refusal::over_day_limit, "account " + tail(account) + " may pay at most " + base::text({limit_minor, currency}) + " a day; " + base::text({spent_minor, currency}) +
-                                           " is paid or on hold, " + base::text({asked_minor, currency}) + " is asked");
+    return no(Refusal::over_day_limit, msg("account %1 may pay at most %2 a day; %3 is paid or on hold, %4 is asked", tail(account), base::text({limit_minor, currency}), base::text({spent_minor, currency}), base::text({asked_minor, currency})));
 }
 
-Verdict balance_overflow(const std::string& account) { return no(Refusal::balance_overflow, "account " + tail(account) + " cannot hold that much"); }
+Verdict balance_overflow(const std::string& account) { return no(Refusal::balance_overflow, msg("account %1 cannot hold that much", tail(account))); }
 
-Verdict no_lock(std::int64_t ms) { return no(Refusal::lock_timeout, "no lock within " + std::to_string(ms) + " ms"); }
+Verdict no_lock(std::int64_t ms) { return no(Refusal::lock_timeout, msg("no lock within %1", milliseconds(ms))); }
 
 Verdict not_its_turn(const std::string& account, std::int64_t ms) {
-    return no(Refusal::lock_timeout, "an earlier payment waits for money on hold at " + tail(account) + " and had no answer within " + std::to_string(ms) + " ms");
+    return no(Refusal::lock_timeout, msg("an earlier payment waits for money on hold at %1 and had no answer within %2", tail(account), milliseconds(ms)));
 }
 
 Verdict money_on_hold(const std::string& account, std::int64_t available_minor, std::int64_t asked_minor, std::int64_t held_minor, Currency currency, std::int64_t ms) {
-    return no(Refusal::lock_timeout, "account " + tail(account) + " has " + base::text({available_minor, currency}) + " available, " + base::text({asked_minor, currency}) +
-                                         " is asked; " + base::text({held_minor, currency}) + " is on hold for payments that were not decided within " + std::to_string(ms) + " ms");
+    return no(Refusal::lock_timeout, msg("account %1 has %2 available, %3 is asked; %4 is on hold for payments that were not decided within %5", tail(account), base::text({available_minor, currency}), base::text({asked_minor, currency}), base::text({held_minor, currency}), milliseconds(ms)));
 }
 
 Verdict too_many_waiters(const std::string& account, std::size_t waiters) {
-    return no(Refusal::too_many_waiters, std::to_string(waiters) + " payments already wait for " + tail(account));
+    return no(Refusal::too_many_waiters, msg("%1 payments already wait for %2", waiters, tail(account)));
 }
 
 }  // namespace indoubt::ledger::wording

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/text.h"
+
 namespace indoubt::runtime {
 
 // A branch that was forced may turn out to contradict the decision. Then its legs are booked after all, and no closed account moves.
@@ -22,8 +24,8 @@ base::Result<> can_set(const Core& core, const std::string& account, const event
     for (const Xid& xid : core.open())
         if (const auto* records = core.records(xid, false); records && is_forced_on(*records, account))
             return base::failed_precondition(
-                "payment " + xid.short_text() +
-                " was forced here, and may have to be made good on this account; forget it first, then close the account");
+                msg("payment %1 was forced here, and may have to be made good on this account; forget it first, then close the account",
+                    xid.short_text()));
     return base::Ok{};
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "engine/ledger/wording.h"
 #include "events/compensation.h"
 
@@ -27,7 +28,7 @@ std::string Books::counts_on(const Xid& xid) const {
 }
 
 void Books::hold_again(const events::Record& prepared) {
-    m_ledger.restore(prepared.xid, prepared.payment, events::day_of(prepared.text).value_or(0));
+    m_ledger.restore(prepared.xid, prepared.payment, events::day_of(prepared.text.english()).value_or(0));
 }
 
 std::vector<ledger::Touch> Books::hold(const Xid& xid, const events::PaymentPtr& branch) {
@@ -54,16 +55,19 @@ base::Result<> Books::hold_compensation(const Xid& xid, const std::vector<events
         if (record->kind == RecordKind::damage) decision = record->outcome;
     }
     if (!own || decision == events::Outcome::none || m_ledger.holds(xid))
-        return base::unavailable("the damage at " + self.name() + " is just being written down; order it again in a moment");
+        return base::unavailable(msg("the damage at %1 is just being written down; order it again in a moment", self.name()));
     const auto owed = std::make_shared<const events::Payment>(events::compensation_of(*own, self, decision));
     const ledger::Verdict verdict = m_ledger.hold_owed(xid, owed);
-    if (verdict.vote == events::Vote::no) return base::failed_precondition("nothing was booked at " + self.name() + ": " + verdict.text);
+    if (verdict.vote == events::Vote::no) return base::failed_precondition(msg("nothing was booked at %1: %2", self.name(), verdict.text));
     if (verdict.account.empty()) return base::Ok{};
-    const std::string locked = "account " + ledger::wording::tail(verdict.account) + " at " + self.name() + " is locked by payment " +
-                               verdict.blockers.front().short_text();
-    if (verdict.blocking == 1) return base::unavailable(locked + "; nothing was booked. Order it again once that one is settled");
-    return base::unavailable(locked + " and " + std::to_string(verdict.blocking - 1) +
-                             " more; nothing was booked. Order it again once they are settled");
+    const std::string account = ledger::wording::tail(verdict.account), holder = verdict.blockers.front().short_text();
+    if (verdict.blocking == 1)
+        return base::unavailable(
+            msg("account %1 at %2 is locked by payment %3; nothing was booked. Order it again once that one is settled", account,
+                self.name(), holder));
+    return base::unavailable(
+        msg("account %1 at %2 is locked by payment %3 and %4 more; nothing was booked. Order it again once they are settled", account,
+            self.name(), holder, verdict.blocking - 1));
 }
 
 base::Result<> Books::open(const std::vector<events::AccountLine>& lines) {
@@ -129,7 +133,7 @@ std::vector<events::RecordPtr> Books::records(const std::vector<events::RecordPt
     for (auto& [name, line] : m_ledger.with_bank_set()) {
         auto record = std::make_shared<events::Record>();
         record->kind = RecordKind::account_set;
-        record->text = name;
+        record->text = base::verbatim(name);
         record->accounts = {std::move(line)};
         list.push_back(std::move(record));
     }

@@ -6,6 +6,7 @@
 
 #include "base/check.h"
 #include "base/overloaded.h"
+#include "base/text.h"
 #include "events/order_record.h"
 #include "engine/runtime/account_change.h"
 #include "engine/runtime/digest.h"
@@ -66,30 +67,29 @@ void Core::on_timer(const TimerFired& timer, std::uint64_t token, Outputs& outpu
 }
 
 base::Result<> Core::accepts(const Submit& submit, const commit::Protocol*& protocol) const {
-    if (!m_config.manages()) return base::failed_precondition("node " + m_config.self.name() + " is no coordinator; submit the payment to the coordinator");
+    if (!m_config.manages()) return base::failed_precondition(msg("node %1 is no coordinator; submit the payment to the coordinator", m_config.self.name()));
     if (auto valid = events::validate(*submit.payment); !valid) return valid.error();
     for (const auto& leg : submit.payment->legs) {
-        if (!m_config.shape->participates(leg.node)) return base::invalid_argument("legs: no participant is named \"" + leg.node.name() + "\" in this cluster");
+        if (!m_config.shape->participates(leg.node)) return base::invalid_argument(msg("legs: no participant is named \"%1\" in this cluster", leg.node.name()));
     }
     auto found = commit::find_protocol(submit.protocol ? submit.protocol->name : m_config.shape->protocol.name);
     if (!found) return found.error();
     protocol = *found;
-    if (!protocol->payments && !m_config.counter_examples) return base::failed_precondition("protocol: \"" + std::string(protocol->name) + "\" is a counter-example for lessons and never carries a payment");
+    if (!protocol->payments && !m_config.counter_examples) return base::failed_precondition(msg("protocol: \"%1\" is a counter-example for lessons and never carries a payment", protocol->name));
     const bool replicated = protocol->make_group != nullptr;
     if (replicated && !m_instances.contains({Xid{}, true}))
-        return base::failed_precondition("protocol: \"" + std::string(protocol->name) + "\" needs a cluster that was started with it: its decision log is a Raft group");
+        return base::failed_precondition(msg("protocol: \"%1\" needs a cluster that was started with it: its decision log is a Raft group", protocol->name));
     if (replicated && !leadership().established) {
         const commit::Leadership known = leadership();
         return base::Error{base::ErrorCode::unavailable, known.leader.empty() || known.leader == m_config.self
-                                                             ? "not leader: node " + m_config.self.name() + " knows of no established leader yet; ask again, or another manager"
-                                                             : "not leader: submit the payment to " + known.leader.name() + ", which leads in term " + std::to_string(known.term)};
+                                                             ? msg("not leader: node %1 knows of no established leader yet; ask again, or another manager", m_config.self.name())
+                                                             : msg("not leader: submit the payment to %1, which leads in term %2", known.leader.name(), known.term)};
     }
     for (const auto& leg : submit.payment->legs)
         if (m_losses.unread().contains(leg.node))
-            return base::unavailable("node " + m_config.self.name() + " has lost records, and has yet to read in the log of " + leg.node.name() +
-                                     " which payments were made; ask again with the same key");
+            return base::unavailable(msg("node %1 has lost records, and has yet to read in the log of %2 which payments were made; ask again with the same key", m_config.self.name(), leg.node.name()));
     if (!replicated && !m_config.is_coordinator())
-        return base::failed_precondition("node " + m_config.self.name() + " is a spare manager; submit the payment to the coordinator " + m_config.shape->coordinator.name());
+        return base::failed_precondition(msg("node %1 is a spare manager; submit the payment to the coordinator %2", m_config.self.name(), m_config.shape->coordinator.name()));
     return base::Ok{};
 }
 
@@ -122,7 +122,7 @@ Core::KeyState Core::look_up(const Submit& submit, const base::Digest128& digest
     answer.xid = known->xid;  // paid before: the first outcome
     answer.outcome = events::Outcome::commit;
     answer.duplicate = answer.applied = true;
-    answer.text = "this payment was made before";
+    answer.text = msg("this payment was made before");
     return KeyState::answered;
 }
 
@@ -190,7 +190,7 @@ void Core::on_submit(const Submit& submit, std::uint64_t token, Outputs& outputs
     note.payment = payment;
     note.protocol = choice;
     note.enrolled = begin.enrolled;
-    note.text = payment->idempotency_key;
+    note.text = base::verbatim(payment->idempotency_key);
     observe(xid, events::EventKind::submit, std::move(note), 0, token, outputs);
     run(key, std::move(begin), token, outputs);
 }
@@ -219,7 +219,7 @@ void Core::on_message(const events::Message& message, std::uint64_t token, Outpu
     if (message.xid.coordinator.empty()) return;  // of a Raft group that this node has no part in
     if (message.kind == MessageKind::prepare) {
         // An older incarnation of the coordinator has presumed this transaction aborted when it restarted.
-        if (stale) return refuse_prepare(message, Refusal::already_finished, "sent before the coordinator restarted", token, outputs);
+        if (stale) return refuse_prepare(message, Refusal::already_finished, msg("sent before the coordinator restarted"), token, outputs);
         return start_participant(message, paid, token, outputs);
     }
     if ((message.kind == MessageKind::peer_inquiry || message.kind == MessageKind::state_request) && !m_finished.contains(message.xid)) {
@@ -237,23 +237,24 @@ void Core::on_message(const events::Message& message, std::uint64_t token, Outpu
 void Core::start_participant(const events::Message& prepare, const ports::Paid* paid, std::uint64_t token, Outputs& outputs) {
     // A coordinator that has not heard of this incarnation cannot tell whether a former one has voted: 0 is refused like any other.
     if (prepare.to_incarnation != m_incarnation) {
-        const std::string meant = prepare.to_incarnation == 0 ? "no incarnation: its sender had not heard from this node yet" : "incarnation " + std::to_string(prepare.to_incarnation);
-        return refuse_prepare(prepare, Refusal::wrong_incarnation, "PREPARE was meant for " + meant + ", this is " + std::to_string(m_incarnation), token, outputs);
+        const Text why = prepare.to_incarnation == 0 ? msg("PREPARE was meant for no incarnation: its sender had not heard from this node yet, this is %1", m_incarnation)
+                                                     : msg("PREPARE was meant for incarnation %1, this is %2", prepare.to_incarnation, m_incarnation);
+        return refuse_prepare(prepare, Refusal::wrong_incarnation, why, token, outputs);
     }
     // Before its mark is taken: what is over for the coordinator may be among what is lost here, and would never be booked again.
-    if (m_losses.open()) return refuse_prepare(prepare, Refusal::lock_timeout, "records of " + m_config.self.name() + " were lost, and it still books again what the others' logs prove; try again in a moment", token, outputs);
+    if (m_losses.open()) return refuse_prepare(prepare, Refusal::lock_timeout, msg("records of %1 were lost, and it still books again what the others' logs prove; try again in a moment", m_config.self.name()), token, outputs);
     m_finished.low_water(prepare.xid.coordinator, prepare.xid.incarnation, prepare.low_water);
-    if (m_finished.contains(prepare.xid)) return refuse_prepare(prepare, Refusal::already_finished, "this transaction is over here", token, outputs);
+    if (m_finished.contains(prepare.xid)) return refuse_prepare(prepare, Refusal::already_finished, msg("this transaction is over here"), token, outputs);
     const auto protocol = commit::find_protocol(prepare.protocol.name);
     if (!protocol) return refuse_prepare(prepare, Refusal::injected, protocol.error().message, token, outputs);
     if (const auto holder = holder_of_key(prepare, paid); !holder.xid.empty()) {
         auto says = std::make_shared<events::Agreement>();
         says->entries.push_back(holder);
-        return refuse_prepare(prepare, Refusal::paid_before, "its idempotency key belongs to " + holder.xid.short_text(), token, outputs, std::move(says));
+        return refuse_prepare(prepare, Refusal::paid_before, msg("its idempotency key belongs to %1", holder.xid.short_text()), token, outputs, std::move(says));
     }
     const bool mine = prepare.payment && !prepare.payment->legs.empty() &&
                       std::all_of(prepare.payment->legs.begin(), prepare.payment->legs.end(), [&](const auto& leg) { return leg.node == m_config.self; });
-    if (!mine || prepare.xid.coordinator != prepare.from) return refuse_prepare(prepare, Refusal::unknown_account, "PREPARE names no leg of this participant", token, outputs);
+    if (!mine || prepare.xid.coordinator != prepare.from) return refuse_prepare(prepare, Refusal::unknown_account, msg("PREPARE names no leg of this participant"), token, outputs);
     const Key key{prepare.xid, false};
     Instance& branch = m_instances[key];
     branch.machine = (*protocol)->make_participant(context(prepare.from), prepare.xid, prepare.protocol);
@@ -321,26 +322,26 @@ void Core::on_order(const OperatorOrder& order, std::uint64_t token, Outputs& ou
     OutAnswer answer;
     answer.request = order.request;
     answer.xid = order.xid;
-    auto turn_away = [&](base::ErrorCode code, std::string text) {
+    auto turn_away = [&](base::ErrorCode code, Text text) {
         answer.code = code;
         answer.text = std::move(text);
         events::Note note;
-        note.text = std::string(events::word(order.kind)) + ": " + answer.text;
+        note.text = msg("%1: %2", base::term(events::word(order.kind)), answer.text);
         note.order = order.note;
         observe(order.xid, events::EventKind::refuse, std::move(note), 0, token, outputs);
         outputs.push_back({std::move(answer), 0, token});
     };
     const commit::Order asked{order.kind, order.note, order.proof_lsn, order.proof_node, order.enrolled};
     if (!m_instances.contains(key) && order.kind == OrderKind::refuse && !at_coordinator && !m_finished.contains(order.xid)) {
-        if (m_losses.cover(order.xid, m_config.self)) return turn_away(base::ErrorCode::failed_precondition, "node " + m_config.self.name() + " has lost its records of that time: it may have said YES, and can refuse nothing any more");
+        if (m_losses.cover(order.xid, m_config.self)) return turn_away(base::ErrorCode::failed_precondition, msg("node %1 has lost its records of that time: it may have said YES, and can refuse nothing any more", m_config.self.name()));
         const auto protocol = commit::find_protocol(m_config.shape->protocol.name);
         if (protocol) m_instances[key].machine = (*protocol)->make_participant(context(order.xid.coordinator), order.xid, m_config.shape->protocol);
     }
     const auto found = m_instances.find(key);
     if (found == m_instances.end() || order.xid.empty()) {
         return turn_away(base::ErrorCode::failed_precondition,
-                         at_coordinator ? "coordinator " + m_config.self.name() + " has no open transaction " + order.xid.short_text() + ": it has ended, or never began"
-                                        : "node " + m_config.self.name() + " has no open branch of " + order.xid.short_text());
+                         at_coordinator ? msg("coordinator %1 has no open transaction %2: it has ended, or never began", m_config.self.name(), order.xid.short_text())
+                                        : msg("node %1 has no open branch of %2", m_config.self.name(), order.xid.short_text()));
     }
     if (auto allowed = found->second.machine->permits(asked); !allowed) {
         if (found->second.machine->phase() == commit::Phase::none) m_instances.erase(found);  // made for this order alone
@@ -353,7 +354,7 @@ void Core::on_order(const OperatorOrder& order, std::uint64_t token, Outputs& ou
     // The order itself is on disk before anything it causes leaves. It is chained to the one before as it is appended, for only
     // then is it sure to come behind that one (core_effects.cpp).
     auto note = std::make_shared<events::OperatorNote>(order.note ? *order.note : events::OperatorNote{});
-    if (note->action.empty()) note->action = events::word(order.kind);
+    if (note->action.empty()) note->action = base::term(events::word(order.kind));
     events::Record record;
     record.kind = RecordKind::order;
     record.forced = true;
@@ -370,7 +371,7 @@ void Core::on_order(const OperatorOrder& order, std::uint64_t token, Outputs& ou
     commit::Effects effects;
     instance.machine->step(commit::Order{asked.kind, note, asked.proof_lsn, asked.proof_node, asked.enrolled}, effects);
     for (auto& effect : effects) instance.held.emplace_back(std::move(effect), token);
-    answer.text = std::string(events::word(order.kind)) + " carried out at " + m_config.self.name();
+    answer.text = msg("%1 carried out at %2", base::term(events::word(order.kind)), m_config.self.name());
     instance.held.emplace_back(std::move(answer), token);
     release(key, outputs);
 }
@@ -400,7 +401,7 @@ void Core::on_open(const OpenAccounts& open, std::uint64_t token, Outputs& outpu
         record->accounts.assign(fresh.begin() + static_cast<std::ptrdiff_t>(i), fresh.begin() + static_cast<std::ptrdiff_t>(std::min(i + chunk, fresh.size())));
         last = append(std::move(record), {}, token, 0, outputs);
     }
-    answer.text = std::to_string(fresh.size());
+    answer.text = base::verbatim(std::to_string(fresh.size()));
     if (last == 0) outputs.push_back({std::move(answer), 0, token});
     else m_answers.push_back({last, std::move(answer), token});
 }
@@ -412,7 +413,7 @@ void Core::on_set(const SetAccount& set, std::uint64_t token, Outputs& outputs) 
     const events::AccountLine after = line ? events::with_settings(*line, set.settings) : events::AccountLine{};
     if (!line) {
         answer.code = base::ErrorCode::not_found;
-        answer.text = "there is no account " + set.account + " at " + m_config.self.name();
+        answer.text = msg("there is no account %1 at %2", set.account, m_config.self.name());
     } else if (auto can = can_set(*this, set.account, after); !can) {
         answer.code = can.error().code;
         answer.text = can.error().message;
@@ -422,11 +423,11 @@ void Core::on_set(const SetAccount& set, std::uint64_t token, Outputs& outputs) 
         return;
     }
     auto note = std::make_shared<events::OperatorNote>(set.note ? *set.note : events::OperatorNote{});
-    if (note->action.empty()) note->action = "set account";
+    if (note->action.empty()) note->action = msg("set account");
     events::Record record;
     record.kind = RecordKind::account_set;
     record.forced = true;
-    record.text = set.account;
+    record.text = base::verbatim(set.account);
     record.accounts = {after};
     record.accounts.front().posted_minor = record.accounts.front().spent_minor = 0;  // no settings
     record.accounts.front().spent_day.clear();

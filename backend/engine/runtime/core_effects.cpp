@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Release of effects: FIFO per machine instance, and nothing passes a forced append that is not yet durable
 // (DESIGN.md, how effects are released).
+#include "base/text.h"
 #include "engine/runtime/core.h"
 
 #include <algorithm>
@@ -130,7 +131,7 @@ void Core::release(const Key& key, Outputs& outputs) {
         if (out && front.lsn == 0) {
             auto record = std::make_shared<events::Record>(std::move(out->record));
             if (record->coordinator || m_guards_keys || ends_alone(*record)) record->at_ns = m_now_ns;  // dates an idempotency key
-            if (record->kind == RecordKind::prepared && !record->coordinator) record->text = m_books.counts_on(key.xid);
+            if (record->kind == RecordKind::prepared && !record->coordinator) record->text = base::verbatim(m_books.counts_on(key.xid));
             const bool forced = record->forced, binds = binds_outcome(record->kind), refused = record->kind == RecordKind::refused;
             if (!record->coordinator && record->outcome == events::Outcome::commit && m_losses.cover(key.xid, m_config.self))
                 for (const auto& known : instance.records)
@@ -226,7 +227,7 @@ void Core::send_answer(const Key& key, Instance& instance, const commit::Answer&
     events::Note note;
     note.outcome = answer.outcome;
     note.refusal = answer.refusal;
-    note.text = answer.applied ? "applied" : "decided";
+    note.text = base::verbatim(answer.applied ? "applied" : "decided");
     if (answer.applied) note.topic = events::NoteTopic::applied;
     observe(key.xid, events::EventKind::answer, std::move(note), instance.released_by, token, outputs);
     const bool scheduled = m_scheduled.waiting() > 0 && key.coordinator && instance.key;

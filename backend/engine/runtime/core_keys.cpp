@@ -10,6 +10,7 @@
 // paid. A different payment between other banks meets none of those branches: cluster/control/key_admission.h asks every node about its key.
 #include <algorithm>
 
+#include "base/text.h"
 #include "events/compensation.h"
 #include "engine/runtime/core.h"
 #include "engine/runtime/digest.h"
@@ -34,7 +35,7 @@ bool Core::guard_key(const Key& key, Instance& instance, std::uint64_t token, Ou
         m_guarded.emplace(*instance.key, key.xid);
         return true;
     }
-    run(key, commit::LocalVote{events::Vote::no, events::Refusal::paid_before, "its idempotency key belongs to " + other.short_text()}, token, outputs);
+    run(key, commit::LocalVote{events::Vote::no, events::Refusal::paid_before, msg("its idempotency key belongs to %1", other.short_text())}, token, outputs);
     return false;
 }
 
@@ -92,12 +93,12 @@ bool Core::answer_paid(Instance& instance, OutAnswer& out) const {
         out.outcome = Outcome::commit;
         out.refusal = events::Refusal::none;
         out.duplicate = out.applied = true;
-        out.text = "this payment was made before";
+        out.text = msg("this payment was made before");
     } else {
         out.outcome = Outcome::none;
         out.code = base::ErrorCode::unavailable;
         out.refusal = events::Refusal::paid_before;
-        out.text = "this key belongs to " + instance.paid->xid.short_text() + ", which began before the coordinator restarted and is not decided yet; ask again with the same key";
+        out.text = msg("this key belongs to %1, which began before the coordinator restarted and is not decided yet; ask again with the same key", instance.paid->xid.short_text());
     }
     return true;
 }

@@ -5,6 +5,7 @@
 // written down here again, once (engine/runtime/repair_records.h).
 #include <algorithm>
 
+#include "base/text.h"
 #include "engine/runtime/core.h"
 #include "engine/runtime/digest.h"
 #include "engine/runtime/lost_branch.h"
@@ -172,7 +173,7 @@ void Core::open_unknown(const events::Payment& payment, std::uint64_t token, Out
     auto openings = std::make_shared<events::Record>();
     openings->kind = RecordKind::lost;
     openings->accounts = std::move(lines);
-    openings->text = "their openings are gone";
+    openings->text = msg("their openings are gone");
     append(openings, {}, token, 0, outputs);
     (void)replay(openings, 0);
 }
@@ -231,9 +232,9 @@ bool Core::settle_again(const events::RecordPtr& decision, std::vector<ledger::G
     if (m_instances.contains(key)) return m_losses.cover(key.xid, m_config.self) && deliver();  // in doubt, or somebody has forced it since
     if (decision->outcome != Outcome::commit || m_finished.contains(decision->xid)) return false;
     open_unknown(*decision->payment, token, outputs);
-    std::string why = decision->text;  // it is not to be booked unseen
+    Text why = decision->text;  // it is not to be booked unseen
     if (const auto* leg = m_books.in_other_currency(*decision->payment))
-        why = "account " + leg->name() + " was opened again in another currency than " + leg->amount.currency.code();
+        why = msg("account %1 was opened again in another currency than %2", leg->name(), leg->amount.currency.code());
     if (why.empty()) {
         append(decision, {}, token, 0, outputs);
         book_again(*decision, list);
@@ -249,8 +250,8 @@ bool Core::settle_again(const events::RecordPtr& decision, std::vector<ledger::G
     stands->text.clear();
     auto note = std::make_shared<events::OperatorNote>(decision->order ? *decision->order : events::OperatorNote{});
     note->facts = {};
-    note->reason = "its records were lost, and " + why;
-    note->action = events::word(commit::OrderKind::force_rollback);
+    note->reason = msg("its records were lost, and %1", why);
+    note->action = base::term(events::word(commit::OrderKind::force_rollback));
     stands->order = std::move(note);
     stand_again(stands, token, outputs);
     return deliver();
@@ -291,7 +292,7 @@ void Core::on_repair_records(const RepairRecords& repair, std::uint64_t token, O
     granted(list, 0, token, outputs);
     OutAnswer answer;
     answer.request = repair.request;
-    answer.text = std::to_string(done);
+    answer.text = base::verbatim(std::to_string(done));
     if (m_next_lsn == before)
         outputs.push_back({std::move(answer), 0, token});
     else

@@ -2,6 +2,7 @@
 // A node's state is exactly the replay of its records; a snapshot is a shorter list of records with the same replay.
 #include <algorithm>
 
+#include "base/text.h"
 #include "events/compensation.h"
 #include "engine/runtime/core.h"
 #include "engine/runtime/digest.h"
@@ -39,9 +40,9 @@ base::Result<Core> Core::recover(CoreConfig config, const ports::Recovered& log,
     }
     for (const auto& event : log.tail) {
         const auto* record = std::get_if<events::RecordPtr>(&event->payload);
-        if (!record || !*record) return base::data_loss("record " + std::to_string(event->lsn) + " has no content; the database is damaged");
+        if (!record || !*record) return base::data_loss(msg("record %1 has no content; the database is damaged", event->lsn));
         if (auto replayed = core.replay(*record, event->lsn); !replayed) {
-            return base::Error{replayed.error().code, "record " + std::to_string(event->lsn) + ": " + replayed.error().message};
+            return base::Error{replayed.error().code, msg("record %1: %2", event->lsn, replayed.error().message)};
         }
         // A life can end between its first record and that of its incarnation: what it wrote bears its number all the same.
         core.m_incarnation = std::max(core.m_incarnation, event->incarnation);
@@ -80,7 +81,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
             break;
         case RecordKind::account_set: {
             std::vector<ledger::Granted> nobody;
-            for (const auto& line : record->accounts) m_books.set(record->text, line, nobody);
+            for (const auto& line : record->accounts) m_books.set(record->text.english(), line, nobody);
             if (record->order) m_order_hash = events::hash_value(*record);  // a snapshot's is no order
             break;
         }
@@ -98,9 +99,9 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
             break;
         }
         case RecordKind::prepared: {
-            if (!record->payment) return base::data_loss("a PREPARED record carries no payment; the database is damaged");
+            if (!record->payment) return base::data_loss(msg("a PREPARED record carries no payment; the database is damaged"));
             if (const std::string unknown = m_books.unknown_account(*record->payment); !unknown.empty() && !m_losses.cover(record->xid, m_config.self))
-                return base::data_loss("a PREPARED record names the account " + unknown + ", which no record opened; the database is damaged");
+                return base::data_loss(msg("a PREPARED record names the account %1, which no record opened; the database is damaged", unknown));
             m_instances[key].records.push_back(record);
             guard_again(key, m_instances[key], *record);
             m_finished.low_water(record->xid.coordinator, record->xid.incarnation, record->low_water);
@@ -138,7 +139,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
                                                                              [](const auto& r) { return r->kind == RecordKind::heuristic; });
             if (heuristic && events::compensates(*record)) {  // what was done against the decision is made good, and the branch over
                 if (const std::string unknown = m_books.unknown_account(*record->payment); !unknown.empty())
-                    return base::data_loss("a compensation names the account " + unknown + ", which no record opened; the database is damaged");
+                    return base::data_loss(msg("a compensation names the account %1, which no record opened; the database is damaged", unknown));
                 m_books.post(record->xid, record->payment, nobody);
                 found->second.records.push_back(record);
                 unguard(key, found->second);
@@ -197,7 +198,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
                     if (!m_scheduled.take(entry)) learn_key(entry, record->at_ns);
                 break;
             }
-            if (!m_keys.restore(*record)) return base::data_loss("the idempotency keys of a snapshot are damaged");
+            if (!m_keys.restore(*record)) return base::data_loss(msg("the idempotency keys of a snapshot are damaged"));
             break;
         case RecordKind::accepted:
             if (record->low_water != 0) ended_elsewhere(record->xid, record->low_water, nullptr);
@@ -209,10 +210,10 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
         case RecordKind::promised:
         case RecordKind::raft_term:
         case RecordKind::raft_entries:
-            if (!record->agreement) return base::data_loss("a " + events::word(*record) + " record says nothing; the database is damaged");
+            if (!record->agreement) return base::data_loss(msg("a %1 record says nothing; the database is damaged", events::word(*record)));
             m_instances[key].records.push_back(record); break;
         case RecordKind::raft_snapshot: {
-            if (!record->agreement) return base::data_loss("a RAFT-SNAPSHOT record says nothing; the database is damaged");
+            if (!record->agreement) return base::data_loss(msg("a RAFT-SNAPSHOT record says nothing; the database is damaged"));
             m_instances[key].records.assign(1, record);
             const auto& entries = record->agreement->entries;
             for (std::size_t i = 0; i < std::min<std::size_t>(record->agreement->committed, entries.size()); ++i)
@@ -226,7 +227,7 @@ base::Result<> Core::replay(const events::RecordPtr& record, std::uint64_t lsn) 
         case RecordKind::scheduled:
         case RecordKind::scheduled_over:
             if (lsn != 0) m_scheduled.applied(record->proof_lsn);
-            if (!m_scheduled.put(record, lsn)) return base::data_loss("a " + events::word(*record) + " record does not say what waits, or until when; the database is damaged");
+            if (!m_scheduled.put(record, lsn)) return base::data_loss(msg("a %1 record does not say what waits, or until when; the database is damaged", events::word(*record)));
             if (record->order && lsn != 0) m_order_hash = events::hash_value(*record);  // a snapshot tells the last of all orders itself
             break;
     }

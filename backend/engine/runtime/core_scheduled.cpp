@@ -5,6 +5,7 @@
 // engine/runtime/due_payments.h decides in which order the payments of a day begin, and when one that lacked funds is retried.
 #include <algorithm>
 
+#include "base/text.h"
 #include "engine/runtime/core.h"
 #include "engine/runtime/digest.h"
 
@@ -27,7 +28,7 @@ OutAnswer kept_until(const events::Record& scheduled, std::uint64_t request) {
     answer.request = request;
     answer.applied = true;  // there is nothing more to wait for
     answer.parked_until = scheduled.parking->due;
-    answer.text = "kept until " + answer.parked_until + ", and paid on that day";
+    answer.text = msg("kept until %1, and paid on that day", answer.parked_until);
     return answer;
 }
 
@@ -123,8 +124,8 @@ void Core::begin_scheduled(std::uint64_t token, Outputs& outputs) {
         const auto key = key_digest(scheduled->idempotency_key);
         if (next->due + events::scheduled_late_days < m_today) {
             events::Record over;
-            over.text = "it could not begin on its day, nor in the " + std::to_string(events::scheduled_late_days) +
-                        " days after it; submit it again if it is still to be paid";
+            over.text = msg("it could not begin on its day, nor in the %1 days after it; submit it again if it is still to be paid",
+                            events::scheduled_late_days);
             end_scheduled(scheduled, ParkedEnd::expired, std::move(over), std::nullopt, token, outputs);
             continue;
         }
@@ -166,7 +167,7 @@ bool Core::answer_retried(const base::Digest128& key, OutAnswer& out) const {
     const auto* entry = m_scheduled.find(key);
     if (!entry || !entry->waits() || entry->step != Step::begins || !retries_for_funds(*entry, out, m_today)) return false;
     out = kept_until(*entry->scheduled, 0);
-    out.text = "the funds are insufficient; the payment stays scheduled and is retried until " + out.parked_until + " ends";
+    out.text = msg("the funds are insufficient; the payment stays scheduled and is retried until %1 ends", out.parked_until);
     return true;
 }
 
@@ -220,7 +221,7 @@ void Core::scheduled_answered(const base::Digest128& key, const OutAnswer& answe
 void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outputs& outputs) {
     OutAnswer answer;
     answer.request = withdraw.request;
-    const auto turn_away = [&](base::ErrorCode code, std::string text) {
+    const auto turn_away = [&](base::ErrorCode code, Text text) {
         answer.code = code;
         answer.text = std::move(text);
         outputs.push_back({std::move(answer), 0, token});
@@ -229,18 +230,18 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
         answer.refusal = events::Refusal::not_leader;
         want_leader(token, outputs);
         return turn_away(base::ErrorCode::unavailable,
-                         "node " + m_config.self.name() + " does not keep payments that wait now: it does not lead; ask again");
+                         msg("node %1 does not keep payments that wait now: it does not lead; ask again", m_config.self.name()));
     }
     const auto key = key_digest(withdraw.idempotency_key);
     const auto* entry = m_scheduled.find(key);
-    if (!entry) return turn_away(base::ErrorCode::not_found, "no payment waits under the key \"" + withdraw.idempotency_key + "\"");
+    if (!entry) return turn_away(base::ErrorCode::not_found, msg("no payment waits under the key \"%1\"", withdraw.idempotency_key));
     if (!entry->waits()) {
         const ParkedEnd end = entry->over->parking->end;
         if (end != ParkedEnd::withdrawn)
             return turn_away(base::ErrorCode::failed_precondition,
-                             "this payment waits no more: it is " + std::string(events::word(end)) + ", and nothing was paid");
+                             msg("this payment waits no more: it is %1, and nothing was paid", base::term(events::word(end))));
         answer.duplicate = true;
-        answer.text = "withdrawn before";
+        answer.text = msg("withdrawn before");
         if (entry->lsn > m_synced_lsn)
             m_answers.push_back({entry->lsn, std::move(answer), token});
         else
@@ -253,7 +254,7 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
     if (asked != m_scheduled_asks.end()) {  // somebody else has withdrawn it, and the group has yet to agree
         const RecordPtr over = asked->record;
         answer.duplicate = true;
-        answer.text = "withdrawn before";
+        answer.text = msg("withdrawn before");
         m_scheduled_asks.push_back({over, std::move(answer), token});
         return;
     }
@@ -261,9 +262,9 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
     const bool begun = open != m_open_keys.end() ? m_instances.at(open->second).outcome != Outcome::abort : m_keys.find(key).has_value();
     if (begun || entry->step == Step::begins || entry->step == Step::ends)
         return turn_away(base::ErrorCode::failed_precondition,
-                         "its day has come, and it is being paid now; `indoubtctl tx abort` may still stop it");
+                         msg("its day has come, and it is being paid now; `indoubtctl tx abort` may still stop it"));
     auto note = std::make_shared<events::OperatorNote>(withdraw.note ? *withdraw.note : events::OperatorNote{});
-    if (note->action.empty()) note->action = "withdraw parked";
+    if (note->action.empty()) note->action = msg("withdraw parked");
     events::Note seen;
     seen.order = note;
     seen.text = note->action;
@@ -271,7 +272,7 @@ void Core::on_withdraw(const WithdrawParked& withdraw, std::uint64_t token, Outp
     events::Record over;
     over.text = note->reason;
     over.order = std::move(note);
-    answer.text = "withdrawn";
+    answer.text = msg("withdrawn");
     end_scheduled(entry->scheduled, ParkedEnd::withdrawn, std::move(over), std::move(answer), token, outputs);
     begin_scheduled(token, outputs);  // those that waited behind it
 }
@@ -349,8 +350,8 @@ void Core::not_agreed(const RecordPtr& record, std::uint64_t token, Outputs& out
         answer.request = ask->answer.request;
         answer.code = base::ErrorCode::unavailable;
         answer.refusal = events::Refusal::deposed;
-        answer.text = m_config.self.name() +
-                      " no longer leads: whether this was written down is the next leader's to tell; ask again with the same key";
+        answer.text = msg("%1 no longer leads: whether this was written down is the next leader's to tell; ask again with the same key",
+                          m_config.self.name());
         outputs.push_back({std::move(answer), 0, token});
         ask = m_scheduled_asks.erase(ask);
     }

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "base/utf8.h"
 #include "events/clearing_leg.h"
 #include "events/order_record.h"
@@ -33,36 +34,36 @@ base::Digest128 sha256(std::string_view text) {
 }
 
 // Lengths and fixed widths keep the parts apart: no two payments have one text.
-class Text {
+class DigestInput {
   public:
-    Text() { m_text.reserve(512); }
-    Text& add(std::string_view part) {
+    DigestInput() { m_text.reserve(512); }
+    DigestInput& add(std::string_view part) {
         add(static_cast<std::uint64_t>(part.size()));
         m_text.append(part);
         return *this;
     }
-    Text& add(std::uint64_t number) {
+    DigestInput& add(std::uint64_t number) {
         char bytes[8];
         for (int i = 0; i < 8; ++i) bytes[i] = static_cast<char>(number >> (8 * i) & 0xff);
         m_text.append(bytes, sizeof bytes);
         return *this;
     }
-    Text& add(const events::Amount& amount) { return add(static_cast<std::uint64_t>(amount.minor)).add(amount.currency.packed()); }
+    DigestInput& add(const events::Amount& amount) { return add(static_cast<std::uint64_t>(amount.minor)).add(amount.currency.packed()); }
     const std::string& text() const { return m_text; }
 
   private:
     std::string m_text;
 };
 
-Text without_legs(const events::Payment& payment) {
-    Text text;
+DigestInput without_legs(const events::Payment& payment) {
+    DigestInput text;
     text.add(payment.amount).add(payment.debtor.account).add(payment.creditor.account);
     for (const events::ReferenceKind& kind : events::reference_kinds)
         if (kind.identifies) text.add(payment.refs.*kind.text);
     return text;
 }
 
-void add_leg(Text& text, const events::Leg& leg) {
+void add_leg(DigestInput& text, const events::Leg& leg) {
     if (events::keeps_position(leg)) return;  // the service adds it, from some day on
     text.add(leg.node.packed()).add(static_cast<std::uint64_t>(leg.kind)).add(leg.account).add(leg.amount);
 }
@@ -76,14 +77,14 @@ base::Digest128 dated_digest(const events::Payment& payment, std::string_view ex
         return std::tuple(leg->node.packed(), leg->kind, std::string_view(leg->account), leg->amount.minor, leg->amount.currency.packed());
     };
     std::sort(legs.begin(), legs.end(), [&](const events::Leg* a, const events::Leg* b) { return order(a) < order(b); });
-    Text text = without_legs(payment);
+    DigestInput text = without_legs(payment);
     for (const events::Leg* leg : legs) add_leg(text, *leg);
     return sha256(text.add(execution_date).text());  // An empty date adds its length, so this never equals legacy_digest().
 }
 
 // The form that earlier versions stored: the legs in their submitted order, and no execution date.
 base::Digest128 legacy_digest(const events::Payment& payment) {
-    Text text = without_legs(payment);
+    DigestInput text = without_legs(payment);
     for (const events::Leg& leg : payment.legs) add_leg(text, leg);
     return sha256(text.text());
 }
@@ -117,13 +118,11 @@ bool is_payment(const base::Digest128& paid, const events::Payment& payment, std
 }
 
 base::Error key_used_by(const std::string& idempotency_key, const base::Xid& other) {
-    return base::invalid_argument("idempotency_key: \"" + idempotency_key + "\" was used for another payment, " + other.short_text() +
-                                  "; nothing was paid now. Use a new key, or send the payment as it was");
+    return base::invalid_argument(msg("idempotency_key: \"%1\" was used for another payment, %2; nothing was paid now. Use a new key, or send the payment as it was", idempotency_key, other.short_text()));
 }
 
 base::Error key_scheduled_for(const std::string& idempotency_key, const std::string& due) {
-    return base::invalid_argument("idempotency_key: \"" + idempotency_key + "\" belongs to another payment, which waits until " + due +
-                                  "; nothing was taken now. Use a new key, or send the payment as it was");
+    return base::invalid_argument(msg("idempotency_key: \"%1\" belongs to another payment, which waits until %2; nothing was taken now. Use a new key, or send the payment as it was", idempotency_key, due));
 }
 
 std::string digest_text(const base::Digest128& digest) {

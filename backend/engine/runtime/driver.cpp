@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/overloaded.h"
+#include "base/text.h"
 #include "events/at_server.h"
 
 namespace indoubt::runtime {
@@ -41,7 +42,7 @@ base::Result<std::unique_ptr<Driver>> Driver::start(CoreConfig config, const por
     restart.lsn = log.last_lsn;
     auto note = std::make_shared<events::Note>();
     note->count = log.snapshot.size() + log.tail.size();
-    note->text = log.last_lsn == 0 ? "first start" : "replayed " + std::to_string(note->count) + " records";
+    note->text = log.last_lsn == 0 ? msg("first start") : msg("replayed %1 records", note->count);
     restart.payload = std::shared_ptr<const events::Note>(std::move(note));
     driver->record_event(std::move(restart));
     driver->perform(outputs);
@@ -135,7 +136,7 @@ void Driver::tell_of(const Seen& seen) {
 
 void Driver::tell_of(const FaultNotice& fault) {
     auto note = std::make_shared<events::Note>();
-    note->text = fault.text;
+    note->text = base::fault_rule(fault.text);
     note->count = fault.id;
     note->order = fault.order;
     Event event = make(fault.on ? EventKind::fault_on : EventKind::fault_off, {}, {});
@@ -351,7 +352,7 @@ bool Driver::fire_timers() {
 
 bool Driver::expire(const TimerKey& key) {
     auto note = std::make_shared<events::Note>();
-    note->text = commit::word(key.kind);
+    note->text = base::term(commit::word(key.kind));
     Event event = make(EventKind::timer, key.xid, {});
     event.payload = std::shared_ptr<const events::Note>(std::move(note));
     const EventRef ref = record_event(std::move(event));
@@ -457,7 +458,8 @@ void Driver::finished(const OutFinished& out) {
 
 bool Driver::crash(const FaultVerdict& verdict) {
     auto note = std::make_shared<events::Note>();
-    note->text = "fault: " + verdict.text;
+    const Text why = msg("fault: %1", base::fault_rule(verdict.text));
+    note->text = why;
     note->topic = events::NoteTopic::injected_crash;
     note->count = verdict.rule;
     Event event = make(EventKind::crash, {}, {});
@@ -466,7 +468,7 @@ bool Driver::crash(const FaultVerdict& verdict) {
     record_event(std::move(event));
     if (!m_announced) announce();
     m_crashed = true;
-    m_ports.crash("fault: " + verdict.text);
+    m_ports.crash(why);
     return false;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The driver and payments that wait for their day: it tells the core which day it is, and submits those whose day has come, as it submits
 // any payment. That is a timer's work, never part of another input's step: a step's records are appended in their order.
+#include "base/text.h"
 #include "engine/runtime/driver.h"
 
 namespace indoubt::runtime {
@@ -16,7 +17,7 @@ bool Driver::tell_day() {
     if (m_core.scheduled().waiting() == 0 || today == m_day_named) return !began || step(DayBegan{today}, {});
     m_day_named = today;
     auto note = std::make_shared<events::Note>();
-    note->text = "it is " + events::date_text(today);
+    note->text = msg("it is %1", events::date_text(today));
     note->topic = events::NoteTopic::day_began;
     note->count = static_cast<std::uint64_t>(today);
     Event event = make(EventKind::note, {}, {});

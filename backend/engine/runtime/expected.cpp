@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "engine/commit/declared.h"
 
 namespace indoubt::runtime {
@@ -10,10 +11,10 @@ namespace indoubt::runtime {
 using events::RecordKind;
 
 Text lacking(const base::Xid& xid, Stands stands, bool ended) {
-    const std::string payment = "payment " + xid.short_text();
-    if (stands == Stands::unheard) return "it has no record of " + payment + ", which was committed on its vote";
+    if (stands == Stands::unheard) return msg("it has no record of payment %1, which was committed on its vote", xid.short_text());
     if (stands == Stands::in_doubt && ended)
-        return "it is in doubt about " + payment + ", which is committed and over for the others: it would be told that it was aborted";
+        return msg("it is in doubt about payment %1, which is committed and over for the others: it would be told that it was aborted",
+                   xid.short_text());
     return {};
 }
 
@@ -43,11 +44,9 @@ Text Expected::lacking(base::NodeId node, std::uint64_t last_lsn, base::Incarnat
     const auto found = m_named.find(node);
     if (found == m_named.end()) return {};
     const Named& named = found->second;
-    if (named.life > life)
-        return "it ends in life " + std::to_string(life) + " of its node, and the others have known life " + std::to_string(named.life);
+    if (named.life > life) return msg("it ends in life %1 of its node, and the others have known life %2", life, named.life);
     if (named.lsn <= last_lsn) return {};
-    return "it ends at record " + std::to_string(last_lsn) + ", and " + named.by.name() + " has booked on the word of record " +
-           std::to_string(named.lsn);
+    return msg("it ends at record %1, and %2 has booked on the word of record %3", last_lsn, named.by.name(), named.lsn);
 }
 
 }  // namespace indoubt::runtime

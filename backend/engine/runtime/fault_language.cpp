@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "base/text.h"
 #include "events/kinds.h"
 #include "engine/runtime/faults.h"
 
@@ -50,8 +51,8 @@ class Words {
         ++m_at;
         return true;
     }
-    base::Error expected(const std::string& what) const {
-        return base::invalid_argument("fault rule: expected " + what + (done() ? " at the end" : " instead of \"" + peek() + "\""));
+    base::Error expected(const Text& what) const {
+        return base::invalid_argument(done() ? msg("fault rule: expected %1 at the end", what) : msg("fault rule: expected %1 instead of \"%2\"", what, peek()));
     }
 
   private:
@@ -83,7 +84,7 @@ bool number(std::string_view text, Number& value) {
 
 base::Result<> node(Words& words, base::NodeId& id) {
     auto parsed = base::NodeId::parse(words.peek());
-    if (!parsed) return words.expected("a node name");
+    if (!parsed) return words.expected(msg("a node name"));
     words.next();
     id = *parsed;
     return base::Ok{};
@@ -92,27 +93,27 @@ base::Result<> node(Words& words, base::NodeId& id) {
 base::Result<> crash(Words& words, FaultRule& rule) {
     rule.act = FaultAct::crash;
     if (words.take("after")) rule.after = true;
-    else if (!words.take("before")) return words.expected("\"before\" or \"after\"");
+    else if (!words.take("before")) return words.expected(msg("\"before\" or \"after\""));
     if (words.take("force")) rule.point = FaultPoint::force;
     else if (words.take("send")) rule.point = FaultPoint::send;
     else if (words.take("receive")) rule.point = FaultPoint::receive;
-    else return words.expected("\"force\", \"send\" or \"receive\"");
+    else return words.expected(msg("\"force\", \"send\" or \"receive\""));
     rule.what = words.peek();
     if (rule.point == FaultPoint::force) {
         if (upper(rule.what) == "HEURISTIC") {
             words.next();
             rule.what += " " + words.peek();
         }
-        if (!known(record_words(), rule.what)) return words.expected("a record, one of " + list(record_words()));
+        if (!known(record_words(), rule.what)) return words.expected(msg("a record, one of %1", list(record_words())));
     } else if (!known(message_words(), rule.what)) {
-        return words.expected("a message, one of " + list(message_words()));
+        return words.expected(msg("a message, one of %1", list(message_words())));
     }
     words.next();
     if (rule.point == FaultPoint::send && number(words.peek(), rule.index)) {
         words.next();
         if (words.take("of")) words.next();  // "i of n": n is for the reader
     }
-    if (!words.take("at")) return words.expected("\"at NODE\"");
+    if (!words.take("at")) return words.expected(base::verbatim("\"at NODE\""));
     return node(words, rule.at);
 }
 
@@ -131,13 +132,13 @@ base::Result<> message_rule(Words& words, FaultRule& rule, const std::string& ac
         const bool seconds = !amount.ends_with("ms") && amount.ends_with("s");
         const std::size_t unit = amount.ends_with("ms") ? 2 : seconds ? 1 : 0;
         if (unit == 0 || !number(std::string_view(amount).substr(0, amount.size() - unit), rule.delay_ms) || rule.delay_ms <= 0 || rule.delay_ms > 3'600'000)
-            return words.expected("a time such as 200ms or 2s");
+            return words.expected(msg("a time such as 200ms or 2s"));
         if (seconds) rule.delay_ms *= 1000;
         words.next();
         rule.times = 0;
     }
     rule.what = words.peek();
-    if (!known(message_words(), rule.what)) return words.expected("a message, one of " + list(message_words()));
+    if (!known(message_words(), rule.what)) return words.expected(msg("a message, one of %1", list(message_words())));
     words.next();
     return ends(words, rule);
 }
@@ -148,14 +149,14 @@ base::Result<> cut(Words& words, FaultRule& rule) {
     rule.times = 0;
     if (auto named = node(words, rule.from); !named) return named;
     if (words.take("and")) rule.both_ways = true;
-    else if (!words.take("to")) return words.expected("\"to NODE\" (one way) or \"and NODE\" (both ways)");
+    else if (!words.take("to")) return words.expected(msg("\"to NODE\" (one way) or \"and NODE\" (both ways)"));
     return node(words, rule.to);
 }
 
 }  // namespace
 
 base::Result<FaultRule> parse_fault(std::string_view text) {
-    if (text.size() > fault_rule_bytes_max) return base::invalid_argument("fault rule: longer than " + std::to_string(fault_rule_bytes_max) + " bytes");
+    if (text.size() > fault_rule_bytes_max) return base::invalid_argument(msg("fault rule: longer than %1 bytes", fault_rule_bytes_max));
     Words words(text);
     FaultRule rule;
     rule.text = std::string(text);
@@ -164,7 +165,7 @@ base::Result<FaultRule> parse_fault(std::string_view text) {
     if (words.take("crash")) parsed = crash(words, rule);
     else if (words.take("drop") || words.take("hold") || words.take("delay") || words.take("duplicate")) parsed = message_rule(words, rule, act);
     else if (words.take("cut")) parsed = cut(words, rule);
-    else return words.expected("\"crash\", \"drop\", \"hold\", \"delay\", \"duplicate\" or \"cut\"");
+    else return words.expected(msg("\"crash\", \"drop\", \"hold\", \"delay\", \"duplicate\" or \"cut\""));
     if (!parsed) return parsed.error();
     while (!words.done()) {
         if (words.take("for")) {
@@ -177,10 +178,10 @@ base::Result<FaultRule> parse_fault(std::string_view text) {
         } else if (words.take("always")) {
             rule.times = 0;
         } else if (words.take("times")) {
-            if (!number(words.peek(), rule.times) || rule.times == 0) return words.expected("a count, 1 or more");
+            if (!number(words.peek(), rule.times) || rule.times == 0) return words.expected(msg("a count, 1 or more"));
             words.next();
         } else {
-            return words.expected("\"for XID\", \"once\", \"times N\" or \"always\"");
+            return words.expected(msg("\"for XID\", \"once\", \"times N\" or \"always\""));
         }
     }
     return rule;

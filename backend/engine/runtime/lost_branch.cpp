@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/runtime/lost_branch.h"
 
+#include "base/text.h"
+
 namespace indoubt::runtime {
 
 events::PaymentPtr lost_branch(const Core& core, const Xid& xid) {
@@ -19,8 +21,8 @@ base::Result<> can_book(const Core& core, const commit::Order& order, const Xid&
     const auto lost = core.losses().any() ? lost_branch(core, xid) : nullptr;
     const events::Leg* leg = lost ? core.books().in_other_currency(*lost) : nullptr;
     if (!leg) return base::Ok{};
-    return base::failed_precondition("account " + leg->name() + " is not kept in " + leg->amount.currency.code() + ", so " +
-                                     core.config().self.name() + " had not agreed to this payment: force ROLLBACK there");
+    return base::failed_precondition(msg("account %1 is not kept in %2, so %3 had not agreed to this payment: force ROLLBACK there",
+                                         leg->name(), leg->amount.currency.code(), core.config().self.name()));
 }
 
 base::Result<> can_open(const Core& core, const std::vector<events::AccountLine>& lines) {
@@ -31,9 +33,10 @@ base::Result<> can_open(const Core& core, const std::vector<events::AccountLine>
         for (const auto& leg : lost->legs)
             for (const auto& line : lines)
                 if (line.name() == leg.name() && line.currency != leg.amount.currency)
-                    return base::failed_precondition("payment " + xid.short_text() + ", which is in doubt at " + core.config().self.name() +
-                                                     ", names the account " + line.name() + " in " + leg.amount.currency.code() +
-                                                     ", not in " + line.currency.code() + "; if it is wrong, force ROLLBACK there first");
+                    return base::failed_precondition(
+                        msg("payment %1, which is in doubt at %2, names the account %3 in %4, not in %5; if it is wrong, force ROLLBACK "
+                            "there first",
+                            xid.short_text(), core.config().self.name(), line.name(), leg.amount.currency.code(), line.currency.code()));
     }
     return base::Ok{};
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/text.h"
 #include "engine/commit/machine.h"
 #include "engine/runtime/digest.h"
 #include "events/compensation.h"
@@ -66,7 +67,7 @@ events::RecordPtr record_of(const Loss& loss, const ports::Recovered& log) {
 }
 
 std::vector<events::RecordPtr> was_read(base::NodeId witness, bool whole, const std::vector<base::NodeId>& ask_too) {
-    const auto says = [](events::Outcome outcome, const std::vector<base::NodeId>& nodes, std::string text) {
+    const auto says = [](events::Outcome outcome, const std::vector<base::NodeId>& nodes, Text text) {
         auto record = std::make_shared<events::Record>();
         record->kind = RecordKind::lost;
         record->forced = true;
@@ -76,8 +77,8 @@ std::vector<events::RecordPtr> was_read(base::NodeId witness, bool whole, const 
         return record;
     };
     std::vector<events::RecordPtr> records;
-    if (!ask_too.empty()) records.push_back(says(Outcome::none, ask_too, witness.name() + " has lost records too: others are asked"));
-    records.push_back(says(whole ? Outcome::commit : Outcome::abort, {witness}, "the log of " + witness.name() + " was read"));
+    if (!ask_too.empty()) records.push_back(says(Outcome::none, ask_too, msg("%1 has lost records too: others are asked", witness.name())));
+    records.push_back(says(whole ? Outcome::commit : Outcome::abort, {witness}, msg("the log of %1 was read", witness.name())));
     return records;
 }
 
@@ -129,7 +130,7 @@ events::RecordPtr supposed(base::NodeId lost, const std::vector<events::Event>& 
     decision->order = std::move(note);
     decision->at_ns = proof->at_ns;
     decision->payment = std::make_shared<const events::Payment>(std::move(part));
-    decision->text = "only the others' legs tell what it had booked";
+    decision->text = msg("only the others' legs tell what it had booked");
     return decision;
 }
 

@@ -18,7 +18,7 @@ class AccountLines {
         const events::Record* record = event.kind == EventKind::append || event.kind == EventKind::balance ? event.record() : nullptr;
         if (!record || (record->kind != RecordKind::account && record->kind != RecordKind::account_set)) return;
         for (const events::AccountLine& line : record->accounts) {
-            Known& known = m_lines[{event.node, record->kind == RecordKind::account_set ? record->text : line.name()}];
+            Known& known = m_lines[{event.node, record->kind == RecordKind::account_set ? record->text.english() : line.name()}];
             known.line = line;
             known.lowest = std::min(known.lowest, floor_of(line));
         }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/text.h"
 #include "verify/checks/checkers.h"
 #include "verify/checks/raft.h"
 #include "verify/checks/rules.h"
@@ -184,8 +185,7 @@ bool promised(const Story& story, const BlockedLabel& label) {
 
 }  // namespace
 
-CheckResult check_blocked_label(const Trace& trace, const CheckContext& context) {
-    Finding finding("Blocked label");
+void check_blocked_label(const Trace& trace, const CheckContext& context, Finding& finding) {
     const RaftStory raft(trace);
     for (const BlockedLabel& label : context.labels) {
         const Story* story = trace.story(label.xid);
@@ -195,12 +195,11 @@ CheckResult check_blocked_label(const Trace& trace, const CheckContext& context)
         finding.exercised();
         if (*blocked == label.shown) continue;
         const Index at = story->events.empty() ? never : story->events.back();
-        finding.broken(trace, at,
-                       "the branch of " + label.xid.short_text() + " at " + label.branch.name() +
-                           (*blocked ? " is blocked and not shown so" : " is shown as blocked and is not") + ", " +
-                           std::to_string(label.hlc % 1'000'000'000'000 / 1'000'000) + " ms after the start");
+        const std::string xid = label.xid.short_text(), branch = label.branch.name();
+        const std::int64_t ms = label.hlc % 1'000'000'000'000 / 1'000'000;
+        finding.broken(at, *blocked ? msg("the branch of %1 at %2 is blocked and not shown so, %3 ms after the start", xid, branch, ms)
+                                    : msg("the branch of %1 at %2 is shown as blocked and is not, %3 ms after the start", xid, branch, ms));
     }
-    return finding.take();
 }
 
 }  // namespace indoubt::checks

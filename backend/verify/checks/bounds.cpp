@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/text.h"
 #include "events/clearing_leg.h"
 #include "verify/checks/account_lines.h"
 #include "verify/checks/checkers.h"
@@ -46,7 +47,7 @@ class BoundsJudge {
             case EventKind::apply:
                 m_balances[{event.node, event.note()->account}] = event.note()->balance_minor;
                 if (m_lines.of(event.node, event.note()->account).state == AccountState::closed)
-                    broken(i, event.note()->account, "moves, and is closed");
+                    broken(i, event.note()->account, msg("moves, and is closed"));
                 break;
             default:
                 break;
@@ -60,9 +61,8 @@ class BoundsJudge {
         std::int64_t minor = 0;
     };
 
-    void broken(Index i, const std::string& account, const std::string& what) {
-        m_finding.broken(m_trace, i, "account " + account + " at " + m_trace[i].node.name() + " " + what);
-    }
+    void broken(Index i, const std::string& account,
+                const Text& what) m_finding.broken(i, msg("account %1 at %2 %3", account, m_trace[i].node.name(), what));
 
     template <class Gone>
     void forget(NodeId node, Gone&& gone) {
@@ -77,7 +77,7 @@ class BoundsJudge {
         const AccountLine& line = m_lines.of(event.node, note.account);
         const bool takes = events::takes(note.leg), gives = events::gives(note.leg);
         if (line.state != AccountState::open || line.floor_minor != 0 || line.ceiling_minor != 0) m_finding.exercised();
-        if (line.state == AccountState::closed) broken(i, note.account, "has a lock for " + event.xid.short_text() + ", and is closed");
+        if (line.state == AccountState::closed) broken(i, note.account, msg("has a lock for %1, and is closed", event.xid.short_text()));
         const auto& payment = m_trace.story(event.xid)->payment;
         const auto is_exempt = [&](const events::Leg& leg) {
             return leg.exempt && leg.kind == note.leg && leg.node == event.node && leg.name() == note.account;
@@ -85,11 +85,11 @@ class BoundsJudge {
         const bool gives_back =
             gives && payment && !payment->follows.empty() && std::any_of(payment->legs.begin(), payment->legs.end(), is_exempt);
         if ((line.state == AccountState::frozen && !gives_back) || (takes && line.state == AccountState::no_payments_out))
-            broken(i, note.account, "has a lock for " + event.xid.short_text() + ", and is frozen");
+            broken(i, note.account, msg("has a lock for %1, and is frozen", event.xid.short_text()));
         if (line.state == AccountState::closing && !gives_back && !(takes && note.held_minor == note.balance_minor))
-            broken(i, note.account, "is closing, and has a lock for something else than all that is left");
+            broken(i, note.account, msg("is closing, and has a lock for something else than all that is left"));
         if (takes && note.held_minor > note.balance_minor - m_lines.floor(event.node, note.account))
-            broken(i, note.account, "would fall below its floor");
+            broken(i, note.account, msg("would fall below its floor"));
         if (!gives) return;
         auto& expected = m_expected[{event.node, note.account}];
         expected[event.xid] += note.amount.minor;
@@ -97,7 +97,7 @@ class BoundsJudge {
         for (const auto& [xid, minor] : expected) most += minor;
         // A cap holds against customers' payments. A bank that has spent what it is owed must still be paid.
         if (gives_back || (payment && events::is_of_clearing(*payment))) return;
-        if (line.ceiling_minor != 0 && most > line.ceiling_minor) broken(i, note.account, "would rise above its ceiling");
+        if (line.ceiling_minor != 0 && most > line.ceiling_minor) broken(i, note.account, msg("would rise above its ceiling"));
     }
 
     void writes(Index i, const events::Record& record) {
@@ -109,7 +109,8 @@ class BoundsJudge {
                 if (place.first == event.node) spent.clear();
         if (record.kind == RecordKind::account_set && !record.accounts.empty() && record.accounts.front().state == AccountState::closed) {
             m_finding.exercised();
-            if (m_balances[{event.node, record.text}] != 0) broken(i, record.text, "is closed, and something is left there");
+            if (m_balances[{event.node, record.text.english()}] != 0)
+                broken(i, record.text.english(), msg("is closed, and something is left there"));
         }
         if (record.coordinator) return;
         const bool undone =
@@ -122,15 +123,15 @@ class BoundsJudge {
             if (!events::takes(leg.kind) || (leg.exempt && !record.payment->follows.empty())) continue;
             auto& spent = m_spent[{event.node, leg.name()}];
             Spent& own = spent[event.xid];
-            own = {i, record.text, own.minor + leg.amount.minor};
+            own = {i, record.text.english(), own.minor + leg.amount.minor};
             const AccountLine& line = m_lines.of(event.node, leg.name());
             const std::int64_t limit = line.day_limit_minor;
             if (limit == 0 || line.state == AccountState::closing) continue;
             m_finding.exercised();
             std::int64_t sum = 0;
             for (const auto& [xid, one] : spent)
-                if (one.day == record.text) sum += one.minor;
-            if (sum > limit) broken(i, leg.name(), "pays more than its limit on " + record.text);
+                if (one.day == record.text.english()) sum += one.minor;
+            if (sum > limit) broken(i, leg.name(), msg("pays more than its limit on %1", record.text.english()));
         }
     }
 
@@ -145,16 +146,14 @@ class BoundsJudge {
 
 }  // namespace
 
-CheckResult check_bounds(const Trace& trace, const CheckContext&) {
-    Finding finding("Account bounds");
+void check_bounds(const Trace& trace, const CheckContext&, Finding& finding) {
     if (!trace.whole()) {  // an account's opening or a change of it may be missing, so its bounds are not known
         for (const Story& story : trace.stories())
             if (!story.prepared.empty()) finding.untraced();
-        return finding.take();
+        return;
     }
     BoundsJudge judge(trace, finding);
     for (Index i = 0; i < trace.size(); ++i) judge.take(i);
-    return finding.take();
 }
 
 }  // namespace indoubt::checks

@@ -6,14 +6,14 @@
 
 #include "verify/checks/checkers.h"
 
-namespace indoubt::checks {  // untranslated: names of invariants and verdicts, which the console says in its own words
+namespace indoubt::checks {
 
 namespace {
 
 struct Checker {
     int number;  // in the list of DESIGN.md
     std::string_view name;
-    CheckResult (*run)(const Trace&, const CheckContext&);
+    Check* run;
 };
 
 constexpr std::array checkers = {
@@ -51,7 +51,11 @@ static_assert(checkers.back().number == invariants);
 std::vector<CheckResult> check_all(const std::vector<Event>& events, const CheckContext& context) {
     const Trace trace(events, context.parts ? Trace::Holds::parts : Trace::Holds::everything);
     std::vector<CheckResult> results;
-    for (const Checker& checker : checkers) results.push_back(checker.run(trace, context));
+    for (const Checker& checker : checkers) {
+        Finding finding(trace, checker.name);
+        checker.run(trace, context, finding);
+        results.push_back(finding.take());
+    }
     return results;
 }
 

@@ -9,14 +9,19 @@ namespace indoubt::checks {
 // Keeps the first violation and the count.
 class Finding {
   public:
-    explicit Finding(std::string_view name) { m_result.name = name; }
+    explicit Finding(const Trace& trace, std::string_view name = {}) : m_trace(trace) { m_result.name = name; }
     void exercised() { ++m_result.checked; }
     void untraced() { ++m_result.untraced; }
-    void broken(const Trace& trace, Index at, Text why) {
+    // Whether the trace holds all of this story. If it does not, a story that `concerns` the invariant counts as untraced.
+    bool can_judge(const Story& story, bool concerns = true) {
+        if (!story.told && concerns) untraced();
+        return story.told;
+    }
+    void broken(Index at, Text why) {
         if (m_result.checked == 0) m_result.checked = 1;
         if (!m_result.holds) return;
         m_result.holds = false;
-        if (at != never) m_result.event = trace[at].ref();
+        if (at != never) m_result.event = m_trace[at].ref();
         m_result.why = std::move(why);
     }
     // It holds, but whoever reads that has to know this, too.
@@ -26,46 +31,19 @@ class Finding {
     CheckResult take() { return std::move(m_result); }
 
   private:
+    const Trace& m_trace;
     CheckResult m_result;
 };
 
-// outcomes.cpp
-CheckResult check_consistency(const Trace&, const CheckContext&);
-CheckResult check_stability(const Trace&, const CheckContext&);
-CheckResult check_commit_validity(const Trace&, const CheckContext&);
-CheckResult check_abort_validity(const Trace&, const CheckContext&);
-CheckResult check_no_unilateral_exit(const Trace&, const CheckContext&);
-// log_order.cpp
-CheckResult check_log_before_send(const Trace&, const CheckContext&);
-CheckResult check_forgetting(const Trace&, const CheckContext&);
-CheckResult check_abort_forgetting(const Trace&, const CheckContext&);
-// money.cpp, locks.cpp
-CheckResult check_locks(const Trace&, const CheckContext&);
-CheckResult check_exactly_once(const Trace&, const CheckContext&);
-CheckResult check_conservation(const Trace&, const CheckContext&);
-// progress.cpp
-CheckResult check_non_triviality(const Trace&, const CheckContext&);
-CheckResult check_blocked_label(const Trace&, const CheckContext&);
-CheckResult check_liveness(const Trace&, const CheckContext&);
-CheckResult check_determinism(const Trace&, const CheckContext&);
-// paxos.cpp
-CheckResult check_paxos(const Trace&, const CheckContext&);
-// raft.cpp
-CheckResult check_raft(const Trace&, const CheckContext&);
-// three_phase.cpp
-CheckResult check_skeen(const Trace&, const CheckContext&);
-CheckResult check_quorum_three_phase(const Trace&, const CheckContext&);
-// follow_ups.cpp
-CheckResult check_follow_ups(const Trace&, const CheckContext&);
-// scheduled.cpp
-CheckResult check_scheduled(const Trace&, const CheckContext&);
-// bounds.cpp
-CheckResult check_bounds(const Trace&, const CheckContext&);
-// clearing.cpp
-CheckResult check_positions(const Trace&, const CheckContext&);
-CheckResult check_windows(const Trace&, const CheckContext&);
-CheckResult check_agent(const Trace&, const CheckContext&);
-// heuristics.cpp
-CheckResult check_heuristics(const Trace&, const CheckContext&);
+using Check = void(const Trace&, const CheckContext&, Finding&);
+
+Check check_consistency, check_stability, check_commit_validity, check_abort_validity, check_no_unilateral_exit;  // outcomes.cpp
+Check check_log_before_send, check_forgetting, check_abort_forgetting;                                            // log_order.cpp
+Check check_exactly_once, check_conservation;                                                                     // money.cpp
+Check check_non_triviality, check_liveness, check_determinism;                                                    // progress.cpp
+Check check_skeen, check_quorum_three_phase;                                                                      // three_phase.cpp
+Check check_positions, check_windows, check_agent;                                                                // clearing.cpp
+// Each of these is in the file of its name.
+Check check_locks, check_blocked_label, check_paxos, check_raft, check_follow_ups, check_scheduled, check_bounds, check_heuristics;
 
 }  // namespace indoubt::checks

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "base/text.h"
 #include "events/clearing_leg.h"
 #include "verify/checks/checkers.h"
 
@@ -22,14 +23,6 @@ bool counts(const Story& story) {
 }
 
 bool names(const Leg& leg, const std::string& purpose) { return leg.account.starts_with(leg.node.name() + "/" + purpose); }
-
-// When its COMMIT bound somebody first; never: it was not committed.
-Index committed_at(const Story& story) {
-    Index first = never;
-    for (const Written& decision : story.decisions)
-        if (decision.record->outcome == Outcome::commit) first = std::min(first, in_force(decision));
-    return first;
-}
 
 // The first leg that a bank left out when it booked its part; null: none. A bank that has done nothing since may still be at it.
 template <class Which>
@@ -53,7 +46,7 @@ const Leg* left_out(const Trace& trace, const Story& story, Index& at, const Whi
 Index given_up_at(const Trace& trace, const Story& story) {
     const Outcome decided = committed_at(story) != never ? Outcome::commit : Outcome::abort;
     for (const Index i : story.events) {
-        if (trace[i].kind != EventKind::append || !trace[i].record() || trace[i].record()->kind != RecordKind::forget) continue;
+        if (!appends(trace[i], RecordKind::forget)) continue;
         if (const Written* forced = story.heuristic_at(trace[i].node); forced && forced->record->outcome != decided) return i;
     }
     return never;
@@ -78,31 +71,24 @@ std::string named(const Story& story) { return events::best_reference(*story.pay
 
 }  // namespace
 
-CheckResult check_positions(const Trace& trace, const CheckContext&) {
-    Finding finding("Positions");
+void check_positions(const Trace& trace, const CheckContext&, Finding& finding) {
     for (const Story& story : trace.stories()) {
         if (!counts(story) || committed_at(story) == never) continue;
-        if (!story.told) {
-            finding.untraced();
-            continue;
-        }
+        if (!finding.can_judge(story)) continue;
         finding.exercised();
         Sums sums;
         for (const Leg& leg : story.payment->legs) sums[{leg.node, leg.amount.currency}] += leg.signed_minor();
         for (const auto& [bank, sum] : sums)
             if (sum != 0)
-                finding.broken(trace, committed_at(story),
-                               named(story) + " moves " + base::text({sum, bank.second}) + " at " + bank.first.name() +
-                                   " that its position does not count");
+                finding.broken(committed_at(story), msg("%1 moves %2 at %3 that its position does not count", named(story),
+                                                        base::text({sum, bank.second}), bank.first.name()));
         Index at = never;
         if (const Leg* leg = left_out(trace, story, at, events::keeps_position))
-            finding.broken(trace, at, leg->node.name() + " has booked " + named(story) + " without counting what it owes for it");
+            finding.broken(at, msg("%1 has booked %2 without counting what it owes for it", leg->node.name(), named(story)));
     }
-    return finding.take();
 }
 
-CheckResult check_windows(const Trace& trace, const CheckContext&) {
-    Finding finding("Windows");
+void check_windows(const Trace& trace, const CheckContext&, Finding& finding) {
     std::vector<std::pair<Index, const Story*>> committed;
     for (const Story& story : trace.stories())
         if (story.payment && committed_at(story) != never) committed.emplace_back(committed_at(story), &story);
@@ -127,9 +113,8 @@ CheckResult check_windows(const Trace& trace, const CheckContext&) {
             if (!judged) std::erase_if(due, [currency](const auto& one) { return one.first.second == currency; });
             for (const auto& [bank, minor] : due)
                 if (bank.second == currency && minor != 0)
-                    finding.broken(trace, at,
-                                   named(*story) + " is made, and " + base::text({minor, currency}) + " of " + bank.first.name() +
-                                       " are due all the same");
+                    finding.broken(at, msg("%1 is made, and %2 of %3 are due all the same", named(*story), base::text({minor, currency}),
+                                           bank.first.name()));
         } else {
             const std::int64_t until = events::cut_of(*story->payment);
             Sums owed;
@@ -141,41 +126,33 @@ CheckResult check_windows(const Trace& trace, const CheckContext&) {
             }
             std::erase_if(owed, [](const auto& one) { return one.second == 0; });
             if (judged && owed != told)
-                finding.broken(trace, at, named(*story) + " is not what the payments up to its cut come to, each counted once");
+                finding.broken(at, msg("%1 is not what the payments up to its cut come to, each counted once", named(*story)));
             cut[currency] = until;
         }
         Index booked = never;
         if (const Leg* leg = left_out(trace, *story, booked, [](const Leg& one) { return !events::due_from(one).empty(); }))
-            finding.broken(trace, booked,
-                           named(*story) + " is booked at " + leg->node.name() + ", and " + leg->account + " does not say so");
+            finding.broken(booked, msg("%1 is booked at %2, and %3 does not say so", named(*story), leg->node.name(), leg->account));
     }
-    return finding.take();
 }
 
-CheckResult check_agent(const Trace& trace, const CheckContext&) {
-    Finding finding("Money at the agent");
+void check_agent(const Trace& trace, const CheckContext&, Finding& finding) {
     for (const Story& story : trace.stories()) {
         if (!story.payment || committed_at(story) == never) continue;
         const auto at_agent = [](const Leg& leg) { return names(leg, "for-") || names(leg, "at-"); };
         if (std::none_of(story.payment->legs.begin(), story.payment->legs.end(), at_agent)) continue;
-        if (!story.told) {
-            finding.untraced();
-            continue;
-        }
+        if (!finding.can_judge(story)) continue;
         finding.exercised();
         std::map<Currency, std::int64_t> apart;  // what one side has is what the other believes, with the other sign
         for (const Leg& leg : story.payment->legs)
             if (at_agent(leg)) apart[leg.amount.currency] += leg.signed_minor();
         for (const auto& [currency, minor] : apart)
             if (minor != 0)
-                finding.broken(trace, committed_at(story),
-                               named(story) + " changes what banks have at the agent by " + base::text({minor, currency}) +
-                                   " more than what they believe");
+                finding.broken(committed_at(story), msg("%1 changes what banks have at the agent by %2 more than what they believe",
+                                                        named(story), base::text({minor, currency})));
         Index at = never;
         if (const Leg* leg = left_out(trace, story, at, at_agent))
-            finding.broken(trace, at, leg->node.name() + " has booked " + named(story) + ", and not on " + leg->account);
+            finding.broken(at, msg("%1 has booked %2, and not on %3", leg->node.name(), named(story), leg->account));
     }
-    return finding.take();
 }
 
 }  // namespace indoubt::checks

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 
+#include "base/text.h"
 #include "events/clearing_leg.h"
 #include "verify/checks/checkers.h"
 
@@ -17,12 +18,8 @@ using events::LegKind;
 // Nothing: somebody has forced a branch, or the trace does not tell.
 std::optional<bool> was_paid(const Trace& trace, const Story& story) {
     if (!story.heuristics.empty() || !story.told) return std::nullopt;
-    for (const Written& decision : story.decisions)
-        if (decision.record->outcome == Outcome::commit && in_force(decision) != never) return true;
-    if (!story.decisions.empty()) return false;  // a COMMIT that somebody had in mind when it crashed
-    return std::any_of(story.events.begin(), story.events.end(), [&](Index i) {
-        return trace[i].kind == EventKind::decide && trace[i].note() && trace[i].note()->outcome == Outcome::commit;
-    });
+    // A COMMIT record that never came into force was lost in a crash.
+    return story.decisions.empty() ? commit_announced(trace, story) : committed_at(story) != never;
 }
 
 // What it is about, and what it gives back at once out of a bank's own account.
@@ -37,8 +34,7 @@ constexpr std::string_view reserved = "/reserved";
 
 }  // namespace
 
-CheckResult check_follow_ups(const Trace& trace, const CheckContext&) {
-    Finding finding("Follow-ups");
+void check_follow_ups(const Trace& trace, const CheckContext&, Finding& finding) {
     std::map<std::string, const Story*> paid;  // by idempotency key: each is paid once
     bool forced = false;
     for (const Story& story : trace.stories()) {
@@ -66,7 +62,7 @@ CheckResult check_follow_ups(const Trace& trace, const CheckContext&) {
         const auto before = paid.find(payment.follows);
         if (before == paid.end()) {
             if (trace.whole() && !forced)
-                finding.broken(trace, story->events.front(), key + " continues " + payment.follows + ", which was not paid");
+                finding.broken(story->events.front(), msg("%1 continues %2, which was not paid", key, payment.follows));
             else
                 finding.untraced();
             continue;
@@ -78,11 +74,10 @@ CheckResult check_follow_ups(const Trace& trace, const CheckContext&) {
         if (sum > whole.minor && (forced || !trace.whole()) && payment.type == "refund")
             finding.untraced();  // the return of an earlier refund may be missing here
         else if (sum > whole.minor)
-            finding.broken(trace, story->events.front(),
-                           "payments that continue " + payment.follows + " take " + base::text({sum, whole.currency}) + ", and it was " +
-                               base::text(whole));
+            finding.broken(story->events.front(), msg("payments that continue %1 take %2, and it was %3", payment.follows,
+                                                      base::text({sum, whole.currency}), base::text(whole)));
     }
-    if (!trace.whole() || forced) return finding.take();
+    if (!trace.whole() || forced) return;
     for (const auto& [account, minor] : open) {
         std::int64_t left = 0;
         for (const auto& [key, story] : paid)
@@ -91,11 +86,9 @@ CheckResult check_follow_ups(const Trace& trace, const CheckContext&) {
                     left += leg.amount.minor - (taken.contains(key) ? taken[key] : 0);
         finding.exercised();
         if (left != minor)
-            finding.broken(trace, trace.size() - 1,
-                           account.second + " has " + std::to_string(minor) + " minor units, and the open authorisations come to " +
-                               std::to_string(left));
+            finding.broken(trace.size() - 1,
+                           msg("%1 has %2 minor units, and the open authorisations come to %3", account.second, minor, left));
     }
-    return finding.take();
 }
 
 }  // namespace indoubt::checks

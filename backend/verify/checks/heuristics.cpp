@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/text.h"
 #include "verify/checks/checkers.h"
 #include "events/compensation.h"
 #include "events/stake.h"
@@ -28,7 +29,7 @@ std::pair<Index, Outcome> heard(const Trace& trace, const Story& story, const Wr
     for (const Index i : story.events)
         if (i < heuristic.append && trace[i].node == heuristic.node && trace[i].kind == EventKind::order) ordered = i;
     for (const Index i : story.events)
-        if (i < ordered && trace[i].node == heuristic.node && trace[i].kind == EventKind::receive && trace[i].message() && trace[i].message()->kind == MessageKind::phase_2b_all)
+        if (i < ordered && trace[i].node == heuristic.node && receives(trace[i], MessageKind::phase_2b_all))
             acceptors.insert(trace[i].message()->from);
     const Index at = trace.find_between(story, heuristic.node, ordered, trace.size(), [&](const Event& event) {
         if (event.kind != EventKind::receive || !event.message()) return false;
@@ -48,44 +49,40 @@ void check_compensations(const Trace& trace, const Story& story, Finding& findin
     for (const Written& made : story.decisions) {
         if (!events::compensates(*made.record) || made.durable == never) continue;
         finding.exercised();
-        const std::string where = story.xid.short_text() + " at " + made.node.name();
-        if (!done.insert(made.node).second) finding.broken(trace, made.append, "the damage of " + where + " is compensated twice");
+        const std::string xid = story.xid.short_text(), node = made.node.name();
+        if (!done.insert(made.node).second) finding.broken(made.append, msg("the damage of %1 at %2 is compensated twice", xid, node));
         const auto damage = std::find_if(story.damages.begin(), story.damages.end(), [&](const Written& w) { return w.node == made.node && w.durable != never && w.append < made.append; });
         if (damage == story.damages.end()) {
-            finding.broken(trace, made.append, "something is compensated that was no damage: " + where);
+            finding.broken(made.append, msg("something is compensated that was no damage: %1 at %2", xid, node));
             continue;
         }
         if (trace.find_between(story, made.node, damage->append, made.append, [](const Event& e) { return e.kind == EventKind::order; }) == never)
-            finding.broken(trace, made.append, "nobody ordered the compensation of " + where);
+            finding.broken(made.append, msg("nobody ordered the compensation of %1 at %2", xid, node));
         if (story.payment && made.record->payment && made.record->payment->legs != events::compensation_of(*story.payment, made.node, damage->record->outcome).legs)
-            finding.broken(trace, made.append, "what was booked to compensate " + where + " is not what its legs owed");
+            finding.broken(made.append, msg("what was booked to compensate %1 at %2 is not what its legs owed", xid, node));
     }
 }
 
 }  // namespace
 
-CheckResult check_heuristics(const Trace& trace, const CheckContext& context) {
-    Finding finding("Heuristic accounting");
+void check_heuristics(const Trace& trace, const CheckContext& context, Finding& finding) {
     for (const Story& story : trace.stories()) {
-        if (!story.told) {
-            if (!story.heuristics.empty()) finding.untraced();
-            continue;
-        }
+        if (!finding.can_judge(story, !story.heuristics.empty())) continue;
         for (Index i : story.events) {
             const Event& event = trace[i];
             if (event.kind != EventKind::heuristic) continue;
             finding.exercised();
             const bool durable = std::any_of(story.heuristics.begin(), story.heuristics.end(),
                                              [&](const Written& w) { return w.node == event.node && w.durable != never && w.durable < i; });
-            if (!durable) finding.broken(trace, i, event.node.name() + " carries out a heuristic for " + story.xid.short_text() + " before its record is durable");
+            if (!durable) finding.broken(i, msg("%1 carries out a heuristic for %2 before its record is durable", event.node.name(), story.xid.short_text()));
             const Index ordered = trace.find_between(story, event.node, 0, i, [](const Event& e) { return e.kind == EventKind::order; });
-            if (ordered == never) finding.broken(trace, i, "nobody ordered the heuristic of " + story.xid.short_text() + " at " + event.node.name());
+            if (ordered == never) finding.broken(i, msg("nobody ordered the heuristic of %1 at %2", story.xid.short_text(), event.node.name()));
         }
         for (const Written& heuristic : story.heuristics) {
             const Index freed = trace.find_between(story, heuristic.node, heuristic.append, std::min(heuristic.durable, trace.size()), [&](const Event& e) {
                 return e.kind == EventKind::unlock && e.incarnation == trace[heuristic.append].incarnation;
             });
-            if (freed != never && heuristic.durable != never) finding.broken(trace, freed, heuristic.node.name() + " frees a lock of " + story.xid.short_text() + " before its heuristic is durable");
+            if (freed != never && heuristic.durable != never) finding.broken(freed, msg("%1 frees a lock of %2 before its heuristic is durable", heuristic.node.name(), story.xid.short_text()));
             if (heuristic.durable == never) continue;
             const auto [at, outcome] = heard(trace, story, heuristic, context.managers.size() / 2 + 1);
             if (at == never) continue;
@@ -96,23 +93,22 @@ CheckResult check_heuristics(const Trace& trace, const CheckContext& context) {
             if (!settled && damage == story.damages.end()) continue;
             finding.exercised();
             if (contradicts != (damage != story.damages.end())) {
-                finding.broken(trace, at, contradicts ? "the damage of " + story.xid.short_text() + " at " + heuristic.node.name() + " is not on record"
-                                                      : "damage is on record for " + story.xid.short_text() + ", but the decision agrees");
+                finding.broken(at, contradicts ? msg("the damage of %1 at %2 is not on record", story.xid.short_text(), heuristic.node.name())
+                                                      : msg("damage is on record for %1, but the decision agrees", story.xid.short_text()));
                 continue;
             }
             if (!contradicts) continue;
             const Index shown = trace.find_between(story, heuristic.node, damage->append, trace.size(), [](const Event& e) { return e.kind == EventKind::damage; });
             if (shown == never) continue;  // crashed before it could tell; the record tells
             if (story.payment && told(trace, story, heuristic.node, damage->append) != events::stake_of(*story.payment, heuristic.node))
-                finding.broken(trace, shown, "the amount at stake is not that of the legs of " + heuristic.node.name());
+                finding.broken(shown, msg("the amount at stake is not that of the legs of %1", heuristic.node.name()));
         }
         check_compensations(trace, story, finding);
         for (const Written& damage : story.damages) {
             const bool known = std::any_of(story.heuristics.begin(), story.heuristics.end(), [&](const Written& w) { return w.node == damage.node && w.append < damage.append && w.record->outcome != damage.record->outcome; });
-            if (!known) finding.broken(trace, damage.append, "damage without a heuristic that contradicts the decision");
+            if (!known) finding.broken(damage.append, msg("damage without a heuristic that contradicts the decision"));
         }
     }
-    return finding.take();
 }
 
 }  // namespace indoubt::checks

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "base/text.h"
 #include "verify/checks/account_lines.h"
 #include "verify/checks/checkers.h"
 
@@ -37,7 +38,7 @@ struct NodeLocks {
 using DebitsAlone = std::map<std::string, bool>;  // by account of one node; lasts across its lives
 
 void learn_settings(const events::Record& record, DebitsAlone& alone) {
-    for (const events::AccountLine& line : record.accounts) alone[record.kind == RecordKind::account_set ? record.text : line.name()] = line.alone;
+    for (const events::AccountLine& line : record.accounts) alone[record.kind == RecordKind::account_set ? record.text.english() : line.name()] = line.alone;
 }
 
 // Whatever this branch debits or checks is its own.
@@ -76,8 +77,7 @@ void rebuild(const Trace& trace, NodeLocks& locks, NodeId node, Index restart) {
 
 }  // namespace
 
-CheckResult check_locks(const Trace& trace, const CheckContext&) {
-    Finding finding("Locks");
+void check_locks(const Trace& trace, const CheckContext&, Finding& finding) {
     std::vector<NodeLocks> nodes(trace.nodes().size());
     std::vector<DebitsAlone> alone(trace.nodes().size());
     AccountLines lines;
@@ -98,7 +98,7 @@ CheckResult check_locks(const Trace& trace, const CheckContext&) {
                 if (record.kind == RecordKind::prepared) {
                     locks.bound[event.xid] = i;
                     finding.exercised();
-                    if (!locked(locks, event.xid, record)) finding.broken(trace, i, event.node.name() + " prepares " + event.xid.short_text() + " without its locks");
+                    if (!locked(locks, event.xid, record)) finding.broken(i, msg("%1 prepares %2 without its locks", event.node.name(), event.xid.short_text()));
                 }
                 // A forced record frees the locks only once it is durable; a lazy ABORT at once.
                 if (record.kind == RecordKind::decision && !record.coordinator && !record.forced) locks.bound.erase(event.xid);
@@ -118,23 +118,20 @@ CheckResult check_locks(const Trace& trace, const CheckContext&) {
                 const auto others = [&](const auto& list) { return list.size() > (list.contains(event.xid) ? 1u : 0u); };
                 const bool excludes = trace.whole() && alone[trace.node_index(event.node)][note.account];  // else a change of it may be missing
                 if (excludes && ((debit && (others(holders.debits) || others(holders.checks))) || (check && others(holders.debits))))
-                    finding.broken(trace, i, event.xid.short_text() + " gets a lock " + event.node.name() + " had given away");
+                    finding.broken(i, msg("%1 gets a lock %2 had given away", event.xid.short_text(), event.node.name()));
                 if (debit && trace.whole() && holders.held > note.balance_minor - lines.floor(event.node, note.account))
-                    finding.broken(trace, i, event.node.name() + " has " + base::text({holders.held, note.amount.currency}) + " on hold for " + note.account + ", and only " +
-                                                 base::text({note.balance_minor, note.amount.currency}) + " is there");
+                    finding.broken(i, msg("%1 has %2 on hold for %3, and only %4 is there", event.node.name(), base::text({holders.held, note.amount.currency}), note.account, base::text({note.balance_minor, note.amount.currency})));
                 break;
             }
             case EventKind::unlock: {
-                if (locks.bound.contains(event.xid)) {
-                    finding.broken(trace, i, event.node.name() + " frees a lock of " + event.xid.short_text() + ", which is prepared and undecided");
-                }
+                if (locks.bound.contains(event.xid))
+                    finding.broken(i, msg("%1 frees a lock of %2, which is prepared and undecided", event.node.name(), event.xid.short_text()));
                 locks.accounts[event.note()->account].leave(event.xid);
                 break;
             }
             default: break;
         }
     }
-    return finding.take();
 }
 
 }  // namespace indoubt::checks

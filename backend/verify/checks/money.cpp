@@ -7,6 +7,7 @@
 #include <set>
 #include <tuple>
 
+#include "base/text.h"
 #include "base/wide_sum.h"
 #include "verify/checks/account_lines.h"
 #include "verify/checks/checkers.h"
@@ -81,10 +82,6 @@ std::map<Index, std::vector<Index>> taken_back(const Trace& trace) {
     return lost;
 }
 
-bool commits(const Story& story) {
-    return std::any_of(story.decisions.begin(), story.decisions.end(), [](const Written& w) { return w.record->outcome == Outcome::commit; });
-}
-
 std::map<std::string, int> moving_legs(const events::Payment* payment, NodeId node) {
     std::map<std::string, int> legs;
     if (payment)
@@ -97,8 +94,7 @@ std::map<std::string, int> moving_legs(const events::Payment* payment, NodeId no
 
 // 10. At most one ledger effect per (XID, participant) under duplication, reordering and restart: no leg is posted twice, and
 // the balances that a restart recovers are those that the postings made.
-CheckResult check_exactly_once(const Trace& trace, const CheckContext&) {
-    Finding finding("Exactly once");
+void check_exactly_once(const Trace& trace, const CheckContext&, Finding& finding) {
     const auto silent = silent_postings(trace);
     const auto lost = taken_back(trace);
     std::vector<bool> undone(trace.size(), false);
@@ -108,10 +104,7 @@ CheckResult check_exactly_once(const Trace& trace, const CheckContext&) {
     for (const auto& [restart, list] : silent)
         for (const auto& [story, leg, makes_good] : list) replayed.try_emplace({story->xid, {leg->node, leg->account}, makes_good}, restart);
     for (const Story& story : trace.stories()) {
-        if (!story.told) {
-            if (commits(story)) finding.untraced();
-            continue;
-        }
+        if (!finding.can_judge(story, story.decided(Outcome::commit))) continue;
         std::map<std::pair<AccountKey, bool>, int> posted;
         for (Index i : story.events) {
             const Event& event = trace[i];
@@ -124,7 +117,8 @@ CheckResult check_exactly_once(const Trace& trace, const CheckContext&) {
             const int most = leg == legs.end() ? 0 : leg->second;
             const auto again = replayed.find({story.xid, {event.node, event.note()->account}, makes_good});
             if (++posted[{{event.node, event.note()->account}, makes_good}] > most || (again != replayed.end() && again->second < i)) {
-                finding.broken(trace, i, story.xid.short_text() + " is posted " + (most == 0 ? "to an account it has no leg at" : "twice") + " at " + event.node.name());
+                finding.broken(i, most == 0 ? msg("%1 is posted to an account it has no leg at at %2", story.xid.short_text(), event.node.name())
+                                            : msg("%1 is posted twice at %2", story.xid.short_text(), event.node.name()));
             }
         }
     }
@@ -137,12 +131,11 @@ CheckResult check_exactly_once(const Trace& trace, const CheckContext&) {
             if (!decision.record->coordinator || decision.record->outcome != Outcome::commit || in_force(decision) == never) continue;
             finding.exercised();
             const auto [first, is_new] = paid.try_emplace(story.payment->idempotency_key, story.xid);
-            if (!is_new && first->second != story.xid) {
-                finding.broken(trace, decision.append, "the payment with the key " + story.payment->idempotency_key + " is made twice: " + first->second.short_text() + " and " + story.xid.short_text());
-            }
+            if (!is_new && first->second != story.xid)
+                finding.broken(decision.append, msg("the payment with the key %1 is made twice: %2 and %3", story.payment->idempotency_key, first->second.short_text(), story.xid.short_text()));
         }
     }
-    if (!trace.whole()) return finding.take();  // what others posted between is not here
+    if (!trace.whole()) return;  // what others posted between is not here
     std::map<AccountKey, std::int64_t> balances;
     for (Index i = 0; i < trace.size(); ++i) {
         const Event& event = trace[i];
@@ -151,19 +144,16 @@ CheckResult check_exactly_once(const Trace& trace, const CheckContext&) {
             for (Index k : at->second) balances[{trace[k].node, trace[k].note()->account}] -= trace[k].note()->amount.minor;
         if (const auto at = silent.find(i); at != silent.end())
             for (const auto& [story, leg, makes_good] : at->second) balances[{leg->node, leg->account}] += leg->signed_minor();
-        if (event.kind == EventKind::append && event.record()->kind == RecordKind::account && trace.durable_at(i) != never)
+        if (appends(event, RecordKind::account) && trace.durable_at(i) != never)
             for (const auto& line : event.record()->accounts) balances.try_emplace({event.node, line.name()}, line.posted_minor);
         if (event.kind != EventKind::balance) continue;
         for (const auto& line : event.record()->accounts) {
             const auto known = balances.try_emplace({event.node, line.name()}, line.posted_minor).first;
             finding.exercised();
-            if (known->second != line.posted_minor) {
-                finding.broken(trace, i, event.node.name() + " recovers " + base::text({line.posted_minor, line.currency}) + " for " + line.name() +
-                                             ", but its postings make " + base::text({known->second, line.currency}));
-            }
+            if (known->second != line.posted_minor)
+                finding.broken(i, msg("%1 recovers %2 for %3, but its postings make %4", event.node.name(), base::text({line.posted_minor, line.currency}), line.name(), base::text({known->second, line.currency})));
         }
     }
-    return finding.take();
 }
 
 namespace {
@@ -193,16 +183,14 @@ class Books {
     Books(const Trace& trace, Finding& finding) : m_trace(trace), m_finding(finding), m_silent(silent_postings(trace)), m_lost(taken_back(trace)) {
         for (const Story& story : trace.stories()) {
             if (!story.told) continue;
-            Index first = never;  // the coordinator's; in a termination that of the branch that led it
-            for (const Written& decision : story.decisions)
-                if (decision.record->outcome == Outcome::commit) first = std::min(first, in_force(decision));
+            const Index first = committed_at(story);  // the coordinator's; in a termination that of the branch that led it
             if (first != never) m_commits_at[first_commit(story, first)].push_back(&story);
         }
         for (Index i = 0; i < trace.size(); ++i)
-            if (trace[i].kind == EventKind::append && trace[i].record()->kind == RecordKind::lost) m_repaired.insert(trace[i].node);
+            if (appends(trace[i], RecordKind::lost)) m_repaired.insert(trace[i].node);
         for (const auto& [append, restart] : trace.gone())
             for (Index i = restart; i < trace.size() && !m_noticed.contains(restart); ++i)
-                if (trace[i].node == trace[restart].node && trace[i].kind == EventKind::append && trace[i].record()->kind == RecordKind::lost) m_noticed.insert(restart);
+                if (trace[i].node == trace[restart].node && appends(trace[i], RecordKind::lost)) m_noticed.insert(restart);
     }
 
     // Where others hold the decision, a branch may learn it before the coordinator writes it down.
@@ -219,12 +207,12 @@ class Books {
         m_lines.learn(event);
         bool changed = commits(i);
         changed = rolls_back(i) || changed;
-        if (event.kind == EventKind::append && event.record()->kind == RecordKind::account && m_trace.durable_at(i) != never) open(event);
+        if (appends(event, RecordKind::account) && m_trace.durable_at(i) != never) open(event);
         if (event.kind == EventKind::balance) open(event);  // told before it was seen to be opened
         changed = takes_back(i) || changed;
         changed = replays(i) || changed;
         changed = recovers(i) || changed;
-        if (event.kind == EventKind::append && event.record()->kind == RecordKind::heuristic && m_committed[event.xid]) forced_late(i);
+        if (appends(event, RecordKind::heuristic) && m_committed[event.xid]) forced_late(i);
         if (event.kind == EventKind::apply) {
             posts(i);
             changed = true;
@@ -233,12 +221,12 @@ class Books {
             const events::Note& note = *event.note();
             m_finding.exercised();
             if (note.held_minor < 0 || (m_trace.whole() && note.held_minor > note.balance_minor - m_lines.lowest_floor(event.node, note.account)))
-                m_finding.broken(m_trace, i, "the holds of " + note.account + " do not lie inside its balance and its credit line");
+                m_finding.broken(i, msg("the holds of %1 do not lie inside its balance and its credit line", note.account));
         }
         if (!changed) return;
         m_finding.exercised();
         Currency currency;
-        if (!balanced(currency)) m_finding.broken(m_trace, i, "the books in " + currency.code() + " do not balance after this event");
+        if (!balanced(currency)) m_finding.broken(i, msg("the books in %1 do not balance after this event", currency.code()));
     }
 
     // What is wrong in the accounts since an outcome was forced against the decision, and nobody has made good yet. Empty: nothing. Where
@@ -403,7 +391,7 @@ class Books {
         const Story* story = m_trace.story(event.xid);
         const std::int64_t due = story ? due_minor(due_at(*story, event.node, i), event.node, note) : 0;
         if (story) settle(*story, event.node, currency, due, i);
-        if (moved != due) m_finding.broken(m_trace, i, note.account + " moves by " + base::text({moved, currency}) + ", the leg is " + base::text({due, currency}));
+        if (moved != due) m_finding.broken(i, msg("%1 moves by %2, the leg is %3", note.account, base::text({moved, currency}), base::text({due, currency})));
     }
 
     void force(const Story& story, Currency currency, std::int64_t minor) {
@@ -435,21 +423,19 @@ class Books {
 // 11. At any consistent cut, per currency: posted balances + signed legs of transactions durably committed in the cut but not
 // yet applied at their branch = openings. Holds lie inside balances. Legs sum to zero; a heuristic shows as its own legs, until it
 // is compensated.
-CheckResult check_conservation(const Trace& trace, const CheckContext&) {
-    Finding finding("Conservation");
+void check_conservation(const Trace& trace, const CheckContext&, Finding& finding) {
     for (const Story& story : trace.stories()) {
-        if (!story.told && commits(story)) finding.untraced();
+        if (!story.told && story.decided(Outcome::commit)) finding.untraced();
         if (!story.payment) continue;
         std::map<Currency, std::int64_t> sums;
         for (const Leg& leg : story.payment->legs) sums[leg.amount.currency] += leg.signed_minor();
         finding.exercised();
         for (const auto& [currency, sum] : sums)
-            if (sum != 0) finding.broken(trace, story.submit, "the legs of " + story.xid.short_text() + " leave " + base::text({sum, currency}));
+            if (sum != 0) finding.broken(story.submit, msg("the legs of %1 leave %2", story.xid.short_text(), base::text({sum, currency})));
     }
     Books books(trace, finding);
     for (Index i = 0; i < trace.size(); ++i) books.take(i);
-    if (const std::string apart = books.forced_apart(); !apart.empty()) finding.except("an outcome was forced against the decision, and the accounts are off by " + apart);
-    return finding.take();
+    if (const std::string apart = books.forced_apart(); !apart.empty()) finding.except(msg("an outcome was forced against the decision, and the accounts are off by %1", apart));
 }
 
 }  // namespace indoubt::checks

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/text.h"
 #include "verify/checks/checkers.h"
 #include "verify/checks/rules.h"
 
@@ -11,8 +12,6 @@ namespace indoubt::checks {
 using events::Refusal;
 
 namespace {
-
-std::string at_node(const Trace& trace, Index i) { return "at " + trace[i].node.name(); }
 
 bool refuses(Outcome known, events::Knowledge knowledge) {
     if (known == Outcome::commit) return knowledge == events::Knowledge::committed;
@@ -29,16 +28,10 @@ bool tells(const Event& event, Outcome outcome) {
     return (message->kind == MessageKind::peer_answer || message->kind == MessageKind::state_report) && refuses(outcome, message->knowledge);
 }
 
-// A payment that is not told whole had something to judge here.
-bool decides(const Story& story, Outcome outcome) {
-    return std::any_of(story.decisions.begin(), story.decisions.end(), [&](const Written& w) { return w.record->outcome == outcome; });
-}
-
 }  // namespace
 
 // 1. Never commit at one branch and abort at another, over the whole trace and across restarts (heuristics excepted).
-CheckResult check_consistency(const Trace& trace, const CheckContext&) {
-    Finding finding("TCConsistent");
+void check_consistency(const Trace& trace, const CheckContext&, Finding& finding) {
     for (const Story& story : trace.stories()) {
         Index committed = never, aborted = never;
         std::vector<NodeId> decided;
@@ -53,16 +46,14 @@ CheckResult check_consistency(const Trace& trace, const CheckContext&) {
             if (aborted == never && refusal.durable != never && story.enrolled_as_updater(refusal.node)) aborted = refusal.append;
         if (decided.size() >= 2) finding.exercised();
         if (committed != never && aborted != never) {
-            finding.broken(trace, std::max(committed, aborted),
-                           story.xid.short_text() + " is committed " + at_node(trace, committed) + " and aborted " + at_node(trace, aborted));
+            finding.broken(std::max(committed, aborted),
+                           msg("%1 is committed at %2 and aborted at %3", story.xid.short_text(), trace[committed].node.name(), trace[aborted].node.name()));
         }
     }
-    return finding.take();
 }
 
 // 2. No node decides twice differently. A COMMIT that a crash took before it was durable was never decided.
-CheckResult check_stability(const Trace& trace, const CheckContext&) {
-    Finding finding("Stability");
+void check_stability(const Trace& trace, const CheckContext&, Finding& finding) {
     for (const Story& story : trace.stories()) {
         for (std::size_t i = 0; i < story.decisions.size(); ++i) {
             const Written& first = story.decisions[i];
@@ -72,10 +63,8 @@ CheckResult check_stability(const Trace& trace, const CheckContext&) {
                 if (second.node != first.node || second.record->coordinator != first.record->coordinator) continue;
                 if (second.record->outcome == first.record->outcome) continue;
                 const bool same_life = trace[first.append].incarnation == trace[second.append].incarnation;
-                if (same_life || in_force(first) != never) {
-                    finding.broken(trace, second.append, first.node.name() + " decided " + std::string(word(first.record->outcome)) + " for " +
-                                                             story.xid.short_text() + " and later " + std::string(word(second.record->outcome)));
-                }
+                if (same_life || in_force(first) != never)
+                    finding.broken(second.append, msg("%1 decided %2 for %3 and later %4", first.node.name(), word(first.record->outcome), story.xid.short_text(), word(second.record->outcome)));
             }
         }
         std::vector<Index> said;  // decisions announced, by whoever may decide: those of one life agree
@@ -84,19 +73,16 @@ CheckResult check_stability(const Trace& trace, const CheckContext&) {
             const auto other = std::find_if(said.begin(), said.end(), [&](Index k) {
                 return trace[k].node == trace[i].node && trace[k].incarnation == trace[i].incarnation && trace[k].note()->outcome != trace[i].note()->outcome;
             });
-            if (other != said.end()) finding.broken(trace, i, trace[i].node.name() + " decides " + std::string(word(trace[*other].note()->outcome)) + " for " + story.xid.short_text() + " and then " + std::string(word(trace[i].note()->outcome)));
+            if (other != said.end()) finding.broken(i, msg("%1 decides %2 for %3 and then %4", trace[i].node.name(), word(trace[*other].note()->outcome), story.xid.short_text(), word(trace[i].note()->outcome)));
             said.push_back(i);
         }
     }
-    return finding.take();
 }
 
 // 3. A commit is preceded, in happens-before, by a forced prepare of every enrolled updating participant.
-CheckResult check_commit_validity(const Trace& trace, const CheckContext&) {
-    Finding finding("Commit validity");
+void check_commit_validity(const Trace& trace, const CheckContext&, Finding& finding) {
     for (const Story& story : trace.stories()) {
-        if (!story.told && decides(story, Outcome::commit)) finding.untraced();
-        if (!story.told || story.enrolled.empty()) continue;
+        if (!finding.can_judge(story, story.decided(Outcome::commit)) || story.enrolled.empty()) continue;
         // The way from a vote to the decision may lead through a Raft group, whose messages are no payment's: then what came first has to do.
         const bool through_a_group = rules_of(story.protocol).replicates && !trace.whole();
         auto judge = [&](Index commit) {
@@ -106,20 +92,15 @@ CheckResult check_commit_validity(const Trace& trace, const CheckContext&) {
                 const bool prepared = std::any_of(story.prepared.begin(), story.prepared.end(), [&](const Written& w) {
                     return w.node == enrolled.node && w.record->forced && (through_a_group ? w.durable < commit : trace.before(w.durable, commit));
                 });
-                if (!prepared) {
-                    finding.broken(trace, commit, story.xid.short_text() + " is committed " + at_node(trace, commit) + " without a forced PREPARED of " +
-                                                      enrolled.node.name() + " in its past");
-                }
+                if (!prepared)
+                    finding.broken(commit, msg("%1 is committed at %2 without a forced PREPARED of %3 in its past", story.xid.short_text(), trace[commit].node.name(), enrolled.node.name()));
             }
         };
-        for (Index i : story.events) {
-            const Event& event = trace[i];
-            if (event.kind == EventKind::decide && event.note() && event.note()->outcome == Outcome::commit) judge(i);
-        }
+        for (Index i : story.events)
+            if (announces(trace[i], Outcome::commit)) judge(i);
         for (const Written& decision : story.decisions)
             if (decision.record->outcome == Outcome::commit && !story.heuristic_at(decision.node)) judge(decision.append);
     }
-    return finding.take();
 }
 
 namespace {
@@ -146,10 +127,10 @@ Index ground_for_abort(const Trace& trace, const Story& story, Index decision) {
         } else if (claimed == Refusal::operator_order) {
             if (here && event.kind == EventKind::order) return i;
         } else if (claimed == Refusal::terminated) {  // by another node's word, or by a ballot or election of its own, for which it needs a reason
-            const bool told = event.kind == EventKind::receive && event.message() && event.message()->kind == MessageKind::learned && event.message()->knowledge == events::Knowledge::aborted;
-            const bool refused = event.kind == EventKind::receive && event.message() && event.message()->kind == MessageKind::vote_no;
+            const bool told = receives(event, MessageKind::learned) && event.message()->knowledge == events::Knowledge::aborted;
+            const bool refused = receives(event, MessageKind::vote_no);
             if (here && (told || refused || own_no || terminates(event) || event.kind == EventKind::timer || event.kind == EventKind::order)) return i;
-        } else if (here && (own_no || (event.kind == EventKind::receive && event.message() && event.message()->kind == MessageKind::vote_no))) {
+        } else if (here && (own_no || (receives(event, MessageKind::vote_no)))) {
             return i;
         }
     }
@@ -167,22 +148,17 @@ Index ground_for_abort(const Trace& trace, const Story& story, Index decision) {
 }  // namespace
 
 // 4. An abort has a cause in its past: a NO, a timeout, a crash, an operator, or a presumption.
-CheckResult check_abort_validity(const Trace& trace, const CheckContext&) {
-    Finding finding("Abort validity");
+void check_abort_validity(const Trace& trace, const CheckContext&, Finding& finding) {
     for (const Story& story : trace.stories()) {
-        if (!story.told) {
-            if (decides(story, Outcome::abort)) finding.untraced();
-            continue;
-        }
+        if (!finding.can_judge(story, story.decided(Outcome::abort))) continue;
         std::vector<Index> decided;  // by whoever may: several managers, or a branch that terminates
         for (Index i : story.events) {
             const Event& event = trace[i];
-            if (event.kind != EventKind::decide || !event.note() || event.note()->outcome != Outcome::abort) continue;
+            if (!announces(event, Outcome::abort)) continue;
             finding.exercised();
             decided.push_back(i);
-            if (ground_for_abort(trace, story, i) == never) {
-                finding.broken(trace, i, story.xid.short_text() + " is aborted " + at_node(trace, i) + " with no NO, timeout, crash or order before it");
-            }
+            if (ground_for_abort(trace, story, i) == never)
+                finding.broken(i, msg("%1 is aborted at %2 with no NO, timeout, crash or order before it", story.xid.short_text(), trace[i].node.name()));
         }
         for (const Written& abort : story.decisions) {
             if (abort.record->coordinator || abort.record->outcome != Outcome::abort) continue;
@@ -193,25 +169,19 @@ CheckResult check_abort_validity(const Trace& trace, const CheckContext&) {
             const bool presumed = std::any_of(story.events.begin(), story.events.end(), [&](Index i) {
                 const Event& event = trace[i];
                 const bool ordered = event.kind == EventKind::order && event.node == abort.node;
-                const bool heard = event.kind == EventKind::receive && event.message() && event.message()->kind == MessageKind::abort && event.message()->presumed;
+                const bool heard = receives(event, MessageKind::abort) && event.message()->presumed;
                 return i < abort.append && (ordered || (heard && trace.before(i, abort.append)));
             });
-            if (!told && !refused && !presumed) {
-                finding.broken(trace, abort.append, "the branch of " + story.xid.short_text() + " aborts " + at_node(trace, abort.append) + " and nobody decided so");
-            }
+            if (!told && !refused && !presumed)
+                finding.broken(abort.append, msg("the branch of %1 aborts at %2 and nobody decided so", story.xid.short_text(), trace[abort.append].node.name()));
         }
     }
-    return finding.take();
 }
 
 // 7. After a durable YES only a decision, a termination rule or a heuristic order decides.
-CheckResult check_no_unilateral_exit(const Trace& trace, const CheckContext&) {
-    Finding finding("No unilateral exit");
+void check_no_unilateral_exit(const Trace& trace, const CheckContext&, Finding& finding) {
     for (const Story& story : trace.stories()) {
-        if (!story.told) {
-            if (!story.prepared.empty() && !(story.decisions.empty() && story.heuristics.empty())) finding.untraced();
-            continue;
-        }
+        if (!finding.can_judge(story, !story.prepared.empty() && !(story.decisions.empty() && story.heuristics.empty()))) continue;
         auto exits = [&](const Written& exit, bool by_order) {
             Index prepared = never;
             for (const Written& w : story.prepared)
@@ -229,19 +199,16 @@ CheckResult check_no_unilateral_exit(const Trace& trace, const CheckContext&) {
                 if (event.incarnation != trace[exit.append].incarnation) return false;
                 if (event.kind == EventKind::order) return true;
                 // It led a termination: whether by the rule, the checkers of three-phase commit say.
-                const bool leads = event.kind == EventKind::decide && event.note() && event.note()->outcome == exit.record->outcome;
+                const bool leads = announces(event, exit.record->outcome);
                 return !by_order && (leads || tells(event, exit.record->outcome));
             });
-            if (ground == never) {
-                finding.broken(trace, exit.append, "the prepared branch of " + story.xid.short_text() + " leaves with " + events::word(*exit.record) + " " +
-                                                       at_node(trace, exit.append) + " and nobody told it to");
-            }
+            if (ground == never)
+                finding.broken(exit.append, msg("the prepared branch of %1 leaves with %2 at %3 and nobody told it to", story.xid.short_text(), events::word(*exit.record), trace[exit.append].node.name()));
         };
         for (const Written& decision : story.decisions)
             if (!decision.record->coordinator) exits(decision, false);
         for (const Written& heuristic : story.heuristics) exits(heuristic, true);
     }
-    return finding.take();
 }
 
 }  // namespace indoubt::checks

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "base/text.h"
 #include "verify/checks/checkers.h"
 #include "verify/checks/rules.h"
 
@@ -15,7 +16,7 @@ namespace {
 using Vote = events::Vote;
 
 bool ready(Vote vote) { return vote == Vote::yes || vote == Vote::read_only; }
-const char* value_of(Vote vote) { return ready(vote) ? "prepared" : "aborted"; }
+Text value_of(Vote vote) { return ready(vote) ? msg("prepared") : msg("aborted"); }
 
 // The instances of one transaction.
 class Instances {
@@ -26,14 +27,14 @@ class Instances {
         for (Index i : m_story.events) {
             const Event& event = m_trace[i];
             if (event.kind == EventKind::send && event.message()) sends(i, *event.message());
-            if (event.kind == EventKind::append && event.record() && event.record()->kind == RecordKind::accepted && event.record()->agreement) accepts(i, *event.record());
-            if (event.kind == EventKind::decide && event.note() && event.note()->outcome == Outcome::commit) commits(i);
-            if (event.kind == EventKind::decide && event.note() && event.note()->outcome == Outcome::abort && m_aborts == never) m_aborts = i;
+            if (appends(event, RecordKind::accepted) && event.record()->agreement) accepts(i, *event.record());
+            if (announces(event, Outcome::commit)) commits(i);
+            if (announces(event, Outcome::abort) && m_aborts == never) m_aborts = i;
         }
         if (m_aborts == never || m_story.enrolled.empty()) return;
         m_finding.exercised();
         const bool all = std::all_of(m_story.enrolled.begin(), m_story.enrolled.end(), [&](const Enrolled& enrolled) { return prepared(enrolled.node); });
-        if (all) m_finding.broken(m_trace, m_aborts, m_story.xid.short_text() + " is aborted, and every instance has chosen prepared");
+        if (all) m_finding.broken(m_aborts, msg("%1 is aborted, and every instance has chosen prepared", m_story.xid.short_text()));
     }
 
   private:
@@ -48,10 +49,10 @@ class Instances {
             const Slot slot{v.node, message.agreement->ballot};
             const auto [known, fresh] = m_proposed.try_emplace(slot, v.vote);
             m_finding.exercised();
-            if (message.agreement->ballot == 0) m_finding.broken(m_trace, i, message.from.name() + " proposes in ballot 0 for " + v.node.name() + ", whose alone it is");
-            if (!fresh && ready(known->second) != ready(v.vote)) m_finding.broken(m_trace, i, "two values are proposed for " + v.node.name() + " in ballot " + std::to_string(slot.second));
+            if (message.agreement->ballot == 0) m_finding.broken(i, msg("%1 proposes in ballot 0 for %2, whose alone it is", message.from.name(), v.node.name()));
+            if (!fresh && ready(known->second) != ready(v.vote)) m_finding.broken(i, msg("two values are proposed for %1 in ballot %2", v.node.name(), slot.second));
             if (fresh && ready(v.vote) && !reported(i, v.node, message.agreement->ballot))
-                m_finding.broken(m_trace, i, message.from.name() + " proposes prepared for " + v.node.name() + " in ballot " + std::to_string(slot.second) + ", and no acceptor had reported so");
+                m_finding.broken(i, msg("%1 proposes prepared for %2 in ballot %3, and no acceptor had reported so", message.from.name(), v.node.name(), slot.second));
         }
     }
 
@@ -80,14 +81,14 @@ class Instances {
             if (v.vote == Vote::none) continue;
             m_finding.exercised();
             if (v.ballot == 0 && ready(v.vote) && !m_voted_ready.contains(v.node) && !(m_trace[i].node == v.node && ready_here(v.node, i)))
-                m_finding.broken(m_trace, i, m_trace[i].node.name() + " accepts prepared for " + v.node.name() + " in ballot 0, which it never said");
+                m_finding.broken(i, msg("%1 accepts prepared for %2 in ballot 0, which it never said", m_trace[i].node.name(), v.node.name()));
             if (!durable) continue;
             auto& holders = m_accepted[{v.node, v.ballot}][ready(v.vote)];
             holders.insert(m_trace[i].node);
             if (holders.size() < m_quorum) continue;
             const auto [chosen, fresh] = m_chosen.try_emplace(v.node, v.vote);
             if (!fresh && ready(chosen->second) != ready(v.vote))
-                m_finding.broken(m_trace, i, "the instance of " + v.node.name() + " chose " + value_of(chosen->second) + " and " + value_of(v.vote));
+                m_finding.broken(i, msg("the instance of %1 chose %2 and %3", v.node.name(), value_of(chosen->second), value_of(v.vote)));
         }
     }
 
@@ -102,7 +103,7 @@ class Instances {
     void commits(Index i) {
         for (const Enrolled& enrolled : m_story.enrolled) {
             m_finding.exercised();
-            if (!prepared(enrolled.node)) m_finding.broken(m_trace, i, m_story.xid.short_text() + " is committed, and the instance of " + enrolled.node.name() + " has not chosen prepared");
+            if (!prepared(enrolled.node)) m_finding.broken(i, msg("%1 is committed, and the instance of %2 has not chosen prepared", m_story.xid.short_text(), enrolled.node.name()));
         }
     }
 
@@ -120,14 +121,11 @@ class Instances {
 
 }  // namespace
 
-CheckResult check_paxos(const Trace& trace, const CheckContext& context) {
-    Finding finding("Paxos");
+void check_paxos(const Trace& trace, const CheckContext& context, Finding& finding) {
     for (const Story& story : trace.stories()) {
         if (!rules_of(story.protocol).acceptors) continue;
-        if (story.told) Instances(trace, story, context.managers.size() / 2 + 1, finding).check();
-        else finding.untraced();
+        if (finding.can_judge(story)) Instances(trace, story, context.managers.size() / 2 + 1, finding).check();
     }
-    return finding.take();
 }
 
 }  // namespace indoubt::checks

@@ -2,6 +2,7 @@
 // That good things happen: commits without need to abort, blocked branches named, every transaction decided after healing.
 #include <algorithm>
 
+#include "base/text.h"
 #include "verify/checks/checkers.h"
 #include "verify/checks/cost.h"
 #include "verify/checks/raft.h"
@@ -35,37 +36,29 @@ bool trouble(EventKind kind) {
 }  // namespace
 
 // 5. No faults, no timeouts, all YES means commit within the table's delays.
-CheckResult check_non_triviality(const Trace& trace, const CheckContext&) {
-    Finding finding("Non-triviality");
+void check_non_triviality(const Trace& trace, const CheckContext&, Finding& finding) {
     const RaftStory raft(trace);
     std::vector<Index> next_trouble(trace.size() + std::size_t{1}, never);
     for (Index i = trace.size(); i-- > 0;) next_trouble[i] = trouble(trace[i].kind) ? i : next_trouble[i + std::size_t{1}];
     for (const Story& story : trace.stories()) {
-        if (!story.told) {
-            if (!story.decisions.empty()) finding.untraced();
-            continue;
-        }
+        if (!finding.can_judge(story, !story.decisions.empty())) continue;
         if (story.submit == never || !undisturbed(trace, story, next_trouble[story.submit])) continue;
         for (Index i : story.events) {
             if (trace[i].kind != EventKind::decide) continue;
             finding.exercised();
             if (trace[i].note()->outcome != Outcome::commit) {
-                finding.broken(trace, i, story.xid.short_text() + " aborts although all said YES and nothing went wrong");
+                finding.broken(i, msg("%1 aborts although all said YES and nothing went wrong", story.xid.short_text()));
             } else if (rules_of(story.protocol).replicates && !trace.whole()) {
                 continue;  // its decision came through the group, whose messages are not here
-            } else if (const Cost cost = cost_of(trace, story); cost.delays > rules_of(story.protocol).delays && raft.told_at_once(trace, story.xid)) {
-                finding.broken(trace, i, "the last participant of " + story.xid.short_text() + " learns after " + std::to_string(cost.delays) + " delays, not " +
-                                             std::to_string(rules_of(story.protocol).delays));
-            }
+            } else if (const Cost cost = cost_of(trace, story); cost.delays > rules_of(story.protocol).delays && raft.told_at_once(trace, story.xid))
+                finding.broken(i, msg("the last participant of %1 learns after %2 delays, not %3", story.xid.short_text(), cost.delays, rules_of(story.protocol).delays));
         }
     }
-    return finding.take();
 }
 
 // 18. Stop the faults and heal, and every non-heuristic transaction decides within a bound.
-CheckResult check_liveness(const Trace& trace, const CheckContext& context) {
-    Finding finding("Liveness");
-    if (!context.healed_hlc) return finding.take();
+void check_liveness(const Trace& trace, const CheckContext& context, Finding& finding) {
+    if (!context.healed_hlc) return;
     const auto last_life = [&](Index i) {
         const auto& restarts = trace.restarts(trace[i].node);
         return restarts.empty() || i >= restarts.back();
@@ -81,7 +74,7 @@ CheckResult check_liveness(const Trace& trace, const CheckContext& context) {
                 return w.node == prepared.node && !w.record->coordinator && w.append > prepared.append && (w.durable != never || last_life(w.append)) &&
                        trace[w.append].hlc <= limit;
             });
-            if (!decided) finding.broken(trace, prepared.append, "the branch of " + story.xid.short_text() + " at " + prepared.node.name() + " is still in doubt");
+            if (!decided) finding.broken(prepared.append, msg("the branch of %1 at %2 is still in doubt", story.xid.short_text(), prepared.node.name()));
         }
         // A coordinator owes an end to all it began in this life, and to every COMMIT it has on disk.
         const auto owes = [&](const Written& decision) { return !rules_of(story.protocol).acceptors || decision.node == story.xid.coordinator; };  // the others may keep it until a mark passes
@@ -98,18 +91,15 @@ CheckResult check_liveness(const Trace& trace, const CheckContext& context) {
         if (owed == never || !story.heuristics.empty()) continue;
         finding.exercised();
         const bool ended = std::any_of(story.events.begin(), story.events.end(), [&](Index i) { return trace[i].kind == EventKind::end && (i > owed || replicated) && trace[i].hlc <= limit; });
-        if (!ended) finding.broken(trace, owed, trace[owed].node.name() + " never finishes " + story.xid.short_text());
+        if (!ended) finding.broken(owed, msg("%1 never finishes %2", trace[owed].node.name(), story.xid.short_text()));
     }
-    return finding.take();
 }
 
 // 19. The same seed and script give the same trace hash.
-CheckResult check_determinism(const Trace& trace, const CheckContext& context) {
-    Finding finding("Determinism");
-    if (!context.trace_hashes) return finding.take();
+void check_determinism(const Trace& trace, const CheckContext& context, Finding& finding) {
+    if (!context.trace_hashes) return;
     finding.exercised();
-    if (context.trace_hashes->first != context.trace_hashes->second) finding.broken(trace, trace.size() > 0 ? 0 : never, "a second run of the same seed gives another trace");
-    return finding.take();
+    if (context.trace_hashes->first != context.trace_hashes->second) finding.broken(trace.size() > 0 ? 0 : never, msg("a second run of the same seed gives another trace"));
 }
 
 }  // namespace indoubt::checks

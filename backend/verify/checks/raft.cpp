@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/text.h"
 #include "verify/checks/rules.h"
 
 namespace indoubt::checks {
@@ -43,7 +44,7 @@ RaftStory::RaftStory(const Trace& trace) {
         if (event.kind == EventKind::crash || event.kind == EventKind::restart) close(event, UINT64_MAX);
         if (event.kind == EventKind::elect && event.note() && event.note()->outcome == Outcome::abort) close(event, UINT64_MAX);
         if (event.kind == EventKind::elect && event.note() && event.note()->outcome == Outcome::commit) m_reigns[event.node].push_back({event.hlc, 0, event.note()->count});
-        if (event.kind == EventKind::append && event.record() && event.record()->kind == RecordKind::shape && event.record()->shape && m_managers.empty())
+        if (appends(event, RecordKind::shape) && event.record()->shape && m_managers.empty())
             m_managers = event.record()->shape->managers();
         if (!of_group(event)) continue;
         const events::Record& record = *event.record();
@@ -113,9 +114,9 @@ class Watch {
         if (event.kind == EventKind::elect && event.note()) elected(i);
         if (of_group(event)) written(i);
         if (event.kind == EventKind::send && event.message() && event.xid.empty() && event.message()->agreement) said(i);
-        if (event.kind == EventKind::send && event.message() && event.message()->kind == MessageKind::commit) leaves(i, "tells a branch COMMIT");
+        if (event.kind == EventKind::send && event.message() && event.message()->kind == MessageKind::commit) leaves(i);
         if (event.kind == EventKind::send && event.message() && !event.xid.empty()) speaks(i);
-        if (event.kind == EventKind::answer && event.note() && event.note()->outcome == Outcome::commit && event.topic() != events::NoteTopic::applied) leaves(i, "tells a client COMMIT");
+        if (event.kind == EventKind::answer && event.note() && event.note()->outcome == Outcome::commit && event.topic() != events::NoteTopic::applied) leaves(i);
     }
 
   private:
@@ -154,12 +155,12 @@ class Watch {
         m_rules.exercised();
         replica.leads = term;
         const auto [leader, first] = m_leaders.try_emplace(term, event.node);
-        if (!first && leader->second != event.node) m_rules.broken(m_trace, i, "election safety: " + leader->second.name() + " and " + event.node.name() + " both lead in term " + std::to_string(term));
+        if (!first && leader->second != event.node) m_rules.broken(i, msg("election safety: %1 and %2 both lead in term %3", leader->second.name(), event.node.name(), term));
         for (const auto& [index, committed] : m_committed) {
             if (committed >= term || index <= replica.memory.base) continue;
             m_rules.exercised();
             if (!replica.memory.has(index) || replica.memory.term_at(index) != committed)
-                return m_rules.broken(m_trace, i, "leader completeness: " + event.node.name() + " leads in term " + std::to_string(term) + " without the committed entry " + std::to_string(index));
+                return m_rules.broken(i, msg("leader completeness: %1 leads in term %2 without the committed entry %3", event.node.name(), term, index));
         }
     }
 
@@ -172,16 +173,16 @@ class Watch {
         if (record.kind == RecordKind::raft_entries) {
             m_rules.exercised();
             if (replica.leads == says.ballot && says.index <= replica.memory.last())
-                m_rules.broken(m_trace, i, "leader append-only: " + event.node.name() + " replaces entry " + std::to_string(says.index) + " of its own log");
+                m_rules.broken(i, msg("leader append-only: %1 replaces entry %2 of its own log", event.node.name(), says.index));
             std::uint64_t before = says.index > replica.memory.base && says.index - 1 <= replica.memory.last() ? replica.memory.term_at(says.index - 1) : 0;
             for (std::size_t k = 0; k < says.entries.size(); ++k) {
                 const events::LogEntry& entry = says.entries[k];
                 const auto [copy, first] = m_copies.try_emplace({says.index + k, entry.term}, Copy{before, entry.xid, entry.end});
                 if (!first && (copy->second.before != before || copy->second.xid != entry.xid || copy->second.end != entry.end))
-                    m_rules.broken(m_trace, i, "log matching: entry " + std::to_string(says.index + k) + " of term " + std::to_string(entry.term) + " is another at " + event.node.name());
+                    m_rules.broken(i, msg("log matching: entry %1 of term %2 is another at %3", says.index + k, entry.term, event.node.name()));
                 const auto committed = m_committed.find(says.index + k);
                 if (committed != m_committed.end() && committed->second != entry.term && committed->second <= says.ballot)
-                    m_rules.broken(m_trace, i, "state machine safety: " + event.node.name() + " replaces the committed entry " + std::to_string(says.index + k));
+                    m_rules.broken(i, msg("state machine safety: %1 replaces the committed entry %2", event.node.name(), says.index + k));
                 before = entry.term;
             }
         }
@@ -195,36 +196,37 @@ class Watch {
         Replica& replica = m_replicas[event.node];
         if (message.kind == MessageKind::raft_append) {
             const auto [leader, first] = m_leaders.try_emplace(says.ballot, event.node);
-            if (!first && leader->second != event.node) m_rules.broken(m_trace, i, "election safety: " + event.node.name() + " appends in the term of " + leader->second.name());
+            if (!first && leader->second != event.node) m_rules.broken(i, msg("election safety: %1 appends in the term of %2", event.node.name(), leader->second.name()));
             for (std::uint64_t index = replica.memory.base + 1; index <= std::min(says.committed, replica.memory.last()); ++index) {
                 const std::uint64_t term = replica.memory.term_at(index);
                 const auto [known, is_new] = m_committed.try_emplace(index, term);
                 if (is_new) m_rules.exercised();
                 if (known->second != term)
-                    m_rules.broken(m_trace, i, "state machine safety: entry " + std::to_string(index) + " was committed in another form than " + event.node.name() + " says");
+                    m_rules.broken(i, msg("state machine safety: entry %1 was committed in another form than %2 says", index, event.node.name()));
             }
         }
         if (message.kind == MessageKind::raft_vote && says.granted && says.attempt == 0) {
             m_order.exercised();
             const auto vote = replica.votes.find(says.ballot);
             if (vote == replica.votes.end() || vote->second != message.to)
-                m_order.broken(m_trace, i, event.node.name() + " sends its Raft vote in term " + std::to_string(says.ballot) + " before it is durable");
+                m_order.broken(i, msg("%1 sends its Raft vote in term %2 before it is durable", event.node.name(), says.ballot));
         }
         if (message.kind == MessageKind::raft_append_reply && says.granted && says.attempt == 0) {
             m_order.exercised();
-            if (replica.durable.last() < says.index) m_order.broken(m_trace, i, event.node.name() + " acknowledges entry " + std::to_string(says.index) + " before it is durable");
+            if (replica.durable.last() < says.index) m_order.broken(i, msg("%1 acknowledges entry %2 before it is durable", event.node.name(), says.index));
         }
     }
 
-    void leaves(Index i, const std::string& what) {
+    void leaves(Index i) {
         const Event& event = m_trace[i];
         const Story* story = m_trace.story(event.xid);
         const bool updates = story && std::any_of(story->enrolled.begin(), story->enrolled.end(), [](const Enrolled& e) { return e.updater; });
         if (!updates || story->prepared.empty() || !rules_of(story->protocol).replicates) return;  // a payment may use another protocol
         if (std::find(m_story.managers().begin(), m_story.managers().end(), event.node) == m_story.managers().end()) return;
         m_rules.exercised();
-        if (!m_story.committed_before(m_trace, event.xid, i))
-            m_rules.broken(m_trace, i, event.node.name() + " " + what + " for " + event.xid.short_text() + " before its entry is committed");
+        if (m_story.committed_before(m_trace, event.xid, i)) return;
+        m_rules.broken(i, event.kind == EventKind::answer ? msg("%1 tells a client COMMIT for %2 before its entry is committed", event.node.name(), event.xid.short_text())
+                                                          : msg("%1 tells a branch COMMIT for %2 before its entry is committed", event.node.name(), event.xid.short_text()));
     }
 
     // Whoever was deposed never speaks again for what it led: it neither asks for votes nor tells an outcome. What left its disk's queue
@@ -238,7 +240,7 @@ class Watch {
         m_rules.exercised();
         const Replica& replica = m_replicas[event.node];
         if (replica.leads == 0 && std::any_of(event.causes.begin(), event.causes.end(), [&](const EventRef& cause) { return m_trace.find(cause) != never && m_trace.find(cause) > replica.deposed; }))
-            m_rules.broken(m_trace, i, event.node.name() + " sends " + std::string(events::word(kind)) + " for " + event.xid.short_text() + " though it does not lead");
+            m_rules.broken(i, msg("%1 sends %2 for %3 though it does not lead", event.node.name(), events::word(kind), event.xid.short_text()));
     }
 
     const Trace& m_trace;
@@ -259,15 +261,12 @@ void watch_raft(const Trace& trace, const RaftStory& story, Finding& rules, Find
     for (Index i = 0; i < trace.size(); ++i) watch.take(i);
 }
 
-CheckResult check_raft(const Trace& trace, const CheckContext&) {
-    Finding rules("Raft"), order("Log before send");
-    if (!trace.whole()) {  // what a replica's log holds follows from all that was ever written there
-        for (const Story& story : trace.stories())
-            if (rules_of(story.protocol).replicates) rules.untraced();
-        return rules.take();
-    }
-    watch_raft(trace, RaftStory(trace), rules, order);
-    return rules.take();
+void check_raft(const Trace& trace, const CheckContext&, Finding& finding) {
+    Finding order(trace);  // reported by check_log_before_send
+    if (trace.whole()) return watch_raft(trace, RaftStory(trace), finding, order);
+    // What a replica's log holds follows from all that was ever written there.
+    for (const Story& story : trace.stories())
+        if (rules_of(story.protocol).replicates) finding.untraced();
 }
 
 }  // namespace indoubt::checks

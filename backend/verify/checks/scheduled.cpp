@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/text.h"
 #include "events/likeness.h"
 #include "verify/checks/checkers.h"
 #include "verify/checks/standing.h"
@@ -32,12 +33,7 @@ bool committed(const Trace& trace, const Xid& xid) {
     const Story* story = trace.story(xid);
     if (!story || !story->heuristics.empty())
         return true;  // before what the trace tells; or forced, which counts as paid, and its damage is told
-    for (const Written& decision : story->decisions)
-        if (decision.record->outcome == Outcome::commit && in_force(decision) != never) return true;
-    // Where nobody had anything to write down, the decision itself tells.
-    return std::any_of(story->events.begin(), story->events.end(), [&](Index i) {
-        return trace[i].kind == EventKind::decide && trace[i].note() && trace[i].note()->outcome == Outcome::commit;
-    });
+    return committed_at(*story) != never || commit_announced(trace, *story);
 }
 
 bool lacked_funds(const Trace& trace, const Story& attempt) {
@@ -49,8 +45,7 @@ bool lacked_funds(const Trace& trace, const Story& attempt) {
 
 }  // namespace
 
-CheckResult check_scheduled(const Trace& trace, const CheckContext& context) {
-    Finding finding("Parked payments");
+void check_scheduled(const Trace& trace, const CheckContext& context, Finding& finding) {
     std::map<std::string, std::map<std::uint64_t, Waiting>> all;  // by key, then by the number of its waiting
     std::map<NodeId, Day> today;
     Day last_day = 0;
@@ -70,14 +65,13 @@ CheckResult check_scheduled(const Trace& trace, const CheckContext& context) {
             if (record->refusal == events::Refusal::insufficient_funds && one.scheduled != never && last_day != 0) {
                 finding.exercised();
                 if (last_day <= one.due)
-                    finding.broken(trace, i, record->idempotency_key + " is refused for lack of funds before its day has ended");
+                    finding.broken(i, msg("%1 is refused for lack of funds before its day has ended", record->idempotency_key));
             }
             if (record->parking->end != ParkedEnd::started) continue;
             finding.exercised();
             if (!committed(trace, record->parking->xid))
-                finding.broken(trace, i,
-                               record->idempotency_key + " waits no more, for it was paid as " + record->parking->xid.short_text() +
-                                   "; but that was never committed");
+                finding.broken(i, msg("%1 waits no more, for it was paid as %2; but that was never committed", record->idempotency_key,
+                                      record->parking->xid.short_text()));
         }
         if (record && record->kind == RecordKind::lost && !record->spans.empty())  // whether its own were withdrawn, nobody knows any more
             for (auto& [key, waitings] : all)
@@ -91,11 +85,10 @@ CheckResult check_scheduled(const Trace& trace, const CheckContext& context) {
         if (one.over != never || !trace.before(one.scheduled, i) || !today.contains(event.node)) continue;
         finding.exercised();
         if (today[event.node] < one.due)
-            finding.broken(
-                trace, i,
-                known->first + " begins on " + events::date_text(today[event.node]) + ", before its day, " + events::date_text(one.due));
+            finding.broken(i, msg("%1 begins on %2, before its day, %3", known->first, events::date_text(today[event.node]),
+                                  events::date_text(one.due)));
     }
-    if (!context.healed_hlc) return finding.take();
+    if (!context.healed_hlc) return;
     for (const auto& [key, waitings] : all)
         for (const auto& [number, one] : waitings) {
             if (one.over != never || one.scheduled == never || trace.durable_at(one.scheduled) == never || one.due > last_day) continue;
@@ -105,9 +98,8 @@ CheckResult check_scheduled(const Trace& trace, const CheckContext& context) {
             if (begun && one.due == last_day && lacked_funds(trace, *begun)) continue;
             finding.exercised();
             if (number == waitings.rbegin()->first)
-                finding.broken(trace, one.scheduled, key + " still waits at " + one.node.name() + ", though its day has come");
+                finding.broken(one.scheduled, msg("%1 still waits at %2, though its day has come", key, one.node.name()));
         }
-    return finding.take();
 }
 
 }  // namespace indoubt::checks

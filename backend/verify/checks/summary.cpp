@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-namespace indoubt::checks {  // untranslated: names of invariants and verdicts, which the console says in its own words
+namespace indoubt::checks {
 
 std::string_view word(Standing standing) {
     switch (standing) {
@@ -48,7 +48,7 @@ Summary summarize(const std::vector<CheckResult>& results) {
 }
 
 std::string text(const Summary& summary) {
-    if (summary.broken > 0) return "BROKEN: " + summary.first.name + ". " + summary.first.why;
+    if (summary.broken > 0) return "BROKEN: " + summary.first.name + ". " + summary.first.why.english();
     std::string line;
     const auto tell = [&](int count, const char* one, const char* many) {
         if (count > 0) line += (line.empty() ? "" : ", ") + std::to_string(count) + (count == 1 ? one : many);
@@ -57,7 +57,7 @@ std::string text(const Summary& summary) {
     tell(summary.in_part, " as far as traced", " as far as traced");
     tell(summary.not_traced, " not traced", " not traced");
     tell(summary.not_exercised, " not exercised", " not exercised");
-    return summary.except.empty() ? line : line + "; but " + summary.except;
+    return summary.except.empty() ? line : line + "; but " + summary.except.english();
 }
 
 void add(std::vector<CheckResult>& sum, const std::vector<CheckResult>& more) {

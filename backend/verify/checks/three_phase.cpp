@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "base/text.h"
 #include "verify/checks/checkers.h"
 #include "verify/checks/rules.h"
 
@@ -34,15 +35,13 @@ bool ran_smoothly(const Trace& trace, const Story& story) {
 }  // namespace
 
 // 12. Site-failure rule, under its assumptions: no operational site is uncertain while any site has committed.
-CheckResult check_skeen(const Trace& trace, const CheckContext&) {
-    Finding finding("Skeen");
+void check_skeen(const Trace& trace, const CheckContext&, Finding& finding) {
     bool promised = false, asked = false;
     for (const Story& story : trace.stories()) {
         if (rules_of(story.protocol).termination != Rules::sites) continue;
         if (!std::exchange(asked, true)) promised = !outside_its_assumptions(trace);
         if (!promised) break;
-        if (!story.told) finding.untraced();
-        if (!story.told || (!trace.whole() && !ran_smoothly(trace, story))) continue;
+        if (!finding.can_judge(story) || (!trace.whole() && !ran_smoothly(trace, story))) continue;
         for (const Written& decision : story.decisions) {
             if (!commits(decision) || decision.durable == never) continue;
             const Index committed = decision.durable;
@@ -56,11 +55,10 @@ CheckResult check_skeen(const Trace& trace, const CheckContext&) {
                 const auto knows = [&](const Written& w) { return w.node == prepared.node && !w.record->coordinator && w.durable != never && w.durable <= committed; };
                 finding.exercised();
                 if (std::none_of(story.stands.begin(), story.stands.end(), knows) && std::none_of(story.decisions.begin(), story.decisions.end(), knows))
-                    finding.broken(trace, committed, story.xid.short_text() + " is committed at " + decision.node.name() + " while " + prepared.node.name() + " is uncertain");
+                    finding.broken(committed, msg("%1 is committed at %2 while %3 is uncertain", story.xid.short_text(), decision.node.name(), prepared.node.name()));
             }
         }
     }
-    return finding.take();
 }
 
 namespace {
@@ -74,10 +72,8 @@ class Quorums {
         else directions();
         for (const Written& decision : m_story.decisions)
             if (commits(decision) && !m_story.heuristic_at(decision.node)) commit(decision.append);
-        for (Index i : m_story.events) {
-            const Event& event = m_trace[i];
-            if (event.kind == EventKind::decide && event.note() && event.note()->outcome == Outcome::abort) abort(i, *event.note());
-        }
+        for (Index i : m_story.events)
+            if (announces(m_trace[i], Outcome::abort)) abort(i, *m_trace[i].note());
     }
 
   private:
@@ -90,7 +86,7 @@ class Quorums {
             if (!stood(w)) continue;
             m_finding.exercised();
             if (first.try_emplace(w.node, w.record->kind).first->second != w.record->kind)
-                m_finding.broken(m_trace, w.append, w.node.name() + " turns from pre-committed to pre-aborted or back in " + m_story.xid.short_text());
+                m_finding.broken(w.append, msg("%1 turns from pre-committed to pre-aborted or back in %2", w.node.name(), m_story.xid.short_text()));
         }
     }
 
@@ -103,12 +99,12 @@ class Quorums {
             m_finding.exercised();
             std::uint64_t& elected = last[w.node];
             const bool grows = counters.ballot > elected || (counters.ballot == elected && w.record->kind != RecordKind::elected);
-            if (!grows) m_finding.broken(m_trace, w.append, "LastElected does not grow at " + w.node.name() + " in " + m_story.xid.short_text());
+            if (!grows) m_finding.broken(w.append, msg("LastElected does not grow at %1 in %2", w.node.name(), m_story.xid.short_text()));
             elected = std::max(elected, counters.ballot);
-            if (counters.attempt > counters.ballot) m_finding.broken(m_trace, w.append, "LastAttempt passes LastElected at " + w.node.name() + " in " + m_story.xid.short_text());
+            if (counters.attempt > counters.ballot) m_finding.broken(w.append, msg("LastAttempt passes LastElected at %1 in %2", w.node.name(), m_story.xid.short_text()));
             if (w.record->kind == RecordKind::elected) continue;
             if (direction.try_emplace(counters.attempt, w.record->kind).first->second != w.record->kind)
-                m_finding.broken(m_trace, w.append, "attempt " + std::to_string(counters.attempt) + " of " + m_story.xid.short_text() + " has two directions");
+                m_finding.broken(w.append, msg("attempt %1 of %2 has two directions", counters.attempt, m_story.xid.short_text()));
         }
     }
 
@@ -129,7 +125,7 @@ class Quorums {
             if (m_trace.before(w.append, at)) voters.insert(w.node);
         m_finding.exercised();
         if (quorum_before(RecordKind::pre_committed, at) < std::min(voters.size(), updaters_of(m_story) / 2 + 1))
-            m_finding.broken(m_trace, at, m_story.xid.short_text() + " is committed at " + m_trace[at].node.name() + " and no quorum was pre-committed");
+            m_finding.broken(at, msg("%1 is committed at %2 and no quorum was pre-committed", m_story.xid.short_text(), m_trace[at].node.name()));
     }
 
     // An abort needs a quorum unless somebody has refused, the coordinator had not sent PRE-COMMIT, or it is told what was decided so.
@@ -144,7 +140,7 @@ class Quorums {
         const bool decided = std::any_of(m_story.decisions.begin(), m_story.decisions.end(), aborted) || std::any_of(m_story.damages.begin(), m_story.damages.end(), aborted);
         const bool refused = std::any_of(m_story.refused.begin(), m_story.refused.end(), past);
         if (decided || refused || quorum_before(RecordKind::pre_aborted, at) >= updaters_of(m_story) / 2 + 1) return;
-        m_finding.broken(m_trace, at, m_story.xid.short_text() + " is aborted at " + m_trace[at].node.name() + " and no quorum was pre-aborted");
+        m_finding.broken(at, msg("%1 is aborted at %2 and no quorum was pre-aborted", m_story.xid.short_text(), m_trace[at].node.name()));
     }
 
     const Trace& m_trace;
@@ -157,15 +153,12 @@ class Quorums {
 
 // 13. Quorum 3PC never turns pre-committed into pre-aborted or back; E3PC may, guarded by its counters. COMMIT, and an ABORT by
 // termination, need a quorum (E3PC: in one attempt).
-CheckResult check_quorum_three_phase(const Trace& trace, const CheckContext&) {
-    Finding finding("Quorum 3PC");
+void check_quorum_three_phase(const Trace& trace, const CheckContext&, Finding& finding) {
     for (const Story& story : trace.stories()) {
         const auto termination = rules_of(story.protocol).termination;
         if (termination != Rules::quorum && termination != Rules::elected) continue;
-        if (story.told) Quorums(trace, story, finding).judge();
-        else finding.untraced();
+        if (finding.can_judge(story)) Quorums(trace, story, finding).judge();
     }
-    return finding.take();
 }
 
 }  // namespace indoubt::checks

@@ -11,6 +11,21 @@ bool Story::enrolled_as_updater(NodeId node) const {
     return std::any_of(enrolled.begin(), enrolled.end(), [&](const Enrolled& e) { return e.node == node && e.updater; });
 }
 
+bool Story::decided(Outcome outcome) const {
+    return std::any_of(decisions.begin(), decisions.end(), [&](const Written& w) { return w.record->outcome == outcome; });
+}
+
+Index committed_at(const Story& story) {
+    Index first = never;
+    for (const Written& decision : story.decisions)
+        if (decision.record->outcome == Outcome::commit) first = std::min(first, in_force(decision));
+    return first;
+}
+
+bool commit_announced(const Trace& trace, const Story& story) {
+    return std::any_of(story.events.begin(), story.events.end(), [&](Index i) { return announces(trace[i], Outcome::commit); });
+}
+
 const Written* Story::heuristic_at(NodeId node) const {
     for (const Written& written : heuristics)
         if (written.node == node && written.durable != never) return &written;

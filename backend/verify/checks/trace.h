@@ -55,6 +55,7 @@ struct Story {
     bool told = true;
 
     bool enrolled_as_updater(NodeId node) const;
+    bool decided(Outcome outcome) const;             // by any DECISION record, in force or not
     const Written* heuristic_at(NodeId node) const;  // durable, the first; null: none
 };
 
@@ -115,5 +116,14 @@ class Trace {
 inline Index in_force(const Written& decision) {
     return decision.record->forced ? decision.durable : decision.append;
 }
+
+// The event that first puts a COMMIT in force at any node; never: it was not committed.
+Index committed_at(const Story& story);
+// The same question where no node had anything to write down: a node has announced COMMIT.
+bool commit_announced(const Trace& trace, const Story& story);
+
+inline bool announces(const Event& event, Outcome outcome) { return event.kind == EventKind::decide && event.note() && event.note()->outcome == outcome; }
+inline bool receives(const Event& event, MessageKind kind) { return event.kind == EventKind::receive && event.message() && event.message()->kind == kind; }
+inline bool appends(const Event& event, RecordKind kind) { return event.kind == EventKind::append && event.record() && event.record()->kind == kind; }
 
 }  // namespace indoubt::checks

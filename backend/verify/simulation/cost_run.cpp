@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "verify/simulation/cost_run.h"
 
+#include "base/text.h"
 #include "verify/simulation/shape.h"
 #include "verify/simulation/world.h"
 
@@ -34,9 +35,7 @@ MeasuredCost measure(const commit::CostCase& asked, const events::ClusterShape& 
     World world(setup);
     for (const NodeId node : world.nodes()) world.start(node);
     world.run_until(1000 * ms);
-    std::vector<NodeId> participants;
-    for (const auto& member : shape.members)
-        if (shape.participates(member.node)) participants.push_back(member.node);
+    const std::vector<NodeId>& participants = world.participants();
     for (const NodeId node : participants) world.open_accounts(node, {{"rich", "", eur, 1'000'000, -1}, {"poor", "", eur, 0, -1}});
     world.run_until(1500 * ms);
     // In lockstep: a message that happens to come early would lengthen chains that nothing makes wait for it.
@@ -47,7 +46,7 @@ MeasuredCost measure(const commit::CostCase& asked, const events::ClusterShape& 
     MeasuredCost result{asked, {}, false, {}};
     const checks::Trace trace(world.trace());
     if (trace.stories().empty()) {
-        result.remark = "the payment was not accepted";
+        result.remark = msg("the payment was not accepted");
         return result;
     }
     const bool with_client = asked.convention == commit::Convention::gray_lamport;
@@ -62,12 +61,12 @@ MeasuredCost measure(const commit::CostCase& asked, const events::ClusterShape& 
 
 base::Result<std::vector<MeasuredCost>> measure_costs(const std::string& protocol, std::uint32_t participants, std::uint32_t faults, bool colocated) {
     if (auto known = commit::find_protocol(protocol); !known) return known.error();
-    if (participants < 1 || participants > 16) return base::invalid_argument("--participants: 1 to 16");
-    if (faults > 3) return base::invalid_argument("--faults: 0 to 3");
+    if (participants < 1 || participants > 16) return base::invalid_argument(base::verbatim("--participants: 1 to 16"));
+    if (faults > 3) return base::invalid_argument(base::verbatim("--faults: 0 to 3"));
     const auto cases = commit::cost_cases(protocol, participants, faults, colocated);
     if (cases.empty() && colocated)
-        return base::invalid_argument("--colocated: not applicable to " + protocol + " with " + std::to_string(participants) + " participants and F = " + std::to_string(faults) +
-                                      ": each of the " + std::to_string(faults + 1) + " active managers needs a participant's node, and the protocol a row in the table");
+        return base::invalid_argument(base::verbatim("--colocated: not applicable to " + protocol + " with " + std::to_string(participants) + " participants and F = " + std::to_string(faults) +
+                                      ": each of the " + std::to_string(faults + 1) + " active managers needs a participant's node, and the protocol a row in the table"));
     const events::ClusterShape shape = make_shape({{protocol, false}, participants, faults, colocated});
     std::vector<MeasuredCost> results;
     for (const auto& one : cases) results.push_back(measure(one, shape));

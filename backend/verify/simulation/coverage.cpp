@@ -5,7 +5,7 @@
 #include "verify/checks/rules.h"
 #include "verify/simulation/fault_plan.h"
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 void Coverage::merge(const Coverage& other) {
     for (const auto& [name, count] : other.faults) faults[name] += count;

@@ -18,6 +18,5 @@ struct Coverage {
 };
 
 const std::vector<std::string>& fault_kinds();
-const std::vector<std::string>& crash_points();
 
 }  // namespace indoubt::simulation

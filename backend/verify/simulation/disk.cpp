@@ -71,13 +71,20 @@ void Disk::sync_now() {
     if (m_in_flight > 0) land(sync_ns);
 }
 
-void Disk::land(std::int64_t duration) {
-    const std::size_t count = m_in_flight;
+// Moves the first so many records of the queue to the disk.
+void Disk::store(std::size_t count) {
+    if (count == 0) return;
+    const auto end = m_queue.begin() + static_cast<std::ptrdiff_t>(count);
     m_last_lsn = m_queue[count - 1]->lsn;
     m_last_hlc = m_queue[count - 1]->hlc;
-    if (keeps_all) m_all.insert(m_all.end(), m_queue.begin(), m_queue.begin() + static_cast<std::ptrdiff_t>(count));
-    m_durable.insert(m_durable.end(), std::make_move_iterator(m_queue.begin()), std::make_move_iterator(m_queue.begin() + static_cast<std::ptrdiff_t>(count)));
-    m_queue.erase(m_queue.begin(), m_queue.begin() + static_cast<std::ptrdiff_t>(count));
+    if (keeps_all) m_all.insert(m_all.end(), m_queue.begin(), end);
+    m_durable.insert(m_durable.end(), std::make_move_iterator(m_queue.begin()), std::make_move_iterator(end));
+    m_queue.erase(m_queue.begin(), end);
+}
+
+void Disk::land(std::int64_t duration) {
+    const std::size_t count = m_in_flight;
+    store(count);
     m_in_flight = 0;
     take_snapshots();
     if (by_hand) m_forced_waits = false;
@@ -114,12 +121,7 @@ Disk::Landed Disk::crash() {
     if (m_in_flight > 0) {
         const std::size_t kept = m_prng->chance(500) ? m_in_flight : m_prng->below(m_in_flight + 1);
         landed = kept == 0 ? Landed::none : kept < m_in_flight ? Landed::part : Landed::all;
-        if (kept > 0) {
-            m_last_lsn = m_queue[kept - 1]->lsn;
-            m_last_hlc = m_queue[kept - 1]->hlc;
-        }
-        m_durable.insert(m_durable.end(), m_queue.begin(), m_queue.begin() + static_cast<std::ptrdiff_t>(kept));
-        if (keeps_all) m_all.insert(m_all.end(), m_queue.begin(), m_queue.begin() + static_cast<std::ptrdiff_t>(kept));
+        store(kept);
     }
     m_queue.clear();
     m_pending_snapshots.clear();

@@ -50,6 +50,7 @@ class Disk final : public ports::Log {
 
   private:
     void begin_sync();
+    void store(std::size_t count);
     void land(std::int64_t duration_ns);
     void lose_power();
     void arm_flush();

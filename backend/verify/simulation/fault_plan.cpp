@@ -3,10 +3,11 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "verify/checks/rules.h"
 #include "verify/simulation/scheduler.h"
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 using runtime::FaultAct;
 using runtime::FaultPoint;
@@ -24,8 +25,8 @@ std::string PointKind::name() const {
 
 namespace {
 
-const std::vector<PointKind>& two_phase_points() {
-    static const std::vector<PointKind> kinds = {
+std::vector<PointKind> two_phase_points() {
+    return {
         {FaultPoint::force, "COMMIT", true},         {FaultPoint::force, "INCARNATION", true},     {FaultPoint::force, "ORDER", true},
         {FaultPoint::send, "PREPARE", true},         {FaultPoint::send, "COMMIT", true},           {FaultPoint::send, "ABORT", true},
         {FaultPoint::send, "UNDECIDED", true},       {FaultPoint::receive, "YES", true},           {FaultPoint::receive, "NO", true},
@@ -39,60 +40,35 @@ const std::vector<PointKind>& two_phase_points() {
         {FaultPoint::receive, "PEER-ANSWER", false}, {FaultPoint::force, "REFUSED", false},        {FaultPoint::force, "ORDER", false},
         {FaultPoint::force, "FORGET", false},        {FaultPoint::force, "ACCOUNT", false},
     };
-    return kinds;
 }
 
 }  // namespace
 
-const std::vector<PointKind>& point_kinds(std::string_view protocol) {
-    static const std::vector<PointKind> three_phase = [] {
-        std::vector<PointKind> kinds = two_phase_points();
+std::vector<PointKind> point_kinds(std::string_view protocol) {
+    const checks::Rules& rules = checks::rules_of(protocol);
+    std::vector<PointKind> kinds = two_phase_points();
+    const auto commit_is_lazy = [&](bool coordinator) {
+        std::erase_if(kinds, [&](const PointKind& kind) { return kind.point == FaultPoint::force && kind.what == "COMMIT" && kind.coordinator == coordinator; });
+    };
+    if (rules.termination != checks::Rules::none) {
         std::erase_if(kinds, [](const PointKind& kind) { return kind.what == "PEER-INQUIRY" || kind.what == "PEER-ANSWER"; });
         kinds.insert(kinds.end(), {{FaultPoint::force, "PRE-COMMITTED", true},  {FaultPoint::send, "PRE-COMMIT", true},       {FaultPoint::receive, "PRE-COMMIT-ACK", true},
                                    {FaultPoint::force, "PRE-COMMITTED", false}, {FaultPoint::receive, "PRE-COMMIT", false},   {FaultPoint::send, "PRE-COMMIT-ACK", false},
                                    {FaultPoint::send, "STATE-REQUEST", false},  {FaultPoint::receive, "STATE-REQUEST", false}, {FaultPoint::send, "STATE-REPORT", false},
                                    {FaultPoint::receive, "STATE-REPORT", false}, {FaultPoint::send, "MOVE", false},           {FaultPoint::receive, "MOVE", false},
                                    {FaultPoint::send, "MOVED", false},          {FaultPoint::receive, "MOVED", false}});
-        return kinds;
-    }();
-    static const std::vector<PointKind> quorum = [] {
-        std::vector<PointKind> kinds = three_phase;
-        kinds.push_back({FaultPoint::force, "PRE-ABORTED", false});
-        return kinds;
-    }();
-    static const std::vector<PointKind> elected = [] {
-        std::vector<PointKind> kinds = quorum;
-        kinds.push_back({FaultPoint::force, "ELECTED", false});
-        return kinds;
-    }();
-    switch (checks::rules_of(protocol).termination) {
-        case checks::Rules::sites: return three_phase;
-        case checks::Rules::quorum: return quorum;
-        case checks::Rules::elected: return elected;
-        case checks::Rules::none: break;
-    }
-    // Two-phase commit in its variants: what each forces and acknowledges.
-    static const std::vector<PointKind> basic = [] {
-        std::vector<PointKind> kinds = two_phase_points();
-        kinds.insert(kinds.end(), {{FaultPoint::force, "ABORT", true}, {FaultPoint::force, "ABORT", false}});
-        return kinds;
-    }();
-    static const std::vector<PointKind> presumed_commit = [] {
-        std::vector<PointKind> kinds = two_phase_points();
-        std::erase_if(kinds, [](const PointKind& kind) { return kind.point == FaultPoint::force && kind.what == "COMMIT" && !kind.coordinator; });
-        kinds.insert(kinds.end(), {{FaultPoint::force, "BEGIN", true}, {FaultPoint::force, "ABORT", false}});
-        return kinds;
-    }();
-    static const std::vector<PointKind> acceptors = [] {
-        std::vector<PointKind> kinds = two_phase_points();
-        std::erase_if(kinds, [](const PointKind& kind) { return kind.point == FaultPoint::force && kind.what == "COMMIT" && kind.coordinator; });
+        if (rules.termination != checks::Rules::sites) kinds.push_back({FaultPoint::force, "PRE-ABORTED", false});
+        if (rules.termination == checks::Rules::elected) kinds.push_back({FaultPoint::force, "ELECTED", false});
+    } else if (rules.acceptors) {
+        commit_is_lazy(true);
         kinds.push_back({FaultPoint::force, "ACCEPTED", true});
-        return kinds;
-    }();
-    const checks::Rules& rules = checks::rules_of(protocol);
-    if (rules.acceptors) return acceptors;
-    if (rules.collects) return presumed_commit;
-    return rules.acks_abort ? basic : two_phase_points();
+    } else if (rules.collects) {
+        commit_is_lazy(false);
+        kinds.insert(kinds.end(), {{FaultPoint::force, "BEGIN", true}, {FaultPoint::force, "ABORT", false}});
+    } else if (rules.acks_abort) {
+        kinds.insert(kinds.end(), {{FaultPoint::force, "ABORT", true}, {FaultPoint::force, "ABORT", false}});
+    }
+    return kinds;
 }
 
 FaultPlan::FaultPlan(World& world, base::Prng& prng, Coverage& coverage, Operators& operators)
@@ -118,28 +94,28 @@ void FaultPlan::died(NodeId node, bool by_fault, Disk::Landed landed) {
     });
 }
 
-void FaultPlan::crash(std::int64_t at_ns, NodeId node) {
-    m_world->scheduler().at(at_ns, [this, node] {
+void FaultPlan::crash(std::int64_t at_ns, NodeId node, bool one_of_all) {
+    m_world->scheduler().at(at_ns, [this, node, one_of_all] {
         if (m_healed || !m_world->up(node)) return;
         ++m_coverage->faults["crash"];
-        m_world->crash(node, "killed");
+        m_world->crash(node, base::verbatim("killed"));
+        const auto& nodes = m_world->nodes();  // counted when it has come to that, not when it was planned
+        if (one_of_all && std::none_of(nodes.begin(), nodes.end(), [this](NodeId other) { return m_world->up(other); })) ++m_coverage->faults["crash of all nodes"];
     });
 }
 
 void FaultPlan::crash_all(std::int64_t at_ns) {
-    for (const NodeId node : m_world->nodes()) {
-        m_world->scheduler().at(at_ns + between(0, 3) * ms, [this, node] {
-            if (m_healed || !m_world->up(node)) return;
-            ++m_coverage->faults["crash"];
-            m_world->crash(node, "killed");
-            const auto& nodes = m_world->nodes();  // counted when it has come to that, not when it was planned
-            if (std::none_of(nodes.begin(), nodes.end(), [this](NodeId other) { return m_world->up(other); })) ++m_coverage->faults["crash of all nodes"];
-        });
-    }
+    for (const NodeId node : m_world->nodes()) crash(at_ns + between(0, 3) * ms, node, true);
+}
+
+void FaultPlan::arm(std::int64_t at_ns, const FaultRule& rule) {
+    m_world->scheduler().at(at_ns, [this, rule] {
+        if (!m_healed) m_world->faults().add(rule);
+    });
 }
 
 void FaultPlan::crash_at_point(std::int64_t at_ns) {
-    const auto& kinds = point_kinds(m_world->protocol().name);
+    const auto kinds = point_kinds(m_world->protocol().name);
     const PointKind& kind = kinds[m_prng->below(kinds.size())];
     if (m_crashes_only && kind.what == "REFUSED") return crash(at_ns, any_participant());  // what leads there loses messages
     FaultRule rule;
@@ -150,9 +126,7 @@ void FaultPlan::crash_at_point(std::int64_t at_ns) {
     rule.at = kind.coordinator ? m_world->coordinator() : any_participant();
     rule.index = kind.point == FaultPoint::send && m_prng->chance(300) ? static_cast<std::uint32_t>(1 + m_prng->below(3)) : 0;
     rule.text = (rule.after ? "after " : "before ") + kind.name();
-    m_world->scheduler().at(at_ns, [this, rule] {
-        if (!m_healed) m_world->faults().add(rule);
-    });
+    arm(at_ns, rule);
     lead_to(rule, at_ns);
 }
 
@@ -172,9 +146,7 @@ void FaultPlan::lead_to(const FaultRule& rule, std::int64_t at_ns) {
         never_asked.to = rule.at;
         never_asked.times = 3;
         never_asked.text = "drop PREPARE to " + rule.at.name();
-        m_world->scheduler().at(at_ns, [this, never_asked] {
-            if (!m_healed) m_world->faults().add(never_asked);
-        });
+        arm(at_ns, never_asked);
         m_operators->ask_to_refuse(at_ns + between(1, 50) * ms, rule.at);
     }
     if (rule.what == "FORGET") m_operators->force_and_forget(at_ns, rule.at);
@@ -188,9 +160,7 @@ void FaultPlan::message_fault(std::int64_t at_ns, FaultAct act) {
     rule.times = static_cast<std::uint32_t>(1 + m_prng->below(4));
     rule.delay_ms = between(1, 3000);
     rule.text = std::string(act == FaultAct::drop ? "drop " : act == FaultAct::hold ? "hold " : act == FaultAct::delay ? "delay " : "duplicate ") + rule.what;
-    m_world->scheduler().at(at_ns, [this, rule] {
-        if (!m_healed) m_world->faults().add(rule);
-    });
+    arm(at_ns, rule);
     if (act != FaultAct::hold) return;
     m_world->scheduler().at(at_ns + between(50, 2500) * ms, [this] { m_world->release_held(std::nullopt); });
 }
@@ -224,16 +194,7 @@ void FaultPlan::cut(std::int64_t at_ns, const std::string& kind) {
         const std::uint64_t before = m_world->network().counters.cut;
         m_world->scheduler().after(between(100, 2000) * ms, [this, kind, before] {
             if (m_world->network().counters.cut > before) ++m_coverage->faults[kind];
-            const auto loss = m_world->network().loss_per_thousand;
-            const auto duplicate = m_world->network().duplicate_per_thousand;
-            const auto reorder = m_world->network().reorder_per_thousand;
-            const auto extra = m_world->network().extra_ns;
-            m_world->network().heal();  // one partition at a time; the other spells go on
-            if (m_healed) return;
-            m_world->network().loss_per_thousand = loss;
-            m_world->network().duplicate_per_thousand = duplicate;
-            m_world->network().reorder_per_thousand = reorder;
-            m_world->network().extra_ns = extra;
+            m_world->network().restore_links();  // one partition at a time; the other spells go on
         });
     });
 }
@@ -243,9 +204,7 @@ void FaultPlan::plan(std::int64_t from_ns, std::int64_t until_ns) {
     Scheduler& scheduler = m_world->scheduler();
     const std::uint64_t choice = m_prng->below(100);
     if (choice < 14) return crash(at_ns, any_node());
-    if (choice < 17) {
-        return crash_all(at_ns);
-    }
+    if (choice < 17) return crash_all(at_ns);
     if (choice < 52) return crash_at_point(at_ns);
     if (m_crashes_only && (choice < 90 || (choice >= 93 && choice < 96))) return crash(at_ns, any_node());
     if (choice < 57) return spell(at_ns, &Network::loss_per_thousand, static_cast<std::uint32_t>(between(20, 400)));
@@ -302,7 +261,7 @@ void FaultPlan::plan(std::int64_t from_ns, std::int64_t until_ns) {
 
 void FaultPlan::lose_disk(std::int64_t at_ns, NodeId node) {
     m_world->scheduler().at(at_ns, [this, node] {
-        m_world->crash(node, "its disk is lost");
+        m_world->crash(node, base::verbatim("its disk is lost"));
         const std::size_t records = m_world->disk(node).all().size();
         const bool wiped = m_prng->chance(300);
         m_world->put_back_disk(node, wiped ? 0 : m_prng->below(records + 1));

@@ -19,7 +19,7 @@ struct PointKind {
     std::string name() const;  // "force COMMIT at the coordinator"
 };
 // Those that runs of this protocol can reach.
-const std::vector<PointKind>& point_kinds(std::string_view protocol = "2pc-pa");
+std::vector<PointKind> point_kinds(std::string_view protocol = "2pc-pa");
 
 class FaultPlan {
   public:
@@ -32,7 +32,8 @@ class FaultPlan {
     void heal();
 
   private:
-    void crash(std::int64_t at_ns, NodeId node);
+    void arm(std::int64_t at_ns, const runtime::FaultRule& rule);
+    void crash(std::int64_t at_ns, NodeId node, bool one_of_all = false);
     void crash_all(std::int64_t at_ns);
     void crash_at_point(std::int64_t at_ns);
     void lead_to(const runtime::FaultRule& rule, std::int64_t at_ns);

@@ -4,10 +4,11 @@
 #include <algorithm>
 #include <set>
 
+#include "base/text.h"
 #include "engine/runtime/repair_records.h"
 #include "verify/simulation/world.h"
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 namespace {
 constexpr std::int64_t between_looks_ns = 50'000'000;
@@ -25,7 +26,7 @@ void World::put_back_disk(NodeId id, std::size_t records) {
     INDOUBT_CHECK(!node.driver && node.disk.keeps_all, "the disk of a node that is down is exchanged, in a world that keeps copies");
     node.disk.put_back(records);
     runtime::Loss loss;
-    loss.what = records == 0 ? "its disk is new" : "an old copy was put back";
+    loss.what = base::verbatim(records == 0 ? "its disk is new" : "an old copy was put back");
     loss.last_life = node.incarnation;
     for (const NodeId manager : m_managers) {  // one that runs gives out more, and those it knows whole
         const Node& other = at(manager);
@@ -41,8 +42,8 @@ void World::put_back_disk(NodeId id, std::size_t records) {
                 loss.term = std::max(loss.term, event->record()->agreement->ballot + 1);
     loss.witnesses = witnesses_of(id);
     loss.others_decide = m_managers.size() > 1;
-    loss.order = std::make_shared<const events::OperatorNote>(
-        events::OperatorNote{"ana", "there is no other copy", "OPS-9", "go on without lost records", {}, 0});
+    loss.order = std::make_shared<const events::OperatorNote>(events::OperatorNote{
+        "ana", base::verbatim("there is no other copy"), "OPS-9", base::verbatim("go on without lost records"), {}, 0});
     node.lost = runtime::record_of(loss, node.disk.recover());
 }
 
@@ -67,8 +68,8 @@ void World::repair_log(Node& node, std::uint64_t life, bool again) {
 
 void World::tell_what_is_proved(const Node& witness, Node& node) {
     const auto& all = witness.disk.all();
-    const auto note =
-        std::make_shared<const events::OperatorNote>(events::OperatorNote{"indoubt", "its records were lost", {}, "book again", {}, 0});
+    const auto note = std::make_shared<const events::OperatorNote>(
+        events::OperatorNote{"indoubt", base::verbatim("its records were lost"), {}, base::verbatim("book again"), {}, 0});
     runtime::Proofs proofs(
         node.id, note,
         [&](const Xid& xid) {

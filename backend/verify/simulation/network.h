@@ -26,6 +26,7 @@ class Network {
     void send(const events::Envelope& envelope);
     // One-way; both ways are two cuts.
     void cut(NodeId from, NodeId to) { m_cuts.insert({from, to}); }
+    void restore_links() { m_cuts.clear(); }
     void heal();
     bool open(NodeId from, NodeId to) const { return m_cuts.empty() || !m_cuts.contains({from, to}); }
 

@@ -3,9 +3,10 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "verify/simulation/scheduler.h"
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 using commit::OrderKind;
 using commit::Phase;
@@ -16,6 +17,13 @@ namespace {
 bool is_damaged(const runtime::Core& core, const Xid& xid) {
     const auto* records = core.records(xid, false);
     return records && std::any_of(records->begin(), records->end(), [](const auto& record) { return record->kind == events::RecordKind::damage; });
+}
+
+std::vector<Xid> branches_in(Phase phase, const runtime::Core& core) {
+    std::vector<Xid> found;
+    for (const auto& [xid, text] : core.describe())
+        if (core.instance(xid, false) && core.instance(xid, false)->phase() == phase) found.push_back(xid);
+    return found;
 }
 
 }  // namespace
@@ -44,7 +52,7 @@ void Clients::submit(const std::shared_ptr<Client>& client) {
 void Operators::give(NodeId node, const Xid& xid, OrderKind kind, const char* counted) {
     auto note = std::make_shared<events::OperatorNote>();
     note->actor = "ana";
-    note->reason = "the customer waits";
+    note->reason = base::verbatim("the customer waits");
     note->ticket = "OPS-7";
     runtime::OperatorOrder order;
     order.xid = xid;
@@ -69,9 +77,7 @@ void Operators::plan(std::int64_t at_ns) {
             const bool abort = m_prng->chance(700);
             return give(node, xid, abort ? OrderKind::abort : OrderKind::retry, abort ? "operator abort" : "operator retry");
         }
-        std::vector<Xid> prepared;
-        for (const auto& [xid, text] : open)
-            if (core->instance(xid, false) && core->instance(xid, false)->phase() == Phase::prepared) prepared.push_back(xid);
+        const auto prepared = branches_in(Phase::prepared, *core);
         if (!prepared.empty() && m_prng->chance(800)) {
             const Xid xid = prepared[m_prng->below(prepared.size())];
             switch (m_prng->below(5)) {
@@ -112,15 +118,10 @@ void Operators::force_and_forget(std::int64_t at_ns, NodeId node) {
 void Operators::watch(NodeId node, int looks, bool forced) {
     const runtime::Core* core = m_world->core(node);
     if (core && !m_world->suspended(node)) {
-        const auto open = core->describe();
-        const auto in_phase = [&](Phase phase) {
-            return std::find_if(open.begin(), open.end(), [&](const auto& one) { return core->instance(one.first, false) && core->instance(one.first, false)->phase() == phase; });
-        };
-        const auto prepared = in_phase(Phase::prepared);
-        if (in_phase(Phase::heuristic) != open.end()) forget_at(node);
-        else if (!forced && prepared != open.end()) {
+        if (!branches_in(Phase::heuristic, *core).empty()) forget_at(node);
+        else if (const auto prepared = branches_in(Phase::prepared, *core); !forced && !prepared.empty()) {
             forced = true;  // one is enough: the others shall end by the protocol
-            give(node, prepared->first, OrderKind::force_rollback, "operator heuristic rollback");
+            give(node, prepared.front(), OrderKind::force_rollback, "operator heuristic rollback");
         }
     }
     if (looks > 1) m_world->scheduler().after(40 * ms, [this, node, looks, forced] { watch(node, looks - 1, forced); });
@@ -129,16 +130,13 @@ void Operators::watch(NodeId node, int looks, bool forced) {
 void Operators::forget_at(NodeId node) {
     const runtime::Core* core = m_world->core(node);
     if (!core) return;
-    std::vector<Xid> forced;
-    for (const auto& [xid, text] : core->describe())
-        if (core->instance(xid, false) && core->instance(xid, false)->phase() == Phase::heuristic) forced.push_back(xid);
-    for (const Xid& xid : forced) {
+    for (const Xid& xid : branches_in(Phase::heuristic, *core)) {
         // Of two damages one is made good, the other is only forgotten: both happen, and the books must tell them apart.
         if (is_damaged(*core, xid) && xid.counter % 2 == 0) {
             runtime::OperatorOrder order;
             order.xid = xid;
             order.kind = OrderKind::compensate;
-            order.note = std::make_shared<const events::OperatorNote>(events::OperatorNote{"ben", "the decision was the other way", "OPS-8", {}, {}, 0});
+            order.note = std::make_shared<const events::OperatorNote>(events::OperatorNote{"ben", base::verbatim("the decision was the other way"), "OPS-8", {}, {}, 0});
             m_world->order(node, std::move(order), [this](const runtime::OutAnswer& answer) {
                 if (answer.code == base::ErrorCode::ok) ++m_coverage->faults["operator compensate"];
             });

@@ -4,10 +4,11 @@
 #include <algorithm>
 #include <cmath>
 
+#include "base/text.h"
 #include "verify/simulation/shape.h"
 #include "verify/simulation/world.h"
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 namespace {
 
@@ -28,10 +29,10 @@ events::PaymentPtr payment_over(const std::vector<NodeId>& participants, const s
 
 base::Result<Readiness> measure_readiness(const ReadinessSetup& setup) {
     if (auto known = commit::find_protocol(setup.protocol); !known) return known.error();
-    if (setup.participants < 1 || setup.participants > 16) return base::invalid_argument("--participants: 1 to 16");
-    if (setup.faults > 3) return base::invalid_argument("--faults: 0 to 3");
-    if (!(setup.ready >= 0 && setup.ready <= 1)) return base::invalid_argument("--ready: a probability, 0 to 1");
-    if (setup.payments < 1 || setup.payments > 100'000) return base::invalid_argument("--payments: 1 to 100000");
+    if (setup.participants < 1 || setup.participants > 16) return base::invalid_argument(base::verbatim("--participants: 1 to 16"));
+    if (setup.faults > 3) return base::invalid_argument(base::verbatim("--faults: 0 to 3"));
+    if (!(setup.ready >= 0 && setup.ready <= 1)) return base::invalid_argument(base::verbatim("--ready: a probability, 0 to 1"));
+    if (setup.payments < 1 || setup.payments > 100'000) return base::invalid_argument(base::verbatim("--payments: 1 to 100000"));
 
     const auto eur = base::Currency::of("EUR");
     WorldSetup made;
@@ -63,7 +64,7 @@ base::Result<Readiness> measure_readiness(const ReadinessSetup& setup) {
             result.committed += answer.outcome == events::Outcome::commit;
         });
         for (int step = 0; step < 10'000 && !over; ++step) world.run_until(world.now_ns() + ms);
-        if (!over) return base::unavailable("payment " + std::to_string(i + 1) + " did not end within 10 s of virtual time");
+        if (!over) return base::unavailable(base::verbatim("payment " + std::to_string(i + 1) + " did not end within 10 s of virtual time"));
         world.take_trace();  // nothing of it is needed, and it would grow
     }
     return result;

@@ -5,13 +5,14 @@
 #include <optional>
 
 #include "base/bounded_read.h"
+#include "base/text.h"
 #include "verify/simulation/labels.h"
 #include "verify/simulation/scenario_judge.h"
 #include "verify/simulation/scenario_plan.h"
 #include "verify/simulation/scheduler.h"
 #include "verify/simulation/seed.h"
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 namespace {
 
@@ -30,10 +31,10 @@ class Play {
             m_world.disk(node).sync_jitter_ns = m_plan.sync_jitter_ns;
             m_world.start(node);
         }
-        if (!m_world.run_until_quiet(longest_ns)) return base::data_loss(m_world.problem());
+        if (!m_world.run_until_quiet(longest_ns)) return problem();
         for (const auto& [node, lines] : m_plan.accounts)
             if (!lines.empty()) m_world.open_accounts(node, lines);
-        if (!m_world.run_until_quiet(m_world.now_ns() + longest_ns)) return base::data_loss(m_world.problem());
+        if (!m_world.run_until_quiet(m_world.now_ns() + longest_ns)) return problem();
         if (!m_plan.moves.empty()) return by_hand();
         m_world.network().loss_per_thousand = m_plan.loss;
         m_world.network().duplicate_per_thousand = m_plan.duplicate;
@@ -46,7 +47,7 @@ class Play {
         }
         m_last_step_ns = last;
         const bool well = m_plan.stop_at_ns > 0 ? m_world.run_until(begin + m_plan.stop_at_ns) : m_world.run_until_quiet(last + longest_ns);
-        if (!well) return base::data_loss(m_world.problem());
+        if (!well) return problem();
         return base::Ok{};
     }
 
@@ -70,17 +71,19 @@ class Play {
     std::map<std::string, std::string> orders_refused;    // reference -> the last answer that turned one away
 
   private:
+    base::Error problem() const { return base::data_loss(base::verbatim(m_world.problem())); }
+
     // A millisecond each, so that the order shows; nothing but what was asked for happens in between.
     base::Result<> by_hand() {
         m_world.take_over();
         for (const PlannedStep& step : m_plan.steps) take(step);
         for (const PlannedMove& move : m_plan.moves) {
-            if (!m_world.run_until(m_world.now_ns() + ms)) return base::data_loss(m_world.problem());
+            if (!m_world.run_until(m_world.now_ns() + ms)) return problem();
             if (take(move)) continue;
             remark("move " + std::to_string(&move - m_plan.moves.data() + 1) + " cannot be made: " + move.node.name() + " is not in that state");
             failed_move = remarks.back();
         }
-        if (!m_world.run_until(m_world.now_ns() + ms)) return base::data_loss(m_world.problem());
+        if (!m_world.run_until(m_world.now_ns() + ms)) return problem();
         m_last_step_ns = m_world.now_ns();
         return base::Ok{};
     }
@@ -132,7 +135,7 @@ class Play {
         const std::string reference = payment->refs.reference;
         const std::size_t before = m_world.trace().size();
         const bool taken = m_world.submit(payment, std::nullopt, [this, reference](const runtime::OutAnswer& answer) {
-            if (answer.code != base::ErrorCode::ok) remark(reference + " is turned away: " + answer.text);
+            if (answer.code != base::ErrorCode::ok) remark(reference + " is turned away: " + answer.text.english());
             else if (answer.duplicate) remark(reference + " was paid before: " + std::string(events::word(answer.outcome)));
         });
         if (!taken) return remark(reference + " finds " + m_world.coordinator().name() + " down");
@@ -155,7 +158,7 @@ class Play {
         switch (act.kind) {
             case NodeAct::Kind::crash:
                 if (!up) return remark(act.node.name() + " is down already");
-                return m_world.crash(act.node, "by the scenario");
+                return m_world.crash(act.node, base::verbatim("by the scenario"));
             case NodeAct::Kind::restart:
                 if (up) return remark(act.node.name() + " is up already");
                 return m_world.start(act.node);
@@ -179,8 +182,8 @@ class Play {
         const bool taken = m_world.order(planned.node, std::move(order), [this, what, reference = planned.reference](const runtime::OutAnswer& answer) {
             orders_refused.erase(reference);
             if (answer.code == base::ErrorCode::ok) return;
-            orders_refused[reference] = answer.text;
-            remark(what + " is turned away: " + answer.text);
+            orders_refused[reference] = answer.text.english();
+            remark(what + " is turned away: " + answer.text.english());
         });
         if (!taken) remark(what + " finds it down");
     }
@@ -221,8 +224,7 @@ base::Result<ScenarioResult> run_scenario_file(const std::string& path, const Sc
     constexpr std::size_t scenario_bytes_max = std::size_t{4} << 20;
     const auto text = base::read_file(path, scenario_bytes_max);
     if (!text) return text.error();
-    std::string name = path.substr(path.find_last_of('/') + 1);
-    return run_scenario(*text, name, options);
+    return run_scenario(*text, path.substr(path.find_last_of('/') + 1), options);
 }
 
 bool ScenarioResult::good() const {

@@ -3,11 +3,12 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "verify/checks/trace.h"
 #include "verify/simulation/labels.h"
 #include "view/fold/view.h"
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 namespace {
 
@@ -57,9 +58,7 @@ std::string outcome_of(const view::Transaction& transaction, const checks::Story
     // Its disk had taken the YES of this branch, and lost it: it will never do its part.
     if (lost && (committed || (transaction.decision == Outcome::commit && transaction.decision_durable))) return "mixed";
     if (in_doubt) return "in-doubt";
-    if (transaction.decision == Outcome::commit && transaction.decision_durable) return "committed";
-    if (committed) return "committed";
-    if (transaction.decision == Outcome::commit && transaction.ended) return "committed";
+    if (committed || (transaction.decision == Outcome::commit && (transaction.decision_durable || transaction.ended))) return "committed";
     if (aborted || transaction.decision == Outcome::abort) return "aborted";
     return "in-doubt";
 }
@@ -69,7 +68,7 @@ TransactionResult result_of(const view::Transaction& transaction, const checks::
     result.xid = transaction.xid;
     if (transaction.payment) result.reference = events::best_reference(*transaction.payment);
     result.outcome = outcome_of(transaction, story);
-    result.reason = transaction.reason;
+    result.reason = transaction.reason.english();
     BranchResult coordinator;
     coordinator.node = transaction.xid.coordinator;
     coordinator.state = coordinator_state(transaction, story);
@@ -91,27 +90,21 @@ std::string cost_words(const checks::Cost& cost) {
     return std::to_string(cost.messages) + " messages, " + std::to_string(cost.delays) + " delays, " + std::to_string(cost.forced_writes) + " forced writes";
 }
 
-std::string listed(const std::vector<std::string>& words) {
-    std::string text;
-    for (std::size_t i = 0; i < words.size(); ++i) text += (i == 0 ? "" : i + 1 == words.size() ? " and " : ", ") + words[i];
-    return text;
-}
-
 // What no protocol promises for, or not this one, and what it was here.
 std::vector<std::string> fallen_assumptions(const checks::Trace& trace, const std::string& protocol) {
     std::vector<std::string> fallen;
-    std::map<checks::Index, std::vector<std::string>> lost;  // by the restart that missed them
+    std::map<checks::Index, std::vector<Text>> lost;  // by the restart that missed them
     for (const auto& [append, restart] : trace.gone()) {
-        const std::string word = events::word(*trace[append].record());
+        const Text word = base::verbatim(events::word(*trace[append].record()));
         if (auto& words = lost[restart]; std::find(words.begin(), words.end(), word) == words.end()) words.push_back(word);
     }
-    for (const auto& [restart, words] : lost) fallen.push_back(trace[restart].node.name() + "'s disk lost " + listed(words) + ", which it had reported as written");
+    for (const auto& [restart, words] : lost) fallen.push_back(trace[restart].node.name() + "'s disk lost " + base::join_and(words).english() + ", which it had reported as written");
     const auto found = commit::find_protocol(protocol);
     if (!found || (*found)->assumptions.empty()) return fallen;
     for (checks::Index i = 0; i < trace.size(); ++i) {
         const EventKind kind = trace[i].kind;
         if (kind != EventKind::drop && kind != EventKind::hold && kind != EventKind::suspend) continue;
-        fallen.push_back(protocol + " assumes: " + std::string((*found)->assumptions) + ". Here not: " + events::title(trace[i]) + " at " + trace[i].node.name());
+        fallen.push_back(protocol + " assumes: " + std::string((*found)->assumptions) + ". Here not: " + events::title(trace[i]).english() + " at " + trace[i].node.name());
         break;
     }
     return fallen;

@@ -6,15 +6,15 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "indoubt/v1/scenario.pb.h"
 #include "verify/simulation/scheduler.h"
 #include "verify/simulation/shape.h"
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 namespace {
 
-using base::invalid_argument;
 using base::Result;
 constexpr std::int64_t longest_ms = 3'600'000;
 
@@ -27,6 +27,8 @@ class Complaint final : public google::protobuf::io::ErrorCollector {
     std::string text;
 };
 
+// Only the command line reads scenario files, so these errors stay in English.
+base::Error invalid_argument(const std::string& message) { return base::invalid_argument(base::verbatim(message)); }
 base::Error in(const std::string& where, const base::Error& error) { return {error.code, where + ": " + error.message}; }
 
 class Planner {
@@ -129,8 +131,7 @@ class Planner {
     Result<> steps() {
         int number = 0;
         for (const auto& step : m_file.steps()) {
-            ++number;
-            const std::string where = "step " + std::to_string(number);
+            const std::string where = "step " + std::to_string(++number);
             if (step.at_ms() < 0 || step.at_ms() > longest_ms) return invalid_argument(where + ": at_ms lies between 0 and an hour");
             auto act = act_of(step);
             if (!act) return in(where, act.error());
@@ -152,11 +153,9 @@ class Planner {
         setup.shape = std::make_shared<const events::ClusterShape>(make_shape({setup.protocol, count, setup.faults, m_file.colocated()}));
         for (const NodeId node : setup.participants)
             if (!setup.shape->participates(node)) return invalid_argument("moves: the participants are named A, B, C...");
-        int number = 0;
         for (const auto& given : m_file.moves()) {
-            ++number;
             auto planned = move_of(given);
-            if (!planned) return in("move " + std::to_string(number), planned.error());
+            if (!planned) return in("move " + std::to_string(m_plan.moves.size() + 1), planned.error());
             m_plan.moves.push_back(std::move(planned).value());
         }
         return base::Ok{};
@@ -166,29 +165,25 @@ class Planner {
         using Given = v1::Scenario::Move;
         PlannedMove move;
         std::string node, other;
-        bool known = true;
         switch (given.what_case()) {
             case Given::kDeliver:
                 move.kind = PlannedMove::Kind::deliver;
                 node = given.deliver().to();
                 other = given.deliver().from();
                 move.which = std::max(given.deliver().which(), 1u);
-                known = named(given.deliver().message(), events::message_kinds, move.message);
-                if (!known) return invalid_argument("no message is named \"" + given.deliver().message() + "\"");
+                if (!named(given.deliver().message(), events::message_kinds, move.message)) return invalid_argument("no message is named \"" + given.deliver().message() + "\"");
                 break;
             case Given::kTimer:
                 move.kind = PlannedMove::Kind::timer;
                 node = given.timer().node();
                 move.coordinator = given.timer().coordinator();
                 move.group = given.timer().group();
-                known = named(given.timer().kind(), static_cast<int>(commit::TimerKind::collect), move.timer);
-                if (!known) return invalid_argument("no timer is named \"" + given.timer().kind() + "\"");
+                if (!named(given.timer().kind(), static_cast<int>(commit::TimerKind::collect), move.timer)) return invalid_argument("no timer is named \"" + given.timer().kind() + "\"");
                 break;
             case Given::kVote:
                 move.kind = PlannedMove::Kind::vote;
                 node = given.vote().node();
-                known = named(given.vote().vote(), static_cast<int>(events::Vote::read_only), move.vote);
-                if (!known) return invalid_argument("a vote is YES, NO or READ-ONLY, not \"" + given.vote().vote() + "\"");
+                if (!named(given.vote().vote(), static_cast<int>(events::Vote::read_only), move.vote)) return invalid_argument("a vote is YES, NO or READ-ONLY, not \"" + given.vote().vote() + "\"");
                 break;
             case Given::kSync:
                 node = given.sync();
@@ -287,14 +282,7 @@ class Planner {
         payment->follows = pay.follows();
         for (const auto& given : pay.legs()) {
             events::Leg leg;
-            bool known = false;
-            for (int number = 1; number <= events::leg_kinds; ++number) {
-                const auto kind = static_cast<events::LegKind>(number);
-                if (events::word(kind) != given.kind()) continue;
-                leg.kind = kind;
-                known = true;
-            }
-            if (!known) return invalid_argument("pay: a leg is debit, credit, fee, check, own-out or own-in, not \"" + given.kind() + "\"");
+            if (!named(given.kind(), events::leg_kinds, leg.kind)) return invalid_argument("pay: a leg is debit, credit, fee, check, own-out or own-in, not \"" + given.kind() + "\"");
             const auto node = member(given.node());
             if (!node) return in("pay", node.error());
             const auto currency = base::Currency::parse_any(given.currency().empty() ? pay.currency() : given.currency());
@@ -333,7 +321,7 @@ class Planner {
         if (action == std::end(actions)) return invalid_argument("order: the action is abort, commit, rollback, compensate, forget, retry or refuse, not \"" + given.action() + "\"");
         order.kind = action->second;
         order.note.actor = given.actor().empty() ? "ana" : given.actor();
-        order.note.reason = given.reason();
+        order.note.reason = base::verbatim(given.reason());
         return order;
     }
 

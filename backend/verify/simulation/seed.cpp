@@ -13,20 +13,15 @@
 #include "verify/simulation/seed_dated.h"
 #include "verify/simulation/seed_payments.h"
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 namespace {
 
 constexpr std::int64_t trouble_from_ns = 120 * ms, heal_ns = 4500 * ms;
 constexpr std::int64_t liveness_bound_ns = 60'000 * ms;
 
-struct Run {
-    std::vector<events::Event> trace;
+struct Run : SeedReport {
     checks::CheckContext context;
-    Coverage coverage;
-    std::string problem;
-    std::uint64_t payments = 0, faults = 0;
-    std::int64_t troubled_ns = 0;
 };
 
 WorldSetup setup_of(std::uint64_t seed, base::Prng& prng, const SeedOptions& options) {
@@ -143,16 +138,11 @@ std::uint64_t trace_hash(const std::vector<events::Event>& trace) {
 
 SeedReport run_seed(std::uint64_t seed, const SeedOptions& options) {
     Run run = run_once(seed, options);
-    SeedReport report;
+    SeedReport& report = run;
     report.seed = seed;
     report.protocol = options.protocol;
-    report.problem = std::move(run.problem);
     report.trace_hash = trace_hash(run.trace);
     report.events = run.trace.size();
-    report.payments = run.payments;
-    report.faults = run.faults;
-    report.troubled_ns = run.troubled_ns;
-    report.coverage = std::move(run.coverage);
     if (options.check_determinism) run.context.trace_hashes = {report.trace_hash, trace_hash(run_once(seed, options).trace)};
     report.checks = checks::check_all(run.trace, run.context);
     for (const auto& check : report.checks) report.coverage.checks[check.name] += check.checked;
@@ -161,8 +151,8 @@ SeedReport run_seed(std::uint64_t seed, const SeedOptions& options) {
         ++(event.note()->outcome == events::Outcome::commit ? report.committed : report.aborted);
     }
     if (report.problem.empty() && report.committed + report.aborted == 0) report.problem = "nothing was decided: no payment was taken under " + options.protocol;
-    if (options.keep_trace || !report.good()) report.trace = std::move(run.trace);
-    return report;
+    if (!options.keep_trace && report.good()) report.trace = std::vector<events::Event>();
+    return std::move(report);
 }
 
 bool SeedReport::good() const {
@@ -175,7 +165,7 @@ std::string SeedReport::failure() const {
     if (!problem.empty()) text += problem + "\n";
     for (const auto& check : checks) {
         if (check.holds) continue;
-        text += check.name + ": " + check.why;
+        text += check.name + ": " + check.why.english();
         if (check.event) text += " (event " + check.event->node.name() + "." + std::to_string(check.event->incarnation) + "." + std::to_string(check.event->seq) + ")";
         text += "\n";
     }

@@ -5,7 +5,7 @@
 
 #include "verify/simulation/seed_payments.h"
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 namespace {
 

@@ -8,7 +8,7 @@
 #include "verify/simulation/scheduler.h"
 #include "view/queries/own_accounts.h"
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 namespace {
 

@@ -9,7 +9,7 @@
 #include "payments/clearing/standing.h"
 #include "view/queries/own_accounts.h"
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 namespace {
 

@@ -4,7 +4,7 @@
 #include "events/likeness.h"
 #include "verify/simulation/seed_payments.h"
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 std::optional<std::int64_t> midnight_of(std::uint64_t seed, Trouble trouble) {
     constexpr std::uint64_t one_life_in = 4;

@@ -26,7 +26,7 @@ std::string line_of(const Event& event) {
     const std::int64_t us = (event.hlc - epoch_ns) / 1000;
     std::snprintf(head, sizeof head, "%9lld.%03lld  %-6s  ", static_cast<long long>(us / 1000), static_cast<long long>(us % 1000),
                   (event.node.name() + "." + std::to_string(event.incarnation)).c_str());
-    std::string line = head + events::title(event);
+    std::string line = head + events::title(event).english();
     if (event.kind == EventKind::append) line += event.durable ? ", forced" : ", lazy";
     if (event.kind == EventKind::restart && event.lsn > 0) line += ", log up to " + std::to_string(event.lsn);
     if (event.fault != 0 && event.kind != EventKind::crash && event.kind != EventKind::fault_on && event.kind != EventKind::fault_off) line += "  [FAULT]";

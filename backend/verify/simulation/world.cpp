@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 World::Node::Node(NodeId node, World& world)
     : id(node),
@@ -100,11 +100,11 @@ void World::start(NodeId id) {
                              if (!m_answers.contains(answer.request)) return;
                              m_scheduler.after(0, [this, answer] { m_answers.at(answer.request)(answer); });
                          },
-                         [](const std::string&) {}};
+                         [](const Text&) {}};
     auto driver = runtime::Driver::start(std::move(config), node.disk.recover(), std::move(ports), node.last_hlc);
     if (!driver) {
         node.failed = true;
-        m_problem = id.name() + " cannot recover: " + driver.error().message;
+        m_problem = id.name() + " cannot recover: " + driver.error().message.english();
         return;
     }
     node.driver = std::move(driver).value();
@@ -172,7 +172,7 @@ void World::report_failure(NodeId node) {
 void World::suspend(NodeId id) {
     Node& node = at(id);
     if (!node.driver || node.suspended) return;
-    deliver(node, runtime::Suspension{true, "suspended"});
+    deliver(node, runtime::Suspension{true, base::verbatim("suspended")});
     node.suspended = node.driver != nullptr;
 }
 
@@ -180,7 +180,7 @@ void World::resume(NodeId id) {
     Node& node = at(id);
     if (!node.driver || !node.suspended) return;
     node.suspended = false;
-    deliver(node, runtime::Suspension{false, "goes on"});
+    deliver(node, runtime::Suspension{false, base::verbatim("goes on")});
     std::vector<runtime::DriverInput> inbox = std::move(node.inbox);
     node.inbox.clear();
     const std::uint64_t life = node.life;
@@ -284,7 +284,7 @@ bool World::withdraw_scheduled(const std::string& idempotency_key, Answer answer
     if (answer) m_answers[request] = std::move(answer);
     auto note = std::make_shared<events::OperatorNote>();
     note->actor = "ana";
-    note->reason = "the customer has changed his mind";
+    note->reason = base::verbatim("the customer has changed his mind");
     return deliver(at(keeper), runtime::WithdrawParked{request, idempotency_key, std::move(note)});
 }
 

@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 
+#include "base/text.h"
 #include "engine/runtime/driver.h"
 #include "verify/simulation/clock.h"
 #include "verify/simulation/disk.h"
@@ -63,7 +64,7 @@ class World {
     bool up(NodeId node) const { return at(node).driver != nullptr; }
     bool suspended(NodeId node) const { return at(node).suspended; }
     void start(NodeId node);                            // no effect when it is up
-    void crash(NodeId node, const Text& why);    // no effect when it is down
+    void crash(NodeId node, const Text& why);           // no effect when it is down
     // Of one that is down: an old copy of its disk is put in place, which ends behind so many of its records; 0: an empty disk.
     void put_back_disk(NodeId node, std::size_t records);
     void suspend(NodeId node);

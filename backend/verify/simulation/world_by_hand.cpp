@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A simulated cluster in which nothing happens by itself: a way that an exploration has found is taken again, step by step.
+#include "base/text.h"
 #include "engine/commit/raft/raft.h"
 #include "verify/simulation/world.h"
 
-namespace indoubt::simulation {  // untranslated: the command line says this
+namespace indoubt::simulation {
 
 void World::take_over() {
     m_by_hand = true;
@@ -16,7 +17,7 @@ bool World::hand_over(const events::Envelope& envelope) {
     Node& node = at(envelope.message->to);
     const commit::Machine* group = node.driver && envelope.message->xid.empty() ? node.driver->core().instance(Xid{}, true) : nullptr;
     if (!group || !commit::raft::contradicts(*group, *envelope.message)) return deliver(node, events::Envelope(envelope));
-    crash(node.id, "stops: " + envelope.message->from.name() + " tells it what contradicts its own log");
+    crash(node.id, msg("stops: %1 tells it what contradicts its own log", envelope.message->from.name()));
     return true;
 }
 
@@ -45,7 +46,7 @@ bool World::cut_power(NodeId id, std::size_t kept, std::size_t lost) {
     if (!node.driver) return false;
     node.disk.crash_keeps = kept;
     node.disk.crash_loses = lost;
-    crash(id, lost > 0 ? "its disk had lied" : "power cut");
+    crash(id, lost > 0 ? msg("its disk had lied") : msg("power cut"));
     return true;
 }
 

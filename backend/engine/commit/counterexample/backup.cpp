@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/commit/counterexample/backup.h"
 
+#include "base/text.h"
+
 namespace indoubt::commit::counterexample {
 
 void Backup::step(const Input& input, Effects& effects) {
@@ -8,7 +10,7 @@ void Backup::step(const Input& input, Effects& effects) {
     if (!message || message->kind != events::MessageKind::inquiry) return;
     if (!m_aborted) {
         m_aborted = true;
-        const std::string why = "the backup takes over and finds no decision";
+        const Text why = msg("the backup takes over and finds no decision");
         effects.push_back(Decide{Outcome::abort, Refusal::terminated, why});
         Record decision = m_id.record(events::RecordKind::decision, true);
         decision.outcome = Outcome::abort;

@@ -4,6 +4,7 @@
 #pragma once
 #include <vector>
 
+#include "base/text.h"
 #include "engine/commit/identity.h"
 
 namespace indoubt::commit::counterexample {
@@ -13,7 +14,7 @@ class Backup final : public Machine {
     Backup(Context context, Xid xid, ProtocolChoice protocol) : m_id{std::move(context), xid, std::move(protocol), true} {}
 
     void step(const Input& input, Effects& effects) override;
-    base::Result<> permits(const Order&) const override { return base::failed_precondition("a backup coordinator takes no orders"); }
+    base::Result<> permits(const Order&) const override { return base::failed_precondition(msg("a backup coordinator takes no orders")); }
     Phase phase() const override { return m_aborted ? Phase::aborted : Phase::none; }
     std::unique_ptr<Machine> clone() const override { return std::make_unique<Backup>(*this); }
     bool equals(const Machine& other) const override;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The acceptor's part of a manager.
+#include "base/text.h"
 #include "engine/commit/paxos/manager.h"
 
 namespace indoubt::commit::paxos {
@@ -15,7 +16,7 @@ void Manager::on_vote(const Message& message, Effects& effects) {
         const auto voted = [&](const InstanceVote& v) { return v.node == message.from && v.vote != Vote::none; };
         if (std::any_of(m_acceptor.votes.begin(), m_acceptor.votes.end(), voted)) return;  // the echo of a repeated PREPARE: it only read, and is done
         if (quorum() > 1) return take_over(effects);
-        if (!m_acceptor.told) decide(Outcome::abort, m_acceptor.votes, message.refusal, message.from.name() + " turned the PREPARE away: " + message.text, effects);
+        if (!m_acceptor.told) decide(Outcome::abort, m_acceptor.votes, message.refusal, msg("%1 turned the PREPARE away: %2", message.from.name(), message.text), effects);
         return;
     }
     enroll(message.enrolled);
@@ -33,7 +34,7 @@ void Manager::on_vote(const Message& message, Effects& effects) {
     const InstanceVote* no = refusal_in(m_acceptor.votes);
     if (!m_acceptor.complete() && !(no && origin() && m_leading == Leading::ballot_zero)) return;
     if (no) {
-        const std::string why = no->node.name() + " voted NO" + (message.kind == MessageKind::vote_no && message.from == no->node ? ": " + message.text : "");
+        const Text why = message.kind == MessageKind::vote_no && message.from == no->node ? msg("%1 voted NO: %2", no->node.name(), message.text) : msg("%1 voted NO", no->node.name());
         return decide(Outcome::abort, m_acceptor.votes, message.kind == MessageKind::vote_no ? message.refusal : Refusal::none, why, effects);
     }
     tell_ballot_zero(effects);

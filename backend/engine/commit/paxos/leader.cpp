@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The leader's part of a manager.
+#include "base/text.h"
 #include "engine/commit/paxos/manager.h"
 
 namespace indoubt::commit::paxos {
@@ -13,10 +14,10 @@ void Manager::take_over(Effects& effects) {
     if (decided() || m_enrolled.empty()) return;
     if (quorum() == 1) {  // the only acceptor: what it has not accepted nobody has, and a restart would presume abort
         if (all_ready(m_acceptor.votes)) return;  // accepted, and on its way to the disk
-        std::string missing;
+        std::vector<Text> missing;
         for (const InstanceVote& v : m_acceptor.votes)
-            if (v.vote == Vote::none) missing += (missing.empty() ? "" : ", ") + v.node.name();
-        return decide(Outcome::abort, m_acceptor.votes, Refusal::timeout, "no vote from " + missing + " within " + std::to_string(m_id.context.prepare_timeout_ms) + " ms", effects);
+            if (v.vote == Vote::none) missing.push_back(base::verbatim(v.node.name()));
+        return decide(Outcome::abort, m_acceptor.votes, Refusal::timeout, two_phase::no_vote_from(missing, m_id.context), effects);
     }
     const auto place = static_cast<std::uint64_t>(std::find(m_managers.begin(), m_managers.end(), m_id.context.self) - m_managers.begin());
     // The next of its own above all that it has seen: the second manager leads 1, 4, 7 ... of three.
@@ -26,7 +27,7 @@ void Manager::take_over(Effects& effects) {
     m_leading = Leading::phase_one;
     m_reports.clear();
     events::Note note;
-    note.text = "leads ballot " + std::to_string(m_ballot);
+    note.text = msg("leads ballot %1", m_ballot);
     effects.push_back(Observe{events::EventKind::elect, std::move(note)});
     for (const NodeId manager : m_managers) {
         Message ask = with(manager, MessageKind::phase_1a, m_ballot, {});
@@ -93,9 +94,9 @@ void Manager::judge(Effects& effects) {
             }
         chosen.push_back({branch.node, holders >= quorum() ? vote : Vote::none, 0});
     }
-    if (all_ready(chosen)) return decide(Outcome::commit, chosen, Refusal::none, m_leading == Leading::ballot_zero ? "all votes are in" : "every instance chose prepared", effects);
+    if (all_ready(chosen)) return decide(Outcome::commit, chosen, Refusal::none, m_leading == Leading::ballot_zero ? two_phase::all_votes_in() : msg("every instance chose prepared"), effects);
     if (const InstanceVote* no = refusal_in(chosen))
-        decide(Outcome::abort, chosen, Refusal::terminated, "the instance of " + no->node.name() + " chose aborted in ballot " + std::to_string(m_ballot), effects);
+        decide(Outcome::abort, chosen, Refusal::terminated, msg("the instance of %1 chose aborted in ballot %2", no->node.name(), m_ballot), effects);
 }
 
 void Manager::decide(Outcome outcome, const Votes& votes, Refusal refusal, const Text& text, Effects& effects) {
@@ -145,7 +146,7 @@ void Manager::decide(Outcome outcome, const Votes& votes, Refusal refusal, const
 void Manager::note_commit(NodeId from, Effects& effects) {
     for (const TimerKind kind : {TimerKind::prepare, TimerKind::collect, TimerKind::election}) effects.push_back(CancelTimer{kind});
     m_phase = Phase::committing;
-    effects.push_back(Decide{Outcome::commit, Refusal::none, from.name() + " knows that it is committed", {from}});
+    effects.push_back(Decide{Outcome::commit, Refusal::none, msg("%1 knows that it is committed", from.name()), {from}});
     Record decision = m_id.record(RecordKind::decision, false);
     decision.outcome = Outcome::commit;
     for (const Enrolled& branch : m_enrolled)
@@ -163,9 +164,9 @@ void Manager::on_learned(const Message& message, Effects& effects) {
         if (message.knowledge == Knowledge::committed && (ended || (!origin() && m_leading == Leading::nothing))) {
             note_commit(message.from, effects);
         } else if (message.knowledge == Knowledge::committed) {
-            decide(Outcome::commit, {}, Refusal::none, message.from.name() + " knows that it is committed", effects);
+            decide(Outcome::commit, {}, Refusal::none, msg("%1 knows that it is committed", message.from.name()), effects);
         } else if (message.knowledge == Knowledge::aborted) {
-            return decide(Outcome::abort, {}, Refusal::terminated, message.from.name() + " knows that it is aborted", effects);
+            return decide(Outcome::abort, {}, Refusal::terminated, msg("%1 knows that it is aborted", message.from.name()), effects);
         }
     }
     if (!ended || m_phase == Phase::committed || m_phase == Phase::aborted) return;
@@ -184,7 +185,7 @@ void Manager::on_ack(const Message& message, Effects& effects) {
     if (m_faster && m_phase == Phase::preparing && enrolled(message.from) && all_ready(m_acceptor.votes)) {
         Votes votes = m_acceptor.votes;
         for (const TimerKind kind : {TimerKind::prepare, TimerKind::election}) effects.push_back(CancelTimer{kind});
-        effects.push_back(Decide{Outcome::commit, Refusal::none, message.from.name() + " has committed", {message.from}});
+        effects.push_back(Decide{Outcome::commit, Refusal::none, msg("%1 has committed", message.from.name()), {message.from}});
         Record decision = m_id.record(RecordKind::decision, false);
         decision.outcome = Outcome::commit;
         for (std::size_t i = 0; i < m_enrolled.size(); ++i) {

@@ -2,6 +2,7 @@
 #include "engine/commit/paxos/manager.h"
 
 #include "base/overloaded.h"
+#include "base/text.h"
 #include "engine/commit/two_phase/policy.h"
 
 namespace indoubt::commit::paxos {
@@ -81,16 +82,15 @@ base::Result<> Manager::permits(const Order& order) const {
     if (order.kind == OrderKind::abort) {
         if (m_phase == Phase::preparing && m_leading == Leading::ballot_zero && !m_acceptor.told) return base::Ok{};
         if (m_phase == Phase::committing || m_phase == Phase::committed)
-            return base::failed_precondition("the managers have decided COMMIT; that cannot be taken back, only compensated by a payment the other way");
-        if (m_phase == Phase::aborted) return base::failed_precondition("the managers have already decided ABORT");
-        return base::failed_precondition("every vote is in and the acceptors are deciding; what they chose can no longer be stopped. It ends by itself once " + std::to_string(quorum()) + " of " +
-                                         std::to_string(m_managers.size()) + " managers can be reached");
+            return base::failed_precondition(msg("the managers have decided COMMIT; that cannot be taken back, only compensated by a payment the other way"));
+        if (m_phase == Phase::aborted) return base::failed_precondition(msg("the managers have already decided ABORT"));
+        return base::failed_precondition(msg("every vote is in and the acceptors are deciding; what they chose can no longer be stopped. It ends by itself once %1 of %2 managers can be reached", quorum(), m_managers.size()));
     }
     if (order.kind == OrderKind::retry) {
         if (m_phase == Phase::committing || m_phase == Phase::preparing) return base::Ok{};
-        return base::failed_precondition("nothing is left to send: this manager is done with this transaction");
+        return base::failed_precondition(msg("nothing is left to send: this manager is done with this transaction"));
     }
-    return base::failed_precondition("\"" + std::string(word(order.kind)) + "\" is an order for a branch, not for a manager; name the branch");
+    return base::failed_precondition(msg("\"%1\" is an order for a branch, not for a manager; name the branch", base::term(word(order.kind))));
 }
 
 // An abort that an operator orders while votes are still out: this manager's instances of ballot 0 are closed, and a ballot of its own
@@ -106,8 +106,7 @@ void Manager::on_order(const Order& order, Effects& effects) {
         // Back is one whose promise it may have waited for.
         if (!origin() && std::any_of(m_managers.begin(), m_managers.end(), [&](NodeId manager) { return order.means(manager); })) take_over(effects);
     } else {
-        const std::string why = !order.note ? "operator" : order.note->actor + (order.note->reason.empty() ? "" : ": " + order.note->reason);
-        if (quorum() == 1) return decide(Outcome::abort, m_acceptor.votes, Refusal::operator_order, "aborted by " + why, effects);
+        if (quorum() == 1) return decide(Outcome::abort, m_acceptor.votes, Refusal::operator_order, two_phase::aborted_by(order), effects);
         take_over(effects);
     }
 }
@@ -137,8 +136,8 @@ void Manager::on_restart(const Restart& restart, Effects& effects) {
         if (m_id.xid.coordinator == m_id.context.self) arm(m_id.context.retry_first_ms, effects);  // it owes an end to what it began
         return;
     }
-    if (all_ready(m_acceptor.votes)) return decide(Outcome::commit, m_acceptor.votes, Refusal::none, "the acceptor holds every vote", effects);
-    decide(Outcome::abort, m_acceptor.votes, Refusal::coordinator_restart, "the coordinator restarted before it decided: presumed abort", effects);
+    if (all_ready(m_acceptor.votes)) return decide(Outcome::commit, m_acceptor.votes, Refusal::none, msg("the acceptor holds every vote"), effects);
+    decide(Outcome::abort, m_acceptor.votes, Refusal::coordinator_restart, msg("the coordinator restarted before it decided: presumed abort"), effects);
 }
 
 void Manager::enroll(const std::vector<Enrolled>& enrolled) {

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/text.h"
+
 namespace indoubt::commit::raft {
 
 using events::LogEntry;
@@ -52,7 +54,7 @@ void Coordinator::agreed(Effects& effects) {
 
 void Coordinator::chosen(const Told& told, Effects& effects) {
     if (m_phase != Phase::deciding || told.term != m_term) return;
-    commit("all votes are in, and the decision is replicated in term " + std::to_string(m_term), voters(), effects);
+    commit(msg("all votes are in, and the decision is replicated in term %1", m_term), voters(), effects);
 }
 
 // Decided by a leader of before, or by this one in an earlier life: told again until everybody has acknowledged.
@@ -77,7 +79,7 @@ void Coordinator::drop(Effects& effects) {
     const bool told = m_phase == Phase::committing || m_phase == Phase::committed || m_phase == Phase::aborted;
     effects.push_back(CancelTimer{TimerKind::prepare});
     effects.push_back(CancelTimer{TimerKind::retry});
-    if (!told) effects.push_back(Answer{Outcome::none, Refusal::deposed, m_id.context.self.name() + " no longer leads: the outcome is the next leader's to tell; ask again with the same key"});
+    if (!told) effects.push_back(Answer{Outcome::none, Refusal::deposed, msg("%1 no longer leads: the outcome is the next leader's to tell; ask again with the same key", m_id.context.self.name())});
     m_phase = Phase::none;
     effects.push_back(Finish{});
 }
@@ -96,8 +98,8 @@ void Coordinator::finish(Effects& effects) {
 
 base::Result<> Coordinator::permits(const Order& order) const {
     if (m_phase == Phase::deciding && order.kind == OrderKind::abort)
-        return base::failed_precondition("the COMMIT is in the replicated log and waits for a majority of the managers; a decision that may be committed cannot be taken back");
-    if (m_phase == Phase::deciding && order.kind == OrderKind::retry) return base::failed_precondition("nothing is left to send: the decision waits for a majority of the managers");
+        return base::failed_precondition(msg("the COMMIT is in the replicated log and waits for a majority of the managers; a decision that may be committed cannot be taken back"));
+    if (m_phase == Phase::deciding && order.kind == OrderKind::retry) return base::failed_precondition(msg("nothing is left to send: the decision waits for a majority of the managers"));
     return Base::permits(order);
 }
 

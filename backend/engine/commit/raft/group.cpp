@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "base/overloaded.h"
+#include "base/text.h"
 
 namespace indoubt::commit::raft {
 
@@ -207,7 +208,7 @@ void Group::lead(Effects& effects) {
     unwatch(effects);
     events::Note note;
     note.count = m_term;
-    note.text = "leads in term " + std::to_string(m_term) + ", elected by " + voters;
+    note.text = msg("leads in term %1, elected by %2", m_term, voters);
     effects.push_back(Observe{events::EventKind::elect, std::move(note)});
     m_pending.push_back({});
     write_batch(effects);
@@ -229,7 +230,7 @@ void Group::yield(Effects& effects) {
     events::Note note;
     note.count = m_term;
     note.outcome = Outcome::abort;
-    note.text = "leads no more in term " + std::to_string(m_term) + ": no majority of the managers answers";
+    note.text = msg("leads no more in term %1: no majority of the managers answers", m_term);
     effects.push_back(Observe{events::EventKind::elect, std::move(note)});
     follow(effects);
     m_leader = {};
@@ -320,7 +321,7 @@ void Group::append_term(Effects& effects) const {
     effects.push_back(Append{std::move(term), {}});
 }
 
-base::Result<> Group::permits(const Order&) const { return base::failed_precondition("the group that replicates decisions takes no orders; name a transaction"); }
+base::Result<> Group::permits(const Order&) const { return base::failed_precondition(msg("the group that replicates decisions takes no orders; name a transaction")); }
 
 Message Group::say(NodeId to, MessageKind kind, Agreement agreement) const {
     Message message = m_id.to(to, kind);

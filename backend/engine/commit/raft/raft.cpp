@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/commit/raft/raft.h"
 
+#include "base/text.h"
 #include "engine/commit/raft/coordinator.h"
 #include "engine/commit/raft/group.h"
 #include "engine/commit/two_phase/row.h"
@@ -56,13 +57,13 @@ bool contradicts(const Machine& group, const Message& message) {
 }
 
 Protocol raft_two_phase() {
-    Protocol protocol{"raft-2pc", "two-phase commit over a Raft-replicated coordinator", true, make_coordinator, make_participant, presume};
+    Protocol protocol{"raft-2pc", translatable("two-phase commit over a Raft-replicated coordinator"), true, make_coordinator, make_participant, presume};
     protocol.make_group = make_group;
     protocol.leads = leads;
     protocol.alone_presumes_abort = false;
     protocol.declared = {.decides_elsewhere = true, .replicates = true, .delays = 5, .keepers = Keepers::managers, .formula = "4N+4F / 5 / 2N+2F+1", .cost = cost};
-    protocol.explained = two_phase::explained({"The decision log is a Raft group of 2F+1: a decision leaves only once a majority has it on disk. A new leader finds every decision that could have been told; one that was deposed never speaks again."});
-    protocol.explained.blocks = {"More than F of the 2F+1 replicas out of reach: then nobody can be elected, and nothing be decided. With F = 0, the one coordinator."};
+    protocol.explained = two_phase::explained({msg("The decision log is a Raft group of 2F+1: a decision leaves only once a majority has it on disk. A new leader finds every decision that could have been told; one that was deposed never speaks again.")});
+    protocol.explained.blocks = {msg("More than F of the 2F+1 replicas out of reach: then nobody can be elected, and nothing be decided. With F = 0, the one coordinator.")};
     return protocol;
 }
 

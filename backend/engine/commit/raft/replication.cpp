@@ -2,6 +2,7 @@
 // The log: proposed, appended, acknowledged, committed, compacted.
 #include <algorithm>
 
+#include "base/text.h"
 #include "engine/commit/raft/group.h"
 
 namespace indoubt::commit::raft {
@@ -160,7 +161,7 @@ void Group::establish(Effects& effects) {
     events::Note note;
     note.count = m_term;
     note.outcome = Outcome::commit;
-    note.text = "is established in term " + std::to_string(m_term) + ": its first entry is committed, and with it all that was decided before";
+    note.text = msg("is established in term %1: its first entry is committed, and with it all that was decided before", m_term);
     effects.push_back(Observe{events::EventKind::elect, std::move(note)});
     for (const auto& [xid, decision] : m_open) effects.push_back(Tell{xid, {ToldKind::adopt, decision, m_term}});
     effects.push_back(Tell{Xid{}, {ToldKind::leads, {}, m_term}});

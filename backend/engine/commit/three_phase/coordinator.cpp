@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "base/text.h"
+
 namespace indoubt::commit::three_phase {
 
 using events::Knowledge;
@@ -79,7 +81,7 @@ void Coordinator::on_message(const Message& message, Effects& effects) {
 
 // A branch has ended it: led by itself, or told by one that did.
 void Coordinator::learn(Outcome outcome, const Message& message, Effects& effects) {
-    const std::string how = message.from.name() + (outcome == Outcome::commit ? " has committed" : " has aborted") + " by termination";
+    const Text how = outcome == Outcome::commit ? msg("%1 has committed by termination", message.from.name()) : msg("%1 has aborted by termination", message.from.name());
     if (m_phase == Phase::pre_committed && outcome == Outcome::commit) return commit(how, {message.from}, effects);
     if ((m_phase == Phase::pre_committed || m_phase == Phase::preparing) && outcome == Outcome::abort) abort(Refusal::terminated, how, effects);
 }
@@ -93,9 +95,9 @@ void Coordinator::commit_when_ready(Effects& effects) {
         if (m_second[i].acked) ++acked, grounds.push_back(m_branches[i].enrolled.node);
         else if (!m_second[i].failed) ++missing;
     }
-    if (missing == 0) return commit("all acknowledged PRE-COMMIT", std::move(grounds), effects);
+    if (missing == 0) return commit(msg("all acknowledged PRE-COMMIT"), std::move(grounds), effects);
     const bool enough = acked >= m_quorum && (m_rules->enough || (m_rules->counts() && m_overdue));
-    if (enough) commit("a quorum acknowledged PRE-COMMIT", std::move(grounds), effects);
+    if (enough) commit(msg("a quorum acknowledged PRE-COMMIT"), std::move(grounds), effects);
 }
 
 void Coordinator::on_timeout(TimerKind kind, Effects& effects) {
@@ -112,7 +114,7 @@ void Coordinator::failed(NodeId node, Effects& effects) {
     if (place >= m_branches.size()) return;
     m_second.resize(m_branches.size());
     m_second[place].failed = true;
-    if (m_phase == Phase::preparing && m_branches[place].vote == Vote::none) return abort(Refusal::terminated, node.name() + " has failed before its vote came", effects);
+    if (m_phase == Phase::preparing && m_branches[place].vote == Vote::none) return abort(Refusal::terminated, msg("%1 has failed before its vote came", node.name()), effects);
     commit_when_ready(effects);
 }
 
@@ -120,7 +122,7 @@ base::Result<> Coordinator::permits(const Order& order) const {
     if (m_phase != Phase::pre_committed) return Base::permits(order);
     if (order.kind == OrderKind::retry) return base::Ok{};
     if (order.kind == OrderKind::abort)
-        return base::failed_precondition("the coordinator has sent PRE-COMMIT: a termination may already be committing without it, so it can no longer abort alone");
+        return base::failed_precondition(msg("the coordinator has sent PRE-COMMIT: a termination may already be committing without it, so it can no longer abort alone"));
     return Base::permits(order);
 }
 

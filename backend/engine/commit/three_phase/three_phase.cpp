@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/commit/three_phase/three_phase.h"
 
+#include "base/text.h"
 #include "engine/commit/three_phase/coordinator.h"
 #include "engine/commit/three_phase/participant.h"
 #include "engine/commit/two_phase/row.h"
@@ -45,7 +46,7 @@ std::optional<CostFigures> cost(const CostQuestion& q) {
 Declared declared(Declared::Termination termination, Keepers keepers) { return {.termination = termination, .delays = 5, .keepers = keepers, .formula = "6N / 5 / 3N+2", .cost = cost}; }
 
 Explained explained(std::vector<Text> own, std::vector<Text> blocks, std::vector<Text> breaks) {
-    own.insert(own.begin(), "Votes as in two-phase commit. After the last YES the coordinator first tells all to pre-commit, and commits once they have acknowledged: between \"may still abort\" and \"has committed\" lies a phase that all must pass.");
+    own.insert(own.begin(), msg("Votes as in two-phase commit. After the last YES the coordinator first tells all to pre-commit, and commits once they have acknowledged: between \"may still abort\" and \"has committed\" lies a phase that all must pass."));
     return {std::move(own), std::move(blocks), std::move(breaks)};
 }
 
@@ -69,40 +70,40 @@ Protocol row(std::string_view title) {
 }  // namespace
 
 Protocol classic_protocol() {
-    Protocol protocol = row<classic>("three-phase commit, site failures only");
-    protocol.assumptions =
+    Protocol protocol = row<classic>(translatable("three-phase commit, site failures only"));
+    protocol.assumptions = translatable(
         "failures are detected accurately; no partition; not all sites fail; links lose nothing and keep their order; what a site sent arrives before its failure is "
-        "reported; a site that restarts only asks";
+        "reported; a site that restarts only asks");
     protocol.declared = declared(Declared::sites, Keepers::operational_branches);
-    protocol.explained = explained({"When the coordinator fails the others elect one of them, which decides by its own phase: pre-committed or committed means commit, anything before means abort."},
-                                   {"While its assumptions hold and one site stays up, nobody. After all have failed, everybody until the last to fail is back."},
-                                   {"A partition, or a report that a site is down which is not: both sides then decide by what they see, and they may see different things."});
+    protocol.explained = explained({msg("When the coordinator fails the others elect one of them, which decides by its own phase: pre-committed or committed means commit, anything before means abort.")},
+                                   {msg("While its assumptions hold and one site stays up, nobody. After all have failed, everybody until the last to fail is back.")},
+                                   {msg("A partition, or a report that a site is down which is not: both sides then decide by what they see, and they may see different things.")});
     return protocol;
 }
 
 Protocol quorum_protocol() {
-    Protocol protocol = row<majority>("three-phase commit by quorum");
+    Protocol protocol = row<majority>(translatable("three-phase commit by quorum"));
     protocol.declared = declared(Declared::quorum, Keepers::branches);
-    protocol.explained = explained({elects(), "Who has pre-committed never turns to pre-aborted, nor back."},
-                                   {waits(), "Unless earlier attempts have left some pre-committed and some pre-aborted: then even a quorum may have to wait."}, {survives()});
+    protocol.explained = explained({elects(), msg("Who has pre-committed never turns to pre-aborted, nor back.")},
+                                   {waits(), msg("Unless earlier attempts have left some pre-committed and some pre-aborted: then even a quorum may have to wait.")}, {survives()});
     return protocol;
 }
 
 Protocol e3pc_protocol() {
-    Protocol protocol = row<e3pc>("enhanced three-phase commit");
+    Protocol protocol = row<e3pc>(translatable("enhanced three-phase commit"));
     protocol.declared = declared(Declared::elected, Keepers::branches);
-    protocol.explained = explained({elects(), "Two counters per site, of the last election and of the last attempt, let a site change its side in a later attempt: a quorum that meets again always decides, whatever earlier attempts left behind."},
+    protocol.explained = explained({elects(), msg("Two counters per site, of the last election and of the last attempt, let a site change its side in a later attempt: a quorum that meets again always decides, whatever earlier attempts left behind.")},
                                    {waits()}, {survives()});
     return protocol;
 }
 
 Protocol quorum_commit_counterexample() {
-    Protocol protocol = row<quorum_commit>("counter-example: quorum-commit 3PC");
+    Protocol protocol = row<quorum_commit>(translatable("counter-example: quorum-commit 3PC"));
     protocol.declared = {.termination = Declared::sites, .delays = 5};
-    protocol.explained = two_phase::refuted(explained({"When the coordinator is silent the branches that hear each other decide by where they stand: pre-committed means commit, else abort."},
-                                                      {"Nobody for long: whoever hears nothing decides by itself, which is what is wrong with it."}, {}),
-                                            "Changed: the coordinator commits at a majority of the acknowledgements, and those who end a payment without it need no quorum.",
-                                            "A partition: who never heard PRE-COMMIT aborts on one side, and the other side commits.");
+    protocol.explained = two_phase::refuted(explained({msg("When the coordinator is silent the branches that hear each other decide by where they stand: pre-committed means commit, else abort.")},
+                                                      {msg("Nobody for long: whoever hears nothing decides by itself, which is what is wrong with it.")}, {}),
+                                            msg("Changed: the coordinator commits at a majority of the acknowledgements, and those who end a payment without it need no quorum."),
+                                            msg("A partition: who never heard PRE-COMMIT aborts on one side, and the other side commits."));
     protocol.refuted = {2, 0, 0};
     return protocol;
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/overloaded.h"
+#include "base/text.h"
 
 namespace indoubt::commit::two_phase {
 
@@ -84,7 +85,8 @@ void Coordinator::weigh_votes(Effects& effects) {
         m_tells_late = true;
         // Of another life, or over there: it may have said YES before, and that was lost on its way.
         const bool voted = branch.refusal != Refusal::wrong_incarnation && branch.refusal != Refusal::already_finished;
-        return abort(branch.refusal, branch.enrolled.node.name() + (voted ? " voted NO: " : " turned the PREPARE away: ") + branch.text, effects);
+        const std::string name = branch.enrolled.node.name();
+        return abort(branch.refusal, voted ? msg("%1 voted NO: %2", name, branch.text) : msg("%1 turned the PREPARE away: %2", name, branch.text), effects);
     }
     if (said(Vote::none) == 0) agreed(effects);
 }
@@ -94,7 +96,7 @@ void Coordinator::commit(const Text& text, std::vector<NodeId> quorum, Effects& 
     std::vector<Enrolled> updaters;
     for (const Branch& branch : m_branches)
         if (branch.vote == Vote::yes) updaters.push_back(branch.enrolled);
-    effects.push_back(Decide{Outcome::commit, Refusal::none, updaters.empty() ? "all votes are READ-ONLY" : text, quorum});
+    effects.push_back(Decide{Outcome::commit, Refusal::none, updaters.empty() ? msg("all votes are READ-ONLY") : text, quorum});
     m_phase = Phase::committing;
     if (updaters.empty()) {  // nobody changed anything: no decision needs to survive
         effects.push_back(Answer{Outcome::commit});
@@ -168,10 +170,10 @@ void Coordinator::finish(Effects& effects) {
 
 void Coordinator::on_timeout(TimerKind kind, Effects& effects) {
     if (kind == TimerKind::prepare && m_phase == Phase::preparing) {
-        std::string missing;
+        std::vector<Text> missing;
         for (const Branch& branch : m_branches)
-            if (branch.vote == Vote::none) missing += (missing.empty() ? "" : ", ") + branch.enrolled.node.name();
-        abort(Refusal::timeout, "no vote from " + missing + " within " + std::to_string(m_id.context.prepare_timeout_ms) + " ms", effects);
+            if (branch.vote == Vote::none) missing.push_back(base::verbatim(branch.enrolled.node.name()));
+        abort(Refusal::timeout, no_vote_from(missing, m_id.context), effects);
     } else if (kind == TimerKind::retry && (m_phase == Phase::committing || m_phase == Phase::aborting)) {
         for (const Branch& branch : m_branches)
             if (waits_for(branch)) send_decision(branch, true, effects);
@@ -183,21 +185,20 @@ base::Result<> Coordinator::permits(const Order& order) const {
     if (order.kind == OrderKind::abort) {
         if (m_phase == Phase::preparing) return base::Ok{};
         if (m_phase == Phase::committing || m_phase == Phase::committed)
-            return base::failed_precondition("the coordinator has decided COMMIT; that cannot be taken back, only compensated by a payment the other way");
-        return base::failed_precondition("the coordinator has already decided ABORT");
+            return base::failed_precondition(msg("the coordinator has decided COMMIT; that cannot be taken back, only compensated by a payment the other way"));
+        return base::failed_precondition(msg("the coordinator has already decided ABORT"));
     }
     if (order.kind == OrderKind::retry) {
         if (m_phase == Phase::committing || m_phase == Phase::aborting || m_phase == Phase::preparing) return base::Ok{};
-        return base::failed_precondition("nothing is left to send: the coordinator is done with this transaction");
+        return base::failed_precondition(msg("nothing is left to send: the coordinator is done with this transaction"));
     }
-    return base::failed_precondition("\"" + std::string(word(order.kind)) + "\" is an order for a branch, not for the coordinator; name the branch");
+    return base::failed_precondition(msg("\"%1\" is an order for a branch, not for the coordinator; name the branch", base::term(word(order.kind))));
 }
 
 void Coordinator::on_order(const Order& order, Effects& effects) {
     if (!permits(order)) return;
     if (order.kind == OrderKind::abort) {
-        const std::string why = !order.note ? "operator" : order.note->actor + (order.note->reason.empty() ? "" : ": " + order.note->reason);
-        return abort(Refusal::operator_order, "aborted by " + why, effects);
+        return abort(Refusal::operator_order, aborted_by(order), effects);
     }
     for (const Branch& branch : m_branches) {
         if (!order.means(branch.enrolled.node)) continue;
@@ -221,7 +222,8 @@ void Coordinator::on_restart(const Restart& restart, Effects& effects) {
             m_text = found->text;
         }
     }
-    if (m_phase == Phase::preparing) return abort(Refusal::coordinator_restart, "the coordinator restarted before it decided" + std::string(m_policy->ack_abort ? "" : ": presumed abort"), effects);
+    if (m_phase == Phase::preparing)
+        return abort(Refusal::coordinator_restart, m_policy->ack_abort ? msg("the coordinator restarted before it decided") : msg("the coordinator restarted before it decided: presumed abort"), effects);
     if (m_phase != Phase::committing && m_phase != Phase::aborting) return;
     for (const Branch& branch : m_branches) send_decision(branch, true, effects);
     if (std::none_of(m_branches.begin(), m_branches.end(), [&](const Branch& b) { return waits_for(b); })) return finish(effects);

@@ -44,7 +44,7 @@ class Coordinator : public Machine {
     virtual void on_restart(const Restart& restart, Effects& effects);
     virtual void finish(Effects& effects);
     virtual void outfit(Message&) const {}  // what else a PREPARE carries
-    virtual void agreed(Effects& effects) { commit("all votes are in", voters(), effects); }  // no NO among the votes
+    virtual void agreed(Effects& effects) { commit(all_votes_in(), voters(), effects); }  // no NO among the votes
 
     void on_begin(const Begin& begin, Effects& effects);
     void on_vote(const Message& message, Effects& effects);

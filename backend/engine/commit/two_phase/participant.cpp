@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/overloaded.h"
+#include "base/text.h"
 #include "events/compensation.h"
 #include "events/stake.h"
 
@@ -158,7 +159,7 @@ void Participant::tell_damage(Effects& effects) const {
         note.outcome = m_known;
         note.heuristic = m_heuristic;
         note.amount = {minor, currency};
-        note.text = m_known == Outcome::commit ? "rolled back here, but the decision is COMMIT" : "committed here, but the decision is ABORT";
+        note.text = m_known == Outcome::commit ? msg("rolled back here, but the decision is COMMIT") : msg("committed here, but the decision is ABORT");
         effects.push_back(Observe{events::EventKind::damage, std::move(note)});
     }
 }
@@ -195,15 +196,15 @@ bool Participant::may_refuse(const std::vector<Enrolled>& enrolled) const {
 }
 
 void Participant::refuse(Effects& effects, const events::OperatorNote* asked_by) {
-    const std::string ordered = asked_by && !asked_by->actor.empty() ? "asked to refuse by " + asked_by->actor : "";
+    const Text ordered = asked_by && !asked_by->actor.empty() ? msg("asked to refuse by %1", asked_by->actor) : Text();
     const bool voted_on = m_phase == Phase::active;
     m_phase = Phase::aborted;
     Record refused = m_id.record(RecordKind::refused, true);
     refused.refusal = Refusal::asked_to_refuse;
-    refused.text = ordered.empty() ? "asked for the outcome before it had voted" : ordered;
+    refused.text = ordered.empty() ? msg("asked for the outcome before it had voted") : ordered;
     effects.push_back(Append{std::move(refused), {}});
     if (voted_on) effects.push_back(Undo{});
-    send_no(Refusal::asked_to_refuse, ordered.empty() ? "refused before voting, so that nobody waits" : ordered, effects);
+    send_no(Refusal::asked_to_refuse, ordered.empty() ? msg("refused before voting, so that nobody waits") : ordered, effects);
 }
 
 // To the coordinator; where acceptors decide, to those that take part while nothing fails. A vote at an acceptor may be the first it
@@ -251,7 +252,7 @@ void Participant::on_timeout(TimerKind kind, Effects& effects) {
 void Participant::ask(Effects& effects) {
     if (is_foreign()) return;
     events::Note note;
-    note.text = "no word from " + m_id.context.coordinator.name();
+    note.text = msg("no word from %1", m_id.context.coordinator.name());
     effects.push_back(Observe{events::EventKind::ask, std::move(note)});
     if (m_policy->ask_managers) {
         for (const NodeId manager : managers_of(m_id.context)) {
@@ -279,39 +280,37 @@ void Participant::ask_peer(NodeId peer, Effects& effects) const {
 }
 
 base::Result<> Participant::permits(const Order& order) const {
-    const std::string here = m_id.context.self.name(), stands = std::string(word(m_phase));
+    const std::string here = m_id.context.self.name();
+    const Text stands = base::term(word(m_phase));
     switch (order.kind) {
         case OrderKind::force_commit:
         case OrderKind::force_rollback:
             if (in_doubt()) return base::Ok{};
-            if (m_phase == Phase::heuristic) return base::failed_precondition("the branch at " + here + " was already forced; it cannot be forced again");
-            return base::failed_precondition("only a prepared branch can be forced, and the one at " + here + " is " + stands);
+            if (m_phase == Phase::heuristic) return base::failed_precondition(msg("the branch at %1 was already forced; it cannot be forced again", here));
+            return base::failed_precondition(msg("only a prepared branch can be forced, and the one at %1 is %2", here, stands));
         case OrderKind::forget:
             if (m_phase == Phase::heuristic && (m_known != Outcome::none || m_orphaned)) return base::Ok{};
             if (m_phase == Phase::heuristic)
-                return base::failed_precondition("the coordinator's decision is not known at " + here + " yet; forgetting now could hide damage. Retry when " +
-                                                 m_id.context.coordinator.name() + " answers");
-            return base::failed_precondition("only a finished heuristic branch can be forgotten, and the one at " + here + " is " + stands);
+                return base::failed_precondition(msg("the coordinator's decision is not known at %1 yet; forgetting now could hide damage. Retry when %2 answers", here, m_id.context.coordinator.name()));
+            return base::failed_precondition(msg("only a finished heuristic branch can be forgotten, and the one at %1 is %2", here, stands));
         case OrderKind::retry:
             if (waits()) return base::Ok{};
-            return base::failed_precondition("the branch at " + here + " is " + stands + ": it waits for no answer");
+            return base::failed_precondition(msg("the branch at %1 is %2: it waits for no answer", here, stands));
         case OrderKind::deliver_commit:
         case OrderKind::deliver_abort:
             if (waits()) return checks_proof(order);
-            return base::failed_precondition("the branch at " + here + " is " + stands + ": it waits for no answer");
+            return base::failed_precondition(msg("the branch at %1 is %2: it waits for no answer", here, stands));
         case OrderKind::compensate:
-            if (m_phase != Phase::heuristic) return base::failed_precondition("the branch at " + here + " was not forced: there is nothing to compensate");
-            if (m_known == Outcome::none) return base::failed_precondition("the decision is not known at " + here + " yet: whether money is wrong there will show then");
+            if (m_phase != Phase::heuristic) return base::failed_precondition(msg("the branch at %1 was not forced: there is nothing to compensate", here));
+            if (m_known == Outcome::none) return base::failed_precondition(msg("the decision is not known at %1 yet: whether money is wrong there will show then", here));
             if ((m_known == Outcome::commit) != (m_heuristic == Heuristic::commit)) return base::Ok{};
-            return base::failed_precondition("what was forced at " + here + " agrees with the decision: no money is wrong there");
+            return base::failed_precondition(msg("what was forced at %1 agrees with the decision: no money is wrong there", here));
         case OrderKind::refuse:
-            if (m_phase != Phase::none && m_phase != Phase::active) return base::failed_precondition("the branch at " + here + " has voted; it can no longer refuse");
+            if (m_phase != Phase::none && m_phase != Phase::active) return base::failed_precondition(msg("the branch at %1 has voted; it can no longer refuse", here));
             if (may_refuse(m_phase == Phase::none ? order.enrolled : m_enrolled)) return base::Ok{};
-            return base::failed_precondition(here + " changes nothing in this transaction (it may vote READ-ONLY, which leaves no record): its refusal would prove nothing. "
-                                                    "Ask a branch that moves money, or abort at the coordinator " + m_id.context.coordinator.name());
+            return base::failed_precondition(msg("%1 changes nothing in this transaction (it may vote READ-ONLY, which leaves no record): its refusal would prove nothing. Ask a branch that moves money, or abort at the coordinator %2", here, m_id.context.coordinator.name()));
         case OrderKind::abort:
-            return base::failed_precondition("a prepared branch may not abort on its own: ask the coordinator " + m_id.context.coordinator.name() +
-                                             ", or force a ROLLBACK with a reason (heuristic)");
+            return base::failed_precondition(msg("a prepared branch may not abort on its own: ask the coordinator %1, or force a ROLLBACK with a reason (heuristic)", m_id.context.coordinator.name()));
         case OrderKind::deliver:
         case OrderKind::note:
         case OrderKind::claim:
@@ -320,21 +319,20 @@ base::Result<> Participant::permits(const Order& order) const {
         case OrderKind::approve_request:
         case OrderKind::decline_request: break;  // between people and the service: no machine hears of them
     }
-    return base::failed_precondition("unknown order");
+    return base::failed_precondition(msg("unknown order"));
 }
 
 // A delivery is no heuristic because it names the record that proves it; one that could not exist is turned away.
 base::Result<> Participant::checks_proof(const Order& order) const {
     const std::string here = m_id.context.self.name();
     if (order.proof_lsn == 0 || order.proof_node.empty())
-        return base::failed_precondition("a delivery needs the record that proves the decision, and this one names none; " + here + " goes on waiting");
+        return base::failed_precondition(msg("a delivery needs the record that proves the decision, and this one names none; %1 goes on waiting", here));
     const auto managers = managers_of(m_id.context);  // any of them may hold the decision
     if (std::find(managers.begin(), managers.end(), order.proof_node) != managers.end()) return base::Ok{};
     const bool updater = std::any_of(m_enrolled.begin(), m_enrolled.end(),
                                      [&](const Enrolled& e) { return e.node == order.proof_node && e.updater && e.node != m_id.context.self; });
     if (updater) return base::Ok{};
-    return base::failed_precondition("a record at " + order.proof_node.name() + " proves nothing here: only the coordinator " + m_id.context.coordinator.name() +
-                                     " or another branch that moves money can know the decision");
+    return base::failed_precondition(msg("a record at %1 proves nothing here: only the coordinator %2 or another branch that moves money can know the decision", order.proof_node.name(), m_id.context.coordinator.name()));
 }
 
 void Participant::on_order(const Order& order, Effects& effects) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/commit/two_phase/policy.h"
 
+#include "base/text.h"
 #include "engine/commit/two_phase/coordinator.h"
 #include "engine/commit/two_phase/participant.h"
 
@@ -56,6 +57,20 @@ void presume(const Policy& policy, const Context& context, const Message& messag
         default: return;
     }
     effects.push_back(Send{std::move(reply)});
+}
+
+const Text& all_votes_in() {
+    static const Text text = msg("all votes are in");  // formatted once, because every commit carries it
+    return text;
+}
+
+Text no_vote_from(const std::vector<Text>& missing, const Context& context) {
+    return msg("no vote from %1 within %2", base::join(missing), msg("%1 ms", context.prepare_timeout_ms));
+}
+
+Text aborted_by(const Order& order) {
+    if (!order.note) return msg("aborted by operator");
+    return order.note->reason.empty() ? msg("aborted by %1", order.note->actor) : msg("aborted by %1: %2", order.note->actor, order.note->reason);
 }
 
 }  // namespace indoubt::commit::two_phase

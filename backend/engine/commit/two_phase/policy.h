@@ -45,4 +45,9 @@ MachineValue make_participant(const Policy& policy, const Context& context, cons
 // What a node answers to a message for a transaction that it does not know.
 void presume(const Policy& policy, const Context& context, const Message& message, Effects& effects);
 
+// Reasons for a decision that coordinators and Paxos managers have in common.
+const Text& all_votes_in();
+Text no_vote_from(const std::vector<Text>& missing, const Context& context);
+Text aborted_by(const Order& order);
+
 }  // namespace indoubt::commit::two_phase

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "engine/commit/two_phase/two_phase.h"
 
+#include "base/text.h"
 #include "engine/commit/two_phase/row.h"
 
 namespace indoubt::commit::two_phase {
@@ -37,44 +38,44 @@ std::optional<CostFigures> presumed_commit_cost(const CostQuestion& q) {
 
 Explained explained(std::vector<Text> own) {
     Explained words;
-    words.rules = {"The coordinator asks every branch to prepare. A branch that says YES has forced its PREPARED record first, and may then no longer decide alone.",
-                   "All YES: commit. One NO, or a time-out while votes are collected: abort. The decision to commit is on the coordinator's disk before anybody hears of it."};
+    words.rules = {msg("The coordinator asks every branch to prepare. A branch that says YES has forced its PREPARED record first, and may then no longer decide alone."),
+                   msg("All YES: commit. One NO, or a time-out while votes are collected: abort. The decision to commit is on the coordinator's disk before anybody hears of it.")};
     words.rules.insert(words.rules.end(), own.begin(), own.end());
-    words.blocks = {"A branch that said YES waits for as long as nobody who knows can be reached: with the coordinator down, from its vote until the coordinator is back. Asking each other helps only where one of the branches knows."};
-    words.breaks = {"Crashes, losses, delays and partitions do not. A disk that loses what it reported as written does, and so does a forced outcome that the decision contradicts."};
+    words.blocks = {msg("A branch that said YES waits for as long as nobody who knows can be reached: with the coordinator down, from its vote until the coordinator is back. Asking each other helps only where one of the branches knows.")};
+    words.breaks = {msg("Crashes, losses, delays and partitions do not. A disk that loses what it reported as written does, and so does a forced outcome that the decision contradicts.")};
     return words;
 }
 
 Explained explained_presumed_abort() {
-    return explained({"Presumed abort: an abort needs no forced record and no acknowledgement. Whoever asks about a payment of which the coordinator knows nothing is told ABORT; a commit is therefore kept until every updater has acknowledged it."});
+    return explained({msg("Presumed abort: an abort needs no forced record and no acknowledgement. Whoever asks about a payment of which the coordinator knows nothing is told ABORT; a commit is therefore kept until every updater has acknowledged it.")});
 }
 
 Explained explained_presumed_commit() {
-    return explained({"Presumed commit: the names of the branches are forced before the first PREPARE. A commit needs no acknowledgement: nothing known means COMMIT. An abort of branches that voted YES is kept until they have acknowledged it."});
+    return explained({msg("Presumed commit: the names of the branches are forced before the first PREPARE. A commit needs no acknowledgement: nothing known means COMMIT. An abort of branches that voted YES is kept until they have acknowledged it.")});
 }
 
 Explained refuted(Explained base, const Text& change, const Text& breaks) {
     base.rules.push_back(change);
-    base.breaks = {breaks, "Explore finds a way there. Never used for payments."};
+    base.breaks = {breaks, msg("Explore finds a way there. Never used for payments.")};
     return base;
 }
 
 Protocol basic_protocol() {
-    Protocol protocol = row<basic>("two-phase commit, presumed nothing");
+    Protocol protocol = row<basic>(translatable("two-phase commit, presumed nothing"));
     protocol.declared = {.acks_abort = true, .formula = "4N / 3 / 2N+1", .cost = basic_cost};
-    protocol.explained = explained({"Nothing is presumed: an abort too is forced, and both outcomes are kept until every branch that must hear them has acknowledged."});
+    protocol.explained = explained({msg("Nothing is presumed: an abort too is forced, and both outcomes are kept until every branch that must hear them has acknowledged.")});
     return protocol;
 }
 
 Protocol presumed_abort_protocol() {
-    Protocol protocol = row<presumed_abort>("presumed abort");
+    Protocol protocol = row<presumed_abort>(translatable("presumed abort"));
     protocol.declared = {.formula = "4N / 3 / 2N+1", .cost = presumed_abort_cost};
     protocol.explained = explained_presumed_abort();
     return protocol;
 }
 
 Protocol presumed_commit_protocol() {
-    Protocol protocol = row<presumed_commit>("presumed commit");
+    Protocol protocol = row<presumed_commit>(translatable("presumed commit"));
     protocol.declared = {.acks_commit = false, .acks_abort = true, .collects = true, .presumes_commit = true, .formula = "3N / 3 / N+2", .cost = presumed_commit_cost};
     protocol.explained = explained_presumed_commit();
     return protocol;

@@ -8,7 +8,7 @@
 #include "verify/simulation/explore/futures.h"
 #include "verify/simulation/explore/watched_cluster.h"
 
-namespace indoubt::simulation::explore {  // untranslated: the command line says this
+namespace indoubt::simulation::explore {
 
 namespace {
 
@@ -78,7 +78,7 @@ class Check {
         if (m_cluster.setup().patient) m_report.assumptions.push_back("while a node waits for its disk, an input overtakes a message that it has sent to itself only where both change its state");
         m_report.states = searched.states;
         if (!searched.complete) {
-            m_report.why_not = searched.violations.empty() ? "its search is not complete: " + searched.stopped : "the protocol breaks " + searched.violations.front().invariant + ": no advice is safe";
+            m_report.why_not = searched.violations.empty() ? "its search is not complete: " + searched.stopped.english() : "the protocol breaks " + searched.violations.front().invariant + ": no advice is safe";
             return std::move(m_report);
         }
         look_ahead();
@@ -146,7 +146,7 @@ class Check {
 
     void judge() {
         m_report.evidence_classes = m_classes.size();
-        for (const auto& [order, after] : m_weak) m_report.weak_orders.push_back(m_cluster.describe(order));
+        for (const auto& [order, after] : m_weak) m_report.weak_orders.push_back(m_cluster.describe(order).english());
         for (const auto& [key, one] : m_classes) {
             const commit::Advice advice = m_advisor(one.evidence.readings, one.evidence.quorum);
             ++m_report.verdicts[static_cast<std::size_t>(advice.verdict)];
@@ -187,7 +187,7 @@ class Check {
             }
         AdvisorFlaw made{unsound, words_of(one.evidence), verdict, says, {}};
         if (state != StateSet::none)
-            for (const std::uint32_t action : m_watched.trace_to(m_seen, state)) made.steps.push_back(m_cluster.describe(action));
+            for (const std::uint32_t action : m_watched.trace_to(m_seen, state)) made.steps.push_back(m_cluster.describe(action).english());
         m_report.flaws.push_back(std::move(made));
     }
 

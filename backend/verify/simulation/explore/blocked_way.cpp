@@ -42,7 +42,7 @@ class Finder {
             const std::string name = m_model.node(node).name();
             const auto open = [&](const Blocking& one) { return one.who == name && one.steps.empty(); };
             if (!waits(state.data(), node) || std::none_of(m_who.begin(), m_who.end(), open) || end_of(state, node) != End::never) continue;
-            const std::string freed = freed_by(state, node);
+            const Text freed = freed_by(state, node);
             for (Blocking& one : m_who)
                 if (open(one) && one.freed_by == freed) show(one, m_seen.path(id));
         }
@@ -67,7 +67,7 @@ class Finder {
         return End::never;
     }
 
-    std::string freed_by(const State& state, std::uint32_t who) {
+    Text freed_by(const State& state, std::uint32_t who) {
         Successors next(m_model.words());
         m_model.successors(state.data(), next);
         std::vector<std::uint32_t> frees;

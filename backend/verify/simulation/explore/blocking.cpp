@@ -3,6 +3,7 @@
 
 #include <map>
 
+#include "base/text.h"
 #include "verify/simulation/explore/transitions.h"
 
 namespace indoubt::simulation::explore {
@@ -21,7 +22,7 @@ class Classifier {
         }
         if (m_cancelled) return {};
         result.finished = true;
-        std::map<std::pair<std::uint32_t, std::string>, std::uint64_t> counts;
+        std::map<std::pair<std::uint32_t, Text>, std::uint64_t> counts;
         for (std::uint32_t id = 0; id < m_seen.size(); ++id) {
             const std::uint32_t blocked = ~m_free[id] & 0xffff;
             if (blocked == 0 && m_free[id] != decides_all) ++result.beyond;
@@ -68,7 +69,7 @@ class Classifier {
         return changed;
     }
 
-    std::string freed_by(std::uint32_t id, std::uint32_t who) {
+    Text freed_by(std::uint32_t id, std::uint32_t who) {
         std::vector<std::uint32_t> frees;
         bool restarts = false;
         m_transitions.each({id}, [&](std::uint32_t, std::span<const Transition> found) {
@@ -93,11 +94,11 @@ class Classifier {
 
 }  // namespace
 
-std::string freeing_words(const std::vector<std::uint32_t>& frees, bool any_restart, const std::function<std::string(std::uint32_t)>& name) {
-    std::string freed;
-    for (const std::uint32_t node : frees) freed += (freed.empty() ? "restart of " : " or ") + name(node);
-    if (!freed.empty()) return freed;
-    return any_restart ? "more than one restart" : "nothing within this budget: no restart is left";
+Text freeing_words(const std::vector<std::uint32_t>& frees, bool any_restart, const std::function<std::string(std::uint32_t)>& name) {
+    Text nodes;
+    for (const std::uint32_t node : frees) nodes = nodes.empty() ? base::verbatim(name(node)) : msg("%1 or %2", nodes, name(node));
+    if (!nodes.empty()) return msg("restart of %1", nodes);
+    return any_restart ? msg("more than one restart") : msg("nothing within this budget: no restart is left");
 }
 
 Blocked classify_blocking(Model& model, const StateSet& seen, const std::vector<std::string>& nodes, const std::function<Stand(const std::uint32_t*, std::uint32_t)>& stand,

@@ -5,6 +5,7 @@
 #pragma once
 #include <string>
 
+#include "base/text.h"
 #include "verify/simulation/explore/cluster_model.h"
 
 namespace indoubt::simulation::explore {
@@ -19,7 +20,7 @@ struct Blocking {
     std::string scenario = {};
 };
 // "restart of T or A", of whichever frees it at once; else how it stands.
-std::string freeing_words(const std::vector<std::uint32_t>& frees, bool any_restart, const std::function<std::string(std::uint32_t)>& name);
+Text freeing_words(const std::vector<std::uint32_t>& frees, bool any_restart, const std::function<std::string(std::uint32_t)>& name);
 // A node that is up with these deeds is prepared and undecided.
 inline bool in_doubt(std::uint32_t deeds) { return (deeds & said_yes) != 0 && (deeds & (did_commit | did_abort)) == 0; }
 // Of a node: it waits for no decision; it does, and an election beyond the search would go on; it does.

@@ -6,6 +6,7 @@
 #include <bit>
 
 #include "base/check.h"
+#include "base/text.h"
 #include "engine/commit/quorum.h"
 #include "verify/simulation/shape.h"
 
@@ -65,7 +66,6 @@ events::PaymentPtr ClusterModel::payment() const {
     const std::size_t readers = m_setup.read_only_votes && participants.size() > 1 ? std::min<std::size_t>(m_setup.readers, participants.size()) : 0;
     payment->amount = {static_cast<std::int64_t>(100 * std::max<std::size_t>(1, participants.size() - readers)), eur};
     payment->debtor.name = "whoever pays";
-    // untranslated: a name
     payment->creditor.name = "whoever is paid";
     for (std::size_t i = 0; i < participants.size(); ++i) {
         const NodeId node = participants[i];
@@ -417,9 +417,9 @@ std::string ClusterModel::broken_by(const std::uint32_t* all_deeds) const {
     bool ready = true;
     for (std::uint32_t i = 0; i < nodes(); ++i) {
         const std::uint32_t deeds = all_deeds[i];
-        if ((deeds & fell_apart) != 0) return "log matching";
-        if ((deeds & did_commit) != 0 && (deeds & did_abort) != 0) return "stability";
-        if ((deeds & led_commit) != 0 && (deeds & led_abort) != 0) return "stability";
+        if ((deeds & fell_apart) != 0) return translatable("log matching");
+        if ((deeds & did_commit) != 0 && (deeds & did_abort) != 0) return translatable("stability");
+        if ((deeds & led_commit) != 0 && (deeds & led_abort) != 0) return translatable("stability");
         managers |= deeds & (led_commit | led_abort | told_commit | told_abort);
         if (!m_configs[i].participates()) continue;
         branches |= deeds & (did_commit | (only_reads(i) ? 0u : std::uint32_t{did_abort}) | said_yes | said_read_only);
@@ -429,7 +429,7 @@ std::string ClusterModel::broken_by(const std::uint32_t* all_deeds) const {
     const std::uint32_t all = branches | ((branches & said_yes) != 0 ? managers : 0);
     const bool commits = (all & (did_commit | led_commit | told_commit)) != 0;
     if (commits && (all & (did_abort | led_abort | told_abort)) != 0) return "TCConsistent";
-    if (commits && !ready) return "commit validity";
+    if (commits && !ready) return translatable("commit validity");
     return {};
 }
 
@@ -438,25 +438,25 @@ std::uint64_t ClusterModel::memory_bytes() const {
     return std::uint64_t{m_locals.size()} * 8192 + (m_taken.size() + m_added.size() + m_sets.size()) * 100;
 }
 
-std::string ClusterModel::describe(std::uint32_t packed) const {
+Text ClusterModel::describe(std::uint32_t packed) const {
     const Action action = unpack(packed);
     const std::string name = node(action.node).name();
     switch (action.move) {
         case Move::deliver: {
             const events::Message& message = m_messages[action.with];
-            return name + " receives " + std::string(events::word(message.kind)) + " from " + message.from.name();
+            return msg("%1 receives %2 from %3", name, events::word(message.kind), message.from.name());
         }
-        case Move::timer: return name + ": a timer runs out";
-        case Move::vote: return name + " votes " + std::string(events::word(static_cast<events::Vote>(action.with)));
-        case Move::sync: return name + ": what it wrote is on disk";
+        case Move::timer: return msg("%1: a timer runs out", name);
+        case Move::vote: return msg("%1 votes %2", name, events::word(static_cast<events::Vote>(action.with)));
+        case Move::sync: return msg("%1: what it wrote is on disk", name);
         case Move::crash:
-            if (action.with > crash_lost) return name + " crashes, and its disk had lied about the last " + std::to_string(action.with - crash_lost) + " records";
-            return name + " crashes, " + std::to_string(action.with) + " unsynced records had reached the disk";
-        case Move::restart: return name + " restarts";
-        case Move::suspect: return name + " is told that " + node(action.with).name() + " is down";
-        case Move::order: return "an operator orders " + name + (action.with != 0 ? " to abort" : " to refuse");
+            if (action.with > crash_lost) return msg("%1 crashes, and its disk had lied about the last %2 records", name, action.with - crash_lost);
+            return msg("%1 crashes, %2 unsynced records had reached the disk", name, action.with);
+        case Move::restart: return msg("%1 restarts", name);
+        case Move::suspect: return msg("%1 is told that %2 is down", name, node(action.with).name());
+        case Move::order: return action.with != 0 ? msg("an operator orders %1 to abort", name) : msg("an operator orders %1 to refuse", name);
     }
-    return name;
+    return {};
 }
 
 }  // namespace indoubt::simulation::explore

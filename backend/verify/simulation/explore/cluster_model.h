@@ -70,7 +70,7 @@ class ClusterModel final : public Model {
     std::string violated(const std::uint32_t* state) override;
     std::uint64_t memory_bytes() const override;
 
-    std::string describe(std::uint32_t action) const;  // "A receives PREPARE from T", "T crashes, 1 of 2 unsynced records on disk"
+    Text describe(std::uint32_t action) const;  // "A receives PREPARE from T", "T crashes, 1 of 2 unsynced records on disk"
     static Action unpack(std::uint32_t action);  // pack_action undone
     std::uint32_t nodes() const { return static_cast<std::uint32_t>(m_configs.size()); }
     NodeId node(std::uint32_t index) const { return m_configs[index].self; }

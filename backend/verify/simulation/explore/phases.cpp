@@ -4,6 +4,7 @@
 #include <map>
 #include <tuple>
 
+#include "base/text.h"
 #include "verify/simulation/explore/cluster_model.h"
 
 namespace indoubt::simulation::explore {
@@ -29,7 +30,7 @@ class Collecting final : public Model {
             for (const Xid& xid : local.core->open())
                 if (!(xid == Xid{})) m_xid = xid;
         }
-        if (const auto* begun = machine(m_model.local(out.state(0), 0), true)) arrows[{true, false, Phase::none, begun->phase()}].insert("payment");
+        if (const auto* begun = machine(m_model.local(out.state(0), 0), true)) arrows[{true, false, Phase::none, begun->phase()}].insert(msg("payment"));
     }
 
     void successors(const std::uint32_t* state, Successors& out) override {
@@ -55,14 +56,14 @@ class Collecting final : public Model {
         }
     }
 
-    std::string word_of(const LocalState& before, const Action& action) const {
+    Text word_of(const LocalState& before, const Action& action) const {
         switch (action.move) {
-            case Move::deliver: return std::string(events::word(m_model.message(action.with).kind));
-            case Move::vote: return "own vote " + std::string(events::word(static_cast<events::Vote>(action.with)));
-            case Move::suspect: return "failure report";
-            case Move::timer: return "time-out (" + std::string(commit::word(before.armed[action.with].kind)) + ")";
-            case Move::restart: return "restart";
-            default: return "record on disk";
+            case Move::deliver: return base::verbatim(events::word(m_model.message(action.with).kind));
+            case Move::vote: return msg("own vote %1", events::word(static_cast<events::Vote>(action.with)));
+            case Move::suspect: return msg("failure report");
+            case Move::timer: return msg("time-out (%1)", base::term(commit::word(before.armed[action.with].kind)));
+            case Move::restart: return msg("restart");
+            default: return msg("record on disk");
         }
     }
 
@@ -90,7 +91,7 @@ class Collecting final : public Model {
         if (from == to) return;
         // A later life knows what its log says once its own first record is on disk.
         const bool restarted = !old && (action.move == Move::restart || action.move == Move::sync);
-        arrows[{coordinator, restarted, from, to}].insert(restarted ? "restart" : word_of(before, action));
+        arrows[{coordinator, restarted, from, to}].insert(restarted ? msg("restart") : word_of(before, action));
     }
 
     ClusterModel m_model;

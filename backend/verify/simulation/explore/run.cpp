@@ -3,6 +3,7 @@
 
 #include <chrono>
 
+#include "base/text.h"
 #include "engine/commit/machine.h"
 #include "verify/simulation/explore/blocked_way.h"
 #include "verify/simulation/explore/heard_model.h"
@@ -15,31 +16,32 @@ namespace {
 
 base::Result<> fits(const ExploreOptions& options) {
     const ClusterSetup& setup = options.setup;
-    if (auto protocol = commit::find_protocol(setup.protocol.name); !protocol) return base::Error{base::ErrorCode::invalid_argument, "--protocol: " + protocol.error().message};
-    if (setup.participants < 1 || setup.participants > 6) return base::invalid_argument("--participants: 1 to 6");
-    if (setup.faults > 2) return base::invalid_argument("--faults: 0 to 2");
-    if (setup.crashes > 15) return base::invalid_argument("--crashes: 0 to 15");
-    if (setup.restarts > 15) return base::invalid_argument("--restarts: 0 to 15");
-    if (setup.colocated && setup.participants < setup.faults + 1) return base::invalid_argument("--colocated: each of the F+1 active managers needs a participant's node");
-    if (setup.read_only_votes && (setup.readers < 1 || setup.readers > setup.participants)) return base::invalid_argument("--readers: 1 to the number of participants");
+    if (auto protocol = commit::find_protocol(setup.protocol.name); !protocol) return base::invalid_argument("--protocol: " + protocol.error().message);
+    if (setup.participants < 1 || setup.participants > 6) return base::invalid_argument(base::verbatim("--participants: 1 to 6"));
+    if (setup.faults > 2) return base::invalid_argument(base::verbatim("--faults: 0 to 2"));
+    if (setup.crashes > 15) return base::invalid_argument(base::verbatim("--crashes: 0 to 15"));
+    if (setup.restarts > 15) return base::invalid_argument(base::verbatim("--restarts: 0 to 15"));
+    if (setup.colocated && setup.participants < setup.faults + 1) return base::invalid_argument(base::verbatim("--colocated: each of the F+1 active managers needs a participant's node"));
+    if (setup.read_only_votes && (setup.readers < 1 || setup.readers > setup.participants)) return base::invalid_argument(base::verbatim("--readers: 1 to the number of participants"));
     if (options.partitions && setup.accurate_detector)
-        return base::invalid_argument("--partitions: an accurate failure detector assumes that there are none; leave one of the two out");
+        return base::invalid_argument(base::verbatim("--partitions: an accurate failure detector assumes that there are none; leave one of the two out"));
     return base::Ok{};
 }
 
 std::vector<Text> assumptions_of(const ClusterSetup& setup) {
     std::vector<Text> list;
-    list.push_back("one payment; votes are any of YES" + std::string(setup.no_votes ? ", NO" : "") + (setup.read_only_votes && setup.participants == 1 ? ", READ-ONLY" : "") +
-                   (setup.slow_timers ? "; votes may be late, and other timers run out once nothing is under way" : "; timers may run out at any time"));
+    const std::string votes = std::string("YES") + (setup.no_votes ? ", NO" : "") + (setup.read_only_votes && setup.participants == 1 ? ", READ-ONLY" : "");
+    list.push_back(setup.slow_timers ? msg("one payment; votes are any of %1; votes may be late, and other timers run out once nothing is under way", votes)
+                                     : msg("one payment; votes are any of %1; timers may run out at any time", votes));
     if (setup.read_only_votes && setup.participants > 1)
-        list.push_back(setup.readers == 1 ? "the last branch only reads: where others vote YES it votes READ-ONLY" : "the last " + std::to_string(setup.readers) + " branches only read: where others vote YES they vote READ-ONLY");
-    list.push_back("a crash keeps any prefix of what was not yet synced; restarts replay the log");
+        list.push_back(setup.readers == 1 ? msg("the last branch only reads: where others vote YES it votes READ-ONLY") : msg("the last %1 branches only read: where others vote YES they vote READ-ONLY", setup.readers));
+    list.push_back(msg("a crash keeps any prefix of what was not yet synced; restarts replay the log"));
     if (setup.accurate_detector) {
-        list.push_back("failure reports are accurate, links lose nothing and keep order, what a site sent arrives before its failure is reported: no partition, no duplication");
+        list.push_back(msg("failure reports are accurate, links lose nothing and keep order, what a site sent arrives before its failure is reported: no partition, no duplication"));
     } else {
-        list.push_back("messages may be lost, doubled, late and out of order, so every partition is included: what is cut off is not delivered in time");
+        list.push_back(msg("messages may be lost, doubled, late and out of order, so every partition is included: what is cut off is not delivered in time"));
     }
-    if (setup.lying_disks) list.push_back("OUTSIDE OF THE MODEL: a crash may lose a record that was reported as synced");
+    if (setup.lying_disks) list.push_back(msg("OUTSIDE OF THE MODEL: a crash may lose a record that was reported as synced"));
     return list;
 }
 
@@ -63,7 +65,7 @@ void search_exactly(ClusterModel& model, const ExploreOptions& options, const Sc
     bounds.known_broken = [&](std::uint64_t states) { return states >= options.near_states_max && scout.finding(); };
     result.report = search(model, bounds, seen, progress);
     for (const Found& found : result.report.violations) {
-        result.violations.push_back(told(model, found.invariant, found.actions));
+        result.violations.push_back(told(model, base::term(found.invariant), found.actions));
         result.violations.back().shortest = result.violations.size() == 1;
     }
     if (result.violations.empty() && !result.report.complete && !result.report.cancelled && scout.finding()) {
@@ -79,14 +81,9 @@ void search_exactly(ClusterModel& model, const ExploreOptions& options, const Sc
 }
 
 void describe(const Quotient& quotient, const Symmetry& symmetry, std::size_t states, std::size_t messages, Exploration& result) {
-    result.reductions.push_back(std::to_string(states) + " states of single nodes are " + std::to_string(quotient.node_of.size()) + " that anything can tell apart, " +
-                                std::to_string(messages) + " messages " + std::to_string(quotient.messages) + " that anybody heeds");
-    result.reductions.push_back("a message that its addressee will ignore for ever is dropped; what a node can say without changing counts as said");
-    for (const auto& alike : symmetry.alike) {
-        std::string names;
-        for (const auto& name : alike) names += (names.empty() ? "" : ", ") + name;
-        result.reductions.push_back("interchangeable: " + names);
-    }
+    result.reductions.push_back(msg("%1 states of single nodes are %2 that anything can tell apart, %3 messages %4 that anybody heeds", states, quotient.node_of.size(), messages, quotient.messages));
+    result.reductions.push_back(msg("a message that its addressee will ignore for ever is dropped; what a node can say without changing counts as said"));
+    for (const auto& alike : symmetry.alike) result.reductions.push_back(msg("interchangeable: %1", base::join(alike)));
     for (const auto& refused : symmetry.refused) result.reductions.push_back(refused);
 }
 
@@ -130,20 +127,20 @@ bool search_singly(ClusterModel& model, const Quotient& quotient, const ExploreO
         if (search(named, options.bounds, all, progress).complete) put(classify_blocking(named, all, names_of(model), stand(named), progress), result);
     }
     result.report = report;
-    result.reductions.push_back("states are told apart by what every node is doing, for the sake of who is blocked");
+    result.reductions.push_back(msg("states are told apart by what every node is doing, for the sake of who is blocked"));
     return true;
 }
 
 // False: too much to know beforehand, or a way must be found.
 bool search_reduced(ClusterModel& model, const ExploreOptions& options, Exploration& result, const Teller& progress) {
     if (options.exact || options.setup.accurate_detector) {
-        result.reductions.push_back(options.exact ? "none: every state is searched as it is" : "none: links that keep their order are no set of messages");
+        result.reductions.push_back(options.exact ? msg("none: every state is searched as it is") : msg("none: links that keep their order are no set of messages"));
         return false;
     }
     const Closure closure = close(model, options.closure_steps_max, options.bounds.memory_bytes_max / 2, progress);
     if (closure.cancelled) return cancelled(result);
     if (!closure.finished) {
-        result.reductions.push_back("none: what single nodes could ever do is too much to know beforehand, within " + std::to_string(options.closure_steps_max) + " steps and half the memory");
+        result.reductions.push_back(msg("none: what single nodes could ever do is too much to know beforehand, within %1 steps and half the memory", options.closure_steps_max));
         return false;
     }
     std::size_t messages = 0;
@@ -156,15 +153,15 @@ bool search_reduced(ClusterModel& model, const ExploreOptions& options, Explorat
     StateSet seen(heard.words());
     result.report = search(heard, options.bounds, seen, progress);
     if (!result.report.violations.empty()) {
-        result.reductions.push_back("none: the reduced search has found a violation, and its way is told state by state");
+        result.reductions.push_back(msg("none: the reduced search has found a violation, and its way is told state by state"));
         return false;
     }
     result.reduced = true;
     describe(quotient, heard.symmetry(), closure.node_of.size(), messages, result);
-    result.reductions.push_back("a state is what has been said to whom, with all that each node may be doing by then");
+    result.reductions.push_back(msg("a state is what has been said to whom, with all that each node may be doing by then"));
     if (!options.classify || !result.report.complete || search_singly(model, quotient, options, result, progress)) return true;
     result.reduced = false;
-    result.reductions = {"none: two reduced searches disagree about a violation, and its way is told state by state"};
+    result.reductions = {msg("none: two reduced searches disagree about a violation, and its way is told state by state")};
     return false;
 }
 
@@ -183,7 +180,7 @@ bool search_reduced_beside(const Scout& scout, ClusterModel& model, const Explor
         result = std::move(reduced);
         return done;
     }
-    result.reductions.push_back("none: a likely way leads to a violation, and its way is told state by state");
+    result.reductions.push_back(msg("none: a likely way leads to a violation, and its way is told state by state"));
     return false;
 }
 
@@ -192,15 +189,15 @@ void prove_advisor(const ExploreOptions& options, Exploration& result, const std
     bounds.states_max = options.advisor_states_max;
     if (options.advisor_states_max == 0) result.advisor.why_not = "it was not asked for";
     else if (options.setup.read_only_votes && options.setup.participants > 1 && options.setup.readers == options.setup.participants) result.advisor.why_not = "every branch only reads: nothing rests on the outcome";
-    else if (!result.violations.empty()) result.advisor.why_not = "the protocol breaks " + result.violations.front().invariant + ": no advice is safe";
+    else if (!result.violations.empty()) result.advisor.why_not = "the protocol breaks " + result.violations.front().invariant.english() + ": no advice is safe";
     else if (result.report.cancelled) result.advisor.why_not = "cancelled";
     else result.advisor = check_advisor(options.setup, bounds, {.exact = !result.reduced}, commit::advise, progress);
 }
 
 }  // namespace
 
-Violation told(ClusterModel& model, const Text& invariant, const std::vector<std::uint32_t>& way) {  // untranslated: the title of a scenario
-    return {invariant, way_words(model, way), way, scenario_text(model, way, invariant + " is broken")};
+Violation told(ClusterModel& model, const Text& invariant, const std::vector<std::uint32_t>& way) {
+    return {invariant, way_words(model, way), way, scenario_text(model, way, invariant.english() + " is broken")};
 }
 
 base::Result<Exploration> explore(const ExploreOptions& asked, const Teller& progress) {
@@ -219,19 +216,19 @@ base::Result<Exploration> explore(const ExploreOptions& asked, const Teller& pro
         setup.patient = false;  // a shortest way may hand something over while the disk is busy
         model = std::make_unique<ClusterModel>(setup);  // what the other has looked at takes its room
         search_exactly(*model, options, scout, result, progress);
-        if (!broken.empty() && result.violations.empty()) result.violations.push_back({broken.front().invariant, {}, {}, {}});
+        if (!broken.empty() && result.violations.empty()) result.violations.push_back({base::term(broken.front().invariant), {}, {}, {}});
     }
     if (model->wanted_more_ballots())
-        result.assumptions.push_back("no ballot above " + std::to_string(setup.max_ballot) + " is begun: where somebody would go on with one and a quorum is up for it, nobody counts as blocked");
-    if (model->spared_overtaking()) result.assumptions.push_back("while a node waits for its disk, nothing overtakes a message that it has sent to itself");
+        result.assumptions.push_back(msg("no ballot above %1 is begun: where somebody would go on with one and a quorum is up for it, nobody counts as blocked", setup.max_ballot));
+    if (model->spared_overtaking()) result.assumptions.push_back(msg("while a node waits for its disk, nothing overtakes a message that it has sent to itself"));
     if (options.walks.walks > 0 && result.violations.empty() && !result.report.cancelled) {
         result.walks = walk(*model, options.walks);
         if (!result.walks.invariant.empty()) {
-            result.violations.push_back(told(*model, result.walks.invariant, result.walks.way));
+            result.violations.push_back(told(*model, base::term(result.walks.invariant), result.walks.way));
         } else if (!setup.read_only_votes || setup.participants > 1) {  // else an update is taken for a read, which no ledger does
             const Judged judged = judge(*model, std::exchange(result.walks.kept, {}));
             result.walks.judged = judged.walks;
-            if (!judged.invariant.empty()) result.violations.push_back(told(*model, judged.invariant + ": " + judged.why, judged.way));
+            if (!judged.invariant.empty()) result.violations.push_back(told(*model, msg("%1: %2", judged.invariant, judged.why), judged.way));
         }
     }
     model.reset();  // its tables make room

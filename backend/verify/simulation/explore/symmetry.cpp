@@ -6,6 +6,8 @@
 #include <numeric>
 #include <optional>
 
+#include "base/text.h"
+
 namespace indoubt::simulation::explore {
 namespace {
 
@@ -24,7 +26,7 @@ class Exchange {
         if (!guess_messages() || !find_classes() || !checked()) return {};
         return m_out;
     }
-    const std::string& why() const { return m_why; }
+    const Text& why() const { return m_why; }
 
   private:
     NodeId named(NodeId name) const {
@@ -60,8 +62,8 @@ class Exchange {
         std::vector<bool> taken(m_q.messages, false);
         for (std::uint32_t message = 0; message < m_q.messages; ++message) {
             const auto at = known.find(events::hash_value(plain(m_model.message(m_q.example[message]), true)));
-            if (at == known.end()) return no("a message of one has no like with the other");
-            if (taken[at->second]) return no("two messages of one are a single one with the other");
+            if (at == known.end()) return no(msg("a message of one has no like with the other"));
+            if (taken[at->second]) return no(msg("two messages of one are a single one with the other"));
             taken[at->second] = true;
             m_out.message[message] = at->second;
         }
@@ -81,7 +83,7 @@ class Exchange {
         for (std::uint32_t set = 0; set < m_q.sets.size(); ++set) set_number.emplace(m_q.sets[set], set);
         for (const auto& set : m_q.sets) {
             const auto at = set_number.find(image(set));
-            if (at == set_number.end()) return no("what one may say at once the other may not");
+            if (at == set_number.end()) return no(msg("what one may say at once the other may not"));
             m_set.push_back(at->second);
         }
         const std::size_t count = m_q.node_of.size();
@@ -115,7 +117,7 @@ class Exchange {
         std::vector<std::uint32_t> plain_of(numbers.size(), none);
         for (std::uint32_t klass = 0; klass < count; ++klass) plain_of[colour[klass]] = klass;
         for (std::uint32_t klass = 0; klass < count; ++klass) m_out.klass.push_back(plain_of[colour[count + klass]]);
-        if (std::count(m_out.klass.begin(), m_out.klass.end(), none) > 0) return no("a state of one has no like with the other");
+        if (std::count(m_out.klass.begin(), m_out.klass.end(), none) > 0) return no(msg("a state of one has no like with the other"));
         return true;
     }
 
@@ -130,20 +132,20 @@ class Exchange {
         std::vector<bool> taken(m_q.node_of.size(), false);
         for (std::uint32_t klass = 0; klass < m_q.node_of.size(); ++klass) {
             const std::uint32_t to = m_out.klass[klass];
-            if (taken[to]) return no("two states of one are a single one with the other");
+            if (taken[to]) return no(msg("two states of one are a single one with the other"));
             taken[to] = true;
             const bool same = m_q.node_of[to] == m_out.node[m_q.node_of[klass]] && m_q.deeds[to] == m_q.deeds[klass] && m_q.up[to] == m_q.up[klass] && m_q.elects[to] == m_q.elects[klass] &&
                               m_q.deliveries[to] == image(m_q.deliveries[klass], true) && m_q.own[to] == image(m_q.own[klass], false);
-            if (!same) return no("one does what the other cannot");
+            if (!same) return no(msg("one does what the other cannot"));
         }
         for (std::uint32_t node = 0; node < m_q.nodes; ++node)
-            if (m_q.initial[m_out.node[node]] != m_out.klass[m_q.initial[node]]) return no("they start unlike");
-        if (image(m_q.initially_sent) != m_q.initially_sent) return no("what is under way at the start tells them apart");
+            if (m_q.initial[m_out.node[node]] != m_out.klass[m_q.initial[node]]) return no(msg("they start unlike"));
+        if (image(m_q.initially_sent) != m_q.initially_sent) return no(msg("what is under way at the start tells them apart"));
         return true;
     }
 
-    bool no(std::string why) {
-        m_why = m_model.node(m_a).name() + " and " + m_model.node(m_b).name() + " are not alike: " + std::move(why);
+    bool no(const Text& why) {
+        m_why = msg("%1 and %2 are not alike: %3", m_model.node(m_a).name(), m_model.node(m_b).name(), why);
         return false;
     }
 
@@ -152,7 +154,7 @@ class Exchange {
     const std::uint32_t m_a, m_b;
     Renaming m_out;
     std::vector<std::uint32_t> m_set;  // image of a set
-    std::string m_why;
+    Text m_why;
 };
 
 Renaming then(const Renaming& first, const Renaming& second) {
@@ -184,7 +186,7 @@ Symmetry symmetry_of(const ClusterModel& model, const Quotient& quotient) {
         if (model.participates(node)) open.push_back(node);
     while (!open.empty()) {
         // Exchanges that hold make an equivalence: those alike to the first are alike to each other.
-        std::vector<std::string> names{model.node(open.front()).name()};
+        std::vector<Text> names{base::verbatim(model.node(open.front()).name())};
         std::vector<std::uint32_t> others, group{open.front()};
         for (std::size_t i = 1; i < open.size(); ++i) {
             Exchange exchange(model, quotient, open.front(), open[i]);
@@ -194,7 +196,7 @@ Symmetry symmetry_of(const ClusterModel& model, const Quotient& quotient) {
                 others.push_back(open[i]);
                 continue;
             }
-            names.push_back(model.node(open[i]).name());
+            names.push_back(base::verbatim(model.node(open[i]).name()));
             // Cosets: every arrangement of those found so far, and each with the new one in the place of any of them.
             const std::vector<Renaming> before = out.renamings;
             for (const std::uint32_t member : group) {

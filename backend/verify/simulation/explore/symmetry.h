@@ -7,6 +7,7 @@
 #pragma once
 #include <string>
 
+#include "base/text.h"
 #include "verify/simulation/explore/quotient.h"
 
 namespace indoubt::simulation::explore {
@@ -17,7 +18,7 @@ struct Renaming {
 
 struct Symmetry {
     std::vector<Renaming> renamings;                   // a group, the identity first
-    std::vector<std::vector<std::string>> alike;       // names of the participants that are interchangeable, two and more
+    std::vector<std::vector<Text>> alike;              // names of the participants that are interchangeable, two and more
     std::vector<Text> refused;                         // "A and B are not alike: ..."
 };
 

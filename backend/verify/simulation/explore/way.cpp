@@ -6,6 +6,8 @@
 #include <set>
 #include <tuple>
 
+#include "base/text.h"
+
 namespace indoubt::simulation::explore {
 namespace {
 
@@ -54,7 +56,7 @@ class Sent {
 
 std::string quoted(std::string_view text) { return "\"" + std::string(text) + "\""; }
 
-std::string move_text(const ClusterModel& model, const LocalState& local, const Action& action, std::size_t which) {  // untranslated: the language of scenarios
+std::string move_text(const ClusterModel& model, const LocalState& local, const Action& action, std::size_t which) {
     const std::string node = "node: " + quoted(model.node(action.node).name());
     switch (action.move) {
         case Move::deliver: {
@@ -125,17 +127,20 @@ std::vector<Text> way_words(ClusterModel& model, const std::vector<std::uint32_t
         const Action action = ClusterModel::unpack(packed);
         const LocalState& local = model.local_state(state[2 + action.node]);
         const std::string name = model.node(action.node).name();
-        std::string text = model.describe(packed);
+        Text text = model.describe(packed);
         if (action.move == Move::timer && action.with < local.armed.size()) {
-            const std::string kind(commit::word(local.armed[action.with].kind));
-            text = name + ": its " + kind + " timer runs out";
-            if (!words.empty() && words.back() == text) text = name + ": its " + kind + " timer runs out again";
+            const Text kind = base::term(commit::word(local.armed[action.with].kind));
+            text = msg("%1: its %2 timer runs out", name, kind);
+            if (!words.empty() && words.back() == text) text = msg("%1: its %2 timer runs out again", name, kind);
         }
-        if (action.move == Move::deliver && !delivered.insert(action.with).second) text += " again";
+        if (action.move == Move::deliver && !delivered.insert(action.with).second) {
+            const events::Message& message = model.message(action.with);
+            text = msg("%1 receives %2 from %3 again", name, events::word(message.kind), message.from.name());
+        }
         if (action.move == Move::sync) {
-            std::string records;
-            for (const auto& record : local.unsynced) records += (records.empty() ? "" : " and ") + events::word(*record);
-            if (!records.empty()) text = name + ": on disk now: " + records;
+            Text records;
+            for (const auto& record : local.unsynced) records = records.empty() ? base::verbatim(events::word(*record)) : msg("%1 and %2", records, events::word(*record));
+            if (!records.empty()) text = msg("%1: on disk now: %2", name, records);
         }
         words.push_back(std::move(text));
         if (!step(model, state, packed)) break;
@@ -144,7 +149,7 @@ std::vector<Text> way_words(ClusterModel& model, const std::vector<std::uint32_t
     return words;
 }
 
-std::string scenario_text(ClusterModel& model, const std::vector<std::uint32_t>& way, const std::string& what) {  // untranslated: the same
+std::string scenario_text(ClusterModel& model, const std::vector<std::uint32_t>& way, const std::string& what) {
     const ClusterSetup& setup = model.setup();
     std::string text = "# Written by: indoubtctl explore --protocol " + setup.protocol.name + "\n";
     text += "name: " + quoted(setup.protocol.name + ": " + what) + "\n";
