@@ -38,13 +38,10 @@ base::Result<std::unique_ptr<Driver>> Driver::start(CoreConfig config, const por
     driver->read_clock();
     driver->m_snapshot_lsn = log.snapshot_lsn;
     driver->m_last_lsn = driver->m_synced_lsn = log.last_lsn;
-    Event restart = driver->make(EventKind::restart, {}, {});
-    restart.lsn = log.last_lsn;
-    auto note = std::make_shared<events::Note>();
-    note->count = log.snapshot.size() + log.tail.size();
-    note->text = log.last_lsn == 0 ? msg("first start") : msg("replayed %1 records", note->count);
-    restart.payload = std::shared_ptr<const events::Note>(std::move(note));
-    driver->record_event(std::move(restart));
+    events::Note note;
+    note.count = log.snapshot.size() + log.tail.size();
+    note.text = log.last_lsn == 0 ? msg("first start") : msg("replayed %1 records", note.count);
+    driver->record_note(EventKind::restart, {}, std::move(note), 0, log.last_lsn);
     driver->perform(outputs);
     driver->emit_balances();
     driver->tell_day();
@@ -108,7 +105,7 @@ bool Driver::handle(DriverInput&& input) {
                       input);
 }
 
-// What became of a message that was held back.
+// What became of a message that a fault has dropped or held back.
 void Driver::tell_of(EventKind kind, const events::Envelope& envelope, NodeId peer, std::uint64_t fault) {
     Event event = make(kind, envelope.message->xid, {envelope.sent});
     event.peer = peer;
@@ -118,31 +115,24 @@ void Driver::tell_of(EventKind kind, const events::Envelope& envelope, NodeId pe
 }
 
 void Driver::tell_of(const Suspension& suspension) {
-    auto note = std::make_shared<events::Note>();
-    note->text = suspension.text;
-    Event event = make(suspension.on ? EventKind::suspend : EventKind::resume, {}, {});
-    event.payload = std::shared_ptr<const events::Note>(std::move(note));
-    record_event(std::move(event));
+    events::Note note;
+    note.text = suspension.text;
+    record_note(suspension.on ? EventKind::suspend : EventKind::resume, {}, std::move(note));
 }
 
 void Driver::tell_of(const Seen& seen) {
-    auto note = std::make_shared<events::Note>();
-    note->text = events::text(seen.report->branches);
-    note->at_server = seen.report;
-    Event event = make(EventKind::note, seen.xid, {});
-    event.payload = std::shared_ptr<const events::Note>(std::move(note));
-    record_event(std::move(event));
+    events::Note note;
+    note.text = events::text(seen.report->branches);
+    note.at_server = seen.report;
+    record_note(EventKind::note, seen.xid, std::move(note));
 }
 
 void Driver::tell_of(const FaultNotice& fault) {
-    auto note = std::make_shared<events::Note>();
-    note->text = base::fault_rule(fault.text);
-    note->count = fault.id;
-    note->order = fault.order;
-    Event event = make(fault.on ? EventKind::fault_on : EventKind::fault_off, {}, {});
-    event.fault = fault.id;
-    event.payload = std::shared_ptr<const events::Note>(std::move(note));
-    record_event(std::move(event));
+    events::Note note;
+    note.text = base::fault_rule(fault.text);
+    note.count = fault.id;
+    note.order = fault.order;
+    record_note(fault.on ? EventKind::fault_on : EventKind::fault_off, {}, std::move(note), fault.id);
 }
 
 bool Driver::receive(events::Envelope&& envelope, bool faults, const std::optional<ports::Paid>& paid) {
@@ -276,14 +266,7 @@ bool Driver::send(const Output& output, const OutSend& out) {
     ++m_stats.messages_sent;
     const events::Envelope envelope{out.message, sent, hlc, !m_kept.empty() && m_kept.contains(message.xid)};
     switch (verdict.kind) {
-        case FaultVerdict::Kind::drop: {
-            Event drop = make(EventKind::drop, message.xid, {sent});
-            drop.peer = message.to;
-            drop.fault = verdict.rule;
-            drop.payload = out.message;
-            record_event(std::move(drop));
-            break;
-        }
+        case FaultVerdict::Kind::drop: tell_of(EventKind::drop, envelope, message.to, verdict.rule); break;
         case FaultVerdict::Kind::delay: m_delayed.emplace(m_ports.clock.cluster_ns() + verdict.delay_ms * 1'000'000, envelope); break;
         case FaultVerdict::Kind::duplicate:
             m_ports.network.send(envelope);
@@ -301,13 +284,10 @@ bool Driver::send(const Output& output, const OutSend& out) {
 bool Driver::synced(const Synced& synced) {
     m_synced_lsn = std::max(m_synced_lsn, synced.lsn);
     if (!m_announced && synced.lsn >= m_core.start_lsn()) announce();
-    Event sync = make(EventKind::sync, {}, {});
-    sync.lsn = synced.lsn;
-    auto note = std::make_shared<events::Note>();
-    note->count = synced.records;
-    note->duration_ns = synced.duration_ns;
-    sync.payload = std::shared_ptr<const events::Note>(std::move(note));
-    record_event(std::move(sync));
+    events::Note note;
+    note.count = synced.records;
+    note.duration_ns = synced.duration_ns;
+    record_note(EventKind::sync, {}, std::move(note), 0, synced.lsn);
     while (!m_unsynced.empty() && m_unsynced.front().lsn <= synced.lsn) {
         const Unsynced done = std::move(m_unsynced.front());
         m_unsynced.pop_front();
@@ -351,11 +331,9 @@ bool Driver::fire_timers() {
 }
 
 bool Driver::expire(const TimerKey& key) {
-    auto note = std::make_shared<events::Note>();
-    note->text = base::term(commit::word(key.kind));
-    Event event = make(EventKind::timer, key.xid, {});
-    event.payload = std::shared_ptr<const events::Note>(std::move(note));
-    const EventRef ref = record_event(std::move(event));
+    events::Note note;
+    note.text = base::term(commit::word(key.kind));
+    const EventRef ref = record_note(EventKind::timer, key.xid, std::move(note));
     return step(TimerFired{key.xid, key.coordinator, key.kind}, ref);
 }
 
@@ -425,6 +403,14 @@ EventRef Driver::record_event(Event&& event) {
     return ref;
 }
 
+EventRef Driver::record_note(EventKind kind, const Xid& xid, events::Note&& note, std::uint64_t fault, std::uint64_t lsn) {
+    Event event = make(kind, xid, {});
+    event.fault = fault;
+    event.lsn = lsn;
+    event.payload = std::make_shared<const events::Note>(std::move(note));
+    return record_event(std::move(event));
+}
+
 std::vector<EventRef> Driver::causes_of(const Output& output, const Xid& xid, const std::vector<NodeId>& quorum) const {
     std::vector<EventRef> causes;
     const auto durable = output.after_lsn == 0 ? m_durable.end() : m_durable.find(output.after_lsn);
@@ -457,15 +443,12 @@ void Driver::finished(const OutFinished& out) {
 }
 
 bool Driver::crash(const FaultVerdict& verdict) {
-    auto note = std::make_shared<events::Note>();
+    events::Note note;
     const Text why = msg("fault: %1", base::fault_rule(verdict.text));
-    note->text = why;
-    note->topic = events::NoteTopic::injected_crash;
-    note->count = verdict.rule;
-    Event event = make(EventKind::crash, {}, {});
-    event.fault = verdict.rule;
-    event.payload = std::shared_ptr<const events::Note>(std::move(note));
-    record_event(std::move(event));
+    note.text = why;
+    note.topic = events::NoteTopic::injected_crash;
+    note.count = verdict.rule;
+    record_note(EventKind::crash, {}, std::move(note), verdict.rule);
     if (!m_announced) announce();
     m_crashed = true;
     m_ports.crash(why);
@@ -475,11 +458,9 @@ bool Driver::crash(const FaultVerdict& verdict) {
 void Driver::crash_now(const Text& why) {
     if (m_crashed) return;
     read_clock();
-    auto note = std::make_shared<events::Note>();
-    note->text = why;
-    Event event = make(EventKind::crash, {}, {});
-    event.payload = std::shared_ptr<const events::Note>(std::move(note));
-    record_event(std::move(event));
+    events::Note note;
+    note.text = why;
+    record_note(EventKind::crash, {}, std::move(note));
     if (!m_announced) announce();
     m_crashed = true;
 }

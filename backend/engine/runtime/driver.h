@@ -41,7 +41,7 @@ struct Ports {
     ports::Observer& observer;
     FaultBox& faults;
     std::function<void(const OutAnswer&)> answer;       // to clients; called on the loop thread
-    std::function<void(const Text& why)> crash;  // the shell must drop this driver; nothing is done after the call
+    std::function<void(const Text& why)> crash;         // the shell must drop this driver; nothing is done after the call
 };
 
 struct DriverStats {
@@ -120,6 +120,7 @@ class Driver {
     bool perform_one(Output& output);
     events::Event make(events::EventKind kind, const Xid& xid, std::vector<events::EventRef> causes);
     events::EventRef record_event(events::Event&& event);
+    events::EventRef record_note(events::EventKind kind, const Xid& xid, events::Note&& note, std::uint64_t fault = 0, std::uint64_t lsn = 0);
     void keep(const Xid& xid);
     void finished(const OutFinished& out);
     void observe(const Output& output, OutObserve& out);

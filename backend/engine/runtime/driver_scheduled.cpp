@@ -6,7 +6,6 @@
 
 namespace indoubt::runtime {
 
-using events::Event;
 using events::EventKind;
 
 bool Driver::tell_day() {
@@ -16,13 +15,11 @@ bool Driver::tell_day() {
     // The trace names the day only where a payment waits. A group may agree to one after its day has begun: the day is named then.
     if (m_core.scheduled().waiting() == 0 || today == m_day_named) return !began || step(DayBegan{today}, {});
     m_day_named = today;
-    auto note = std::make_shared<events::Note>();
-    note->text = msg("it is %1", events::date_text(today));
-    note->topic = events::NoteTopic::day_began;
-    note->count = static_cast<std::uint64_t>(today);
-    Event event = make(EventKind::note, {}, {});
-    event.payload = std::shared_ptr<const events::Note>(std::move(note));
-    const events::EventRef named = record_event(std::move(event));
+    events::Note note;
+    note.text = msg("it is %1", events::date_text(today));
+    note.topic = events::NoteTopic::day_began;
+    note.count = static_cast<std::uint64_t>(today);
+    const events::EventRef named = record_note(EventKind::note, {}, std::move(note));
     return !began || step(DayBegan{today}, named);
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "engine/runtime/digest.h"
 #include "events/pointees.h"
 
@@ -125,7 +126,7 @@ void ScheduledPayments::lose(const events::Record& lost) {
         over->idempotency_key = scheduled->idempotency_key;
         over->low_water = scheduled->low_water;
         over->at_ns = lost.at_ns;
-        over->text = events::scheduled_before_loss;
+        over->text = base::term(events::scheduled_before_loss);
         auto parking = std::make_shared<events::Parking>(*scheduled->parking);
         parking->end = events::ParkedEnd::refused;
         over->parking = std::move(parking);

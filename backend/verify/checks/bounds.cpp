@@ -61,8 +61,9 @@ class BoundsJudge {
         std::int64_t minor = 0;
     };
 
-    void broken(Index i, const std::string& account,
-                const Text& what) m_finding.broken(i, msg("account %1 at %2 %3", account, m_trace[i].node.name(), what));
+    void broken(Index i, const std::string& account, const Text& what) {
+        m_finding.broken(i, msg("account %1 at %2 %3", account, m_trace[i].node.name(), what));
+    }
 
     template <class Gone>
     void forget(NodeId node, Gone&& gone) {

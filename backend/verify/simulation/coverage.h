@@ -17,6 +17,4 @@ struct Coverage {
     std::vector<std::string> missing(std::string_view protocol = "2pc-pa") const;
 };
 
-const std::vector<std::string>& fault_kinds();
-
 }  // namespace indoubt::simulation

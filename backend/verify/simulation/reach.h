@@ -13,7 +13,7 @@ class Reach {
   public:
     explicit Reach(World& world) : m_world(&world), m_rules(world.faults().list()) {}
 
-    bool there(NodeId node) const { return m_world->up(node) && !m_world->suspended(node); }
+    bool there(NodeId node) const { return m_world->running(node); }
     // Sent often enough, a message of this kind arrives, and in time: before its sender would ask once more.
     bool carries(NodeId from, NodeId to, events::MessageKind kind, const Xid& xid) const;
     // This question arrives, and one of these answers does.

@@ -56,7 +56,7 @@ class Play {
         context.managers = m_world.managers();
         context.labels = label_branches(m_world);
         context.liveness_bound_ns = longest_ns;
-        const bool all_up = std::all_of(m_world.nodes().begin(), m_world.nodes().end(), [&](NodeId n) { return m_world.up(n) && !m_world.suspended(n); });
+        const bool all_up = std::all_of(m_world.nodes().begin(), m_world.nodes().end(), [&](NodeId n) { return m_world.running(n); });
         const auto rules = m_world.faults().list();
         const bool healed = std::none_of(rules.begin(), rules.end(), [&](const auto& rule) { return rule.active() || m_world.faults().held(rule.id) > 0; });
         // By hand it ends in the midst of things, and nobody has promised that they go on.

@@ -236,33 +236,33 @@ NodeId World::leader() const {
     return found;
 }
 
+std::uint64_t World::request_for(Answer answer) {
+    if (answer) m_answers[m_next_request] = std::move(answer);
+    return m_next_request++;
+}
+
 bool World::submit(const events::PaymentPtr& payment, std::optional<events::ProtocolChoice> protocol, Answer answer) {
     NodeId to = leader();
     const bool led = !to.empty();
     if (!led) {  // the client tries a manager that is up: it refuses, and begins to look for a leader
-        const auto any = std::find_if(m_managers.begin(), m_managers.end(), [this](NodeId manager) { return up(manager) && !suspended(manager); });
+        const auto any = std::find_if(m_managers.begin(), m_managers.end(), [this](NodeId manager) { return running(manager); });
         if (any == m_managers.end()) return false;
         to = *any;
         answer = nullptr;
     }
-    Node& node = at(to);
-    if (!node.driver || node.suspended) return false;
-    const std::uint64_t request = m_next_request++;
-    if (answer) m_answers[request] = std::move(answer);
+    if (!running(to)) return false;
     runtime::Submit submit;
-    submit.request = request;
+    submit.request = request_for(std::move(answer));
     submit.payment = payment;
     if (m_by_hand) m_explored = payment;
     submit.protocol = std::move(protocol);
-    return deliver(node, std::move(submit)) && led;
+    return deliver(at(to), std::move(submit)) && led;
 }
 
 bool World::order(NodeId id, runtime::OperatorOrder order, Answer answer) {
-    Node& node = at(id);
-    if (!node.driver || node.suspended) return false;
-    order.request = m_next_request++;
-    if (answer) m_answers[order.request] = std::move(answer);
-    return deliver(node, std::move(order));
+    if (!running(id)) return false;
+    order.request = request_for(std::move(answer));
+    return deliver(at(id), std::move(order));
 }
 
 bool World::open_accounts(NodeId node, std::vector<events::AccountLine> lines) {
@@ -279,13 +279,11 @@ bool World::set_account(NodeId node, const std::string& account, const events::A
 
 bool World::withdraw_scheduled(const std::string& idempotency_key, Answer answer) {
     const NodeId keeper = leader();
-    if (keeper.empty() || !up(keeper) || suspended(keeper)) return false;
-    const std::uint64_t request = m_next_request++;
-    if (answer) m_answers[request] = std::move(answer);
+    if (keeper.empty() || !running(keeper)) return false;
     auto note = std::make_shared<events::OperatorNote>();
     note->actor = "ana";
     note->reason = base::verbatim("the customer has changed his mind");
-    return deliver(at(keeper), runtime::WithdrawParked{request, idempotency_key, std::move(note)});
+    return deliver(at(keeper), runtime::WithdrawParked{request_for(std::move(answer)), idempotency_key, std::move(note)});
 }
 
 void World::set_midnight(std::int64_t at_ns) {

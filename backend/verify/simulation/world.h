@@ -63,6 +63,7 @@ class World {
     const events::ProtocolChoice& protocol() const { return m_config.shape->protocol; }
     bool up(NodeId node) const { return at(node).driver != nullptr; }
     bool suspended(NodeId node) const { return at(node).suspended; }
+    bool running(NodeId node) const { return up(node) && !suspended(node); }
     void start(NodeId node);                            // no effect when it is up
     void crash(NodeId node, const Text& why);           // no effect when it is down
     // Of one that is down: an old copy of its disk is put in place, which ends behind so many of its records; 0: an empty disk.
@@ -135,6 +136,7 @@ class World {
 
     Node& at(NodeId node) { return *m_nodes.at(node); }
     const Node& at(NodeId node) const { return *m_nodes.at(node); }
+    std::uint64_t request_for(Answer answer);
     bool deliver(Node& node, runtime::DriverInput&& input);
     void after_step(Node& node, bool lives);
     void buried(Node& node, bool by_fault);

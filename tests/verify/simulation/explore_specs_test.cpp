@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The search against published numbers: reachable states of two specifications by Gray and Lamport.
-#include "verify/simulation/explore/spec_models.h"
+#include "verify/simulation/spec_models.h"
 #include "support/test_main.h"
 
 using namespace indoubt::simulation::explore;

@@ -6,7 +6,7 @@
 #include "engine/commit/machine.h"
 #include "verify/simulation/explore/reduced_model.h"
 #include "verify/simulation/explore/run.h"
-#include "verify/simulation/explore/spec_models.h"
+#include "verify/simulation/spec_models.h"
 #include "support/test_main.h"
 
 using namespace indoubt::simulation::explore;

@@ -10,8 +10,6 @@ namespace {
 
 using Set = std::vector<std::uint32_t>;
 
-constexpr std::uint32_t may_crash = 1, may_restart = 2;  // what the budget leaves to a node, as bits: its place in m_live
-
 std::uint64_t pair_of(std::uint32_t a, std::uint32_t b) { return std::uint64_t{a} << 32 | b; }
 
 void unite(Set& into, const Set& other) {
@@ -36,7 +34,7 @@ HeardModel::HeardModel(ClusterModel& model, Quotient&& quotient, const Reduction
     m_doings.erase(std::unique(m_doings.begin(), m_doings.end()), m_doings.end());
     for (std::uint32_t it = 0; it < m_q.node_of.size(); ++it)
         m_doing_of.push_back(static_cast<std::uint32_t>(std::lower_bound(m_doings.begin(), m_doings.end(), Doing{m_q.deeds[it], m_q.up[it]}) - m_doings.begin()));
-    find_live();
+    for (std::uint32_t left = 0; left < std::size(m_live); ++left) m_live[left] = live_messages(m_q, left);
     m_may_say.assign(m_q.nodes, std::vector<bool>(m_q.messages, false));
     for (std::uint32_t it = 0; it < m_q.node_of.size(); ++it)
         for (const auto* edges : {&m_q.deliveries[it], &m_q.own[it]})
@@ -73,47 +71,17 @@ std::uint32_t HeardModel::member_set(Members&& members) {
     return number;
 }
 
-// A message can still matter to a state that reacts to it, and to any that can become such a one.
-void HeardModel::find_live() {
-    const std::size_t words = (m_q.messages + 63) / 64, classes = m_q.node_of.size();
-    for (std::uint32_t left = 0; left <= (may_crash | may_restart); ++left) {
-        std::vector<std::uint64_t>& live = m_live[left];
-        live.assign(words * classes, 0);
-        for (std::size_t it = 0; it < classes; ++it)
-            for (const ClassEdge& edge : m_q.deliveries[it]) live[it * words + edge.message / 64] |= 1ull << (edge.message % 64);
-        for (bool grows = true; grows;) {
-            grows = false;
-            for (std::size_t it = classes; it-- > 0;) {
-                const auto join = [&](std::size_t next) {
-                    for (std::size_t word = 0; word < words; ++word) {
-                        const std::uint64_t joined = live[it * words + word] | live[next * words + word];
-                        grows = grows || joined != live[it * words + word];
-                        live[it * words + word] = joined;
-                    }
-                };
-                for (const ClassEdge& edge : m_q.deliveries[it]) join(edge.next);
-                for (const ClassEdge& edge : m_q.own[it]) {
-                    const std::uint32_t needs = edge.kind == EdgeKind::crash ? may_crash : edge.kind == EdgeKind::restart ? may_restart : 0;
-                    if ((left & needs) != needs) continue;
-                    join(edge.next);
-                }
-            }
-        }
-    }
-}
-
 std::uint32_t HeardModel::live(std::uint32_t members, const Spent& spare) {
     const auto [at, fresh] = m_lives.try_emplace(pair_of(members, spare.packed()));
     if (!fresh) return at->second;
-    const std::size_t words = (m_q.messages + 63) / 64;
-    std::vector<std::uint64_t> all(words, 0);
+    Mask all((m_q.messages + 31) / 32, 0);
     for (const Member& member : m_members[members]) {
         const std::uint32_t left = (member.crashes < spare.crashes ? may_crash : 0) | (member.restarts < spare.restarts ? may_restart : 0);
-        for (std::size_t word = 0; word < words; ++word) all[word] |= m_live[left][member.what * words + word];
+        for (std::size_t word = 0; word < all.size(); ++word) all[word] |= m_live[left][member.what][word];
     }
     Set set;
     for (std::uint32_t message = 0; message < m_q.messages; ++message)
-        if ((all[message / 64] >> (message % 64) & 1) != 0) set.push_back(message);
+        if ((all[message / 32] >> (message % 32) & 1) != 0) set.push_back(message);
     return at->second = message_set(std::move(set));
 }
 

@@ -76,7 +76,6 @@ class HeardModel final : public Model {
     static std::uint32_t intern(Numbered<Set>& sets, Set&& set);
     std::uint32_t message_set(Set&& set) { return intern(m_sets, std::move(set)); }
     std::uint32_t member_set(Members&& members);
-    void find_live();
     std::uint32_t live(std::uint32_t members, const Spent& spare);
     std::uint32_t unsaid(std::uint32_t node, std::uint32_t live, std::uint32_t heard);
     std::uint32_t common(std::uint32_t a, std::uint32_t b);
@@ -95,7 +94,7 @@ class HeardModel final : public Model {
     const Quotient m_q;
     const Symmetry m_symmetry;
     const Spent m_budget;
-    std::vector<std::uint64_t> m_live[4];             // by what the budget leaves, then class: messages that can still matter, as bits
+    std::vector<Mask> m_live[4];                      // live_messages(), by what the budget leaves
     std::vector<std::vector<bool>> m_may_say;         // by node, message
     Numbered<Set> m_sets, m_view_keys, m_judged;
     Numbered<Members> m_members;

@@ -207,4 +207,29 @@ class Refining {
 
 Quotient quotient_of(const Closure& closure, const Teller& progress) { return Refining(closure, progress).go(); }
 
+std::vector<Mask> live_messages(const Quotient& quotient, std::uint32_t left) {
+    const std::size_t words = (quotient.messages + 31) / 32;
+    std::vector<Mask> live(quotient.node_of.size(), Mask(words, 0));
+    for (std::size_t it = 0; it < live.size(); ++it)
+        for (const ClassEdge& edge : quotient.deliveries[it]) live[it][edge.message / 32] |= 1u << (edge.message % 32);
+    for (bool grows = true; grows;) {
+        grows = false;
+        for (std::size_t it = live.size(); it-- > 0;) {
+            const auto join = [&](std::uint32_t next) {
+                for (std::size_t word = 0; word < words; ++word) {
+                    const std::uint32_t joined = live[it][word] | live[next][word];
+                    grows = grows || joined != live[it][word];
+                    live[it][word] = joined;
+                }
+            };
+            for (const ClassEdge& edge : quotient.deliveries[it]) join(edge.next);
+            for (const ClassEdge& edge : quotient.own[it]) {
+                const std::uint32_t needs = edge.kind == EdgeKind::crash ? may_crash : edge.kind == EdgeKind::restart ? may_restart : 0;
+                if ((left & needs) == needs) join(edge.next);
+            }
+        }
+    }
+    return live;
+}
+
 }  // namespace indoubt::simulation::explore

@@ -36,4 +36,10 @@ struct Quotient {
 // Cancelled by `progress`: no nodes.
 Quotient quotient_of(const Closure& closure, const Teller& progress = {});
 
+using Mask = std::vector<std::uint32_t>;                        // a bit for each class of messages
+inline constexpr std::uint32_t may_crash = 1, may_restart = 2;  // what the budget leaves to a node, as bits
+
+// By class: the messages that can still matter, because it reacts to them or can become a class that does within what is `left`.
+std::vector<Mask> live_messages(const Quotient& quotient, std::uint32_t left);
+
 }  // namespace indoubt::simulation::explore

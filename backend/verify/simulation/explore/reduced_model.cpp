@@ -30,46 +30,16 @@ ReducedModel::ReducedModel(ClusterModel& model, Quotient&& quotient, const Reduc
         m_set_masks.push_back(std::move(mask));
     }
     const std::size_t classes = m_q.node_of.size();
-    m_answers.assign(classes, Mask(m_mask_words, 0));
     m_unasked.assign(classes, Mask(m_mask_words, 0));
     m_speeches.resize(classes);
     for (std::uint32_t it = 0; it < classes; ++it) {
-        for (const ClassEdge& edge : m_q.deliveries[it]) {
-            if (!says(edge, it)) continue;
-            put(m_answers[it].data(), edge.message);
-            m_speeches[it].push_back({edge.message, edge.sends});
-        }
+        for (const ClassEdge& edge : m_q.deliveries[it])
+            if (says(edge, it)) m_speeches[it].push_back({edge.message, edge.sends});
         for (const ClassEdge& edge : m_q.own[it])
             if (edge.kind == EdgeKind::free && says(edge, it))
                 for (std::uint32_t word = 0; word < m_mask_words; ++word) m_unasked[it][word] |= m_set_masks[edge.sends][word];
     }
-    for (std::uint32_t level = 0; level < 4; ++level) find_live(level);
-}
-
-// A message can still matter to a state that reacts to it, and to any that can become such a one.
-void ReducedModel::find_live(std::uint32_t level) {
-    auto& live = m_levels[level].live;
-    live.assign(m_q.node_of.size(), Mask(m_mask_words, 0));
-    for (std::uint32_t it = 0; it < live.size(); ++it)
-        for (const ClassEdge& edge : m_q.deliveries[it]) put(live[it].data(), edge.message);
-    for (bool grows = true; grows;) {
-        grows = false;
-        for (std::uint32_t it = static_cast<std::uint32_t>(live.size()); it-- > 0;) {
-            const auto join = [&](std::uint32_t next) {
-                for (std::uint32_t word = 0; word < m_mask_words; ++word) {
-                    const std::uint32_t joined = live[it][word] | live[next][word];
-                    grows = grows || joined != live[it][word];
-                    live[it][word] = joined;
-                }
-            };
-            for (const ClassEdge& edge : m_q.deliveries[it]) join(edge.next);
-            for (const ClassEdge& edge : m_q.own[it]) {
-                if (edge.kind == EdgeKind::crash && (level & 1) == 0) continue;
-                if (edge.kind == EdgeKind::restart && (level & 2) == 0) continue;
-                join(edge.next);
-            }
-        }
-    }
+    for (std::uint32_t level = 0; level < 4; ++level) m_live[level] = live_messages(m_q, level);
 }
 
 bool ReducedModel::elects(const std::uint32_t* state) const {
@@ -112,7 +82,7 @@ void ReducedModel::settle(std::uint32_t* state, std::uint32_t stirred) const {
             if (has(state, speech.message)) stirred |= send(state, m_set_masks[speech.sends]);
     }
     if (!m_reductions.dead_messages) return;
-    const auto& live = m_levels[level_of(state[words() - 1])].live;
+    const auto& live = m_live[level_of(state[words() - 1])];
     for (std::uint32_t word = 0; word < m_mask_words; ++word) {
         std::uint32_t kept = 0;
         for (std::uint32_t node = 0; node < m_q.nodes; ++node) kept |= live[klass(state, node)][word];

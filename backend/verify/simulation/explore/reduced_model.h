@@ -45,12 +45,9 @@ class ReducedModel final : public Model {
     std::vector<std::uint32_t> image(const std::uint32_t* exact, const std::function<std::uint32_t(std::uint32_t)>& klass_of) const;
 
   private:
-    using Mask = std::vector<std::uint32_t>;
-    struct Level { std::vector<Mask> live; };  // by class: messages that can still matter
     struct Speech { std::uint32_t message; std::uint32_t sends; };
 
-    std::uint32_t level_of(std::uint32_t budget) const { return (budget % 16 > 0 ? 1u : 0u) + (budget / 16 % 16 > 0 ? 2u : 0u); }
-    void find_live(std::uint32_t level);
+    std::uint32_t level_of(std::uint32_t budget) const { return (budget % 16 > 0 ? may_crash : 0) | (budget / 16 % 16 > 0 ? may_restart : 0); }
     std::uint32_t send(std::uint32_t* state, const Mask& messages) const;
     void settle(std::uint32_t* state, std::uint32_t stirred) const;
     void arrange(std::uint32_t* state) const;
@@ -65,10 +62,9 @@ class ReducedModel final : public Model {
     const Symmetry m_symmetry;
     std::uint32_t m_mask_words, m_local_words;
     std::vector<Mask> m_set_masks;
-    std::vector<Mask> m_answers;                     // by class: messages that make it say something and stay as it is
     std::vector<Mask> m_unasked;                     // by class: what it may say at any time
     std::vector<std::vector<Speech>> m_speeches;     // by class, sorted by message
-    Level m_levels[4];                               // by what is left: nothing, crashes, restarts, both
+    std::vector<Mask> m_live[4];                     // live_messages(), by what the budget leaves
 };
 
 }  // namespace indoubt::simulation::explore

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Explicit-state search, breadth first: every reachable state of a model once, and for a violation a shortest way to it.
 // A model is anything with states of a fixed number of 32-bit words: the real cores (cluster_model.h), or a specification
-// that checks this search itself (spec_models.h). It uses two cores, and its results do not depend on their timing.
+// that checks this search itself (tests/verify/simulation/spec_models.h). It uses two cores, and its results do not depend on their timing.
 // `progress` may cancel, and is called on the thread that searches.
 #pragma once
 #include <chrono>

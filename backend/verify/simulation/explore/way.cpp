@@ -54,33 +54,33 @@ class Sent {
     std::map<std::tuple<events::MessageKind, NodeId, NodeId>, std::vector<std::uint32_t>> m_lists;
 };
 
-std::string quoted(std::string_view text) { return "\"" + std::string(text) + "\""; }
+std::string in_quotes(std::string_view text) { return "\"" + std::string(text) + "\""; }
 
 std::string move_text(const ClusterModel& model, const LocalState& local, const Action& action, std::size_t which) {
-    const std::string node = "node: " + quoted(model.node(action.node).name());
+    const std::string node = "node: " + in_quotes(model.node(action.node).name());
     switch (action.move) {
         case Move::deliver: {
             const events::Message& message = model.message(action.with);
-            return "deliver { message: " + quoted(events::word(message.kind)) + " from: " + quoted(message.from.name()) + " to: " + quoted(message.to.name()) +
+            return "deliver { message: " + in_quotes(events::word(message.kind)) + " from: " + in_quotes(message.from.name()) + " to: " + in_quotes(message.to.name()) +
                    (which > 1 ? " which: " + std::to_string(which) : "") + " }";
         }
         case Move::timer: {
             const ArmedTimer& timer = local.armed[action.with];
-            return "timer { " + node + " kind: " + quoted(commit::word(timer.kind)) + (timer.coordinator ? " coordinator: true" : "") + (timer.xid.empty() ? " group: true" : "") + " }";
+            return "timer { " + node + " kind: " + in_quotes(commit::word(timer.kind)) + (timer.coordinator ? " coordinator: true" : "") + (timer.xid.empty() ? " group: true" : "") + " }";
         }
-        case Move::vote: return "vote { " + node + " vote: " + quoted(events::word(static_cast<events::Vote>(action.with))) + " }";
-        case Move::sync: return "sync: " + quoted(model.node(action.node).name());
+        case Move::vote: return "vote { " + node + " vote: " + in_quotes(events::word(static_cast<events::Vote>(action.with))) + " }";
+        case Move::sync: return "sync: " + in_quotes(model.node(action.node).name());
         case Move::crash:
             if (action.with > crash_lost) return "crash { " + node + " lost: " + std::to_string(action.with - crash_lost) + " }";
             return "crash { " + node + (action.with > 0 ? " kept: " + std::to_string(action.with) : "") + " }";
-        case Move::restart: return "restart: " + quoted(model.node(action.node).name());
-        case Move::suspect: return "report { " + node + " down: " + quoted(model.node(action.with).name()) + " }";
+        case Move::restart: return "restart: " + in_quotes(model.node(action.node).name());
+        case Move::suspect: return "report { " + node + " down: " + in_quotes(model.node(action.with).name()) + " }";
         case Move::order: break;  // only the advisor's proof gives orders, and it writes no scenario
     }
     return {};
 }
 
-std::string amount_text(std::int64_t minor) { return quoted(std::to_string(minor / 100) + (minor % 100 < 10 ? ".0" : ".") + std::to_string(minor % 100)); }
+std::string amount_text(std::int64_t minor) { return in_quotes(std::to_string(minor / 100) + (minor % 100 < 10 ? ".0" : ".") + std::to_string(minor % 100)); }
 
 }  // namespace
 
@@ -152,24 +152,24 @@ std::vector<Text> way_words(ClusterModel& model, const std::vector<std::uint32_t
 std::string scenario_text(ClusterModel& model, const std::vector<std::uint32_t>& way, const std::string& what) {
     const ClusterSetup& setup = model.setup();
     std::string text = "# Written by: indoubtctl explore --protocol " + setup.protocol.name + "\n";
-    text += "name: " + quoted(setup.protocol.name + ": " + what) + "\n";
-    text += "story: " + quoted("An exploration found this way of " + std::to_string(way.size()) + " steps until " + what + ". Nothing happens here but what is listed.") + "\n";
-    text += "protocol: " + quoted(setup.protocol.name) + "\n";
+    text += "name: " + in_quotes(setup.protocol.name + ": " + what) + "\n";
+    text += "story: " + in_quotes("An exploration found this way of " + std::to_string(way.size()) + " steps until " + what + ". Nothing happens here but what is listed.") + "\n";
+    text += "protocol: " + in_quotes(setup.protocol.name) + "\n";
     if (setup.protocol.cooperative) text += "cooperative: true\n";
-    text += "coordinator: " + quoted(model.node(0).name()) + "\n";
+    text += "coordinator: " + in_quotes(model.node(0).name()) + "\n";
     if (setup.faults > 0) text += "faults: " + std::to_string(setup.faults) + "\n";
     if (setup.colocated) text += "colocated: true\n";
     for (std::uint32_t node = 0; node < model.nodes(); ++node) {
         if (!model.participates(node)) continue;
-        text += "participants { node: " + quoted(model.node(node).name());
+        text += "participants { node: " + in_quotes(model.node(node).name());
         for (const auto& line : accounts_of(model.node(node)))
-            text += " accounts { account: " + quoted(line.account) + " holder: " + quoted(line.holder) + " currency: " + quoted(line.currency.code()) + " balance: " + amount_text(line.posted_minor) + " }";
+            text += " accounts { account: " + in_quotes(line.account) + " holder: " + in_quotes(line.holder) + " currency: " + in_quotes(line.currency.code()) + " balance: " + amount_text(line.posted_minor) + " }";
         text += " }\n";
     }
     const events::PaymentPtr payment = model.payment();
-    text += "steps { pay { reference: \"explored\" debtor: " + quoted(payment->debtor.name) + " creditor: " + quoted(payment->creditor.name) + " currency: \"EUR\"\n";
+    text += "steps { pay { reference: \"explored\" debtor: " + in_quotes(payment->debtor.name) + " creditor: " + in_quotes(payment->creditor.name) + " currency: \"EUR\"\n";
     for (const auto& leg : payment->legs)
-        text += "  legs { kind: " + quoted(events::word(leg.kind)) + " node: " + quoted(leg.node.name()) + " account: " + quoted(leg.account) + " amount: " + amount_text(leg.amount.minor) + " }\n";
+        text += "  legs { kind: " + in_quotes(events::word(leg.kind)) + " node: " + in_quotes(leg.node.name()) + " account: " + in_quotes(leg.account) + " amount: " + amount_text(leg.amount.minor) + " }\n";
     text += "} }\n";
 
     State state = start_of(model);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "verify/simulation/explore/spec_models.h"
+#include "verify/simulation/spec_models.h"
 
 namespace indoubt::simulation::explore {
 namespace {
@@ -8,7 +8,9 @@ namespace {
 enum Manager : std::uint32_t { working = 0, prepared = 1, committed = 2, aborted = 3 };
 
 std::uint32_t manager(std::uint32_t state, std::uint32_t i) { return (state >> (2 * i)) & 3; }
-std::uint32_t with(std::uint32_t state, std::uint32_t i, Manager value) { return (state & ~(3u << (2 * i))) | (static_cast<std::uint32_t>(value) << (2 * i)); }
+std::uint32_t with(std::uint32_t state, std::uint32_t i, Manager value) {
+    return (state & ~(3u << (2 * i))) | (static_cast<std::uint32_t>(value) << (2 * i));
+}
 
 std::string inconsistent(std::uint32_t state, std::uint32_t managers) {
     bool any_commit = false, any_abort = false;
