@@ -21,7 +21,7 @@ std::vector<Running> running() {
                          cluster.environment,
                          cluster.data_directory,
                          cluster.here,
-                         security::to_choose(cluster)});
+                         security::to_choose(cluster).english()});
     return found;
 }
 

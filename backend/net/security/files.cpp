@@ -10,6 +10,7 @@
 
 #include "base/bounded_read.h"
 #include "base/disk_limits.h"
+#include "base/text.h"
 
 namespace indoubt::security {
 namespace {
@@ -31,9 +32,9 @@ class Descriptor {
     int m_fd;
 };
 
-base::Error system_error(const std::string& what, int code) {
-    if (const std::string no_room = base::no_room(code); !no_room.empty()) return {base::ErrorCode::resource_exhausted, what + ": " + no_room};
-    const std::string message = what + ": " + std::strerror(code);
+base::Error system_error(const Text& what, int code) {
+    if (const Text no_room = base::no_room(code); !no_room.empty()) return {base::ErrorCode::resource_exhausted, msg("%1: %2", what, no_room)};
+    const Text message = msg("%1: %2", what, std::strerror(code));
     switch (code) {
         case ENOENT: return base::not_found(message);
         case EACCES:
@@ -48,7 +49,7 @@ base::Error system_error(const std::string& what, int code) {
 base::Result<> write_private_file(const std::filesystem::path& path, std::string_view content) {
     const std::string fresh = path.string() + ".new" + std::to_string(::getpid());
     Descriptor file(::open(fresh.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600));
-    if (!file.valid()) return system_error("cannot write " + path.string(), errno);
+    if (!file.valid()) return system_error(msg("cannot write %1", path.string()), errno);
     ::fchmod(file.get(), 0600);
     std::string_view rest = content;
     while (!rest.empty()) {
@@ -57,7 +58,7 @@ base::Result<> write_private_file(const std::filesystem::path& path, std::string
         if (written <= 0) {
             const int code = errno;
             ::unlink(fresh.c_str());
-            return system_error("cannot write " + path.string(), code);
+            return system_error(msg("cannot write %1", path.string()), code);
         }
         rest.remove_prefix(static_cast<std::size_t>(written));
     }
@@ -67,29 +68,29 @@ base::Result<> write_private_file(const std::filesystem::path& path, std::string
     if (!synced || ::rename(fresh.c_str(), path.c_str()) != 0) {
         const int code = synced ? errno : sync_code;
         ::unlink(fresh.c_str());
-        return system_error("cannot write " + path.string(), code);
+        return system_error(msg("cannot write %1", path.string()), code);
     }
     // Until the directory is on disk, too, a power cut may bring back the file before. Some file systems cannot sync one.
     const std::string directory = path.has_parent_path() ? path.parent_path().string() : ".";
     const Descriptor names(::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (names.valid() && ::fsync(names.get()) != 0 && errno != EINVAL && errno != ENOTSUP)
-        return system_error("cannot be sure that " + path.string() + " lasts over a power cut", errno);
+        return system_error(msg("cannot be sure that %1 lasts over a power cut", path.string()), errno);
     return base::Ok{};
 }
 
 base::Result<std::string> read_private_file(const std::filesystem::path& path, std::size_t most, Holds holds) {
     Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
-    if (!file.valid()) return system_error("cannot read " + path.string(), errno);
+    if (!file.valid()) return system_error(msg("cannot read %1", path.string()), errno);
     struct stat info {};
-    if (::fstat(file.get(), &info) != 0) return system_error("cannot read " + path.string(), errno);
-    if (!S_ISREG(info.st_mode) && !S_ISFIFO(info.st_mode)) return base::invalid_argument(path.string() + " is not a regular file");
+    if (::fstat(file.get(), &info) != 0) return system_error(msg("cannot read %1", path.string()), errno);
+    if (!S_ISREG(info.st_mode) && !S_ISFIFO(info.st_mode)) return base::invalid_argument(msg("%1 is not a regular file", path.string()));
     if (info.st_uid != ::geteuid() && info.st_uid != 0)
-        return base::Error{base::ErrorCode::permission_denied, path.string() + " belongs to another user"};
+        return base::Error{base::ErrorCode::permission_denied, msg("%1 belongs to another user", path.string())};
     if ((info.st_mode & 077) != 0 && holds == Holds::settings)
-        return base::Error{base::ErrorCode::permission_denied, path.string() + " can be read or written by others; see that nobody has changed it, then chmod 600 it"};
+        return base::Error{base::ErrorCode::permission_denied, msg("%1 can be read or written by others; see that nobody has changed it, then chmod 600 it", path.string())};
     if ((info.st_mode & 077) != 0)
         return base::Error{base::ErrorCode::permission_denied,
-                           path.string() + " can be read or written by others, so it keeps no secret; remove it and restart the cluster (chmod 600 only if nobody has read it)"};
+                           msg("%1 can be read or written by others, so it keeps no secret; remove it and restart the cluster (chmod 600 only if nobody has read it)", path.string())};
     auto content = base::read_to_end(file.get(), path.string(), most);
     if (!content) return base::data_loss(content.error().message);
     return content;
@@ -98,16 +99,16 @@ base::Result<std::string> read_private_file(const std::filesystem::path& path, s
 base::Result<> make_private_directory(const std::filesystem::path& path, std::string_view mark) {
     std::error_code code;
     if (path.has_parent_path()) std::filesystem::create_directories(path.parent_path(), code);
-    if (::mkdir(path.c_str(), 0700) != 0 && errno != EEXIST) return system_error("cannot create a directory of its own, choose another place than " + path.string(), errno);
+    if (::mkdir(path.c_str(), 0700) != 0 && errno != EEXIST) return system_error(msg("cannot create a directory of its own, choose another place than %1", path.string()), errno);
     struct stat info {};
-    if (::stat(path.c_str(), &info) != 0) return system_error("cannot use " + path.string(), errno);
-    if (!S_ISDIR(info.st_mode)) return base::failed_precondition(path.string() + " is not a directory");
-    if (info.st_uid != ::geteuid()) return base::Error{base::ErrorCode::permission_denied, path.string() + " belongs to another user"};
+    if (::stat(path.c_str(), &info) != 0) return system_error(msg("cannot use %1", path.string()), errno);
+    if (!S_ISDIR(info.st_mode)) return base::failed_precondition(msg("%1 is not a directory", path.string()));
+    if (info.st_uid != ::geteuid()) return base::Error{base::ErrorCode::permission_denied, msg("%1 belongs to another user", path.string())};
     if ((info.st_mode & 077) == 0) return base::Ok{};
     const bool marked = !mark.empty() && std::filesystem::exists(path / mark, code);
     const bool ours = (info.st_mode & S_ISVTX) == 0 && (marked || std::filesystem::is_empty(path, code));
     if (ours && !code && ::chmod(path.c_str(), 0700) == 0) return base::Ok{};
-    return base::Error{base::ErrorCode::permission_denied, "the directory " + path.string() + " is open to others and holds other files; name one that does not exist yet, or chmod 700 it if it is yours alone"};
+    return base::Error{base::ErrorCode::permission_denied, msg("the directory %1 is open to others and holds other files; name one that does not exist yet, or chmod 700 it if it is yours alone", path.string())};
 }
 
 }  // namespace indoubt::security

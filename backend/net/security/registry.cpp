@@ -183,11 +183,11 @@ std::vector<RunningCluster> running_clusters() {
     return found;
 }
 
-std::string to_choose(const RunningCluster& cluster) {
+Text to_choose(const RunningCluster& cluster) {
     std::string address;
     for (const char c : cluster.address) address += c == '\'' ? "'\\''" : std::string(1, c);
     const bool plain = address.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789:/._-+,@%=[]") == std::string::npos;
-    return (plain ? address : "'" + address + "'") + "  \"" + cluster.name + "\", data in " + cluster.data_directory;
+    return msg("%1  \"%2\", data in %3", plain ? address : "'" + address + "'", cluster.name, cluster.data_directory);
 }
 
 base::Result<RunningCluster> find_running_cluster() {
@@ -195,9 +195,9 @@ base::Result<RunningCluster> find_running_cluster() {
     if (std::any_of(found.begin(), found.end(), [](const auto& cluster) { return cluster.here; }))
         std::erase_if(found, [](const auto& cluster) { return !cluster.here; });
     if (found.empty())
-        return base::not_found("no cluster of this user is running; start the console (indoubt) or indoubtd, or name one with --connect");
+        return base::not_found(msg("no cluster of this user is running; start the console (indoubt) or indoubtd, or name one with --connect"));
     if (found.size() == 1) return found.front();
-    std::string text = std::to_string(found.size()) + " clusters of this user are running; name the one you mean with --connect ADDRESS, or for a whole shell with INDOUBT_CONNECT:";
+    Text text = msg("%1 clusters of this user are running; name the one you mean with --connect ADDRESS, or for a whole shell with INDOUBT_CONNECT:", found.size());
     for (const auto& cluster : found) text += "\n  " + to_choose(cluster);
     return base::invalid_argument(text);
 }

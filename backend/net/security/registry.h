@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "base/text.h"
 
 namespace indoubt::security {
 
@@ -50,6 +51,6 @@ std::vector<RunningCluster> running_clusters();
 // list: nobody pays at a cluster by accident.
 base::Result<RunningCluster> find_running_cluster();
 // One line for a person who has to choose: the address as a shell takes it, name and data directory.
-std::string to_choose(const RunningCluster& cluster);
+Text to_choose(const RunningCluster& cluster);
 
 }  // namespace indoubt::security

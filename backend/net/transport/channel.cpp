@@ -18,6 +18,7 @@
 #include <cstring>
 
 #include "base/reason_code.h"
+#include "base/text.h"
 #include "net/security/address.h"
 
 namespace indoubt::transport {
@@ -107,16 +108,16 @@ base::Result<> listen_on(grpc::ServerBuilder& builder, const std::string& addres
     builder.AddChannelArgument(GRPC_ARG_HTTP2_STREAM_LOOKAHEAD_BYTES, window_bytes);
     if (const auto socket = security::socket_of(address)) {
         const std::string& path = *socket;
-        if (path.empty() || path[0] != '/') return base::invalid_argument("address '" + address + "': a socket needs an absolute path");
+        if (path.empty() || path[0] != '/') return base::invalid_argument(msg("address '%1': a socket needs an absolute path", address));
         if (path.size() > socket_path_bytes_max)
-            return base::invalid_argument("address '" + address + "': the path of a socket has at most " + std::to_string(socket_path_bytes_max) + " bytes");
+            return base::invalid_argument(msg("address '%1': the path of a socket has at most %2 bytes", address, socket_path_bytes_max));
         if (path.find(',') != std::string::npos)
-            return base::invalid_argument("address '" + address + "': the path of a socket cannot have a comma in it, for gRPC would take it for the end");
+            return base::invalid_argument(msg("address '%1': the path of a socket cannot have a comma in it, for gRPC would take it for the end", address));
         const std::string directory = path.substr(0, std::max<std::size_t>(path.rfind('/'), 1));
         if (::access(directory.c_str(), W_OK | X_OK) != 0)
             return base::Error{errno == ENOENT || errno == ENOTDIR ? base::ErrorCode::invalid_argument : base::ErrorCode::permission_denied,
-                               "address '" + address + "': no socket can be made in " + directory + ": " + std::strerror(errno)};
-        if (answers(path)) return base::failed_precondition("another program listens on " + address);
+                               msg("address '%1': no socket can be made in %2: %3", address, directory, std::strerror(errno))};
+        if (answers(path)) return base::failed_precondition(msg("another program listens on %1", address));
         ::unlink(path.c_str());
         builder.AddListeningPort(security::uri_of(address), grpc::InsecureServerCredentials(), port);
         return base::Ok{};
@@ -124,14 +125,14 @@ base::Result<> listen_on(grpc::ServerBuilder& builder, const std::string& addres
     const auto colon = address.rfind(':');
     const std::string host = colon == std::string::npos ? address : address.substr(0, colon);
     if (host != "127.0.0.1" && host != "localhost" && host != "[::1]")
-        return base::invalid_argument("address '" + address + "': only loopback is served (127.0.0.1, localhost or [::1])");
+        return base::invalid_argument(msg("address '%1': only loopback is served (127.0.0.1, localhost or [::1])", address));
     int number = -1;
     const char* first = address.data() + colon + 1;
     const char* last = address.data() + address.size();
     if (colon == std::string::npos || std::from_chars(first, last, number).ptr != last || number < 0 || number > 65535)
-        return base::invalid_argument("address '" + address + "': needs a port from 0 to 65535");
+        return base::invalid_argument(msg("address '%1': needs a port from 0 to 65535", address));
     if (number != 0 && !port_free(number, host == "[::1]"))
-        return base::failed_precondition("port " + std::to_string(number) + " is in use by another program; choose another, or 0 for any free one", base::ReasonCode::port_in_use);
+        return base::failed_precondition(msg("port %1 is in use by another program; choose another, or 0 for any free one", number), base::ReasonCode::port_in_use);
     builder.AddListeningPort((host == "localhost" ? "127.0.0.1" : host) + ":" + std::to_string(number), grpc::InsecureServerCredentials(), port);
     return base::Ok{};
 }

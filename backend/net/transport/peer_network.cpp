@@ -4,6 +4,7 @@
 #include <chrono>
 #include <thread>
 
+#include "base/text.h"
 #include "net/security/address.h"
 #include "net/transport/link.h"
 #include "net/transport/peer_server.h"
@@ -13,7 +14,7 @@ PeerNetwork::PeerNetwork(PeerSettings settings, Receiver& receiver) : m_settings
 
 base::Result<std::unique_ptr<PeerNetwork>> PeerNetwork::start(PeerSettings settings, Receiver& receiver) {
     if (!security::socket_of(settings.listen))
-        return base::invalid_argument("node " + settings.self.name() + " cannot listen on " + settings.listen + ": nodes meet on unix sockets only");
+        return base::invalid_argument(msg("node %1 cannot listen on %2: nodes meet on unix sockets only", settings.self.name(), settings.listen));
     std::unique_ptr<PeerNetwork> self(new PeerNetwork(std::move(settings), receiver));
     auto server = PeerServer::start(self->m_settings, receiver);
     if (!server) return server.error();

@@ -9,6 +9,7 @@
 #include <map>
 #include <mutex>
 
+#include "base/text.h"
 #include "indoubt/v1/peer_service.grpc.pb.h"
 #include "net/security/token.h"
 #include "net/transport/channel.h"
@@ -69,7 +70,7 @@ class PeerServer::Service : public v1::Peer::CallbackService {
             if (given.to() != own.self.name())
                 return {grpc::StatusCode::FAILED_PRECONDITION, "this is node " + own.self.name() + ", not " + given.to()};
             auto peer = base::NodeId::parse(given.node());
-            if (!peer) return {grpc::StatusCode::FAILED_PRECONDITION, peer.error().message};
+            if (!peer) return {grpc::StatusCode::FAILED_PRECONDITION, peer.error().message.english()};
             m_peer = *peer;
             m_greeted = true;
             m_service.count(m_peer, 1);
@@ -87,7 +88,7 @@ class PeerServer::Service : public v1::Peer::CallbackService {
             if (wire::crc32c(m_in.envelopes()) != m_in.checksum())
                 return {grpc::StatusCode::DATA_LOSS, "a damaged frame from node " + m_peer.name()};
             auto envelopes = wire::decode_envelopes(m_in.envelopes());
-            if (!envelopes) return {grpc::StatusCode::DATA_LOSS, "a frame from node " + m_peer.name() + " that cannot be read: " + envelopes.error().message};
+            if (!envelopes) return {grpc::StatusCode::DATA_LOSS, "a frame from node " + m_peer.name() + " that cannot be read: " + envelopes.error().message.english()};
             for (const auto& envelope : *envelopes)
                 if (envelope.message->from != m_peer || envelope.message->to != m_service.m_settings.self)
                     return {grpc::StatusCode::FAILED_PRECONDITION, "node " + m_peer.name() + " speaks for another node"};
@@ -131,7 +132,7 @@ base::Result<std::unique_ptr<PeerServer>> PeerServer::start(const PeerSettings& 
     builder.SetOption(std::make_unique<NoPlugins>());
     builder.RegisterService(self->m_service.get());
     self->m_server = builder.BuildAndStart();
-    if (!self->m_server) return base::unavailable("node " + settings.self.name() + " cannot listen on " + settings.listen);
+    if (!self->m_server) return base::unavailable(msg("node %1 cannot listen on %2", settings.self.name(), settings.listen));
     self->m_address = bound_address(settings.listen, port);
     return self;
 }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/reason_code.h"
+#include "base/text.h"
 
 namespace indoubt::transport {
 namespace {

@@ -7,19 +7,22 @@
 namespace indoubt::operators {
 namespace {
 
-// These operations concern no payment, so the audit name includes their object.
-std::string name_with_object(Operation operation, const std::string& object) {  // translated: the text after the colon is the user's own
-    switch (operation) {
-        case Operation::set_account:
-            return object.empty() ? "set account" : "set account: " + object;
-        case Operation::withdraw_scheduled:
-            return object.empty() ? "withdraw parked" : "withdraw parked: " + object;
-        case Operation::add_fault:
-            return object.empty() ? "add fault" : "add fault: " + object;
-        case Operation::remove_rule:
-            return object.empty() ? "remove rule" : "remove rule: " + object;
+Text node_action_name(NodeAction action, std::string_view node) {
+    switch (action) {
+        case NodeAction::start:
+            return msg("start node %1", node);
+        case NodeAction::stop:
+            return msg("stop node %1", node);
+        case NodeAction::crash:
+            return msg("crash node %1", node);
+        case NodeAction::restart:
+            return msg("restart node %1", node);
+        case NodeAction::pause:
+            return msg("pause node %1", node);
+        case NodeAction::resume:
+            return msg("resume node %1", node);
         default:
-            return object;
+            return msg("%1 node %2", word_of(action), node);
     }
 }
 
@@ -49,37 +52,48 @@ Result<> authorise(const Users& users, const Caller& caller, const Attempt& atte
     const unsigned right = right_for(attempt);
     if (has(caller.person, right)) return base::Ok{};
     const std::string& name = caller.person.name;
-    const std::string others = users.who_may(right);
-    return base::Error{base::ErrorCode::permission_denied, "this needs the right to " + words_of(right) + ", which " + name +
-                                                               " does not have; " + (others.empty() ? "" : others + " and ") +
-                                                               "the owner of the cluster may do it"};
+    const Text others = users.who_may(right), rights = words_of(right);
+    return base::Error{
+        base::ErrorCode::permission_denied,
+        others.empty()
+            ? msg("this needs the right to %1, which %2 does not have; the owner of the cluster may do it", rights, name)
+            : msg("this needs the right to %1, which %2 does not have; %3 and the owner of the cluster may do it", rights, name, others)};
 }
 
-std::string audit_name(const Attempt& attempt) {
+Text audit_name(const Attempt& attempt) {
     constexpr std::size_t node_bytes_max = 8;
+    const std::string& object = attempt.object;
     switch (attempt.operation) {
         case Operation::payment_action:
-            return std::string(events::word(attempt.action));
+            return base::term(events::word(attempt.action));
         case Operation::control_node:
-            return word_of(attempt.node_action) + " node " + std::string(base::beginning(attempt.object, node_bytes_max));
+            return node_action_name(attempt.node_action, base::beginning(object, node_bytes_max));
         case Operation::open_accounts:
-            return "open accounts";
+            return msg("open accounts");
         case Operation::clear_faults:
-            return "clear faults";
+            return msg("clear faults");
         case Operation::change_users:
-            return "change people";
+            return msg("change people");
         case Operation::pay:
-            return "pay";
+            return msg("pay");
         case Operation::set_rule:
-            return "set rule";
+            return msg("set rule");
         case Operation::test_channel:
-            return "test alerts";
+            return msg("test alerts");
         case Operation::settle:
-            return "settlement";
+            return msg("settlement");
         case Operation::load_types:
-            return "load types";
+            return msg("load types");
+        case Operation::set_account:
+            return object.empty() ? msg("set account") : msg("set account: %1", object);
+        case Operation::withdraw_scheduled:
+            return object.empty() ? msg("withdraw parked") : msg("withdraw parked: %1", object);
+        case Operation::add_fault:
+            return object.empty() ? msg("add fault") : msg("add fault: %1", base::fault_rule(object));
+        case Operation::remove_rule:
+            return object.empty() ? msg("remove rule") : msg("remove rule: %1", object);
         default:
-            return name_with_object(attempt.operation, attempt.object);
+            return base::verbatim(object);
     }
 }
 

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 
+#include "base/text.h"
 #include "events/order.h"
 #include "service/access/users.h"
 #include "view/fold/facts.h"
@@ -46,6 +47,6 @@ base::Result<> authorise(const Users& users, const Caller& caller, const Attempt
 // Users with a token of their own act under their own name, whatever name they give.
 inline const std::string& acting_name(const Caller& caller, const std::string& given) { return caller.owner ? given : caller.person.name; }
 // For example "force ROLLBACK" or "restart node T".
-std::string audit_name(const Attempt& attempt);
+Text audit_name(const Attempt& attempt);
 
 }  // namespace indoubt::operators

@@ -5,10 +5,10 @@
 #include <bit>
 #include <chrono>
 
-#include "base/utf8.h"
 #include "events/legacy_notes.h"
 #include "events/notes.h"
 #include "service/history/past.h"
+#include "service/host/act_parts.h"
 #include "service/host/operator_notes.h"
 
 namespace indoubt::operators {
@@ -22,9 +22,7 @@ constexpr std::chrono::seconds bulk_action_idle{1};  // without a further refusa
 constexpr int waits_doubled_most = 6;                // about a minute
 
 // What was refused may be no text at all.
-std::string as_text(const std::string& given, std::size_t most) {
-    return base::valid_utf8(given) ? std::string(base::beginning(given, most)) : std::string();
-}
+Text as_text(const Text& given, std::size_t most) { return base::valid_utf8(given.english()) ? cut_to(given, most) : Text(); }
 
 // The key of the order, so that those of one press are found together (view/audit/bulk_actions.h). With a word before it: whoever repeats
 // the order with its key asks whether it was carried out.
@@ -63,9 +61,9 @@ std::uint64_t Refusals::number_of(const std::string& actor) {
     return more_fits() ? count : 0;
 }
 
-void Refusals::write(const Attempt& attempt, const std::string& actor, bool owner, const std::string& why) {
+void Refusals::write(const Attempt& attempt, const std::string& actor, bool owner, const Text& why) {
     events::OperatorNote note;
-    note.actor = as_text(actor, base::limits::text_bytes_max);
+    note.actor = as_text(base::verbatim(actor), base::limits::text_bytes_max).english();
     if (note.actor.empty()) note.actor = "somebody";
     note.owner = owner;
     const std::uint64_t count = number_of(note.actor);
@@ -130,8 +128,7 @@ void Refusals::stop() {
 
 void Refusals::write_down(const Xid& xid, events::OperatorNote note) {
     // Of a payment that nobody knows it would be the first word, and make a payment of it.
-    const bool known = !xid.empty() && (m_host.hub().with_view([&](const view::View& view) { return view.find(xid) != nullptr; }) ||
-                                        past_transaction(m_host, xid, false).transaction);
+    const bool known = !xid.empty() && (m_host.hub().find(xid) || past_transaction(m_host, xid, false).transaction);
     if (const auto node = writer_of(m_host, nullptr))
         static_cast<void>(m_host.remark(*node, known ? xid : Xid(), std::make_shared<events::OperatorNote>(std::move(note)),
                                         [](const runtime::OutAnswer&) {}));

@@ -16,6 +16,7 @@
 #include <utility>
 
 #include "base/periodic_task.h"
+#include "base/text.h"
 #include "service/access/permissions.h"
 #include "service/host/host.h"
 #include "service/host/worker.h"
@@ -26,7 +27,7 @@ class Refusals {
   public:
     explicit Refusals(Host& host) : m_host(host) {}
     // `owner` is true if the call carried the cluster's own token, regardless of the name that it gave.
-    void write(const Attempt& attempt, const std::string& actor, bool owner, const std::string& why);
+    void write(const Attempt& attempt, const std::string& actor, bool owner, const Text& why);
     void stop();  // writes what it has; what comes later is not written
 
   private:

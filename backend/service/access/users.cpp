@@ -13,6 +13,9 @@
 
 namespace indoubt::operators {
 
+static constexpr std::pair<unsigned, const char*> right_words[] = {
+    {Right::act, translatable("act")}, {Right::approve, translatable("approve")}, {Right::administer, translatable("administer")}};
+
 bool same_person(std::string_view a, std::string_view b) { return base::spelled(a) == base::spelled(b); }
 
 bool has(const view::Person& person, unsigned any_of) {
@@ -21,13 +24,18 @@ bool has(const view::Person& person, unsigned any_of) {
     return any_of == Right::look || (rights & any_of) != 0;
 }
 
-std::string words_of(unsigned rights) {
-    std::string words;
-    constexpr std::pair<unsigned, const char*> all[] = {
-        {Right::act, "act"}, {Right::approve, "approve"}, {Right::administer, "administer"}};
-    for (const auto& [right, word] : all)
-        if ((rights & right) != 0) words += (words.empty() ? "" : " or ") + std::string(word);
-    return words.empty() ? "look" : words;
+Text words_of(unsigned rights) {
+    Text words;
+    for (const auto& [right, word] : right_words)
+        if ((rights & right) != 0) words = words.empty() ? base::term(word) : msg("%1 or %2", words, base::term(word));
+    return words.empty() ? msg("look") : words;
+}
+
+Text permissions_text(const view::Person& person) {
+    std::vector<Text> words;
+    for (const auto& [right, word] : right_words)
+        if (has(person, right)) words.push_back(base::term(word));
+    return words.empty() ? msg("look only") : base::join(words);
 }
 
 void Users::restore(State state) {
@@ -43,7 +51,7 @@ std::optional<Caller> Users::with_token(std::string_view token) const {
     return std::nullopt;
 }
 
-std::string Users::why_gone(const Caller& caller) const {
+Text Users::why_gone(const Caller& caller) const {
     if (caller.owner) return {};
     const std::shared_lock lock(m_mutex);
     const auto same_token = [&](const Known& known) { return known.token_hash == caller.token_hash; };
@@ -51,8 +59,8 @@ std::string Users::why_gone(const Caller& caller) const {
     const std::string& name = caller.person.name;
     const auto named = [&](const Known& known) { return same_person(known.person.name, name); };
     if (std::any_of(m_state.people.begin(), m_state.people.end(), named))
-        return name + " has a new token, and the one before is worth nothing any more; use the file with the new one";
-    return name + " was removed from the people of this cluster, and their token is worth nothing any more";
+        return msg("%1 has a new token, and the one before is worth nothing any more; use the file with the new one", name);
+    return msg("%1 was removed from the people of this cluster, and their token is worth nothing any more", name);
 }
 
 view::Users Users::seen_by(const Caller& caller) const {
@@ -70,7 +78,7 @@ base::Result<Users::State> Users::changed(State state, const view::UserChange& o
     using Change = view::UserChange::Change;
     if (order.change == Change::second) {
         if (order.second_above.currency.empty())
-            return base::invalid_argument("second_above.currency: name the currency that the amount is in, such as EUR");
+            return base::invalid_argument(msg("second_above.currency: name the currency that the amount is in, such as EUR"));
         std::erase_if(state.second_above, [&](const events::Amount& one) { return one.currency == order.second_above.currency; });
         if (order.second_above.minor >= 0) state.second_above.push_back(order.second_above);
         std::sort(state.second_above.begin(), state.second_above.end(),
@@ -79,23 +87,22 @@ base::Result<Users::State> Users::changed(State state, const view::UserChange& o
     }
     const std::string& name = order.person.name;
     if (name.empty() || name.size() > base::limits::text_bytes_max || !base::valid_utf8(name))
-        return base::invalid_argument("person.name: a person needs a name of at most " + std::to_string(base::limits::text_bytes_max) +
-                                      " bytes");
+        return base::invalid_argument(msg("person.name: a person needs a name of at most %1 bytes", base::limits::text_bytes_max));
     const auto known =
         std::find_if(state.people.begin(), state.people.end(), [&](const Known& one) { return same_person(one.person.name, name); });
     if (order.change == Change::add) {
         if (known != state.people.end())
-            return base::Error{base::ErrorCode::already_exists, known->person.name +
-                                                                    " is known here already; `indoubtctl user set` changes what they may "
-                                                                    "do, and `user rotate-token` makes them a new token"};
+            return base::Error{base::ErrorCode::already_exists, msg("%1 is known here already; `indoubtctl user set` changes what they may "
+                                                                    "do, and `user rotate-token` makes them a new token",
+                                                                    known->person.name)};
         if (state.people.size() >= view::users_max)
             return base::Error{base::ErrorCode::resource_exhausted,
-                               "at most " + std::to_string(view::users_max) + " people are kept; remove somebody first"};
+                               msg("at most %1 people are kept; remove somebody first", view::users_max)};
         state.people.push_back({order.person, security::hash_of_token(token)});
         std::sort(state.people.begin(), state.people.end(), [](const Known& a, const Known& b) { return a.person.name < b.person.name; });
         return state;
     }
-    if (known == state.people.end()) return base::not_found("nobody here is called " + name + "; `indoubtctl user list` names everybody");
+    if (known == state.people.end()) return base::not_found(msg("nobody here is called %1; `indoubtctl user list` names everybody", name));
     if (order.change == Change::remove) state.people.erase(known);
     if (order.change == Change::token) known->token_hash = security::hash_of_token(token);
     if (order.change == Change::set) known->person = {known->person.name, order.person.act, order.person.approve, order.person.administer};
@@ -130,17 +137,16 @@ std::optional<events::Amount> Users::second_above(const view::Transaction& payme
     return view::second_above(m_state.second_above, payment);
 }
 
-std::string Users::who_may(unsigned any_of, std::string_view but_for) const {
+Text Users::who_may(unsigned any_of, std::string_view but_for) const {
     constexpr std::size_t named_most = 8;
-    std::vector<std::string> names;
+    std::vector<Text> names;
     {
         const std::shared_lock lock(m_mutex);
         for (const Known& known : m_state.people)
-            if (has(known.person, any_of) && !same_person(known.person.name, but_for)) names.push_back(known.person.name);
+            if (has(known.person, any_of) && !same_person(known.person.name, but_for)) names.push_back(base::verbatim(known.person.name));
     }
-    std::string text;
-    for (std::size_t i = 0; i < std::min(names.size(), named_most); ++i) text += (i == 0 ? "" : ", ") + names[i];
-    return names.size() > named_most ? text + " and " + std::to_string(names.size() - named_most) + " more" : text;
+    if (names.size() <= named_most) return base::join(names);
+    return msg("%1 and %2 more", base::join({names.begin(), names.begin() + named_most}), names.size() - named_most);
 }
 
 }  // namespace indoubt::operators

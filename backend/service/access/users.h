@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "base/text.h"
 #include "view/fold/transaction.h"
 #include "view/fold/users.h"
 
@@ -23,7 +24,8 @@ struct Right {
     enum : unsigned { look = 0, act = 1, approve = 2, administer = 4 };
 };
 bool has(const view::Person& person, unsigned any_of);
-std::string words_of(unsigned rights);  // "act or approve"
+Text words_of(unsigned rights);                     // "act or approve"
+Text permissions_text(const view::Person& person);  // "act, approve"
 
 // Who makes a call.
 struct Caller {
@@ -51,7 +53,7 @@ class Users {
     static Caller owner() { return {{{}, true, true, true}, true}; }
     std::optional<Caller> with_token(std::string_view token) const;
     // Why that token is worth nothing any more; empty: it is as good as it was.
-    std::string why_gone(const Caller& caller) const;
+    Text why_gone(const Caller& caller) const;
     view::Users seen_by(const Caller& caller) const;
 
     // Whether this can be done; what it would change stays as it is.
@@ -62,7 +64,7 @@ class Users {
     // The amount above which this payment needs a second person; nothing: it needs none.
     std::optional<events::Amount> second_above(const view::Transaction& payment) const;
     // Who has one of these rights, but for one of them: "Ben Roth, Chen Li".
-    std::string who_may(unsigned any_of, std::string_view but_for = {}) const;
+    Text who_may(unsigned any_of, std::string_view but_for = {}) const;
     // An owner who practises is whom each request names.
     bool practises() const { return m_environment == "sandbox" || m_environment == "drill"; }
 

@@ -23,29 +23,30 @@ constexpr std::size_t authorisations_named = 10;
 // `changes`: the settings that the account is to get, without those that stay as they are.
 Result<> kind_allows(events::AccountKind kind, NodeId node, const std::string& name, const events::AccountSettings& changes) {
     if (is_of_bank(kind) && !changes.aliases.value_or("").empty())
-        return base::failed_precondition("aliases: " + name + " is the bank's own account, and has no other name");
+        return base::failed_precondition(msg("aliases: %1 is the bank's own account, and has no other name", name));
     if (kind == events::AccountKind::wallet && changes.floor_minor.value_or(0) < 0)
-        return base::failed_precondition("floor_minor: " + name + " is a wallet, and has no credit line; a current account can have one");
+        return base::failed_precondition(msg("floor_minor: %1 is a wallet, and has no credit line; a current account can have one", name));
     if (!is_of_bank(kind)) return base::Ok{};
     // Other customers' payments pass through these accounts. The two exceptions are what `settle credit` and `settle cap` set.
     const bool may_have_floor = kind == events::AccountKind::settlement;
     const bool may_have_ceiling = types::purpose_of(node, name).starts_with("clearing");
     if (changes.state.value_or(events::AccountState::open) != events::AccountState::open)
-        return base::failed_precondition("state: " + name + " is the bank's own account and cannot be frozen");
+        return base::failed_precondition(msg("state: %1 is the bank's own account and cannot be frozen", name));
     if (changes.floor_minor.value_or(0) != 0 && !may_have_floor)
-        return base::failed_precondition("floor_minor: " + name +
-                                         " is the bank's own account and cannot have an overdraft or a minimum balance");
+        return base::failed_precondition(
+            msg("floor_minor: %1 is the bank's own account and cannot have an overdraft or a minimum balance", name));
     if (changes.ceiling_minor.value_or(0) != 0 && !may_have_ceiling)
-        return base::failed_precondition("ceiling_minor: " + name + " is the bank's own account and cannot have a maximum balance");
+        return base::failed_precondition(msg("ceiling_minor: %1 is the bank's own account and cannot have a maximum balance", name));
     if (changes.day_limit_minor.value_or(0) != 0)
-        return base::failed_precondition("day_limit_minor: " + name + " is the bank's own account and cannot have a daily limit");
+        return base::failed_precondition(msg("day_limit_minor: %1 is the bank's own account and cannot have a daily limit", name));
     return base::Ok{};
 }
 
 // The message does not repeat the number, because rejected requests are written to the audit log.
 Result<> names_no_card(const std::string& aliases) {
     if (!base::holds_card_number(aliases)) return base::Ok{};
-    return base::invalid_argument("aliases: a full card number must not be stored; use a token or the last four digits, such as card:4471");
+    return base::invalid_argument(
+        msg("aliases: a full card number must not be stored; use a token or the last four digits, such as card:4471"));
 }
 
 }  // namespace
@@ -61,59 +62,63 @@ Result<view::AccountRow> account_named(const view::View& view, const std::string
         std::erase_if(rows, [&](const view::AccountRow& row) { return !node.empty() && row.node.name() != node; });
         auto chosen = view::choose_account(rows, bank);
         if (!chosen.unclear.empty())
-            return base::invalid_argument("account: " + chosen.unclear + ", as in " + view::full_name(rows.front()));
+            return base::invalid_argument(msg("account: %1, as in %2", chosen.unclear, view::full_name(rows.front())));
         if (chosen.row && (bank.empty() || !view::banks_of(*chosen.row).empty())) return std::move(*chosen.row);
     }
-    if (found.empty()) return base::not_found("no account '" + account + "' is known here");
+    if (found.empty()) return base::not_found(msg("no account '%1' is known here", account));
     if (found.size() > 1)
-        return base::invalid_argument("node: '" + account + "' exists at " + found.front().node.name() + " and " +
-                                      found.back().node.name() + "; name one");
+        return base::invalid_argument(
+            msg("node: '%1' exists at %2 and %3; name one", account, found.front().node.name(), found.back().node.name()));
     return std::move(found.front());
 }
 
-std::string action_of(const events::AccountSettings& settings) {
+Text action_of(const events::AccountSettings& settings) {
     using events::AccountState;
-    if (!settings.state) return "set account";
+    if (!settings.state) return msg("set account");
     switch (*settings.state) {
         case AccountState::open:
-            return "reopen account";
+            return msg("reopen account");
         case AccountState::no_payments_out:
-            return "stop payments out of account";
+            return msg("stop payments out of account");
         case AccountState::frozen:
-            return "freeze account";
+            return msg("freeze account");
         case AccountState::closing:
-            return "begin to close account";
+            return msg("begin to close account");
         case AccountState::closed:
-            return "close account";
+            return msg("close account");
     }
-    return "set account";
+    return msg("set account");
+}
+
+base::Error not_a_bic(const std::string& bank) {
+    return base::invalid_argument(msg("bank: \"%1\" does not have the form of a BIC (8 or 11 characters)", bank.substr(0, 40)));
 }
 
 Result<> fit_together(const events::AccountLine& line) {
     if (std::abs(line.floor_minor / 2) > bound_most / 2)
-        return base::invalid_argument("floor_minor: is further from zero than any balance");
+        return base::invalid_argument(msg("floor_minor: is further from zero than any balance"));
     if (line.ceiling_minor < 0 || line.ceiling_minor > bound_most)
-        return base::invalid_argument("ceiling_minor: the most that may lie there, or 0 for any amount");
+        return base::invalid_argument(msg("ceiling_minor: the most that may lie there, or 0 for any amount"));
     if (line.day_limit_minor < 0 || line.day_limit_minor > bound_most)
-        return base::invalid_argument("day_limit_minor: the most that may go out on one day, or 0 for any amount");
+        return base::invalid_argument(msg("day_limit_minor: the most that may go out on one day, or 0 for any amount"));
     if (line.ceiling_minor != 0 && line.floor_minor > line.ceiling_minor)
-        return base::invalid_argument("floor_minor: " + base::text({line.floor_minor, line.currency}) + " have to be left, and at most " +
-                                      base::text({line.ceiling_minor, line.currency}) + " may lie there");
+        return base::invalid_argument(msg("floor_minor: %1 have to be left, and at most %2 may lie there",
+                                          base::text({line.floor_minor, line.currency}), base::text({line.ceiling_minor, line.currency})));
     if (line.aliases.size() > base::limits::text_bytes_max)
-        return base::invalid_argument("aliases: have at most " + std::to_string(base::limits::text_bytes_max) + " bytes together");
-    if (!base::valid_utf8(line.aliases)) return base::invalid_argument("aliases: are not valid UTF-8");
+        return base::invalid_argument(msg("aliases: have at most %1 bytes together", base::limits::text_bytes_max));
+    if (!base::valid_utf8(line.aliases)) return base::invalid_argument(msg("aliases: are not valid UTF-8"));
     for (const auto alias : view::aliases_of(line.aliases))
         if (base::looks_like_iban(alias))
-            return base::invalid_argument("aliases: " + std::string(alias) + " looks like an IBAN, and would be taken for that account");
+            return base::invalid_argument(msg("aliases: %1 looks like an IBAN, and would be taken for that account", alias));
     return base::Ok{};
 }
 
 Result<> fits_its_kind(NodeId node, const events::AccountLine& line) {
     if (is_of_bank(line.kind) && types::purpose_of(node, line.account).empty())
-        return base::invalid_argument("kind: it is one of a bank's own accounts, whose names begin with " + node.name() + "/");
+        return base::invalid_argument(msg("kind: it is one of a bank's own accounts, whose names begin with %1/", node.name()));
     if (auto none = names_no_card(line.aliases); !none) return none;
     if (is_of_bank(line.kind) && line.limit_minor >= 0)
-        return base::failed_precondition("limit_minor: " + line.account + " is the bank's own account and cannot have a payment limit");
+        return base::failed_precondition(msg("limit_minor: %1 is the bank's own account and cannot have a payment limit", line.account));
     return kind_allows(line.kind, node, line.account,
                        {.state = line.state,
                         .floor_minor = line.floor_minor,
@@ -124,9 +129,10 @@ Result<> fits_its_kind(NodeId node, const events::AccountLine& line) {
 
 Result<> fits_its_kind(const view::AccountRow& row, const events::AccountSettings& settings) {
     if (is_of_bank(row.kind) && closes(settings))
-        return base::failed_precondition(row.account + " is the bank's own account, and is never closed: payments and settlement need it");
+        return base::failed_precondition(
+            msg("%1 is the bank's own account, and is never closed: payments and settlement need it", row.account));
     if (row.state == events::AccountState::closed && (settings.floor_minor || settings.ceiling_minor || settings.day_limit_minor))
-        return base::failed_precondition("account " + view::full_name(row) + " is closed, so its limits cannot be changed");
+        return base::failed_precondition(msg("account %1 is closed, so its limits cannot be changed", view::full_name(row)));
     if (auto none = names_no_card(settings.aliases.value_or("")); !none) return none;
     return kind_allows(row.kind, row.node, row.account, settings);
 }
@@ -135,26 +141,26 @@ Result<> has_nothing_authorised(Host& host, const view::AccountRow& row, std::in
     const auto open = open_authorisations(host, row, from_ns);
     if (!open) return open.error();
     if (open->empty()) return base::Ok{};
-    std::string all;
+    std::vector<Text> named;
     for (std::size_t i = 0; i < std::min(open->size(), authorisations_named); ++i) {
         const types::Remainder& left = (*open)[i].left;
-        if (i > 0) all += ", ";
-        all += events::best_reference(*left.payment) + " (" + base::text({left.left_minor, row.currency}, true) + ")";
+        named.push_back(
+            base::verbatim(events::best_reference(*left.payment) + " (" + base::text({left.left_minor, row.currency}, true) + ")"));
     }
-    if (open->size() > authorisations_named) all += ", ...";
+    const Text all = base::join(named) + (open->size() > authorisations_named ? ", ..." : "");
     if (row.state == events::AccountState::closing)
-        return base::failed_precondition("account " + view::full_name(row) + " has open authorisations: " + all +
-                                         "; unfreeze it, capture or release them, then close it");
-    return base::failed_precondition("account " + view::full_name(row) + " has open authorisations: " + all +
-                                     "; capture or release them, then close it");
+        return base::failed_precondition(
+            msg("account %1 has open authorisations: %2; unfreeze it, capture or release them, then close it", view::full_name(row), all));
+    return base::failed_precondition(
+        msg("account %1 has open authorisations: %2; capture or release them, then close it", view::full_name(row), all));
 }
 
 Result<> are_free(const view::View& view, NodeId node, const std::string& name, const std::string& aliases) {
     for (const auto alias : view::aliases_of(aliases))
         for (const auto& row : view.accounts_by_alias(alias))
             if (row.node != node || row.account != name)
-                return base::failed_precondition("aliases: " + std::string(alias) + " is another name of account " + view::full_name(row) +
-                                                 " at " + row.node.name() + " already");
+                return base::failed_precondition(
+                    msg("aliases: %1 is another name of account %2 at %3 already", alias, view::full_name(row), row.node.name()));
     return base::Ok{};
 }
 

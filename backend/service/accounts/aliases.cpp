@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "base/account_number.h"
+#include "base/text.h"
 #include "payments/types/bank_books.h"
 #include "service/accounts/client_legs.h"
 #include "view/fold/account_choice.h"
@@ -38,7 +39,7 @@ base::Result<> check_new_names(const view::View& view, base::NodeId node, const 
             if (const auto same = requested.find(text); same != requested.end() && same->second != name) holder = same->second;
             if (const auto row = other_alias_holder(view, text, node, name)) holder = view::full_name(*row);
             if (!holder.empty())
-                return base::failed_precondition(text + " is an alias of account " + holder + ", so no account can be opened under it");
+                return base::failed_precondition(msg("%1 is an alias of account %2, so no account can be opened under it", text, holder));
         }
     }
     return base::Ok{};
@@ -48,13 +49,12 @@ base::Result<> check_new_aliases(const view::View& view, base::NodeId node, cons
     for (const std::string_view alias : view::aliases_of(aliases))
         for (const view::NodeRow& bank : view.nodes()) {
             if (!types::purpose_of(bank.node, alias).empty())
-                return base::failed_precondition("aliases: " + std::string(alias) + " is a name that is reserved for a bank's own account");
+                return base::failed_precondition(msg("aliases: %1 is a name that is reserved for a bank's own account", alias));
             auto rows = view.accounts_at_banks(bank.node, alias);
             if (auto row = view.account(bank.node, alias)) rows.push_back(std::move(*row));
             for (const view::AccountRow& row : rows)
                 if (row.state != events::AccountState::closed && (row.node != node || row.account != name))
-                    return base::failed_precondition("aliases: " + std::string(alias) + " is the number of an account at " +
-                                                     row.node.name());
+                    return base::failed_precondition(msg("aliases: %1 is the number of an account at %2", alias, row.node.name()));
         }
     return base::Ok{};
 }
@@ -74,9 +74,10 @@ base::Result<base::NodeId> node_of_name(const view::View& view, const events::Pa
         // Closing the account and returning a misdirected payment are the two ways to move its money.
         if (row.state == events::AccountState::closing || !payment.follows.empty()) return leg.node;
         const std::string meant = view::full_name(*holder);
-        return base::invalid_argument(leg.account + " is both an account at " + row.node.name() + " and an alias of account " + meant +
-                                      "; remove the alias, or close the other account: indoubtctl account close " + row.account + " --to " +
-                                      meant + " --reason TEXT");
+        return base::invalid_argument(
+            msg("%1 is both an account at %2 and an alias of account %3; remove the alias, or close the other account: indoubtctl account "
+                "close %4 --to %3 --reason TEXT",
+                leg.account, row.node.name(), meant, row.account));
     }
     return node;
 }

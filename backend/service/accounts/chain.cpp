@@ -7,6 +7,7 @@
 #include <set>
 
 #include "base/account_number.h"
+#include "base/text.h"
 #include "payments/types/bank_books.h"
 #include "service/history/past.h"
 #include "view/fold/damage.h"
@@ -21,11 +22,6 @@ constexpr std::size_t chained_at_once = 256, links_most = 1000;
 
 bool aborted(const view::Transaction& payment) { return outcome_of(payment) == events::Outcome::abort; }
 
-// The view as it stands now. It is read before the logs: what leaves it meanwhile is still in this copy.
-view::View view_by_now(Host& host) {
-    return host.hub().with_view([](const view::View& now) { return now; });
-}
-
 // What began since this process did is in the view, until that is full: up to when the logs have to be searched whole.
 std::int64_t view_begins_ns(const view::View& view, std::int64_t from_ns) {
     if (view.dropped() == 0) return from_ns;
@@ -36,7 +32,8 @@ std::int64_t view_begins_ns(const view::View& view, std::int64_t from_ns) {
 
 using PaymentFits = std::function<bool(const events::Payment&)>;
 
-// Payments that fit, of those that the terms find and `seen` does not have.
+// Payments that fit, of those that the terms find and `seen` does not have. `seen` is copied before the logs are read, so it still has
+// what leaves the view meanwhile.
 Result<std::vector<view::TransactionPtr>> in_the_logs(Host& host, const view::View& seen, const events::SearchTerms& terms,
                                                       const PaymentFits& fits, std::int64_t from_ns) {
     std::vector<view::TransactionPtr> found;
@@ -72,10 +69,10 @@ Result<std::vector<view::TransactionPtr>> continuing(Host& host, const view::Vie
 }
 
 Result<view::TransactionPtr> payment_by_xid(Host& host, const Xid& xid) {
-    if (auto known = host.hub().with_view([&](const view::View& view) { return view.find(xid); }); known && known->payment) return known;
+    if (auto known = host.hub().find(xid); known && known->payment) return known;
     auto past = past_transaction(host, xid);
     if (past.transaction && past.transaction->payment) return past.transaction;
-    return past.complete ? base::not_found("no payment " + xid.short_text() + " is known here") : not_all_asked(host);
+    return past.complete ? unknown_payment(xid) : not_all_asked(host);
 }
 
 }  // namespace
@@ -101,15 +98,16 @@ bool is_misbooked(const view::Transaction& payment) {
 Result<> may_continue(const types::Type& type, const view::Transaction& before, std::int64_t now_ns) {
     const events::Payment& continued = *before.payment;
     if (!types::continues(type, continued))
-        return base::failed_precondition(type.name + " cannot continue a payment of the type " + std::string(types::type_of(continued)));
+        return base::failed_precondition(msg("%1 cannot continue a payment of the type %2", type.name, types::type_of(continued)));
     if (outcome_of(before) != events::Outcome::commit)
-        return base::failed_precondition(outcome_of(before) == events::Outcome::abort ? "the payment that it continues was not paid"
-                                                                                      : "the payment that it continues is not decided yet");
+        return base::failed_precondition(outcome_of(before) == events::Outcome::abort
+                                             ? msg("the payment that it continues was not paid")
+                                             : msg("the payment that it continues is not decided yet"));
     if (is_misbooked(before))
-        return base::failed_precondition("a branch of payment " + before.xid.short_text() +
-                                         " was rolled back by force, so it was not paid in full; compensate it first");
+        return base::failed_precondition(msg(
+            "a branch of payment %1 was rolled back by force, so it was not paid in full; compensate it first", before.xid.short_text()));
     if (continued.expires_at_ns != 0 && continued.expires_at_ns <= now_ns && !type.releases())
-        return base::failed_precondition("the authorisation has expired and can only be released");
+        return base::failed_precondition(msg("the authorisation has expired and can only be released"));
     return base::Ok{};
 }
 
@@ -125,7 +123,7 @@ bool each_logged_payment(Host& host, const view::View& seen, const events::Searc
         if (!next.complete || (next.indexed_hlc != 0 && next.indexed_hlc < from_ns)) complete = false;
         for (const Xid& xid : next.xids) {
             if (seen.index_of(xid) != view::View::npos) continue;
-            auto one = host.hub().with_view([&](const view::View& view) { return view.find(xid); });  // it may have begun since
+            auto one = host.hub().find(xid);  // it may have begun since
             if (!one || !one->payment) one = past_transaction(host, xid, false).transaction;
             if (one && one->payment)
                 take(std::move(one));
@@ -140,7 +138,7 @@ bool each_logged_payment(Host& host, const view::View& seen, const events::Searc
 
 Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key) {
     const auto has_key = [&](const events::Payment& payment) { return payment.idempotency_key == key; };
-    const view::View seen = view_by_now(host);
+    const view::View seen = host.hub().snapshot();
     auto found = in_the_view(seen, has_key);
     if (std::all_of(found.begin(), found.end(), [](const auto& one) { return aborted(*one); })) {
         const auto older = in_the_logs(host, seen, whole_text(key), has_key, 0);
@@ -153,7 +151,7 @@ Result<view::TransactionPtr> payment_with_key(Host& host, const std::string& key
 }
 
 Result<std::vector<view::TransactionPtr>> follow_ups_of(Host& host, const std::string& key, std::int64_t from_ns) {
-    const view::View seen = view_by_now(host);
+    const view::View seen = host.hub().snapshot();
     auto found = continuing(host, seen, {key}, from_ns);
     if (!found) return found;
     std::set<std::string> returnable;
@@ -178,7 +176,7 @@ ChainLink with_rest(view::TransactionPtr payment, const std::vector<view::Transa
 
 Result<std::vector<ChainLink>> still_open(Host& host, std::vector<view::TransactionPtr> authorisations, std::int64_t from_ns) {
     std::erase_if(authorisations, [](const auto& one) { return aborted(*one); });
-    const view::View seen = view_by_now(host);
+    const view::View seen = host.hub().snapshot();
     std::vector<ChainLink> open;
     for (std::size_t first = 0; first < authorisations.size(); first += chained_at_once) {
         const auto some = std::span(authorisations).subspan(first, std::min(chained_at_once, authorisations.size() - first));
@@ -194,7 +192,7 @@ Result<std::vector<ChainLink>> still_open(Host& host, std::vector<view::Transact
 }
 
 Result<std::vector<ChainLink>> open_authorisations(Host& host, const view::AccountRow& account, std::int64_t from_ns) {
-    const view::View seen = view_by_now(host);
+    const view::View seen = host.hub().snapshot();
     const auto reserved_at = [&](NodeId bank) { return view::own_account(seen, bank, "reserved", account.currency); };
     const auto authorises = [&](const events::Payment& payment) {
         bool takes_part = false, reserves = false;

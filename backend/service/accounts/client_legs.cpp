@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/accounts/client_legs.h"
 
+#include "base/text.h"
 #include "payments/types/bank_books.h"
 
 namespace indoubt::operators {
@@ -15,20 +16,21 @@ Result<> client_may_book(Host& host, const events::Leg& leg) {
     // What the view does not know may have been opened this very moment.
     if (row ? !is_of_bank(row->kind) : !types::is_usual_purpose(purpose)) return base::Ok{};
     if (types::is_for_settlement(purpose))
-        return base::invalid_argument(leg.account + " is the bank's own account: only settlement books on it; name a customer's account");
+        return base::invalid_argument(
+            msg("%1 is the bank's own account: only settlement books on it; name a customer's account", leg.account));
     if (events::takes(leg.kind))
-        return base::invalid_argument(leg.account + " is the bank's own account: only payment types and settlement take from it");
+        return base::invalid_argument(msg("%1 is the bank's own account: only payment types and settlement take from it", leg.account));
     if (events::gives(leg.kind) && types::is_for_authorisations(purpose))
-        return base::invalid_argument(leg.account +
-                                      " is the bank's own account: only authorisations pay into it; name a customer's account");
+        return base::invalid_argument(
+            msg("%1 is the bank's own account: only authorisations pay into it; name a customer's account", leg.account));
     return base::Ok{};
 }
 
 Result<> client_may_pay(Host& host, const events::Payment& payment) {
     if (types::is_settlement_type(payment.type))
-        return base::invalid_argument("payment.type: only settlement makes payments of the type " + payment.type + "; leave out the type");
+        return base::invalid_argument(msg("payment.type: only settlement makes payments of the type %1; leave out the type", payment.type));
     if (types::pays_a_wallet(payment.type) || types::takes_from_a_wallet(payment.type))
-        return base::invalid_argument("payment.legs: leave them out; the type " + payment.type + " makes its own");
+        return base::invalid_argument(msg("payment.legs: leave them out; the type %1 makes its own", payment.type));
     for (const events::Leg& leg : payment.legs)
         if (auto may = client_may_book(host, leg); !may) return may;
     return base::Ok{};

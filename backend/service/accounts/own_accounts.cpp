@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/accounts/own_accounts.h"
 
+#include "base/text.h"
 #include "service/accounts/client_legs.h"
 #include "service/host/act_parts.h"
 
@@ -11,17 +12,14 @@ Result<std::string> own_account(Host& host, NodeId node, const std::string& purp
         return host.hub().with_view([&](const view::View& view) { return view::own_account(view, node, purpose, currency); });
     };
     if (std::string name = known(); !name.empty()) return name;
-    events::OperatorNote note;
-    note.actor = "indoubtd";
-    note.action = "open accounts";
-    note.reason = "an account of the bank itself, for the first payment that needs it";
+    const auto note = daemon_note(msg("open accounts"), msg("an account of the bank itself, for the first payment that needs it"));
     base::Error refused;
     for (const bool further : {false, true}) {  // the participant refuses a name that it keeps in another currency
         const std::string wanted = view::own_line(node, purpose, currency, further).account;
         host.hub().catch_up();
         if (const auto row = host.hub().with_view([&](const view::View& view) { return view.account(node, wanted); });
             row && !is_of_bank(row->kind)) {
-            refused = base::failed_precondition("the bank needs the name " + wanted + " for itself, and a customer's account has it");
+            refused = base::failed_precondition(msg("the bank needs the name %1 for itself, and a customer's account has it", wanted));
             continue;
         }
         auto first = first_answer();
@@ -29,8 +27,7 @@ Result<std::string> own_account(Host& host, NodeId node, const std::string& purp
             !sent)
             return sent.error();
         if (first.future.wait_for(order_answer_most) != std::future_status::ready)
-            return base::unavailable("node " + node.name() + " has not yet opened its account " + node.name() + "/" + purpose +
-                                     "; try again");
+            return base::unavailable(msg("node %1 has not yet opened its account %1/%2; try again", node.name(), purpose));
         const auto answer = first.future.get();
         host.hub().catch_up();
         if (std::string name = known(); !name.empty()) return name;

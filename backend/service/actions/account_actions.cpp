@@ -3,8 +3,10 @@
 
 #include <chrono>
 #include <cstdlib>
+#include <utility>
 
 #include "base/account_number.h"
+#include "base/text.h"
 #include "service/accounts/account_settings.h"
 #include "service/accounts/aliases.h"
 #include "service/payments/account_resolver.h"
@@ -15,38 +17,63 @@ namespace indoubt::operators {
 namespace {
 
 constexpr auto open_accounts_timeout = std::chrono::seconds(60);
+constexpr std::size_t open_lines_max = 200'000;
+
+base::Error in_line(std::size_t index, base::Error error) {
+    error.message = "lines[" + std::to_string(index) + "]." + error.message;
+    return error;
+}
+
+// The checks that do not depend on other accounts. Errors begin with the name of the field.
+Result<events::AccountLine> valid_line(RequestedAccount&& given) {
+    constexpr std::size_t bytes_max = base::limits::text_bytes_max;
+    events::AccountLine line = std::move(given.line);
+    const auto currency = base::Currency::parse_any(given.currency);
+    if (!currency) return in_field("currency", currency.error());
+    line.currency = *currency;
+    if (line.account.empty() || line.account.size() > bytes_max)
+        return base::invalid_argument(msg("account: needs 1 to %1 bytes", bytes_max));
+    if (line.holder.size() > bytes_max) return base::invalid_argument(msg("holder: has at most %1 bytes", bytes_max));
+    if (auto valid = fits("account", line.account, bytes_max); !valid) return valid.error();
+    if (auto valid = fits("holder", line.holder, bytes_max); !valid) return valid.error();
+    if (line.posted_minor < 0) return base::invalid_argument(msg("posted_minor: an opening balance is not negative"));
+    const std::string bic = std::exchange(line.bank, base::bank_code(line.bank));
+    if (!bic.empty() && line.bank.empty()) return not_a_bic(bic);
+    if (!given.known_kind) return base::invalid_argument(msg("kind: is none of this version"));
+    if (auto valid = fit_together(line); !valid) return valid.error();
+    if (line.ceiling_minor != 0 && line.posted_minor > line.ceiling_minor)
+        return base::invalid_argument(msg("posted_minor: is more than may lie there"));
+    return line;
+}
 
 // An IBAN identifies one account. A second one at another participant would receive money that is meant for the first.
 Result<> is_nowhere_else(const view::View& view, NodeId node, const std::string& iban) {
     if (view.account(node, iban)) return base::Ok{};  // it exists and is left unchanged
     for (const auto& other : view.nodes())
         if (other.node != node && view.account(other.node, iban))
-            return base::failed_precondition("the account " + iban + " is at " + other.node.name() +
-                                             " already, and an IBAN is one account; pay it there");
+            return base::failed_precondition(
+                msg("the account %1 is at %2 already, and an IBAN is one account; pay it there", iban, other.node.name()));
     return base::Ok{};
 }
 
 // Normalises the lines, and rejects mistyped numbers and names that are already in use. Existing accounts pass.
 Result<> fit_to_open(Host& host, NodeId node, std::vector<events::AccountLine>& lines) {
     host.hub().catch_up();
-    const view::View view = host.hub().with_view([](const view::View& now) { return now; });
+    const view::View view = host.hub().snapshot();
     for (std::size_t i = 0; i < lines.size(); ++i) {
         events::AccountLine& line = lines[i];
         if (view::is_other_spelling(view, node, line.account)) line.account = base::account_number(line.account);
         if (base::is_iban(line.account)) {
             line.bank.clear();  // an IBAN contains its bank
             if (auto one = is_nowhere_else(view, node, line.account); !one)
-                return base::Error{one.error().code, "lines[" + std::to_string(i) + "].account: " + one.error().message};
+                return in_line(i, {one.error().code, "account: " + one.error().message});
         }
-        if (auto fits = fits_its_kind(node, line); !fits)
-            return base::Error{fits.error().code, "lines[" + std::to_string(i) + "]." + fits.error().message};
-        if (auto free = are_free(view, node, line.name(), line.aliases); !free)
-            return base::Error{free.error().code, "lines[" + std::to_string(i) + "]." + free.error().message};
-        const std::string fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : "";
+        if (auto fits = fits_its_kind(node, line); !fits) return in_line(i, fits.error());
+        if (auto free = are_free(view, node, line.name(), line.aliases); !free) return in_line(i, free.error());
+        const Text fault = line.bank.empty() || base::shortened(line.account) ? base::number_fault(line.account) : Text();
         // On FAILED_PRECONDITION, importers of every version skip the account and pay the rest of their file.
         if (!fault.empty() && !view.account(node, line.account))
-            return base::failed_precondition("lines[" + std::to_string(i) + "].account: " + line.account.substr(0, 40) +
-                                             " cannot be opened: " + fault);
+            return in_line(i, base::failed_precondition(msg("account: %1 cannot be opened: %2", line.account.substr(0, 40), fault)));
         const auto alone = line.bank.empty() ? std::nullopt : view.account(node, line.account);
         if (!alone || !view::banks_of(*alone).empty() || view.account(node, line.name())) continue;
         if (auto settled = settle_bank(host, *alone, line.bank); !settled) return settled;
@@ -59,13 +86,13 @@ Result<> may_be_at(const view::View& view, const view::AccountRow& row, const st
     const auto [number, in_name] = base::parts_of(row.account);
     if (in_name == bank) return base::Ok{};
     if (base::looks_like_iban(row.account))
-        return base::failed_precondition("bank: account " + row.account + " is an IBAN, which says its bank itself");
+        return base::failed_precondition(msg("bank: account %1 is an IBAN, which says its bank itself", row.account));
     if (!in_name.empty())
-        return base::failed_precondition("bank: account " + row.account + " is at " + in_name + " for good; open one with the number " +
-                                         number + " for " + bank);
+        return base::failed_precondition(
+            msg("bank: account %1 is at %2 for good; open one with the number %3 for %4", row.account, in_name, number, bank));
     if (view.account(row.node, events::account_name(number, bank)))
-        return base::failed_precondition("bank: " + bank + " has another account with the number " + number + " at " + row.node.name() +
-                                         " already, " + events::account_name(number, bank));
+        return base::failed_precondition(msg("bank: %1 has another account with the number %2 at %3 already, %4", bank, number,
+                                             row.node.name(), events::account_name(number, bank)));
     return base::Ok{};
 }
 
@@ -79,25 +106,33 @@ Result<> check_new_identity(const view::View& view, const view::AccountRow& row,
 
 }  // namespace
 
-Result<std::uint64_t> open_accounts(Host& host, const events::OperatorNote& note, NodeId node, std::vector<events::AccountLine> lines) {
+Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node, std::vector<RequestedAccount> accounts) {
+    if (accounts.size() > open_lines_max) return base::invalid_argument(msg("lines: at most %1", open_lines_max));
+    const auto note = note_of(by, msg("open accounts"));
+    if (!note) return note.error();
+    std::vector<events::AccountLine> lines;
+    lines.reserve(accounts.size());
+    for (RequestedAccount& account : accounts) {
+        auto line = valid_line(std::move(account));
+        if (!line) return in_line(lines.size(), line.error());
+        lines.push_back(std::move(line).value());
+    }
     if (auto fits = fit_to_open(host, node, lines); !fits) return fits.error();
     auto first = first_answer();
-    if (auto sent = host.open_accounts(node, std::move(lines), note, std::move(first.callback)); !sent) return sent.error();
-    if (first.future.wait_for(open_accounts_timeout) != std::future_status::ready)
-        return base::Error{base::ErrorCode::deadline_exceeded,
-                           "node " + node.name() + " has not answered; the same call again opens only what is missing"};
-    const auto answer = first.future.get();
-    if (answer.code != base::ErrorCode::ok) return base::Error{answer.code, answer.text};
+    if (auto sent = host.open_accounts(node, std::move(lines), *note, std::move(first.callback)); !sent) return sent.error();
+    const Text late = msg("node %1 has not answered; the same call again opens only what is missing", node.name());
+    const auto opened = await_answer(first.future, open_accounts_timeout, {base::ErrorCode::deadline_exceeded, late});
+    if (!opened) return opened.error();
     host.hub().catch_up();
-    return std::uint64_t{std::strtoull(answer.text.c_str(), nullptr, 10)};
+    return std::uint64_t{std::strtoull(opened->english().c_str(), nullptr, 10)};
 }
 
 Result<view::AccountRow> set_account(Host& host, const Requester& by, const std::string& account, const std::string& node,
                                      const events::AccountSettings& settings, std::int64_t from_ns) {
     if (settings == events::AccountSettings{})
-        return base::invalid_argument("alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, aliases: name what to set");
+        return base::invalid_argument(msg("alone, bank, state, floor_minor, ceiling_minor, day_limit_minor, aliases: name what to set"));
     if (settings.needs_reason() && by.reason.empty())
-        return base::invalid_argument("reason: say why; whoever asks about this account later is told");
+        return base::invalid_argument(msg("reason: say why; whoever asks about this account later is told"));
     const auto note = signed_note_of(by, action_of(settings));
     if (!note) return note.error();
     const auto current = [&](const std::string& name, const std::string& at) {

@@ -9,8 +9,14 @@
 
 namespace indoubt::operators {
 
+// One account of a request to open accounts. Nothing in it has been validated.
+struct RequestedAccount {
+    events::AccountLine line;  // without its currency
+    std::string currency;
+    bool known_kind = true;  // false if the request names a kind that this version does not have
+};
 // Leaves existing accounts unchanged, and returns the number of new ones.
-Result<std::uint64_t> open_accounts(Host& host, const events::OperatorNote& note, NodeId node, std::vector<events::AccountLine> lines);
+Result<std::uint64_t> open_accounts(Host& host, const Requester& by, NodeId node, std::vector<RequestedAccount> accounts);
 // Returns the changed account. `node` may be empty if only one participant has the account. `from_ns` is the start time of this process.
 Result<view::AccountRow> set_account(Host& host, const Requester& by, const std::string& account, const std::string& node,
                                      const events::AccountSettings& settings, std::int64_t from_ns);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "base/text.h"
 #include "events/legacy_notes.h"
 #include "service/access/permissions.h"
 #include "service/actions/approvals.h"
@@ -56,19 +57,19 @@ class ActionPipeline::Job {
     Approvals approvals() const { return {m_host, m_users, m_serializer, m_caller, *m_payment, m_note}; }
 
     Result<> validate() {
-        if (m_action == Action{}) return base::invalid_argument("action: name what to do");
+        if (m_action == Action{}) return base::invalid_argument(msg("action: name what to do"));
         Requester by = m_request.by;
         by.actor = acting_name(m_caller, m_request.by.actor);
-        auto note = signed_note_of(by, imports_file() ? "pay file" : std::string(events::word(m_action)));
+        auto note = signed_note_of(by, imports_file() ? msg("pay file") : base::term(events::word(m_action)));
         if (!note) return note.error();
         m_note = std::move(note).value();
         const std::int64_t reminder_ns = m_note.look_again_ns = m_request.look_again_ns;
         if (reminder_ns != 0 && !events::is_remark(m_action))
-            return base::invalid_argument("look_again_ns: goes with a note, a claim or a release");
+            return base::invalid_argument(msg("look_again_ns: goes with a note, a claim or a release"));
         if (reminder_ns != 0 && (!concerns_payment() || reminder_ns < events::OperatorNote::look_no_more))
-            return base::invalid_argument("look_again_ns: a time at which somebody should look at a payment again");
+            return base::invalid_argument(msg("look_again_ns: a time at which somebody should look at a payment again"));
         if (m_action == Action::note && m_request.by.reason.empty() && reminder_ns == 0)
-            return base::invalid_argument("reason: a note needs words");
+            return base::invalid_argument(msg("reason: a note needs words"));
         if (!concerns_payment()) return base::Ok{};
         if (!m_request.xid) return m_request.xid.error();
         m_xid = *m_request.xid;
@@ -86,28 +87,27 @@ class ActionPipeline::Job {
         m_received_ns = m_host.now_ns();
         if (m_action != Action::note) m_lock.emplace(m_serializer, m_xid, order_answer_most);
         if (m_action == Action::approve_request && !m_host.hub().catch_up())
-            return base::unavailable("the cluster is busy, and what is known of the payment is seconds old; repeat it in a moment");
+            return base::unavailable(msg("the cluster is busy, and what is known of the payment is seconds old; repeat it in a moment"));
         if (auto loaded = load_payment(); !loaded) return loaded;
         if (const Action meant = meant_by(m_action, m_branch, *m_payment); meant != m_action) {
             m_action = meant;
-            m_note.action = events::word(meant);
+            m_note.action = base::term(events::word(meant));
         }
-        m_note.facts = events::facts_of_request(m_action, m_note.reason);
+        m_note.facts = events::facts_of_request(m_action, m_note.reason.english());
         if (!answers_request()) return base::Ok{};
-        if (!m_lock->acquired()) return base::unavailable("somebody else is at work on this payment; look again, and repeat it then");
+        if (!m_lock->acquired()) return base::unavailable(msg("somebody else is at work on this payment; look again, and repeat it then"));
         if (!m_payment->request)
-            return base::failed_precondition("nobody has asked for a forced outcome of this payment that needs a second person");
+            return base::failed_precondition(msg("nobody has asked for a forced outcome of this payment that needs a second person"));
         return base::Ok{};
     }
 
     // A payment that finished before the last start is only in the logs. It can still get a note, and other actions report its outcome.
     Result<> load_payment() {
         m_host.hub().catch_up();
-        auto payment = m_host.hub().with_view([&](const view::View& view) { return view.find(m_xid); });
+        auto payment = m_host.hub().find(m_xid);
         if (!payment) {
             auto past = past_transaction(m_host, m_xid);
-            if (!past.transaction)
-                return past.complete ? base::not_found("no payment " + m_xid.short_text() + " is known here") : not_all_asked(m_host);
+            if (!past.transaction) return past.complete ? unknown_payment(m_xid) : not_all_asked(m_host);
             payment = std::move(past.transaction);
         }
         m_payment = m_serializer.with_recent_writes(m_host, std::move(payment));
@@ -136,7 +136,7 @@ class ActionPipeline::Job {
         return executed_reply(m_action, executed->steps, executed->missed);
     }
 
-    static ActionReply written_reply(NodeId node) { return {"done: written down at " + node.name(), {node}}; }
+    static ActionReply written_reply(NodeId node) { return {msg("done: written down at %1", node.name()), {node}}; }
 
     Result<ActionReply> write_remark() {
         auto note = m_payment ? prepare_remark(m_host, m_serializer, *m_payment, m_action, m_note) : m_note;

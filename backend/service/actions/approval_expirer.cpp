@@ -19,7 +19,7 @@ void ApprovalExpirer::look(const std::vector<view::TransactionPtr>& changed, std
     if (m_expired.empty()) return;
     const auto now = m_host.clock().now();
     for (auto one = m_expired.begin(); one != m_expired.end();) {
-        const auto payment = m_host.hub().with_view([&](const view::View& view) { return view.find(one->first); });
+        const auto payment = m_host.hub().find(one->first);
         if (!payment || !is_news(*payment)) {
             one = m_expired.erase(one);
             continue;

@@ -5,9 +5,9 @@
 
 #include "base/reason_code.h"
 #include "events/notes.h"
+#include "service/history/past.h"
 #include "service/host/operator_notes.h"
 #include "view/audit/past_requests.h"
-#include "view/fold/written_time.h"
 
 namespace indoubt::operators {
 
@@ -16,13 +16,9 @@ namespace {
 using End = view::ForceRequest::End;
 using base::ReasonCode;
 
-std::string time_of(std::int64_t hlc) {
-    const std::string text = view::utc_text(hlc);  // 2026-11-20T08:15:30.000000000Z
-    return text.substr(0, 10) + " " + text.substr(11, 8) + " UTC";
-}
-
-std::string wanted(const view::ForceRequest& request) {
-    return std::string(events::word(request.kind())) + (request.branch.empty() ? "" : " at " + request.branch.name());
+Text wanted(const view::ForceRequest& request) {
+    const Text action = base::term(events::word(request.kind()));
+    return request.branch.empty() ? action : msg("%1 at %2", action, request.branch.name());
 }
 
 // Whether a branch that the request concerns was forced to that outcome, or has since learned the decision.
@@ -62,25 +58,24 @@ bool Approvals::is_own_request() const {
     return same_person(request.asked_by, m_note.actor);
 }
 
-std::string Approvals::approvers() const {
+Text Approvals::approvers() const {
     const std::string& asker = m_payment.request ? m_payment.request->asked_by : m_note.actor;
     const bool by_owner = m_payment.request ? m_payment.request->owner : m_caller.owner;
-    std::string names = m_users.who_may(Right::approve, asker);
-    if (!by_owner) names += (names.empty() ? "" : " or ") + std::string("the owner of the cluster");
+    const Text names = m_users.who_may(Right::approve, asker);
+    if (!by_owner) return names.empty() ? msg("the owner of the cluster") : msg("%1 or %2", names, msg("the owner of the cluster"));
+    if (!m_users.practises()) return names.empty() ? msg("nobody yet has the right to") : names;
     // Only the cluster's own token can act under another name.
-    if (by_owner && m_users.practises())
-        names += (names.empty() ? "" : ", or ") +
-                 std::string(m_caller.owner ? "you under another name, to practise" : "the owner of the cluster under another name");
-    return names.empty() ? "nobody yet has the right to" : names;
+    const Text owner = m_caller.owner ? msg("you under another name, to practise") : msg("the owner of the cluster under another name");
+    return names.empty() ? owner : msg("%1, or %2", names, owner);
 }
 
-std::string Approvals::how_to_approve() const { return "who may approve it: " + approvers(); }
+Text Approvals::how_to_approve() const { return msg("who may approve it: %1", approvers()); }
 
-std::string Approvals::declined_text() const {
-    return is_own_request() ? "done: the request is withdrawn" : "done: declined; nothing was forced";
+Text Approvals::declined_text() const {
+    return is_own_request() ? msg("done: the request is withdrawn") : msg("done: declined; nothing was forced");
 }
 
-ActionReply Approvals::cluster_wide_reply(std::string text) const {
+ActionReply Approvals::cluster_wide_reply(Text text) const {
     ActionReply reply{std::move(text)};
     for (const NodeFacts& facts : m_host.nodes()) reply.nodes.push_back(facts.node);
     return reply;
@@ -88,11 +83,11 @@ ActionReply Approvals::cluster_wide_reply(std::string text) const {
 
 base::Error Approvals::request(const events::ApprovalRequest& asked, const events::Amount& above) const {
     if (const auto& open = m_payment.request; open && open->stands()) {
-        const std::string since = time_of(open->asked_hlc);
+        const std::string since = utc_second(open->asked_hlc);
         if (same_person(open->asked_by, m_note.actor) && open->kind() == asked.kind && open->branch == asked.branch)
-            return base::failed_precondition("you have asked for this already, at " + since + "; " + how_to_approve());
-        return base::failed_precondition(open->asked_by + " has asked to " + wanted(*open) + ", at " + since +
-                                         "; that has to be approved or declined first");
+            return base::failed_precondition(msg("you have asked for this already, at %1; %2", since, how_to_approve()));
+        return base::failed_precondition(
+            msg("%1 has asked to %2, at %3; that has to be approved or declined first", open->asked_by, wanted(*open), since));
     }
     const events::Evidence facts = evidence();  // read once, so that the answer names the facts that were logged even if a node changes
     const events::NoteFacts content{
@@ -100,9 +95,9 @@ base::Error Approvals::request(const events::ApprovalRequest& asked, const event
     if (const auto written = write(content, facts); !written) return written.error();
     const auto updated = m_serializer.with_recent_writes(m_host, std::make_shared<view::Transaction>(m_payment));
     const Approvals now(m_host, m_users, m_serializer, m_caller, *updated, m_note);
-    return provisional(base::failed_precondition("the request is made: a forced outcome of more than " + base::text(above, true) +
-                                                     " needs a second person; " + now.how_to_approve() +
-                                                     ". It holds until one of these facts changes: " + events::text(facts),
+    return provisional(base::failed_precondition(msg("the request is made: a forced outcome of more than %1 needs a second person; %2. It "
+                                                     "holds until one of these facts changes: %3",
+                                                     base::text(above, true), now.how_to_approve(), events::text(facts)),
                                                  ReasonCode::approval_pending));
 }
 
@@ -111,9 +106,9 @@ Result<ActionReply> Approvals::replay_request(const events::ApprovalRequest& ask
     const bool newest = !request || (request->asked_by == m_note.actor && request->reason == m_note.reason &&
                                      request->kind() == asked.kind && request->branch == asked.branch);
     if (newest) return current_state();
-    if (is_forced(m_payment, asked)) return cluster_wide_reply("done: it was approved");
-    return provisional(base::failed_precondition(
-        "not carried out, and " + request->asked_by + " has asked to " + wanted(*request) + " since", ReasonCode::request_superseded));
+    if (is_forced(m_payment, asked)) return cluster_wide_reply(msg("done: it was approved"));
+    return provisional(base::failed_precondition(msg("not carried out, and %1 has asked to %2 since", request->asked_by, wanted(*request)),
+                                                 ReasonCode::request_superseded));
 }
 
 Result<ActionReply> Approvals::replay_answer(Action answer, std::int64_t asked_hlc) const {
@@ -124,42 +119,42 @@ Result<ActionReply> Approvals::replay_answer(Action answer, std::int64_t asked_h
 
 Result<ActionReply> Approvals::current_state() const {
     const auto& request = m_payment.request;
-    if (!request) return base::unavailable("the request is written down, and not known here yet; look again");
+    if (!request) return base::unavailable(msg("the request is written down, and not known here yet; look again"));
     if (request->end == End::approved) {
         if (is_forced(m_payment, {request->kind(), request->branch}))
-            return cluster_wide_reply("done: " + request->ended_by + " has approved it");
+            return cluster_wide_reply(msg("done: %1 has approved it", request->ended_by));
         return provisional(base::failed_precondition(
-            request->ended_by + " has approved it, and it was not carried out; if it is still needed, it has to be asked for again",
+            msg("%1 has approved it, and it was not carried out; if it is still needed, it has to be asked for again", request->ended_by),
             ReasonCode::approved_not_carried_out));
     }
     if (view::is_withdrawn(*request))
-        return base::failed_precondition("not carried out: " + request->ended_by + " has withdrawn the request",
+        return base::failed_precondition(msg("not carried out: %1 has withdrawn the request", request->ended_by),
                                          ReasonCode::request_withdrawn);
     if (request->end == End::declined)
-        return base::failed_precondition("not carried out: " + request->ended_by + " has declined it: " + request->ended_reason,
+        return base::failed_precondition(msg("not carried out: %1 has declined it: %2", request->ended_by, request->ended_reason),
                                          ReasonCode::request_declined);
     if (!request->changed.empty())
-        return provisional(base::failed_precondition("not carried out: the request has lapsed, for since then: " + request->changed,
+        return provisional(base::failed_precondition(msg("not carried out: the request has lapsed, for since then: %1", request->changed),
                                                      ReasonCode::request_expired));
-    return provisional(base::failed_precondition("the request is made, and nobody has answered it yet; " + how_to_approve(),
+    return provisional(base::failed_precondition(msg("the request is made, and nobody has answered it yet; %1", how_to_approve()),
                                                  ReasonCode::approval_pending));
 }
 
 Result<> Approvals::check_same_request(std::int64_t asked_hlc) const {
     const view::ForceRequest& request = *m_payment.request;
     if (asked_hlc == 0 || asked_hlc == request.asked_hlc) return base::Ok{};
-    return base::failed_precondition("that was another request; " + request.asked_by + " has asked to " + wanted(request) + ", at " +
-                                     time_of(request.asked_hlc) + ": look again");
+    return base::failed_precondition(msg("that was another request; %1 has asked to %2, at %3: look again", request.asked_by,
+                                         wanted(request), utc_second(request.asked_hlc)));
 }
 
 Result<> Approvals::check_open(std::int64_t asked_hlc) const {
     if (auto same = check_same_request(asked_hlc); !same) return same;
     const auto& request = m_payment.request;
     if (request->end == End::none) return base::Ok{};
-    if (view::is_withdrawn(*request))
-        return base::failed_precondition(request->ended_by + " has withdrawn it already, at " + time_of(request->ended_hlc));
-    return base::failed_precondition(request->ended_by + " has " + (request->end == End::approved ? "approved" : "declined") +
-                                     " it already, at " + time_of(request->ended_hlc));
+    const std::string &by = request->ended_by, at = utc_second(request->ended_hlc);
+    if (view::is_withdrawn(*request)) return base::failed_precondition(msg("%1 has withdrawn it already, at %2", by, at));
+    return base::failed_precondition(request->end == End::approved ? msg("%1 has approved it already, at %2", by, at)
+                                                                   : msg("%1 has declined it already, at %2", by, at));
 }
 
 Result<ActionReply> Approvals::approve(std::int64_t asked_hlc) const {
@@ -167,11 +162,12 @@ Result<ActionReply> Approvals::approve(std::int64_t asked_hlc) const {
     const auto& request = m_payment.request;
     if (is_own_request())
         return base::Error{base::ErrorCode::permission_denied,
-                           "you have asked for this, so somebody else has to approve it: " + approvers()};
+                           msg("you have asked for this, so somebody else has to approve it: %1", approvers())};
     if (!request->changed.empty())
-        return base::failed_precondition("not carried out: the request has lapsed, for since then: " + request->changed +
-                                             "; look again, and ask anew if it is still needed",
-                                         ReasonCode::request_expired);
+        return base::failed_precondition(
+            msg("not carried out: the request has lapsed, for since then: %1; look again, and ask anew if it is still needed",
+                request->changed),
+            ReasonCode::request_expired);
     const std::optional<NodeId> branch = request->branch.empty() ? std::nullopt : std::optional(request->branch);
     const auto plan = plan_order(request->kind(), branch, request->reason, m_payment, m_host.nodes());
     if (!plan) return plan.error();
@@ -185,9 +181,9 @@ Result<ActionReply> Approvals::approve(std::int64_t asked_hlc) const {
     if (!reply)
         return base::Error{
             reply.error().code,
-            "approved, and not carried out: " + reply.error().message + "; if it is still needed, it has to be asked for again",
+            msg("approved, and not carried out: %1; if it is still needed, it has to be asked for again", reply.error().message),
             ReasonCode::approved_not_carried_out};
-    reply->text = reply->text + ", as " + request->asked_by + " had asked";
+    reply->text = msg("%1, as %2 had asked", reply->text, request->asked_by);
     return reply;
 }
 
@@ -197,8 +193,8 @@ Result<ActionReply> Approvals::decline(std::int64_t asked_hlc) const {
     const bool own = is_own_request();
     if (!own && !has(m_caller.person, Right::approve))
         return base::Error{base::ErrorCode::permission_denied,
-                           "only who may approve can decline what " + request->asked_by + " has asked for: " + approvers()};
-    if (!own && m_note.reason.empty()) return base::invalid_argument("reason: " + request->asked_by + " will ask; say why it is declined");
+                           msg("only who may approve can decline what %1 has asked for: %2", request->asked_by, approvers())};
+    if (!own && m_note.reason.empty()) return base::invalid_argument(msg("reason: %1 will ask; say why it is declined", request->asked_by));
     const auto node = own ? write({.kind = events::NoteKind::withdrawal, .comment = m_note.reason}, {}) : write(m_note.facts, evidence());
     if (!node) return node.error();
     return ActionReply{declined_text(), {*node}};

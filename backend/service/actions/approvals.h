@@ -2,6 +2,7 @@
 // Four-eyes approval. A forced outcome above a threshold is logged as a request, which another user approves or declines. The request
 // expires when one of the facts that it rests on changes (view/fold/force_request.h).
 #pragma once
+#include "base/text.h"
 #include "events/notes.h"
 #include "service/access/users.h"
 #include "service/actions/action_serializer.h"
@@ -33,13 +34,13 @@ class Approvals {
     Result<> check_open(std::int64_t asked_hlc) const;
     Result<> check_same_request(std::int64_t asked_hlc) const;
     Result<ActionReply> current_state() const;
-    ActionReply cluster_wide_reply(std::string text) const;
-    std::string declined_text() const;
+    ActionReply cluster_wide_reply(Text text) const;
+    Text declined_text() const;
     Result<NodeId> write(events::NoteFacts facts, events::Evidence evidence) const;
     bool is_own_request() const;
     events::Evidence evidence() const;  // the facts that a request would rest on now
-    std::string approvers() const;
-    std::string how_to_approve() const;
+    Text approvers() const;
+    Text how_to_approve() const;
 
     Host& m_host;
     const Users& m_users;

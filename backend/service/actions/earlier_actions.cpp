@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "base/text.h"
 #include "events/notes.h"
 #include "service/host/operator_notes.h"
 #include "view/fold/damage.h"
@@ -19,7 +20,7 @@ bool is_order(const events::Event& event, const std::string& key) {
 
 base::Error perhaps_written(NodeId node) {
     return {base::ErrorCode::deadline_exceeded,
-            "node " + node.name() + " went down while it wrote this down, and may have it; start it, then repeat this"};
+            msg("node %1 went down while it wrote this down, and may have it; start it, then repeat this", node.name())};
 }
 
 // The durable records with this key. The logs are searched if the payment predates the coordinator's incarnation, since they may hold more
@@ -42,7 +43,7 @@ Result<std::vector<events::Event>> records_with_key(Host& host, const Xid& xid, 
         else if (node->state == "down" || node->incarnation < event.incarnation)
             return perhaps_written(event.node);
         else
-            return base::Error{base::ErrorCode::deadline_exceeded, not_written_yet(event.node)};
+            return not_written_yet(event.node);
     }
     const bool young = std::any_of(nodes.begin(), nodes.end(), [&](const NodeFacts& node) {
         return node.node == xid.coordinator && node.incarnation == xid.incarnation;
@@ -66,8 +67,9 @@ bool same_words(const events::OperatorNote& a, const events::OperatorNote& b) {
 }
 
 base::Error another_order(const events::OperatorNote& known) {
-    return base::invalid_argument("idempotency_key: it belongs to another order for this payment, \"" + known.action + "\" by " +
-                                  known.actor + "; choose a new one per intent");
+    return base::invalid_argument(
+        msg("idempotency_key: it belongs to another order for this payment, \"%1\" by %2; choose a new one per intent", known.action,
+            known.actor));
 }
 
 // The kind of step of `action` that is logged as `words`.
@@ -93,7 +95,6 @@ bool took_effect(const OrderStep& step, const view::Transaction& transaction) {
             return !transaction.open() || (branch && (branch->vote != events::Vote::none || branch->phase == view::BranchPhase::aborted));
         case OrderKind::force_commit:
         case OrderKind::force_rollback:
-            return !branch || branch->phase != view::BranchPhase::prepared;
         case OrderKind::deliver_commit:
         case OrderKind::deliver_abort:
             return !branch || branch->phase != view::BranchPhase::prepared;
@@ -112,27 +113,27 @@ bool took_effect(const OrderStep& step, const view::Transaction& transaction) {
 }
 
 // Appends who acted first, and how much earlier, to `text`.
-std::string with_first(const std::string& text, const ExecutedAction& first, std::int64_t received_ns) {
+Text with_first(const Text& text, const ExecutedAction& first, std::int64_t received_ns) {
     constexpr std::int64_t tenth_ns = 100'000'000;
     const std::int64_t tenths = std::max(received_ns - first.received_ns, std::int64_t{0}) / tenth_ns;
-    const std::string time = std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " s";
+    const Text time = msg("%1 s", std::to_string(tenths / 10) + "." + std::to_string(tenths % 10));
     switch (first.action) {
         case Action::abort:
-            return text + "; somebody was first: " + first.by + " aborted it " + time + " before you";
+            return msg("%1; somebody was first: %2 aborted it %3 before you", text, first.by, time);
         case Action::force_commit:
-            return text + "; somebody was first: " + first.by + " resolved it to COMMIT " + time + " before you";
+            return msg("%1; somebody was first: %2 resolved it to COMMIT %3 before you", text, first.by, time);
         case Action::force_rollback:
-            return text + "; somebody was first: " + first.by + " resolved it to ROLLBACK " + time + " before you";
+            return msg("%1; somebody was first: %2 resolved it to ROLLBACK %3 before you", text, first.by, time);
         case Action::forget:
-            return text + "; somebody was first: " + first.by + " had it forgotten " + time + " before you";
+            return msg("%1; somebody was first: %2 had it forgotten %3 before you", text, first.by, time);
         case Action::retry:
-            return text + "; somebody was first: " + first.by + " had it sent again " + time + " before you";
+            return msg("%1; somebody was first: %2 had it sent again %3 before you", text, first.by, time);
         case Action::refuse:
-            return text + "; somebody was first: " + first.by + " had it refused " + time + " before you";
+            return msg("%1; somebody was first: %2 had it refused %3 before you", text, first.by, time);
         case Action::compensate:
-            return text + "; somebody was first: " + first.by + " compensated it " + time + " before you";
+            return msg("%1; somebody was first: %2 compensated it %3 before you", text, first.by, time);
         default:
-            return text + "; somebody was first: " + first.by + " delivered it " + time + " before you";
+            return msg("%1; somebody was first: %2 delivered it %3 before you", text, first.by, time);
     }
 }
 
@@ -164,7 +165,7 @@ Result<OrderPlan> EarlierAttempts::executed(Action action, std::optional<NodeId>
     };
     for (const auto& event : m_records) {
         const events::OperatorNote& known = *event.record()->order;
-        const auto kind = step_of(action, known.action);
+        const auto kind = step_of(action, known.action.english());
         const bool same =
             kind && same_words(known, m_note) && (!branch || event.node == *branch || event.node == transaction.xid.coordinator);
         if (!same) return another_order(known);
@@ -205,7 +206,7 @@ Result<std::optional<NodeId>> EarlierAttempts::written_at() const {
     for (const auto& event : m_records) {
         events::OperatorNote known = events::as_given(*event.record()->order);
         if (known.facts.kind == events::NoteKind::withdrawal)
-            known.action = events::word(events::OrderKind::decline_request);  // as it was ordered
+            known.action = base::term(events::word(events::OrderKind::decline_request));  // as it was ordered
         if (known.facts.kind == events::NoteKind::claim) known.reason = known.facts.comment;
         if (known.action != m_note.action || !same_words(known, m_note) || known.look_again_ns != m_note.look_again_ns)
             return another_order(known);
@@ -222,8 +223,7 @@ Result<> CompetingAction::reject_duplicate(const OrderPlan& plan) const {
     constexpr std::int64_t simultaneous_ns = 2'000'000'000;
     if (!m_first || m_received_ns - m_first->ended_ns > simultaneous_ns || !covers_plan(*m_first, plan, std::equal_to<>()))
         return base::Ok{};
-    const std::string done_already("it is done already");
-    return base::failed_precondition(with_first(done_already, *m_first, m_received_ns));
+    return base::failed_precondition(with_first(msg("it is done already"), *m_first, m_received_ns));
 }
 
 base::Error CompetingAction::explain(const base::Error& error, Action action, std::optional<NodeId> branch) const {
@@ -244,7 +244,7 @@ base::Error CompetingAction::with_cause(const base::Error& error, bool preempted
     const auto& last = m_payment.order;
     if (!last || last->actor.empty() || last->actor == m_actor) return error;
     if (last->action.empty() || last->facts.kind == events::NoteKind::remark || last->facts.kind == events::NoteKind::claim) return error;
-    return {error.code, error.message + "; the last order for it was \"" + last->action + "\" by " + last->actor, error.reason};
+    return {error.code, msg("%1; the last order for it was \"%2\" by %3", error.message, last->action, last->actor), error.reason};
 }
 
 }  // namespace indoubt::operators

@@ -22,7 +22,7 @@ struct Sent {
 Sent send(Host& host, const events::OperatorNote& by, const view::Transaction& transaction, const OrderStep& step,
           const std::vector<events::Event>& proofs) {
     auto note = std::make_shared<events::OperatorNote>(by);
-    note->action = events::word(step.kind);
+    note->action = base::term(events::word(step.kind));
     runtime::OperatorOrder order;
     order.xid = transaction.xid;
     order.kind = step.kind;
@@ -64,7 +64,7 @@ Result<ActionReply> execute_plan(Host& host, Action action, const events::Operat
     const auto proofs = proved ? host.hub().events_of(transaction.xid) : std::vector<events::Event>();
     for (const auto& step : plan.steps) sent.push_back(send(host, note, transaction, step, proofs));
     std::vector<OrderStep> done;
-    std::string refused;
+    Text refused;
     std::optional<base::Error> worst;
     std::vector<NodeId> missed = plan.missed;
     const auto until = host.clock().now() + order_answer_most;
@@ -81,14 +81,15 @@ Result<ActionReply> execute_plan(Host& host, Action action, const events::Operat
                                one.step.node == transaction.xid.coordinator && error.code == base::ErrorCode::failed_precondition;
         if (!forgotten) {
             missed.push_back(one.step.node);
-            refused += "; " + one.step.node.name() + ": " + error.message;
+            const Text failure = msg("%1: %2", one.step.node.name(), error.message);
+            refused = refused.empty() ? failure : msg("%1; %2", refused, failure);
         }
         if (!worst || (is_retryable(error.code) && !is_retryable(worst->code))) worst = error;
     }
-    if (done.empty()) return sent.size() == 1 ? *worst : base::Error{worst->code, refused.substr(2)};
+    if (done.empty()) return sent.size() == 1 ? *worst : base::Error{worst->code, refused};
     host.hub().catch_up();
     ActionReply reply = executed_reply(action, done, missed);
-    reply.text += refused;
+    if (!refused.empty()) reply.text = msg("%1; %2", reply.text, refused);
     return reply;
 }
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "service/actions/orders.h"
 
 namespace indoubt::operators {

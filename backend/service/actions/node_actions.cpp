@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/actions/node_actions.h"
 
+#include "base/text.h"
 #include "engine/runtime/faults.h"
 
 namespace indoubt::operators {
@@ -8,21 +9,21 @@ namespace {
 
 base::Error no_faults(const Host& host) {
     return {base::ErrorCode::permission_denied,
-            "faults cannot be injected in the environment '" + host.facts().shape.environment + "'; they need a sandbox or a drill"};
+            msg("faults cannot be injected in the environment '%1'; they need a sandbox or a drill", host.facts().shape.environment)};
 }
 
 }  // namespace
 
 Result<NodeFacts> control_node(Host& host, const Requester& by, const std::string& name, NodeAction action,
                                std::optional<base::Incarnation> seen) {
-    if (action == NodeAction{}) return base::invalid_argument("action: one of start, stop, crash, restart, pause, resume");
+    if (action == NodeAction{}) return base::invalid_argument(msg("action: one of start, stop, crash, restart, pause, resume"));
     const auto node = node_named(name, "node");
     if (!node) return node.error();
     const auto note = note_of(by, word_of(action));
     if (!note) return note.error();
     if (action == NodeAction::accept_loss && note->reason.empty())
-        return base::invalid_argument("reason: records of " + node->name() +
-                                      " that are gone cannot be had back afterwards; say why it goes on without them");
+        return base::invalid_argument(
+            msg("reason: records of %1 that are gone cannot be had back afterwards; say why it goes on without them", node->name()));
     const bool injects_fault = action == NodeAction::crash || action == NodeAction::pause;
     if (injects_fault && !host.facts().faults_allowed) return no_faults(host);
     auto facts = host.control(*node, action, *note, seen);
@@ -32,7 +33,7 @@ Result<NodeFacts> control_node(Host& host, const Requester& by, const std::strin
 
 Result<FaultFacts> add_fault(Host& host, const Requester& by, const std::string& rule) {
     if (!host.facts().faults_allowed) return no_faults(host);
-    const auto note = note_of(by, "add fault");
+    const auto note = note_of(by, msg("add fault"));
     if (!note) return note.error();
     if (auto valid = fits("rule", rule, runtime::fault_rule_bytes_max); !valid) return valid.error();
     return host.add_fault(rule, *note);
@@ -40,7 +41,7 @@ Result<FaultFacts> add_fault(Host& host, const Requester& by, const std::string&
 
 Result<std::size_t> clear_faults(Host& host, const Requester& by, std::optional<std::uint64_t> id) {
     if (!host.facts().faults_allowed) return no_faults(host);
-    const auto note = note_of(by, "clear faults");
+    const auto note = note_of(by, msg("clear faults"));
     if (!note) return note.error();
     return host.clear_faults(id, *note);
 }

@@ -10,6 +10,7 @@
 #include <unordered_map>
 
 #include "base/result.h"
+#include "base/text.h"
 
 namespace indoubt::operators {
 
@@ -31,7 +32,7 @@ class OnceTable {
                 const auto [known, fresh] = m_entries.try_emplace(key);
                 if (fresh) break;
                 if (known->second.request != hash(request))
-                    return {base::invalid_argument("idempotency_key: it belongs to another request; choose a new one per intent"), true};
+                    return {base::invalid_argument(msg("idempotency_key: it belongs to another request; choose a new one per intent")), true};
                 if (known->second.done) return known->second.answer;
                 m_changed.wait(lock);
             }

@@ -2,9 +2,8 @@
 #include "service/actions/orders.h"
 
 #include <algorithm>
-#include <chrono>
-#include <cstdio>
 
+#include "service/history/past.h"
 #include "view/fold/damage.h"
 #include "view/fold/decision_record.h"
 
@@ -16,45 +15,38 @@ const NodeFacts* facts_of(const std::vector<NodeFacts>& nodes, NodeId node) {
     return found == nodes.end() ? nullptr : &*found;
 }
 
-base::Error unreachable(const std::vector<NodeFacts>& nodes, NodeId node, const std::string& what) {
+base::Error unreachable(const std::vector<NodeFacts>& nodes, NodeId node, const Text& what) {
     const NodeFacts* facts = facts_of(nodes, node);
     const std::string name = node.name() + (facts && !facts->title.empty() ? " (" + facts->title + ")" : "");
-    if (!facts) return base::unavailable("node " + name + " is not hosted here; " + what);
-    if (facts->state == "suspended") return base::unavailable("node " + name + " is suspended; resume it first: " + what);
-    return base::unavailable("node " + name + " is down; start it first: " + what);
+    if (!facts) return base::unavailable(msg("node %1 is not hosted here; %2", name, what));
+    if (facts->state == "suspended") return base::unavailable(msg("node %1 is suspended; resume it first: %2", name, what));
+    return base::unavailable(msg("node %1 is down; start it first: %2", name, what));
 }
 
 // A branch that votes READ-ONLY leaves no record and is in doubt never.
-base::Error only_reads(NodeId node, const std::string& so) {
-    return base::failed_precondition("branch " + node.name() + " of the payment only checks and changes nothing: " + so);
+base::Error only_reads(NodeId node, const Text& so) {
+    return base::failed_precondition(msg("branch %1 of the payment only checks and changes nothing: %2", node.name(), so));
 }
 
 // "committed at 12:04:31 UTC": with its date, for an answer may be read days later.
-std::string since(std::string_view what, std::int64_t hlc) {
-    if (hlc <= 0) return std::string(what);
-    const std::chrono::sys_seconds at{std::chrono::duration_cast<std::chrono::seconds>(std::chrono::nanoseconds(hlc))};
-    const auto day = std::chrono::floor<std::chrono::days>(at);
-    const std::chrono::year_month_day date(day);
-    const std::chrono::hh_mm_ss time(at - day);
-    char text[40];
-    std::snprintf(text, sizeof text, " at %04d-%02u-%02u %02d:%02d:%02d UTC", int(date.year()), unsigned(date.month()), unsigned(date.day()), int(time.hours().count()), int(time.minutes().count()),
-                  int(time.seconds().count()));
-    return std::string(what) + text;
+Text since(bool committed, std::int64_t hlc) {
+    if (hlc <= 0) return committed ? msg("committed") : msg("aborted");
+    return committed ? msg("committed at %1", utc_second(hlc)) : msg("aborted at %1", utc_second(hlc));
 }
+
+Text ended_as(const view::Transaction& closed) { return since(closed.state == view::PaymentState::committed, closed.ended_hlc); }
 
 // A named branch that has ended by itself needs no order any more, and its node knows it no longer: what it is, is said here.
 std::optional<base::Error> over(Action action, const view::Transaction& transaction, const view::Branch& branch) {
     if (branch.phase == view::BranchPhase::forgotten)
-        return base::failed_precondition("branch " + branch.node.name() + " was forced to " + std::string(branch.heuristic == events::Heuristic::commit ? "COMMIT" : "ROLLBACK") +
-                                         " and is forgotten; nothing is left to do at " + branch.node.name() + ", and its node's log keeps the orders");
+        return base::failed_precondition(msg("branch %1 was forced to %2 and is forgotten; nothing is left to do at %1, and its node's log keeps the orders", branch.node.name(), branch.heuristic == events::Heuristic::commit ? "COMMIT" : "ROLLBACK"));
     if (view::compensated(transaction, branch))
-        return base::failed_precondition("the damage at " + branch.node.name() + " is compensated already; nothing is left to do there");
+        return base::failed_precondition(msg("the damage at %1 is compensated already; nothing is left to do there", branch.node.name()));
     if (branch.heuristic != events::Heuristic::none || (action == Action::refuse && transaction.open())) return std::nullopt;
     const bool closed = !transaction.open();
     if (!closed && branch.phase != view::BranchPhase::committed && branch.phase != view::BranchPhase::aborted) return std::nullopt;
-    const std::string nothing = "; nothing is left to do at " + branch.node.name();
-    if (closed) return base::failed_precondition("the payment is already " + since(view::word(transaction.state), transaction.ended_hlc) + nothing);
-    return base::failed_precondition("branch " + branch.node.name() + " has already " + since(branch.phase == view::BranchPhase::committed ? "committed" : "aborted", branch.decided_hlc) + nothing);
+    if (closed) return base::failed_precondition(msg("the payment is already %1; nothing is left to do at %2", ended_as(transaction), branch.node.name()));
+    return base::failed_precondition(msg("branch %1 has already %2; nothing is left to do at %1", branch.node.name(), since(branch.phase == view::BranchPhase::committed, branch.decided_hlc)));
 }
 
 bool up(const std::vector<NodeFacts>& nodes, NodeId node) {
@@ -72,27 +64,27 @@ std::optional<OrderStep> proof_of(const view::Transaction& transaction) {
 Result<OrderPlan> abort_plan(const view::Transaction& transaction, const std::vector<NodeFacts>& nodes) {
     const NodeId coordinator = transaction.xid.coordinator;
     if (!transaction.open())
-        return base::failed_precondition("the payment is already " + since(view::word(transaction.state), transaction.ended_hlc) + "; nothing is left to abort");
+        return base::failed_precondition(msg("the payment is already %1; nothing is left to abort", ended_as(transaction)));
     if (const auto proof = proof_of(transaction)) {  // nothing to abort, and nothing to force: it only has to be told
-        const bool commits = proof->kind == Action::deliver_commit;
-        return base::failed_precondition(std::string(commits ? "COMMIT" : "ABORT") + " is decided, by record " + std::to_string(proof->proof_lsn) + " at " + proof->proof_node.name() +
-                                         (commits ? ": it can no longer be aborted" : "") + "; `tx deliver` tells it to every branch that is in doubt, and forces nothing");
+        const std::string at = proof->proof_node.name();
+        return base::failed_precondition(proof->kind == Action::deliver_commit
+            ? msg("COMMIT is decided, by record %1 at %2: it can no longer be aborted; `tx deliver` tells it to every branch that is in doubt, and forces nothing", proof->proof_lsn, at)
+            : msg("ABORT is decided, by record %1 at %2; `tx deliver` tells it to every branch that is in doubt, and forces nothing", proof->proof_lsn, at));
     }
     if (!up(nodes, coordinator))
         return unreachable(nodes, coordinator,
-                           "only the coordinator may abort, and only while it still collects votes; it may have decided already. If it stays away, "
-                           "each branch in doubt can be resolved on its own, with a reason");
+                           msg("only the coordinator may abort, and only while it still collects votes; it may have decided already. If it stays away, each branch in doubt can be resolved on its own, with a reason"));
     return OrderPlan{{{coordinator, Action::abort}}, {}};
 }
 
 // A branch that did the opposite of the decision books what was decided (events/compensation.h). That moves money, so the branch has to be
 // named, and a reason given.
 Result<OrderPlan> compensation_plan(const view::Branch* branch, const std::string& reason, const std::vector<NodeFacts>& nodes) {
-    if (!branch) return base::invalid_argument("branch: name the one that was forced against the decision; what was decided is booked there");
+    if (!branch) return base::invalid_argument(msg("branch: name the one that was forced against the decision; what was decided is booked there"));
     const std::string at = branch->node.name();
-    if (branch->heuristic == events::Heuristic::none) return base::failed_precondition("the branch at " + at + " was not forced: there is nothing to compensate");
-    if (reason.empty()) return base::invalid_argument("reason: branch " + at + " was forced; to book there what was decided needs one");
-    if (!up(nodes, branch->node)) return unreachable(nodes, branch->node, "the order goes to the node that owns the branch");
+    if (branch->heuristic == events::Heuristic::none) return base::failed_precondition(msg("the branch at %1 was not forced: there is nothing to compensate", at));
+    if (reason.empty()) return base::invalid_argument(msg("reason: branch %1 was forced; to book there what was decided needs one", at));
+    if (!up(nodes, branch->node)) return unreachable(nodes, branch->node, msg("the order goes to the node that owns the branch"));
     return OrderPlan{{{branch->node, Action::compensate}}, {}};
 }
 
@@ -122,7 +114,7 @@ Action meant_by(Action action, std::optional<NodeId> branch, const view::Transac
 Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const std::string& reason, const view::Transaction& transaction,
                              const std::vector<NodeFacts>& nodes) {
     if (branch && !transaction.branch(*branch))
-        return base::invalid_argument("branch: " + branch->name() + " has no part in payment " + transaction.xid.short_text());
+        return base::invalid_argument(msg("branch: %1 has no part in payment %2", branch->name(), transaction.xid.short_text()));
     if (action == Action::abort) return abort_plan(transaction, nodes);
 
     if (branch && action != Action::retry && !(forces_outcome(action) && reason.empty()) && transaction.branch(*branch)->updater)
@@ -139,41 +131,41 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
     switch (action) {
         case Action::force_commit:
         case Action::force_rollback:
-            if (reason.empty()) return base::invalid_argument("reason: a forced outcome needs one");
-            if (branch && !transaction.branch(*branch)->updater) return only_reads(*branch, "it holds nothing, and there is nothing to force");
+            if (reason.empty()) return base::invalid_argument(msg("reason: a forced outcome needs one"));
+            if (branch && !transaction.branch(*branch)->updater) return only_reads(*branch, msg("it holds nothing, and there is nothing to force"));
             if (const auto stands = branch ? ruling(action, transaction, *transaction.branch(*branch)) : std::nullopt) steps.push_back(*stands);
             else add_branches(action, in_doubt);
-            if (steps.empty()) return base::failed_precondition("no branch of the payment is in doubt; there is nothing to force");
+            if (steps.empty()) return base::failed_precondition(msg("no branch of the payment is in doubt; there is nothing to force"));
             break;
         case Action::forget:
             add_branches(Action::forget, [&](const view::Branch& part) { return view::forced_open(transaction, part); });
             if (reason.empty() && std::any_of(steps.begin(), steps.end(), [&](const OrderStep& step) { return transaction.branch(step.node)->damage; }))
-                return base::invalid_argument("reason: what was forced contradicts the decision; forgetting that needs one (--reason), such as how it was made good");
-            if (steps.empty()) return base::failed_precondition("no branch of the payment was resolved by force and is still remembered; there is nothing to forget");
+                return base::invalid_argument(msg("reason: what was forced contradicts the decision; forgetting that needs one (--reason), such as how it was made good"));
+            if (steps.empty()) return base::failed_precondition(msg("no branch of the payment was resolved by force and is still remembered; there is nothing to forget"));
             break;
         case Action::refuse:
-            if (branch && !transaction.branch(*branch)->updater) return only_reads(*branch, "its refusal would prove nothing; ask a branch that moves money, or abort at the coordinator");
+            if (branch && !transaction.branch(*branch)->updater) return only_reads(*branch, msg("its refusal would prove nothing; ask a branch that moves money, or abort at the coordinator"));
             add_branches(Action::refuse, [](const view::Branch& part) { return part.updater && (part.phase == view::BranchPhase::none || part.phase == view::BranchPhase::active); });
-            if (steps.empty()) return base::failed_precondition("every branch that moves money has voted; a refusal comes too late");
+            if (steps.empty()) return base::failed_precondition(msg("every branch that moves money has voted; a refusal comes too late"));
             break;
         case Action::deliver: {
             auto proof = proof_of(transaction);
             if (!proof)
-                return base::failed_precondition("no decision record of this payment was seen on disk; without proof this would be a forced outcome, not a delivery");
+                return base::failed_precondition(msg("no decision record of this payment was seen on disk; without proof this would be a forced outcome, not a delivery"));
             add_branches(proof->kind, in_doubt);
             for (auto& step : steps) {
                 step.proof_lsn = proof->proof_lsn;
                 step.proof_node = proof->proof_node;
             }
-            if (steps.empty()) return base::failed_precondition("no branch of the payment is in doubt; the decision has arrived everywhere");
+            if (steps.empty()) return base::failed_precondition(msg("no branch of the payment is in doubt; the decision has arrived everywhere"));
             break;
         }
         case Action::retry:
-            if (!transaction.open()) return base::failed_precondition("the payment is already " + since(view::word(transaction.state), transaction.ended_hlc) + "; there is nothing to retry");
+            if (!transaction.open()) return base::failed_precondition(msg("the payment is already %1; there is nothing to retry", ended_as(transaction)));
             if (!branch && up(nodes, transaction.xid.coordinator) && transaction.decision != events::Outcome::none)
                 steps.push_back({transaction.xid.coordinator, Action::retry});
             add_branches(Action::retry, in_doubt);
-            if (steps.empty()) return base::failed_precondition("nobody waits for an answer: no branch is in doubt, and no decision is under way");
+            if (steps.empty()) return base::failed_precondition(msg("nobody waits for an answer: no branch is in doubt, and no decision is under way"));
             break;
         case Action::abort:
         case Action::note:
@@ -184,11 +176,11 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
         case Action::decline_request:
         case Action::compensate:
         case Action::deliver_commit:
-        case Action::deliver_abort: return base::invalid_argument("action: name what to do");  // planned above, only written down, or a step itself
+        case Action::deliver_abort: return base::invalid_argument(msg("action: name what to do"));  // planned above, only written down, or a step itself
     }
     // One named branch must be there; of several, those that are up are served, and the others named by the coverage.
     const auto reachable = std::count_if(steps.begin(), steps.end(), [&](const OrderStep& step) { return up(nodes, step.node); });
-    if (reachable == 0) return unreachable(nodes, steps.front().node, "the order goes to the node that owns the branch");
+    if (reachable == 0) return unreachable(nodes, steps.front().node, msg("the order goes to the node that owns the branch"));
     OrderPlan plan;
     plan.one_branch = branch.has_value();
     for (auto& step : steps) {
@@ -199,19 +191,20 @@ Result<OrderPlan> plan_order(Action action, std::optional<NodeId> branch, const 
 }
 
 Text done_text(Action action, const std::vector<OrderStep>& steps) {
-    std::string where;
-    for (std::size_t i = 0; i < steps.size(); ++i) where += (i == 0 ? "" : i + 1 == steps.size() ? " and " : ", ") + steps[i].node.name();
+    std::vector<NodeId> nodes;
+    for (const OrderStep& step : steps) nodes.push_back(step.node);
+    const Text where = names_of(nodes);
     const bool ruled = !steps.empty() && forces_outcome(action) && steps.front().proof_lsn > 0;
-    if (ruled) return "done: " + std::string(action == Action::force_commit ? "COMMIT" : "ROLLBACK") + " stands. What " + where + " did is damage now, and can be compensated";
+    if (ruled) return msg("done: %1 stands. What %2 did is damage now, and can be compensated", action == Action::force_commit ? "COMMIT" : "ROLLBACK", where);
     switch (action) {
-        case Action::abort: return "done: " + where + " aborts it";
-        case Action::force_commit: return "done: forced COMMIT at " + where;
-        case Action::force_rollback: return "done: forced ROLLBACK at " + where;
-        case Action::forget: return "done: forgotten at " + where;
-        case Action::retry: return "done: asked or sent again at " + where;
-        case Action::refuse: return "done: " + where + " has refused, on disk";
-        case Action::deliver: return "done: the proved decision was delivered to " + where;
-        case Action::compensate: return "done: " + where + " has booked what was decided; the damage there is compensated";
+        case Action::abort: return msg("done: %1 aborts it", where);
+        case Action::force_commit: return msg("done: forced COMMIT at %1", where);
+        case Action::force_rollback: return msg("done: forced ROLLBACK at %1", where);
+        case Action::forget: return msg("done: forgotten at %1", where);
+        case Action::retry: return msg("done: asked or sent again at %1", where);
+        case Action::refuse: return msg("done: %1 has refused, on disk", where);
+        case Action::deliver: return msg("done: the proved decision was delivered to %1", where);
+        case Action::compensate: return msg("done: %1 has booked what was decided; the damage there is compensated", where);
         case Action::note:
         case Action::claim:
         case Action::unmask:
@@ -221,7 +214,7 @@ Text done_text(Action action, const std::vector<OrderStep>& steps) {
         case Action::deliver_commit:
         case Action::deliver_abort: break;
     }
-    return "done";
+    return msg("done");
 }
 
 }  // namespace indoubt::operators

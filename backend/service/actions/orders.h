@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "events/order.h"
 #include "service/host/host.h"
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "events/notes.h"
 #include "view/fold/awaited.h"
 
@@ -23,15 +24,16 @@ std::optional<base::Error> claimed_just_now(Host& host, const ActionSerializer& 
             since_hlc = std::max(since_hlc, event.hlc);
     }
     if (host.now_ns() - since_hlc > just_now_ns) return std::nullopt;
-    return base::failed_precondition(transaction.claimed_by + " has claimed it just now; to take it over, claim it again in a moment");
+    return base::failed_precondition(
+        msg("%1 has claimed it just now; to take it over, claim it again in a moment", transaction.claimed_by));
 }
 
 // Only the operator who holds the claim can release it.
 Result<> may_release(const view::Transaction& transaction, const std::string& actor) {
     const std::string& owner = transaction.claimed_by;
     if (owner == actor) return base::Ok{};
-    if (owner.empty()) return base::failed_precondition("nobody has claimed it: there is nothing to release");
-    return base::failed_precondition(owner + " has claimed it, and releases it; to take it over, claim it");
+    if (owner.empty()) return base::failed_precondition(msg("nobody has claimed it: there is nothing to release"));
+    return base::failed_precondition(msg("%1 has claimed it, and releases it; to take it over, claim it", owner));
 }
 
 }  // namespace
@@ -39,9 +41,10 @@ Result<> may_release(const view::Transaction& transaction, const std::string& ac
 Result<events::OperatorNote> prepare_remark(Host& host, const ActionSerializer& serializer, const view::Transaction& transaction,
                                             Action action, events::OperatorNote note) {
     if (note.look_again_ns > 0 && note.look_again_ns <= host.now_ns())
-        return base::invalid_argument("look_again_ns: that time is over; name one that is ahead");
+        return base::invalid_argument(msg("look_again_ns: that time is over; name one that is ahead"));
     if (note.look_again_ns > 0 && !transaction.open() && !transaction.forced_open() && !view::waits_for_a_person(transaction))
-        return base::failed_precondition("the payment is over, and in no list of what waits: nobody would be told to look at it again");
+        return base::failed_precondition(
+            msg("the payment is over, and in no list of what waits: nobody would be told to look at it again"));
     if (action == Action::note) return note;
     if (action == Action::release_claim) {
         if (auto may = may_release(transaction, note.actor); !may) return may.error();

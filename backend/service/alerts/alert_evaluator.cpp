@@ -40,15 +40,15 @@ std::string path_beside_logs(const Host& host, std::string_view file) {
 }
 
 // For the audit: all that a rule says. It reads the same whatever the limit.
-std::string written_rule(const rules::Rule& rule) {
-    std::string notify_via(rules::word(rules::ChannelKind::window));
-    for (const rules::ChannelKind channel : rule.notify_via) notify_via += ", " + std::string(rules::word(channel));
-    const std::string payments = rule.filter.empty() ? "*" : rule.filter, span = std::to_string(rule.within_s);
-    return "set rule \"" + rule.name + "\": " + rule.when + " within " + span + " s, payments: " + payments + ", ways: " + notify_via;
+Text written_rule(const rules::Rule& rule) {
+    std::vector<Text> channels{base::term(rules::word(rules::ChannelKind::window))};
+    for (const rules::ChannelKind channel : rule.notify_via) channels.push_back(base::term(rules::word(channel)));
+    return msg("set rule \"%1\": %2 within %3 s, payments: %4, ways: %5", rule.name, rule.when, rule.within_s,
+               rule.filter.empty() ? "*" : rule.filter, base::join(channels));
 }
 
 // A webhook's address may hold a secret, and everybody may read the audit.
-std::string written_change(const rules::ChannelsChange& change) {
+Text written_change(const rules::ChannelsChange& change) {
     std::string parts;
     const auto add = [&parts](const std::string& name, const std::string& value) {
         parts += (parts.empty() ? "" : "; ") + name + " = " + (value.empty() ? "-" : value);
@@ -60,7 +60,7 @@ std::string written_change(const rules::ChannelsChange& change) {
         add("mail", all);
     }
     if (change.off) add("ways", *change.off ? "off" : "on");
-    return "set where alerts go: " + parts;
+    return msg("set where alerts go: %1", parts);
 }
 
 }  // namespace
@@ -100,7 +100,7 @@ Result<> AlertEvaluator::load() {
     const auto text = security::read_private_file(m_path, rules::book_bytes_max, security::Holds::settings);
     auto book = text ? rules::read_book(*text) : Result<rules::Book>(text.error());
     if (!book) {
-        m_unreadable = {book.error().code, book.error().message + ". No rule rings until " + m_path + " is mended, or moved away",
+        m_unreadable = {book.error().code, msg("%1. No rule rings until %2 is mended, or moved away", book.error().message, m_path),
                         book.error().reason};
         return m_unreadable;
     }
@@ -129,7 +129,7 @@ void AlertEvaluator::add_gauge(const rules::Rule& rule, std::int64_t since_ns) {
     if (m_watermark_ns == 0) return;
     for (const auto& event : m_rejections) gauge.turned_away(event.hlc, view::turned_away(event));
     for (const auto& payment : m_at_the_door) gauge.turned_away(*payment);
-    const view::View view = m_host.hub().with_view([](const view::View& now) { return now; });
+    const view::View view = m_host.hub().snapshot();
     for (std::size_t i = 0; i < view.size(); ++i) {
         const view::Transaction& payment = view.at(i);
         if (payment.open())
@@ -193,13 +193,13 @@ void AlertEvaluator::judge() {
                 {{name, turn.since_ns, turn.firing, turn.text, rules::counted(kept.rule, turn.since_ns)}, kept.rule.notify_via});
         });
     if (m_test_until != 0 && m_host.now_ns() > m_test_until) {
-        end_alert(test_alert_rule, m_test_since, "the test is over");
+        end_alert(test_alert_rule, m_test_since, msg("the test is over"));
         m_test_until = 0;
     }
 }
 
 void AlertEvaluator::judge_schedule() {
-    const view::View view = m_host.hub().with_view([](const view::View& now) { return now; });
+    const view::View view = m_host.hub().snapshot();
     std::lock_guard lock(m_mutex);
     const bool fired_before = m_schedule->since_ns() != 0;
     // Notifications are sent when it fires. Further failures only update its text.
@@ -210,12 +210,12 @@ void AlertEvaluator::judge_schedule() {
 Result<> AlertEvaluator::acknowledge_schedule(const events::OperatorNote& by) {
     {
         std::lock_guard lock(m_mutex);
-        if (!m_schedule) return base::unavailable("the alerts are still being read from the logs; try again in a moment");
-        if (m_schedule->since_ns() == 0) return base::not_found("the alert \"" + schedule_alert_rule + "\" is not firing");
+        if (!m_schedule) return base::unavailable(msg("the alerts are still being read from the logs; try again in a moment"));
+        if (m_schedule->since_ns() == 0) return base::not_found(msg("the alert \"%1\" is not firing", schedule_alert_rule));
     }
-    if (auto written = record(by, "acknowledge alert \"" + schedule_alert_rule + "\""); !written) return written;
+    if (auto written = record(by, msg("acknowledge alert \"%1\"", schedule_alert_rule)); !written) return written;
     std::unique_lock lock(m_mutex);
-    if (const std::int64_t since = m_schedule->since_ns(); since != 0) end_alert(schedule_alert_rule, since, "it was acknowledged");
+    if (const std::int64_t since = m_schedule->since_ns(); since != 0) end_alert(schedule_alert_rule, since, msg("it was acknowledged"));
     m_schedule->acknowledge();
     // Wait for the end to be written, so that the caller does not see the alert again.
     base::Clock& clock = m_host.clock();
@@ -229,7 +229,7 @@ Result<> AlertEvaluator::acknowledge_schedule(const events::OperatorNote& by) {
     return base::Ok{};
 }
 
-void AlertEvaluator::end_alert(const std::string& rule, std::int64_t since_ns, const std::string& why) {
+void AlertEvaluator::end_alert(const std::string& rule, std::int64_t since_ns, const Text& why) {
     m_turns.push_back({{rule, since_ns, false, why, {}}, {}});
 }
 
@@ -278,7 +278,7 @@ void AlertEvaluator::take_up() {
         if (!alert.firing) {
             notify_via = heard;
         } else if (kept == m_gauges.end() && name != schedule_alert_rule) {
-            end_alert(name, alert.since_ns, "there is no such rule any more");
+            end_alert(name, alert.since_ns, msg("there is no such rule any more"));
         } else {
             if (kept != m_gauges.end()) kept->second.gauge.resume(alert.since_ns);
             for (const rules::ChannelKind channel :
@@ -366,15 +366,15 @@ Result<AlertEvaluator::List> AlertEvaluator::list() {
     return list;
 }
 
-std::string AlertEvaluator::unreadable() {
+Text AlertEvaluator::unreadable() {
     std::lock_guard lock(m_mutex);
     return m_unreadable.message;
 }
 
-Result<> AlertEvaluator::record(const events::OperatorNote& by, std::string action) {
+Result<> AlertEvaluator::record(const events::OperatorNote& by, Text action) {
     auto note = std::make_shared<events::OperatorNote>(by);
     note->action = std::move(action);
-    if (!write(note, Repeat::no)) return base::unavailable("no node is up that could write down who ordered it; start one first");
+    if (!write(note, Repeat::no)) return base::unavailable(msg("no node is up that could write down who ordered it; start one first"));
     return base::Ok{};
 }
 
@@ -382,7 +382,7 @@ Result<rules::Rule> AlertEvaluator::set(rules::Rule given, const events::Operato
     auto rule = rules::valid(std::move(given));
     if (!rule) return rule.error();
     if (rule->name == schedule_alert_rule)
-        return base::invalid_argument("name: \"" + rule->name + "\" is a built-in alert; choose another");
+        return base::invalid_argument(msg("name: \"%1\" is a built-in alert; choose another", rule->name));
     if (auto read = list(); !read) return read.error();
     {
         std::lock_guard lock(m_mutex);
@@ -423,27 +423,27 @@ Result<> AlertEvaluator::remove(const std::string& name, const events::OperatorN
     if (!known) return known.error();
     const auto named = [&name](const auto& one) { return one.name == name; };
     if (std::none_of(known->rules.begin(), known->rules.end(), [&](const Standing& one) { return named(one.rule); }))
-        return base::not_found("no rule is called \"" + name + "\"; `indoubtctl alert-rule list` has them");
-    if (auto written = record(by, "remove rule \"" + name + "\""); !written) return written;
+        return base::not_found(msg("no rule is called \"%1\"; `indoubtctl alert-rule list` has them", name));
+    if (auto written = record(by, msg("remove rule \"%1\"", name)); !written) return written;
     std::lock_guard lock(m_mutex);
     rules::Book book = m_book;
     std::erase_if(book.rules, named);
     if (auto kept = keep(std::move(book)); !kept) return kept;
     const auto gone = m_gauges.find(name);
     if (gone == m_gauges.end()) return base::Ok{};
-    if (const std::int64_t since = gone->second.gauge.firing_since_ns(); since != 0) end_alert(name, since, "the rule was removed");
+    if (const std::int64_t since = gone->second.gauge.firing_since_ns(); since != 0) end_alert(name, since, msg("the rule was removed"));
     m_gauges.erase(gone);
     return base::Ok{};
 }
 
-Result<std::string> AlertEvaluator::test(rules::ChannelKind channel, const std::string& actor) {
+Result<Text> AlertEvaluator::test(rules::ChannelKind channel, const std::string& actor) {
     const auto known = list();
     if (!known) return known.error();
     const std::string who = actor.empty() ? "somebody" : actor;
-    const events::Alert alert{test_alert_rule, m_host.now_ns(), true, "\"" + who + "\" tries whether alerts arrive here", {}};
+    const events::Alert alert{test_alert_rule, m_host.now_ns(), true, msg("\"%1\" tries whether alerts arrive here", who), {}};
     if (channel == rules::ChannelKind::window) {
         if (!write(std::make_shared<const events::OperatorNote>(events::note_of(alert)), Repeat::yes))
-            return base::unavailable("no node is up that could tell the windows");
+            return base::unavailable(msg("no node is up that could tell the windows"));
         std::lock_guard lock(m_mutex);
         m_test_since = alert.since_ns;
         m_test_until = alert.since_ns + test_lasts_ns;

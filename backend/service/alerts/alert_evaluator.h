@@ -16,6 +16,7 @@
 #include "alerts/rules/payments.h"
 #include "alerts/rules/totals.h"
 #include "base/periodic_task.h"
+#include "base/text.h"
 #include "service/actions/approval_expirer.h"
 #include "service/alerts/schedule_alert.h"
 #include "service/host/host.h"
@@ -35,12 +36,12 @@ class AlertEvaluator {
     struct Standing {
         rules::Rule rule;
         std::int64_t since_ns = 0;  // since when it rings; 0: it does not
-        std::string reading;
+        Text reading;
     };
     struct List {
         std::vector<Standing> rules;  // by name
         rules::ChannelSettings channels;
-        std::string trouble;  // the last alert that did not reach somebody
+        Text trouble;  // the last alert that did not reach somebody
     };
     // All calls: DATA_LOSS while the file cannot be read. It is looked at again each time, so that mending it is enough.
     Result<List> list();
@@ -48,8 +49,8 @@ class AlertEvaluator {
     Result<rules::ChannelSettings> set(const rules::ChannelsChange& change, const events::OperatorNote& by);
     // Removing events::schedule_alert_rule, which is built in, acknowledges its alert.
     Result<> remove(const std::string& name, const events::OperatorNote& by);
-    Result<std::string> test(rules::ChannelKind channel, const std::string& actor);
-    std::string unreadable();  // why the file cannot be read; empty: it can
+    Result<Text> test(rules::ChannelKind channel, const std::string& actor);
+    Text unreadable();  // why the file cannot be read; empty: it can
 
     rules::Totals totals() const;  // since this process began
 
@@ -77,11 +78,11 @@ class AlertEvaluator {
     void arrived(const events::Alert& alert, rules::ChannelKind channel);
     // Into the log of a node that is up. While its disk stands still, what may be told twice goes to the next one, too.
     bool write(const Record& note, Repeat repeat);
-    Result<> load();                                                                         // m_mutex
-    Result<> keep(rules::Book book);                                                         // m_mutex; on disk, then here
-    void add_gauge(const rules::Rule& rule, std::int64_t since_ns);                          // m_mutex
-    void end_alert(const std::string& rule, std::int64_t since_ns, const std::string& why);  // m_mutex
-    Result<> record(const events::OperatorNote& by, std::string action);
+    Result<> load();                                                                  // m_mutex
+    Result<> keep(rules::Book book);                                                  // m_mutex; on disk, then here
+    void add_gauge(const rules::Rule& rule, std::int64_t since_ns);                   // m_mutex
+    void end_alert(const std::string& rule, std::int64_t since_ns, const Text& why);  // m_mutex
+    Result<> record(const events::OperatorNote& by, Text action);
 
     Host& m_host;
     const std::string m_path, m_notified_path;  // empty: no file

@@ -7,9 +7,9 @@
 #include "alerts/rules/gauge.h"
 #include "alerts/rules/payments.h"
 #include "service/history/log_cursor.h"
+#include "service/history/past.h"
 #include "service/history/point_in_time.h"
 #include "view/fold/rejections.h"
-#include "view/fold/written_time.h"
 
 namespace indoubt::operators {
 namespace {
@@ -34,11 +34,6 @@ std::int64_t time_of_last(LogCursor& cursor, std::uint64_t most, std::int64_t fr
         (records_from(cursor, middle) > most ? from : until) = middle;
     }
     return until;
-}
-
-std::string second_text(std::int64_t hlc) {
-    const std::string text = view::utc_text(hlc);
-    return text.substr(0, 10) + " " + text.substr(11, 8) + " UTC";
 }
 
 class Trial {
@@ -107,16 +102,15 @@ Result<RuleTrial> try_rule(Host& host, const Keyframes& keyframes, const rules::
     const std::int64_t until = host.now_ns();
     LogCursor cursor(host);
     std::int64_t from = limits.from_ns != 0 ? limits.from_ns : until - week_ns;
-    std::string missing;
-    const auto miss = [&missing](const std::string& sentence) { missing += (missing.empty() ? "" : ". ") + sentence; };
+    Text missing;
+    const auto miss = [&missing](const Text& sentence) { missing = missing.empty() ? sentence : msg("%1. %2", missing, sentence); };
     if (const auto* first = cursor.peek()) from = std::max(from, first->hlc - trial_second_ns);  // nothing was before
     from = std::min(from, until);
     const std::int64_t asked = from;
     if (records_from(cursor, from - rule.within_s * trial_second_ns) > limits.records) {
         from = time_of_last(cursor, limits.records, from, until) + rule.within_s * trial_second_ns;
         from = std::min(from, until);
-        miss("only the last " + std::to_string(limits.records) + " records were looked at, back to " + second_text(from) + " and not to " +
-             second_text(asked));
+        miss(msg("only the last %1 records were looked at, back to %2 and not to %3", limits.records, utc_second(from), utc_second(asked)));
     }
 
     // The span before it counts too; what was open then is told by the state.
@@ -129,8 +123,8 @@ Result<RuleTrial> try_rule(Host& host, const Keyframes& keyframes, const rules::
     for (const auto& mark : keyframes.marks(begin, until))
         if (view::turned_away(mark) != 0) trial.turned_away(mark);
     if (trial.not_asked() != 0)
-        miss("payments that were turned away before they began are left out, for the logs keep only their number: " +
-             std::to_string(trial.not_asked()));
+        miss(msg("payments that were turned away before they began are left out, for the logs keep only their number: %1",
+                 trial.not_asked()));
     std::int64_t watermark = begin;
     for (auto& event : before->events) {
         watermark = std::max(watermark, event.hlc);
@@ -144,11 +138,11 @@ Result<RuleTrial> try_rule(Host& host, const Keyframes& keyframes, const rules::
         watermark = event->hlc;
         trial.fold(std::move(*event));
         if (count % judged_every_records != 0) continue;
-        if (gone) return base::Error{base::ErrorCode::aborted, "nobody waits for this any more"};
+        if (gone) return base::Error{base::ErrorCode::aborted, msg("nobody waits for this any more")};
         if (count % (64 * judged_every_records) == 0) progress(std::min(1.0, static_cast<double>(count) / static_cast<double>(all)));
     }
     trial.judge(until);
-    if (const std::string unread = cursor.missing(); !unread.empty()) miss(unread);
+    if (const Text unread = cursor.missing(); !unread.empty()) miss(unread);
     RuleTrial done = trial.take();
     done.from_ns = from;
     done.until_ns = until;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "alerts/rules/rule.h"
+#include "base/text.h"
 #include "service/history/keyframes.h"
 
 namespace indoubt::operators {
@@ -16,13 +17,13 @@ namespace indoubt::operators {
 struct RuleTrial {
     struct Alert {
         std::int64_t from_ns = 0, until_ns = 0;  // until: 0, it would ring now
-        Text text;                        // the worst that it would have said
+        Text text;                               // the worst that it would have said
     };
     std::vector<Alert> alerts;  // the newest so many, oldest first
     std::uint64_t count = 0;    // of all
     std::int64_t from_ns = 0, until_ns = 0;
     std::uint64_t payments = 0;  // that match and are over
-    Text missing;         // in words: what could not be looked at; empty: all was
+    Text missing;                // in words: what could not be looked at; empty: all was
 };
 
 struct TrialLimits {

@@ -18,13 +18,12 @@ constexpr std::size_t failures_in_filter_most = 10, failure_reference_bytes_most
 // A record that is restated from a snapshot has no hlc, and at_ns alone goes back when the clock is set back.
 std::int64_t failed_ns(const view::ScheduledRow& row) { return std::max(row.over->at_ns, row.over_hlc); }
 
-std::string failures_text(const view::ScheduledRow& latest, std::size_t count) {
+Text failures_text(const view::ScheduledRow& latest, std::size_t count) {
     const events::Refusal refusal = latest.over->refusal;
-    const std::string reason(refusal == events::Refusal::none ? events::word(latest.end()) : events::word(refusal));
+    const Text reason = base::term(refusal == events::Refusal::none ? events::word(latest.end()) : events::word(refusal));
     const std::string reference(base::beginning(events::best_reference(*latest.payment()), failure_reference_bytes_most));
-    if (count == 1) return reference + ", scheduled for " + latest.due() + ", was not paid (" + reason + ")";
-    return std::to_string(count) + " payments were not paid, most recently " + reference + ", scheduled for " + latest.due() + " (" +
-           reason + ")";
+    if (count == 1) return msg("%1, scheduled for %2, was not paid (%3)", reference, latest.due(), reason);
+    return msg("%1 payments were not paid, most recently %2, scheduled for %3 (%4)", count, reference, latest.due(), reason);
 }
 
 // Selects the last attempts of the most recent failures. A payment that expired has none.
@@ -42,7 +41,7 @@ ScheduleAlert::ScheduleAlert(const events::Alert& last, std::int64_t hlc)
     : m_since_ns(last.firing ? last.since_ns : 0),
       m_acknowledged_ns(last.firing ? last.since_ns - 1 : hlc),
       m_reported_ns(hlc),
-      m_text(last.firing ? last.text : std::string()) {}
+      m_text(last.firing ? last.text : Text()) {}
 
 std::optional<events::Alert> ScheduleAlert::update(const view::View& view, base::Clock::Time now) {
     if (view.scheduled_version() == m_version || now < m_next_update) return std::nullopt;
@@ -58,7 +57,7 @@ std::optional<events::Alert> ScheduleAlert::update(const view::View& view, base:
     std::stable_sort(failures.begin(), failures.end(), [](const auto& a, const auto& b) { return a.over->at_ns < b.over->at_ns; });
     if (m_since_ns == 0) m_since_ns = std::max(failures.front().over->at_ns, m_acknowledged_ns + 1);
     for (const view::ScheduledRow& row : failures) m_reported_ns = std::max(m_reported_ns, failed_ns(row));
-    const std::string text = failures_text(failures.back(), failures.size());
+    const Text text = failures_text(failures.back(), failures.size());
     if (text == m_text) return std::nullopt;
     m_text = text;
     return events::Alert{events::schedule_alert_rule, m_since_ns, true, text, failures_filter(failures)};

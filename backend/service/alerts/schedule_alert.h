@@ -7,6 +7,7 @@
 #include <string>
 
 #include "base/clock.h"
+#include "base/text.h"
 #include "events/notes.h"
 #include "view/fold/view.h"
 
@@ -27,7 +28,7 @@ class ScheduleAlert {
   private:
     std::int64_t m_since_ns = 0;
     std::int64_t m_acknowledged_ns = 0, m_reported_ns = 0;  // failures up to these times
-    std::string m_text;
+    Text m_text;
     std::uint64_t m_version = 0;  // of the scheduled payments in the view
     base::Clock::Time m_next_update;
 };

@@ -2,13 +2,16 @@
 #include "service/convert/convert.h"
 
 #include "base/account_number.h"
-#include "base/utf8.h"
-#include "service/accounts/account_settings.h"
 #include "view/export/fields.h"
 #include "wire/by_fields.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
+
+void to_message(const events::Amount& amount, v1::Amount& out) {
+    out.set_minor(amount.minor);
+    out.set_currency(amount.currency.code());
+}
 
 void to_message(const Xid& xid, v1::Xid& out) {
     out.set_coordinator(xid.coordinator.name());
@@ -19,8 +22,8 @@ void to_message(const Xid& xid, v1::Xid& out) {
 
 Result<Xid> from_message(const v1::Xid& xid) {
     auto node = base::NodeId::parse(xid.coordinator());
-    if (!node) return base::invalid_argument("xid.coordinator: " + node.error().message);
-    if (xid.counter() == 0 || xid.counter() > base::xid_counter_max) return base::invalid_argument("xid.counter: out of range");
+    if (!node) return in_field("xid.coordinator", node.error());
+    if (xid.counter() == 0 || xid.counter() > base::xid_counter_max) return base::invalid_argument(msg("xid.counter: out of range"));
     return Xid{*node, xid.incarnation(), xid.counter(), xid.cluster()};
 }
 
@@ -67,35 +70,15 @@ void to_message(const view::AccountRow& row, v1::AccountRow& out) {
     out.set_account(base::parts_of(row.account).number);
 }
 
-Result<std::vector<events::AccountLine>> lines_from(const google::protobuf::RepeatedPtrField<v1::AccountLine>& lines) {
-    std::vector<events::AccountLine> result;
-    result.reserve(static_cast<std::size_t>(lines.size()));
-    for (const auto& line : lines) {
-        const std::string where = "lines[" + std::to_string(result.size()) + "].";
-        auto currency = base::Currency::parse_any(line.currency());
-        if (!currency) return base::invalid_argument(where + "currency: " + currency.error().message);
-        if (line.account().empty() || line.account().size() > base::limits::text_bytes_max)
-            return base::invalid_argument(where + "account: needs 1 to " + std::to_string(base::limits::text_bytes_max) + " bytes");
-        if (line.holder().size() > base::limits::text_bytes_max)
-            return base::invalid_argument(where + "holder: has at most " + std::to_string(base::limits::text_bytes_max) + " bytes");
-        if (!base::valid_utf8(line.account()) || !base::valid_utf8(line.holder()))
-            return base::invalid_argument(where + (base::valid_utf8(line.account()) ? "holder" : "account") + ": is not valid UTF-8");
-        if (line.posted_minor() < 0) return base::invalid_argument(where + "posted_minor: an opening balance is not negative");
-        const std::string bank = base::bank_code(line.bank());
-        if (!line.bank().empty() && bank.empty()) return base::invalid_argument(where + "bank: \"" + line.bank().substr(0, 40) + "\" does not have the form of a BIC (8 or 11 characters)");
-        result.push_back({line.account(), line.holder(), *currency, line.posted_minor(), line.limit_minor(), bank});
-        events::AccountLine& opened = result.back();
-        opened.alone = line.alone();
-        if (!v1::AccountKind_IsValid(line.kind())) return base::invalid_argument(where + "kind: is none of this version");
-        opened.kind = static_cast<events::AccountKind>(line.kind());
-        opened.floor_minor = line.floor_minor();
-        opened.ceiling_minor = line.ceiling_minor();
-        opened.day_limit_minor = line.day_limit_minor();
-        opened.aliases = line.aliases();
-        if (auto fits = fit_together(opened); !fits) return base::Error{fits.error().code, where + fits.error().message};
-        if (opened.ceiling_minor != 0 && opened.posted_minor > opened.ceiling_minor) return base::invalid_argument(where + "posted_minor: is more than may lie there");
-    }
-    return result;
+RequestedAccount from_message(const v1::AccountLine& message) {
+    events::AccountLine line{message.account(), message.holder(), {}, message.posted_minor(), message.limit_minor(), message.bank()};
+    line.alone = message.alone();
+    line.kind = static_cast<events::AccountKind>(message.kind());
+    line.floor_minor = message.floor_minor();
+    line.ceiling_minor = message.ceiling_minor();
+    line.day_limit_minor = message.day_limit_minor();
+    line.aliases = message.aliases();
+    return {std::move(line), message.currency(), v1::AccountKind_IsValid(message.kind())};
 }
 
 }  // namespace indoubt::operators

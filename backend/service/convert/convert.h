@@ -3,9 +3,11 @@
 #pragma once
 #include <grpcpp/support/status.h>
 
+#include "base/text.h"
 #include "indoubt/v1/operator.pb.h"
 #include "indoubt/v1/people.pb.h"
 #include "net/transport/status.h"
+#include "service/actions/account_actions.h"
 #include "service/host/act_parts.h"
 #include "service/host/host.h"
 #include "view/fold/given_order.h"
@@ -17,6 +19,9 @@ namespace indoubt::operators {
 using transport::to_error;
 using transport::to_status;
 
+// Fills a string field and its sibling NAME_ids.
+inline void to_fields(const Text& text, std::string* english, std::string* ids) { *english = text.english(); *ids = text.ids(); }
+void to_message(const events::Amount& amount, v1::Amount& out);
 void to_message(const Xid& xid, v1::Xid& out);
 Result<Xid> from_message(const v1::Xid& xid);              // INVALID_ARGUMENT names the field xid
 Result<Xid> own_xid(const Host& host, const v1::Xid& xid); // also INVALID_ARGUMENT: it is another cluster's
@@ -41,6 +46,6 @@ void to_message(const view::GivenOrder& order, v1::GivenOrder& out);
 void to_message(const view::Users& people, v1::ListPeopleReply& out);
 void to_message(const view::Person& person, v1::Person& out);
 view::Person from_message(const v1::Person& message);
-Result<std::vector<events::AccountLine>> lines_from(const google::protobuf::RepeatedPtrField<v1::AccountLine>& lines);
+RequestedAccount from_message(const v1::AccountLine& message);
 
 }  // namespace indoubt::operators

@@ -4,6 +4,7 @@
 #include <google/protobuf/util/json_util.h>
 
 #include "base/reason_code.h"
+#include "base/text.h"
 #include "indoubt/v1/people.pb.h"
 #include "net/security/files.h"
 #include "service/convert/convert.h"
@@ -15,19 +16,20 @@ namespace {
 constexpr std::uint32_t file_version = 1;
 constexpr std::size_t file_bytes_max = 1u << 20, hash_digits = 64;
 
-base::Error damaged(const std::filesystem::path& file, const std::string& why) {
+base::Error damaged(const std::filesystem::path& file, const Text& why) {
     return base::data_loss(
-        "the file " + file.string() + ", which says who may do what here, is damaged: " + why +
-        ". Put back a copy; or move it away, and the cluster's own token is the only one, and no forced outcome needs a second person");
+        msg("the file %1, which says who may do what here, is damaged: %2. Put back a copy; or move it away, and the cluster's own token "
+            "is the only one, and no forced outcome needs a second person",
+            file.string(), why));
 }
 
-std::string fault_of(const v1::PeopleFile& file) {
+Text fault_of(const v1::PeopleFile& file) {
     for (const auto& known : file.people()) {
-        if (known.person().name().empty()) return "somebody has no name";
-        if (known.token_hash().size() != hash_digits) return known.person().name() + " has no token";
+        if (known.person().name().empty()) return msg("somebody has no name");
+        if (known.token_hash().size() != hash_digits) return msg("%1 has no token", known.person().name());
     }
     for (const auto& amount : file.second_above())
-        if (!base::Currency::parse_any(amount.currency())) return "\"" + amount.currency() + "\" is no currency";
+        if (!base::Currency::parse_any(amount.currency())) return msg("\"%1\" is no currency", amount.currency());
     return {};
 }
 
@@ -43,12 +45,12 @@ base::Result<Users::State> read_users_file(const std::filesystem::path& director
     google::protobuf::util::JsonParseOptions options;
     options.ignore_unknown_fields = true;  // so that a newer file is reported as newer, not as damaged
     const auto parsed = google::protobuf::util::JsonStringToMessage(*content, &file, options);
-    if (!parsed.ok()) return damaged(path, std::string(parsed.message()));
+    if (!parsed.ok()) return damaged(path, base::verbatim(std::string(parsed.message())));
     if (file.version() > file_version)
-        return base::failed_precondition("a newer version of this program wrote " + path.string() + "; start the cluster with that one",
+        return base::failed_precondition(msg("a newer version of this program wrote %1; start the cluster with that one", path.string()),
                                          base::ReasonCode::data_too_new);
-    if (file.version() == 0) return damaged(path, "it names no version");
-    if (const std::string fault = fault_of(file); !fault.empty()) return damaged(path, fault);
+    if (file.version() == 0) return damaged(path, msg("it names no version"));
+    if (const Text fault = fault_of(file); !fault.empty()) return damaged(path, fault);
     Users::State state;
     for (const auto& known : file.people()) state.people.push_back({from_message(known.person()), known.token_hash()});
     for (const auto& amount : file.second_above())
@@ -65,16 +67,12 @@ base::Result<> write_users_file(const std::filesystem::path& directory, const Us
         out->set_token_hash(known.token_hash);
         to_message(known.person, *out->mutable_person());
     }
-    for (const events::Amount& amount : state.second_above) {
-        auto* out = file.add_second_above();
-        out->set_minor(amount.minor);
-        out->set_currency(amount.currency.code());
-    }
+    for (const events::Amount& amount : state.second_above) to_message(amount, *file.add_second_above());
     std::string text;
     google::protobuf::util::JsonPrintOptions options;
     options.add_whitespace = true;
     const auto printed = google::protobuf::util::MessageToJsonString(file, &text, options);
-    if (!printed.ok()) return base::invalid_argument("person.name: " + std::string(printed.message()));
+    if (!printed.ok()) return base::invalid_argument(base::verbatim("person.name: " + std::string(printed.message())));
     return security::write_private_file(directory / storage::users_file, text);
 }
 

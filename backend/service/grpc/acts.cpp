@@ -2,6 +2,8 @@
 #include "service/grpc/acts.h"
 
 #include "base/account_number.h"
+#include "base/text.h"
+#include "service/accounts/account_settings.h"
 #include "service/actions/account_actions.h"
 #include "service/actions/node_actions.h"
 #include "service/actions/user_actions.h"
@@ -11,20 +13,18 @@
 namespace indoubt::operators {
 namespace {
 
-constexpr int open_lines_max = 200000;
 
 Result<events::AccountSettings> settings_from(const v1::SetAccountRequest& request) {
     events::AccountSettings settings;
     if (request.has_alone()) settings.alone = request.alone();
     if (request.has_bank()) {
         if (!base::looks_like_bank(request.bank()))
-            return base::invalid_argument("bank: \"" + request.bank().substr(0, 40) +
-                                          "\" does not have the form of a BIC (8 or 11 characters)");
+            return not_a_bic(request.bank());
         settings.bank = base::bank_code(request.bank());
     }
     if (request.has_state()) {
         if (!v1::AccountState_IsValid(request.state()))
-            return base::invalid_argument("state: one of open, no payments out, frozen, closing, closed");
+            return base::invalid_argument(msg("state: one of open, no payments out, frozen, closing, closed"));
         settings.state = static_cast<events::AccountState>(request.state());
     }
     if (request.has_floor_minor()) settings.floor_minor = request.floor_minor();
@@ -40,7 +40,7 @@ Result<> order(Host& host, ActionPipeline& pipeline, const Caller& caller, const
     const auto done = pipeline.run(caller, {from_message(request.action()), from_message(request.xid()), requester_of(request), request.branch(),
                                             request.asked_hlc(), request.look_again_ns(), request.pays_file()});
     if (!done) return done.error();
-    reply.set_text(done->text);
+    to_fields(done->text, reply.mutable_text(), reply.mutable_text_ids());
     for (const NodeId node : done->missed) reply.add_missed(node.name());
     cover(host, done->nodes, *reply.mutable_coverage());
     return base::Ok{};
@@ -58,12 +58,9 @@ Result<> control_node(Host& host, const v1::ControlNodeRequest& request, v1::Con
 Result<> open_accounts(Host& host, const v1::OpenAccountsRequest& request, v1::OpenAccountsReply& reply) {
     const auto node = node_named(request.node(), "node");
     if (!node) return node.error();
-    if (request.lines_size() > open_lines_max) return base::invalid_argument("lines: at most " + std::to_string(open_lines_max));
-    const auto note = note_of(requester_of(request), "open accounts");
-    if (!note) return note.error();
-    auto lines = lines_from(request.lines());
-    if (!lines) return lines.error();
-    const auto opened = open_accounts(host, *note, *node, std::move(lines).value());
+    std::vector<RequestedAccount> accounts;
+    for (const auto& line : request.lines()) accounts.push_back(from_message(line));
+    const auto opened = open_accounts(host, requester_of(request), *node, std::move(accounts));
     if (!opened) return opened.error();
     reply.set_opened(*opened);
     cover(host, *node, *reply.mutable_coverage());
@@ -98,13 +95,13 @@ Result<> clear_faults(Host& host, const v1::ClearFaultsRequest& request, v1::Cle
 
 Result<> change_users(Host& host, Users& users, const v1::ChangePeopleRequest& request, v1::ChangePeopleReply& reply) {
     if (request.change() == v1::PEOPLE_CHANGE_UNSPECIFIED || !v1::PeopleChange_IsValid(request.change()))
-        return base::invalid_argument("change: name what to change");
+        return base::invalid_argument(msg("change: name what to change"));
     view::UserChange change;
     change.change = static_cast<view::UserChange::Change>(request.change());
     change.person = from_message(request.person());
     if (change.change == view::UserChange::Change::second) {
         const auto currency = base::Currency::parse_any(request.second_above().currency());
-        if (!currency) return base::invalid_argument("second_above.currency: " + currency.error().message);
+        if (!currency) return in_field("second_above.currency", currency.error());
         change.second_above = {request.second_above().minor(), *currency};
     }
     const auto token = change_users(host, users, requester_of(request), change);

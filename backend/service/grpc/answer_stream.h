@@ -28,7 +28,7 @@ class AnswerStream : public grpc::ServerWriteReactor<Reply> {
   protected:
     // As the last step of a constructor: `answer` may run at once. It fills m_replies and ends with send(), or with Finish().
     void answer_on(Worker& worker, std::function<void()> answer) {
-        if (!worker.run(std::move(answer))) this->Finish(transport::to_status(base::unavailable("the cluster is stopping")));
+        if (!worker.run(std::move(answer))) this->Finish(transport::to_status(cluster_stopping()));
     }
     void send() {
         if (m_replies.empty()) return this->Finish(grpc::Status::OK);

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <unordered_set>
 
+#include "base/text.h"
 #include "service/convert/convert.h"
 #include "service/grpc/answer_stream.h"
 #include "service/grpc/coverage.h"
@@ -41,7 +42,7 @@ bool tells_of_nodes(const events::Event& event) {
 void describe(const view::View& view, const view::Cause& cause, v1::Cause& out) {
     out.set_id(cause.id());
     out.set_kind(std::string(view::word(cause.kind)));
-    out.set_text(view::text_at_the_door(view, cause));
+    to_fields(view::text_at_the_door(view, cause), out.mutable_text(), out.mutable_text_ids());
     out.set_node(cause.node.name());
     out.set_peer(cause.peer.name());
     out.set_both_ways(cause.both_ways);
@@ -50,14 +51,10 @@ void describe(const view::View& view, const view::Cause& cause, v1::Cause& out) 
     out.set_mended_hlc(cause.mended_hlc);
     out.set_leaves_hlc(cause.leaves_hlc);
     out.set_in_time(cause.in_time);
-    for (const auto& [currency, minor] : cause.held_minor) {
-        v1::Amount& held = *out.add_held();
-        held.set_minor(minor);
-        held.set_currency(currency.code());
-    }
+    for (const auto& [currency, minor] : cause.held_minor) to_message(events::Amount{minor, currency}, *out.add_held());
     out.set_first_due_ns(cause.first_due_ns);
     out.set_rule(cause.rule);
-    out.set_said(cause.said);
+    to_fields(cause.said, out.mutable_said(), out.mutable_said_ids());
     out.set_filter(cause.filter);
 }
 
@@ -74,10 +71,10 @@ class CausesStream : public AnswerStream<v1::ListCausesReply> {
         const auto until = std::chrono::steady_clock::now() + delivery_timeout;
         while (!m_gone && !hub.catch_up() && hub.watermark() < m_asked_hlc)
             if (std::chrono::steady_clock::now() >= until)
-                return Finish(to_status(base::unavailable("the cluster has not told all of its state")));
+                return Finish(to_status(base::unavailable(msg("the cluster has not told all of its state"))));
         if (m_gone) return Finish(grpc::Status::CANCELLED);
         const std::int64_t told_hlc = hub.watermark();  // before the view is taken: it has at least that
-        const view::View view = hub.with_view([](const view::View& now) { return now; });
+        const view::View view = hub.snapshot();
         const auto causes = view.causes(std::max(told_hlc, view.last_hlc()));
         for (const view::Cause& cause : causes) {
             v1::Cause* part = nullptr;

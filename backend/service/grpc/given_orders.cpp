@@ -8,6 +8,7 @@
 #include <map>
 #include <utility>
 
+#include "base/text.h"
 #include "service/convert/convert.h"
 #include "service/history/past.h"
 #include "service/host/page_token.h"
@@ -15,30 +16,24 @@
 #include "view/filter/archive_query.h"
 #include "view/filter/order_filter.h"
 #include "view/fold/damage.h"
-#include "view/fold/written_time.h"
 
 namespace indoubt::operators {
 namespace {
 
 using grpc::Status;
 
-constexpr std::size_t orders_default = 1000, orders_most = 100'000, orders_step = 200;
-constexpr std::size_t orders_bytes_max = 3u << 20;                  // gRPC's receive cap is 4 MiB
+constexpr std::size_t orders_step = 200;
 constexpr auto orders_page_most = std::chrono::milliseconds(1500);  // then the page is told, and the asker goes on
 
-std::string minute_text(std::int64_t hlc) {
-    const std::string text = view::utc_text(hlc);  // 2026-11-20T08:15:30.000000000Z
-    return text.substr(0, 10) + " " + text.substr(11, 5) + " UTC";
-}
-
-std::string missing_words(const Host::Orders& orders) {
-    std::string words;
-    const auto add = [&](const std::string& sentence) { words += (words.empty() ? "" : "; ") + sentence; };
+Text missing_words(const Host::Orders& orders) {
+    Text words;
+    const auto add = [&](const Text& sentence) { words = words.empty() ? sentence : msg("%1; %2", words, sentence); };
     if (!orders.unasked.empty())
-        add("orders in the log of " + names_of(orders.unasked) + " are missing: nobody reads it while the node is not up");
+        add(msg("orders in the log of %1 are missing: nobody reads it while the node is not up", names_of(orders.unasked)));
     for (const auto& behind : orders.behind)
-        add("the log of " + behind.node.name() + " is still being read: its orders are known up to " + minute_text(behind.known_hlc));
-    if (!orders.damaged.empty()) add("a record of " + names_of(orders.damaged) + " cannot be read, and may have been an order");
+        add(msg("the log of %1 is still being read: its orders are known up to %2", behind.node.name(),
+                utc_second(behind.known_hlc).erase(16, 3)));
+    if (!orders.damaged.empty()) add(msg("a record of %1 cannot be read, and may have been an order", names_of(orders.damaged)));
     return words;
 }
 
@@ -50,7 +45,7 @@ class Payments {
         if (xid.empty()) return nullptr;
         const auto [at, fresh] = m_known.try_emplace(xid);
         if (!fresh) return at->second;
-        at->second = m_host.hub().with_view([&](const view::View& view) { return view.find(xid); });
+        at->second = m_host.hub().find(xid);
         // Somebody may have written a note on a payment that is long over: then the view knows the note alone.
         if (!at->second || !at->second->payment) {
             if (auto past = past_transaction(m_host, xid, false).transaction) at->second = std::move(past);
@@ -148,8 +143,10 @@ void tell_payment(const view::Transaction& transaction, view::GivenOrder& order)
         order.payment = events::best_reference(*transaction.payment);
         order.amount = transaction.payment->amount;
     }
-    order.outcome = view::word(transaction.state);
-    if (transaction.damage) order.outcome += view::compensated(transaction) ? ", damage compensated" : ", with damage";
+    const Text state = base::term(view::word(transaction.state));
+    order.outcome = !transaction.damage              ? state
+                    : view::compensated(transaction) ? msg("%1, damage compensated", state)
+                                                     : msg("%1, with damage", state);
 }
 
 }  // namespace
@@ -160,14 +157,11 @@ Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrd
     events::Position before{request.until_hlc() != 0 ? request.until_hlc() : std::numeric_limits<std::int64_t>::max(), {}, 0, 0};
     if (!request.page_token().empty()) {
         const auto delivered = PageToken(request.page_token()).position();
-        if (!delivered) return to_status(base::invalid_argument("page_token: give the next_page_token of the page before, as it was"));
+        if (!delivered) return to_status(bad_page_token());
         before = *delivered;
     }
-    const std::size_t limit =
-        request.limit() == 0 ? orders_default : static_cast<std::size_t>(std::min<std::uint64_t>(request.limit(), orders_most));
-    view::FilterContext context;
-    context.now_hlc = host.now_ns();
-    context.zone = view::local_zone;  // our client names the zone of whoever asks
+    const std::size_t limit = page_rows(request.limit());
+    const view::FilterContext context = filter_context(nullptr, host.now_ns());
     Payments payments(host);
     FileRows rows(host, payments, request.filter(), context, before);
     const auto until = std::chrono::steady_clock::now() + orders_page_most;
@@ -175,9 +169,9 @@ Status list_orders(Host& host, const v1::ListOrdersRequest& request, v1::ListOrd
     bool moved = false;  // a page that comes no further would be asked for again and again
     for (;;) {
         const Host::Orders found = host.orders(before, request.from_hlc(), std::min(orders_step, limit - delivered));
-        reply.set_missing(missing_words(found));
+        to_fields(missing_words(found), reply.mutable_missing(), reply.mutable_missing_ids());
         for (const auto& event : found.events) {
-            const bool full = delivered == limit || bytes >= orders_bytes_max || (moved && std::chrono::steady_clock::now() > until);
+            const bool full = delivered == limit || bytes >= page_bytes_max || (moved && std::chrono::steady_clock::now() > until);
             if (full) {
                 reply.set_next_page_token(PageToken::of(before));
                 return Status::OK;

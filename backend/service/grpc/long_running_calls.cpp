@@ -30,7 +30,7 @@ void LastingCalls::end_of_who_is_gone() {
     {
         const std::lock_guard lock(m_mutex);
         for (const auto& [call, caller] : m_calls) {
-            std::string why = m_users.why_gone(caller);
+            std::string why = m_users.why_gone(caller).english();  // a cancellation cannot carry status details
             if (why.empty()) continue;
             grpc_call_ref(call);
             ending.emplace_back(call, std::move(why));

@@ -6,6 +6,7 @@
 #include <numeric>
 #include <unordered_set>
 
+#include "base/text.h"
 #include "service/convert/convert.h"
 #include "service/history/log_cursor.h"
 
@@ -60,11 +61,11 @@ grpc::Status older_bookings(Host& host, const view::AccountRow& row, std::int64_
     LogCursor cursor(host);
     cursor.go_behind(before_hlc - 1);
     const LogPlaces places = cursor.places();
-    if (!reads(places, row.node)) return to_status(base::unavailable("the log of node " + row.node.name() + " cannot be read now"));
+    if (!reads(places, row.node)) return to_status(base::unavailable(msg("the log of node %1 cannot be read now", row.node.name())));
     const auto past = host.past_account(row.node, row.account, payments_of_a_page, lsn_at(places, row.node));
     if (!past.missing.empty())
-        return to_status(base::unavailable("the log of node " + row.node.name() +
-                                           " cannot be searched now; if it is still being indexed, try again in a few seconds"));
+        return to_status(base::unavailable(
+            msg("the log of node %1 cannot be searched now; if it is still being indexed, try again in a few seconds", row.node.name())));
     const view::View alone = fold(row, past);
     std::unordered_set<Xid, base::IdHash> listed;
     for (const auto& posting : alone.postings(row.node, row.account)) {

@@ -27,7 +27,7 @@ void fill(const events::EarlierPayment& earlier, v1::EarlierPayment& out) {
     if (earlier.over) {
         out.set_withdrawn_on(events::date_text(events::day_of_ns(earlier.over->at_ns)));
         out.set_withdrawn_by(earlier.over->order ? earlier.over->order->actor : std::string());
-        out.set_withdrawn_reason(earlier.over->text);
+        to_fields(earlier.over->text, out.mutable_withdrawn_reason(), out.mutable_withdrawn_reason_ids());
     } else {
         out.set_paid_on(events::date_text(earlier.paid));
     }
@@ -42,7 +42,7 @@ void fill(const Progress& progress, v1::SubmitReply& reply) {
     if (!progress.xid.empty()) to_message(progress.xid, *reply.mutable_xid());
     reply.set_outcome(static_cast<v1::Outcome>(progress.outcome));
     reply.set_refusal(static_cast<v1::Refusal>(progress.refusal));
-    reply.set_text(progress.text);
+    if (!progress.text.empty()) to_fields(progress.text, reply.mutable_text(), reply.mutable_text_ids());
     reply.set_duplicate(progress.duplicate);
     reply.set_applied(progress.stage == Progress::Stage::applied);
     reply.set_parked_until(progress.parked_until);
@@ -117,7 +117,7 @@ class SubmitCall : public grpc::ServerUnaryReactor {
             }
             // An interrupted payment that has an XID is an answer (outcome unknown as yet), not an error.
             const bool failed = progress.stage == Progress::Stage::failed && progress.xid.empty();
-            finish(failed ? to_status({progress.code, progress.text}) : grpc::Status::OK);
+            finish(failed ? to_status(progress.error()) : grpc::Status::OK);
         }
         void finish(const grpc::Status& status) {
             SubmitCall* call = nullptr;
@@ -245,7 +245,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
     }
     static void set_failure(v1::PayResult& result, const base::Error& error) {
         result.set_code(static_cast<std::uint32_t>(error.code));
-        result.set_error(error.message);
+        to_fields(error.message, result.mutable_error(), result.mutable_error_ids());
         result.set_reason(std::string(base::reason_name(error)));
     }
     void refuse(std::uint64_t id, const base::Error& error) {
@@ -264,7 +264,7 @@ class PayStream : public grpc::ServerBidiReactor<v1::PayRequest, v1::PayReply> {
             fill(progress, *result.mutable_reply());
             result.mutable_reply()->set_decided_us(decided_us);
             if (progress.stage == Progress::Stage::applied) result.mutable_reply()->set_applied_us(micros_since(start));
-            if (progress.stage == Progress::Stage::failed) set_failure(result, {progress.code, progress.text});
+            if (progress.stage == Progress::Stage::failed) set_failure(result, progress.error());
             shared->answer(std::move(result), done);
         };
     }

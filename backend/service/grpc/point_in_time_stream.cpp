@@ -7,12 +7,13 @@
 #include "service/grpc/coverage.h"
 #include "service/grpc/reactors.h"
 #include "service/history/point_in_time.h"
+#include "service/host/page_token.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
 namespace {
 
-constexpr std::size_t events_default = 1000, events_most = 200'000;
+constexpr std::size_t events_most = 200'000;
 
 class PointInTimeStream : public AnswerStream<v1::ReadMomentReply> {
   public:
@@ -21,7 +22,7 @@ class PointInTimeStream : public AnswerStream<v1::ReadMomentReply> {
           m_keyframes(keyframes),
           m_last(last),
           m_at(request.at_hlc()),
-          m_most(request.most() == 0 ? events_default : std::min<std::uint64_t>(request.most(), events_most)),
+          m_most(page_rows(request.most(), events_most)),
           m_packed(request.packed()) {
         answer_on(worker, [this] { answer(); });
     }
@@ -51,7 +52,7 @@ class PointInTimeStream : public AnswerStream<v1::ReadMomentReply> {
         last.set_until_hlc(moment->until_hlc);
         last.set_first(moment->first);
         last.set_last(moment->last);
-        last.set_missing(moment->missing);
+        to_fields(moment->missing, last.mutable_missing(), last.mutable_missing_ids());
         cover(m_host, *last.mutable_coverage());
         send();
     }

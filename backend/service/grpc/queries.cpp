@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/account_number.h"
+#include "base/text.h"
 #include "service/accounts/account_settings.h"
 #include "service/convert/convert.h"
 #include "service/grpc/older_bookings.h"
@@ -22,31 +23,21 @@ namespace {
 
 using grpc::Status;
 
-constexpr std::size_t list_default = 1000;
-constexpr std::size_t list_most = 100000;
 constexpr std::size_t records_most = 20000;
 constexpr auto search_most = std::chrono::milliseconds(3000);  // then the page is what was found so far
 constexpr auto probe_most = std::chrono::milliseconds(300);     // to find out whether the logs add to a total
 constexpr int numbers_most = 10000;
-constexpr std::size_t reply_bytes_max = 3u << 20;  // gRPC's receive cap is 4 MiB
 
-std::size_t bounded(std::uint64_t wanted, std::size_t most) { return wanted == 0 ? std::min(list_default, most) : static_cast<std::size_t>(std::min<std::uint64_t>(wanted, most)); }
 
-base::Error bad_token() { return base::invalid_argument("page_token: give the next_page_token of the page before, as it was"); }
 
 // As many as fit in one answer, from `first` on. Returns the number of the next one.
 std::size_t put_events(const std::vector<events::Event>& events, std::size_t first, bool packed, v1::EventBatch& batch) {
     std::string encoded;
     std::size_t next = first;
-    for (; next < events.size() && encoded.size() < reply_bytes_max; ++next) wire::add_event_to_batch(encoded, events[next]);
+    for (; next < events.size() && encoded.size() < page_bytes_max; ++next) wire::add_event_to_batch(encoded, events[next]);
     if (packed) batch.set_packed(std::move(encoded));
     else batch.ParseFromString(encoded);
     return next;
-}
-
-// Long scans read a copy: it costs nothing, and the nodes' events go on being folded meanwhile.
-view::View copy_of_view(Host& host) {
-    return host.hub().with_view([](const view::View& view) { return view; });
 }
 
 // Where a list of payments goes on: below the one that was told last, or, if that has left, below its time.
@@ -112,18 +103,15 @@ bool logs_may_match(Host& host, const view::View& view, const view::Filter& filt
 Status list_transactions(Host& host, const v1::ListTransactionsRequest& request, v1::ListTransactionsReply& reply, const GivenUp& given_up) {
     auto filter = view::Filter::parse(request.filter());
     if (!filter) return to_status(filter.error());
-    const std::size_t limit = bounded(request.limit(), list_most);
+    const std::size_t limit = page_rows(request.limit());
     const bool hurried = request.within_ms() != 0;
     const Patience patience{std::chrono::steady_clock::now() + (hurried ? std::chrono::milliseconds(request.within_ms()) : search_most), given_up, hurried};
     const std::int64_t told_hlc = host.hub().watermark();  // before the view is taken: it has at least that
-    const view::View view = copy_of_view(host);
-    view::FilterContext context;
-    context.view = &view;
-    context.now_hlc = told_hlc;
-    context.zone = view::local_zone;  // our client names the zone of whoever asks
+    const view::View view = host.hub().snapshot();
+    const view::FilterContext context = filter_context(&view, told_hlc);
     std::vector<Xid> past_from = past_places_of(request.page_token());
     auto place = !past_from.empty() ? std::optional<std::size_t>(0) : place_below(view, request.page_token());
-    if (!place) return to_status(bad_token());
+    if (!place) return to_status(bad_page_token());
     Xid below;
     if (request.has_below()) {
         const auto named = from_message(request.below());
@@ -146,7 +134,7 @@ Status list_transactions(Host& host, const v1::ListTransactionsRequest& request,
         }
         if (!filter->empty() && !filter->matches(transaction, context)) continue;
         ++matched;
-        if (told < limit && bytes < reply_bytes_max) {
+        if (told < limit && bytes < page_bytes_max) {
             auto* added = reply.add_transactions();
             to_message(transaction, *added);
             bytes += added->ByteSizeLong();
@@ -167,10 +155,10 @@ Status list_transactions(Host& host, const v1::ListTransactionsRequest& request,
         const auto nodes = host.nodes();
         const bool all_up = std::all_of(nodes.begin(), nodes.end(), [](const NodeFacts& node) { return node.state == "up"; });
         // Under load an index is always a little behind: indexed_hlc says so, and no log is missing for that.
-        if (!past.complete && (past.indexed_hlc == 0 || past.unread || !all_up)) reply.set_missing(whose_log_is_missing(host));
+        if (!past.complete && (past.indexed_hlc == 0 || past.unread || !all_up)) to_fields(whose_log_is_missing(host), reply.mutable_missing(), reply.mutable_missing_ids());
         reply.set_incomplete(!past.complete || (!past.left.empty() && told + past.found.size() < limit));
         for (std::size_t i = 0; i < past.found.size(); ++i) {
-            if (bytes >= reply_bytes_max) {
+            if (bytes >= page_bytes_max) {
                 past.keep(i);
                 break;
             }
@@ -196,7 +184,7 @@ Status list_transactions(Host& host, const v1::ListTransactionsRequest& request,
 Status get_transaction(Host& host, const v1::GetTransactionRequest& request, v1::GetTransactionReply& reply) {
     auto xid = own_xid(host, request.xid());
     if (!xid) return to_status(xid.error());
-    auto transaction = host.hub().with_view([&](const view::View& view) { return view.find(*xid); });
+    auto transaction = host.hub().find(*xid);
     if (!transaction) {
         auto past = past_transaction(host, *xid);
         if (!past.transaction && !past.complete) return to_status(not_all_asked(host));
@@ -207,7 +195,7 @@ Status get_transaction(Host& host, const v1::GetTransactionRequest& request, v1:
             entry->set_reached(false);
         }
     }
-    if (!transaction) return to_status(base::not_found("no payment " + xid->short_text() + " is known here"));
+    if (!transaction) return to_status(unknown_payment(*xid));
     to_message(*transaction, *reply.mutable_transaction());
     return Status::OK;
 }
@@ -219,11 +207,11 @@ Status get_timeline(Host& host, const v1::GetTimelineRequest& request, v1::GetTi
     host.hub().catch_up();
     auto events = host.hub().events_of(*xid);
     if (!tells_beginning(events)) add_past(host, *xid, events);
-    if (events.empty()) return to_status(base::not_found("no event of payment " + xid->short_text() + " is kept here"));
+    if (events.empty()) return to_status(base::not_found(msg("no event of payment %1 is kept here", xid->short_text())));
     std::size_t first = 0;
     if (!request.page_token().empty()) {
         const auto after = PageToken(request.page_token()).position();
-        if (!after) return to_status(bad_token());
+        if (!after) return to_status(bad_page_token());
         while (first < events.size() && events::position(events[first]) <= *after) ++first;
     }
     const std::size_t next = put_events(events, first, request.packed(), *reply.mutable_batch());
@@ -232,8 +220,8 @@ Status get_timeline(Host& host, const v1::GetTimelineRequest& request, v1::GetTi
 }
 
 static Status list_accounts_of(Host& host, const v1::ListAccountsRequest& request, v1::ListAccountsReply& reply) {
-    if (request.numbers_size() > numbers_most) return to_status(base::invalid_argument("numbers: at most " + std::to_string(numbers_most)));
-    const view::View view = copy_of_view(host);
+    if (request.numbers_size() > numbers_most) return to_status(base::invalid_argument(msg("numbers: at most %1", numbers_most)));
+    const view::View view = host.hub().snapshot();
     for (const auto& number : request.numbers())
         for (const auto& row : view::accounts_of(view, {}, number)) to_message(row, *reply.add_accounts());
     reply.set_matched(static_cast<std::uint64_t>(reply.accounts_size()));
@@ -242,25 +230,25 @@ static Status list_accounts_of(Host& host, const v1::ListAccountsRequest& reques
 
 Status list_accounts(Host& host, const v1::ListAccountsRequest& request, v1::ListAccountsReply& reply) {
     if (request.numbers_size() > 0) return list_accounts_of(host, request, reply);
-    const std::size_t limit = bounded(request.limit(), list_most);
+    const std::size_t limit = page_rows(request.limit());
     const view::AccountWords words(request.filter());
     if (!words.problem().empty()) return to_status(base::invalid_argument(words.problem()));
     PageToken token(request.page_token());
     NodeId node;
     if (!request.page_token().empty()) {
         auto named = NodeId::parse(token.word());
-        if (!named || token.rest().empty()) return to_status(bad_token());
+        if (!named || token.rest().empty()) return to_status(bad_page_token());
         node = *named;
     }
     const bool first_page = node.empty(), all = request.filter().empty();
-    const view::View view = copy_of_view(host);
+    const view::View view = host.hub().snapshot();
     std::uint64_t matched = 0;
     std::size_t bytes = 0, told = 0;
     std::string last;
     view.visit_accounts(node, token.rest(), [&](const view::AccountRow& row) {
         if (!words.fit(row)) return true;
         ++matched;
-        if (told < limit && bytes < reply_bytes_max) {
+        if (told < limit && bytes < page_bytes_max) {
             auto* added = reply.add_accounts();
             to_message(row, *added);
             if (request.at_hlc() != 0)
@@ -298,12 +286,12 @@ Status get_account_history(Host& host, const v1::GetAccountHistoryRequest& reque
         PageToken token(request.page_token());
         const std::string xid(token.word());
         const auto hlc = token.number<std::int64_t>();
-        if (!hlc) return to_status(bad_token());
+        if (!hlc) return to_status(bad_page_token());
         const auto told = std::find_if(postings.begin(), postings.end(), [&](const view::Posting& posting) { return posting.hlc == *hlc && posting.xid.text() == xid; });
         if (told != postings.end()) first = static_cast<std::size_t>(told - postings.begin()) + 1;  // else it left with all before it
     }
     std::size_t bytes = 0, next = first;
-    for (; next < postings.size() && bytes < reply_bytes_max; ++next) {
+    for (; next < postings.size() && bytes < page_bytes_max; ++next) {
         auto* added = reply.add_postings();
         to_message(postings[next], *added);
         bytes += added->ByteSizeLong();
@@ -316,7 +304,7 @@ Status get_account_history(Host& host, const v1::GetAccountHistoryRequest& reque
 Status read_records(Host& host, const v1::ReadRecordsRequest& request, v1::ReadRecordsReply& reply) {
     auto node = node_named(request.node(), "node");
     if (!node) return to_status(node.error());
-    auto records = host.records(*node, std::max<std::uint64_t>(1, request.from_lsn()), bounded(request.most(), records_most));
+    auto records = host.records(*node, std::max<std::uint64_t>(1, request.from_lsn()), page_rows(request.most(), records_most));
     if (!records) return to_status(records.error());
     put_events(records->events, 0, request.packed(), *reply.mutable_batch());
     reply.set_last_lsn(records->last_lsn);

@@ -6,13 +6,13 @@
 #include <set>
 
 #include "base/spelling.h"
+#include "base/text.h"
 #include "events/references.h"
 #include "events/xid_reference.h"
 #include "service/accounts/chain.h"
 #include "service/convert/convert.h"
 #include "service/grpc/queries.h"
 #include "service/history/past.h"
-#include "view/fold/written_time.h"
 
 namespace indoubt::operators {
 namespace {
@@ -36,24 +36,23 @@ std::optional<XidEnds> ends_of(std::string_view text) {
     return ends;
 }
 
-std::string begun_text(Host& host, const Xid& xid) {  // untranslated: the console shows them all, and lets a person choose
-    auto transaction = host.hub().with_view([&](const view::View& view) { return view.find(xid); });
+Text with_beginning(Host& host, const Xid& xid) {
+    auto transaction = host.hub().find(xid);
     if (!transaction) transaction = past_transaction(host, xid, false).transaction;
-    if (!transaction || transaction->begun_hlc == 0) return {};
-    const std::string text = view::utc_text(transaction->begun_hlc);  // 2026-11-20T08:15:30.000000000Z
-    return " (begun " + text.substr(0, 10) + " " + text.substr(11, 8) + " UTC)";
+    if (!transaction || transaction->begun_hlc == 0) return base::verbatim(xid.text());
+    return msg("%1 (begun %2)", xid.text(), utc_second(transaction->begun_hlc));
 }
 
 // Short forms do not tell them apart for certain.
 Status several_fit(Host& host, const std::string& text, const std::vector<Xid>& found) {
-    std::string several;
-    for (const Xid& xid : found) several += (several.empty() ? "" : ", ") + xid.text() + begun_text(host, xid);
-    return to_status(
-        base::failed_precondition("'" + text + "' fits more than one payment: " + several + (found.size() >= named_most ? " ..." : "")));
+    std::vector<Text> several;
+    for (const Xid& xid : found) several.push_back(with_beginning(host, xid));
+    return to_status(base::failed_precondition(
+        msg("'%1' fits more than one payment: %2", text, base::join(several) + (found.size() >= named_most ? " ..." : ""))));
 }
 
 Status only_one(Host& host, const std::string& text, const std::vector<Xid>& found, v1::ResolveReferenceReply& reply) {
-    if (found.empty()) return to_status(base::not_found("no payment fits '" + text + "'"));
+    if (found.empty()) return to_status(base::not_found(msg("no payment fits '%1'", text)));
     if (found.size() > 1) return several_fit(host, text, found);
     to_message(found.front(), *reply.mutable_xid());
     return Status::OK;
@@ -110,7 +109,7 @@ ExactMatches exact_matches(Host& host, const std::string& text, bool all, const 
     auto& payments = found.payments;
     const auto fits = [&](const view::Transaction& one) { return one.payment && has_name(*one.payment, text, equal_but_for_case); };
     const auto same_case = [&](const view::TransactionPtr& one) { return has_name(*one->payment, text, std::equal_to<>()); };
-    const view::View seen = host.hub().with_view([](const view::View& now) { return now; });
+    const view::View seen = host.hub().snapshot();
     for (std::size_t i = seen.size(); i-- > 0;)
         if (const auto& one = seen.at(i); (payments.size() < exact_matches_max || one.open() || one.forced_open()) && fits(one))
             payments.push_back(seen.find(one.xid));
@@ -136,15 +135,16 @@ Status list_exact(Host& host, const std::string& text, v1::ResolveReferenceReply
     host.hub().catch_up();
     const ExactMatches found = exact_matches(host, text, true, given_up);
     if (found.payments.empty() && found.complete)
-        return to_status(base::not_found("no payment has exactly the XID, key or reference '" + text + "'"));
+        return to_status(base::not_found(msg("no payment has exactly the XID, key or reference '%1'", text)));
     if (found.payments.empty())
-        return to_status(
-            base::unavailable("no known payment has exactly the XID, key or reference '" + text + "', and " + whose_log_is_missing(host)));
+        return to_status(base::unavailable(
+            msg("no known payment has exactly the XID, key or reference '%1', and %2", text, whose_log_is_missing(host))));
     // An open payment can be resolved whatever the logs hold. Otherwise a match that was missed could be the one that is meant.
     const bool has_open =
         std::any_of(found.payments.begin(), found.payments.end(), [](const auto& one) { return one->open() || one->forced_open(); });
     if (found.timed_out && !has_open)
-        return to_status(base::unavailable("the search for other payments called '" + text + "' took too long; try again, or use the XID"));
+        return to_status(
+            base::unavailable(msg("the search for other payments called '%1' took too long; try again, or use the XID", text)));
     if (!found.complete && !found.in_memory) return to_status(not_all_asked(host));
     for (const auto& one : found.payments) to_message(one->xid, *reply.add_matches());
     *reply.mutable_xid() = reply.matches(0);
@@ -173,7 +173,7 @@ Status resolve_reference(Host& host, const v1::ResolveReferenceRequest& request,
     const std::string& text = request.text();
     if (text.empty())
         return to_status(base::invalid_argument(
-            "text: name a payment by its XID, whole or short (7f3a..91c2), or by a reference that fits one payment"));
+            msg("text: name a payment by its XID, whole or short (7f3a..91c2), or by a reference that fits one payment")));
     const auto only_match = [&](const Status& status) {
         if (status.ok() && request.exact()) *reply.add_matches() = reply.xid();
         return status;

@@ -7,6 +7,7 @@
 #include <deque>
 
 #include "alerts/rules/codec.h"
+#include "base/text.h"
 #include "service/alerts/rule_trial.h"
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
@@ -22,7 +23,7 @@ class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
   public:
     TrialStream(Host& host, const Keyframes& keyframes, Worker& worker, const v1::TryRuleRequest& request)
         : m_host(host), m_keyframes(keyframes), m_request(request) {
-        if (!worker.run([this] { answer(); })) Finish(to_status(base::unavailable("the cluster is stopping")));
+        if (!worker.run([this] { answer(); })) Finish(to_status(cluster_stopping()));
     }
     void OnWriteDone(bool ok) override {
         std::unique_lock lock(m_mutex);
@@ -66,13 +67,13 @@ class TrialStream : public grpc::ServerWriteReactor<v1::TryRuleReply> {
             auto& out = *reply.add_alerts();
             out.set_from_hlc(alert.from_ns);
             out.set_until_hlc(alert.until_ns);
-            out.set_text(alert.text);
+            to_fields(alert.text, out.mutable_text(), out.mutable_text_ids());
         }
         reply.set_count(trial->count);
         reply.set_from_hlc(trial->from_ns);
         reply.set_until_hlc(trial->until_ns);
         reply.set_payments(trial->payments);
-        reply.set_missing(trial->missing);
+        to_fields(trial->missing, reply.mutable_missing(), reply.mutable_missing_ids());
         cover(m_host, *reply.mutable_coverage());
         send(std::move(reply));
         return grpc::Status::OK;
@@ -114,12 +115,12 @@ grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& cal
         rules::to_message(one.rule, *out.mutable_rule());
         out.set_rings(one.since_ns != 0);
         out.set_since_hlc(one.since_ns);
-        out.set_says(one.reading);
+        to_fields(one.reading, out.mutable_says(), out.mutable_says_ids());
     }
     rules::ChannelSettings channels = list->channels;
     if (!has(caller.person, Right::act)) channels.webhook = rules::server_of(channels.webhook);
     rules::to_message(channels, *reply.mutable_ways());
-    reply.set_trouble(list->trouble);
+    to_fields(list->trouble, reply.mutable_trouble(), reply.mutable_trouble_ids());
     cover(host, *reply.mutable_coverage());
     return grpc::Status::OK;
 }
@@ -127,7 +128,7 @@ grpc::Status list_rules(Host& host, AlertEvaluator& evaluator, const Caller& cal
 grpc::Status set_rule(Host& host, AlertEvaluator& evaluator, const v1::SetRuleRequest& request, v1::SetRuleReply& reply) {
     const auto by = note_of(requester_of(request), {});
     if (!by) return to_status(by.error());
-    if (!request.has_rule() && !request.has_ways()) return to_status(base::invalid_argument("rule: name a rule, or ways, to be set"));
+    if (!request.has_rule() && !request.has_ways()) return to_status(base::invalid_argument(msg("rule: name a rule, or ways, to be set")));
     if (request.has_rule()) {
         auto given = rules::from_message(request.rule());
         if (!given) return to_status(given.error());
@@ -158,10 +159,10 @@ grpc::Status test_channel(Host& host, AlertEvaluator& evaluator, const v1::TestW
     const auto by = note_of(requester_of(request), {});
     if (!by) return to_status(by.error());
     const auto channel = rules::channel_of(request.way());
-    if (!channel) return to_status(base::invalid_argument("way: " + channel.error().message));
+    if (!channel) return to_status(in_field("way", channel.error()));
     const auto done = evaluator.test(*channel, by->actor);
     if (!done) return to_status(done.error());
-    reply.set_text(*done);
+    to_fields(*done, reply.mutable_text(), reply.mutable_text_ids());
     cover(host, *reply.mutable_coverage());
     return grpc::Status::OK;
 }

@@ -75,7 +75,7 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         m_metrics = std::move(server).value();
         return m_metrics->address();
     }
-    std::string rules_unreadable() { return m_rules.unreadable(); }
+    Text rules_unreadable() { return m_rules.unreadable(); }
 
     void stop() {
         m_metrics.reset();
@@ -289,11 +289,11 @@ class OperatorService final : public v1::OperatorService::CallbackService {
         const bool queued = worker.run([this, call, context, caller = std::move(admitted.caller), work = std::move(work)]() mutable {
             // Nobody waits any more: a question is not worth answering, and an act not yet begun is not begun.
             if (context->IsCancelled()) call->Finish(Status(grpc::StatusCode::CANCELLED, "the caller gave up before the call began"));
-            else if (const std::string gone = m_users.why_gone(caller); !gone.empty()) call->Finish(to_status({base::ErrorCode::unauthenticated, gone}));
+            else if (const Text gone = m_users.why_gone(caller); !gone.empty()) call->Finish(to_status({base::ErrorCode::unauthenticated, gone}));
             else if constexpr (std::is_invocable_v<Work, const Caller&>) call->Finish(work(caller));
             else call->Finish(work());
         });
-        if (!queued) call->Finish(to_status(base::unavailable("the cluster is stopping")));
+        if (!queued) call->Finish(to_status(cluster_stopping()));
         return call;
     }
     template <class Request, class Work>
@@ -381,7 +381,7 @@ Result<std::unique_ptr<OperatorServer>> OperatorServer::start(Host& host, grpc::
     grpc::EnableDefaultHealthCheckService(true);
     self->m_parts->server = builder.BuildAndStart();
     grpc::EnableDefaultHealthCheckService(false);
-    if (!self->m_parts->server) return base::unavailable("the operator service cannot listen on " + where);
+    if (!self->m_parts->server) return base::unavailable(msg("the operator service cannot listen on %1", where));
     self->m_parts->server->GetHealthCheckService()->SetServingStatus(v1::OperatorService::service_full_name(), true);
     return self;
 }

@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 
+#include "base/text.h"
 #include "service/host/host.h"
 
 namespace indoubt::operators {

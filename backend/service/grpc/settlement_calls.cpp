@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/grpc/settlement_calls.h"
 
-#include "events/clearing_leg.h"
-#include "payments/clearing/bank_filter.h"
+#include "base/text.h"
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
 #include "service/host/act_parts.h"
+#include "service/settlement/positions.h"
 
 namespace indoubt::operators {
 namespace {
@@ -19,58 +19,41 @@ static_assert([] {
            same_number(pay_guarantee, v1::SETTLEMENT_ACTION_GUARANTEE) && same_number(repay_guarantee, v1::SettlementAction_MAX);
 }());
 
-void fill_position(const clearing::BankStanding& bank, base::Currency currency, const view::View& view, v1::BankPosition& out) {
+void fill_position(const BankPosition& position, v1::BankPosition& out) {
+    const clearing::BankStanding& bank = position.standing;
     out.set_bank(bank.bank.name());
-    if (const auto* node = view.node(bank.bank)) out.set_title(node->title);
+    out.set_title(position.title);
     out.set_owes_minor(bank.owes_minor);
     out.set_due_minor(bank.due_minor);
     out.set_may_owe_minor(bank.may_owe_minor);
     out.set_may_get_minor(bank.may_get_minor);
     if (bank.money_minor) out.set_money_minor(*bank.money_minor);
-    if (const auto row = view.account(bank.bank, events::clearing_account(bank.bank, currency))) out.set_cap_minor(row->ceiling_minor);
+    out.set_cap_minor(position.cap_minor);
     out.set_credit_minor(bank.credit_minor);
     out.set_lacks_minor(bank.lacks_minor());
     out.set_owes_fund_minor(bank.owes_fund_minor);
 }
 
-std::string settlement_state(const clearing::Standing& standing) {
-    if (!standing.due().empty()) return standing.short_of_money().empty() ? "due" : "short";
-    return standing.not_yet_due().empty() ? "settled" : "open";
-}
-
 }  // namespace
 
 grpc::Status get_positions(Host& host, const v1::GetPositionsRequest& request, v1::GetPositionsReply& reply) {
-    const auto filter = view::RowFilter::parse(request.filter(), view::RowsOf::positions);
-    if (!filter) return to_status(filter.error());
-    host.hub().catch_up();
-    const auto view = host.hub().with_view([](const view::View& now) { return now; });
-    const NodeId agent = clearing::agent_of(view);
-    if (!agent.empty()) reply.set_agent(agent.name());
-    for (const base::Currency currency : clearing::cleared(view)) {
-        const auto standing = clearing::standing_of(view, currency);
-        if (!standing) continue;
-        std::set<NodeId> fitting;
-        for (const auto& bank : standing->banks)
-            if (clearing::bank_fits(*filter, bank, currency, view)) fitting.insert(bank.bank);
-        if (fitting.empty()) continue;
+    const auto positions = current_positions(host, request.filter());
+    if (!positions) return to_status(positions.error());
+    if (!positions->agent.empty()) reply.set_agent(positions->agent.name());
+    for (const CurrencyPositions& one : positions->currencies) {
         auto& out = *reply.add_currencies();
-        out.set_currency(currency.code());
-        out.set_state(settlement_state(*standing));
-        out.set_guarantee_minor(standing->guarantee_minor);
-        for (const auto& bank : standing->banks)
-            if (fitting.contains(bank.bank)) fill_position(bank, currency, view, *out.add_banks());
-        const auto closed = closed_windows(host, agent, currency);
-        for (auto window = closed.rbegin(); window != closed.rend(); ++window) {
-            if (static_cast<std::size_t>(out.windows_size()) == windows_listed) break;
+        out.set_currency(one.currency.code());
+        out.set_state(one.state);
+        out.set_guarantee_minor(one.guarantee_minor);
+        for (const BankPosition& bank : one.banks) fill_position(bank, *out.add_banks());
+        for (const clearing::Window& window : one.windows) {
             auto& listed = *out.add_windows();
-            listed.set_number(window->number);
-            listed.set_due_minor(window->due_minor);
-            listed.set_closed_hlc(window->closed_hlc);
-            listed.set_settled_hlc(window->settled_hlc);
+            listed.set_number(window.number);
+            listed.set_due_minor(window.due_minor);
+            listed.set_closed_hlc(window.closed_hlc);
+            listed.set_settled_hlc(window.settled_hlc);
         }
-        for (const auto& flow : clearing::open_flows(view, *standing, closed)) {
-            if (!fitting.contains(flow.from) && !fitting.contains(flow.to)) continue;
+        for (const clearing::Flow& flow : one.flows) {
             auto& listed = *out.add_flows();
             listed.set_from(flow.from.name());
             listed.set_to(flow.to.name());
@@ -82,10 +65,10 @@ grpc::Status get_positions(Host& host, const v1::GetPositionsRequest& request, v
 }
 
 grpc::Status order_settlement(Host& host, SettlementScheduler& scheduler, const v1::SettleRequest& request, v1::SettleReply& reply) {
-    const auto note = note_of(requester_of(request), "set up settlement");
+    const auto note = note_of(requester_of(request), msg("set up settlement"));
     if (!note) return to_status(note.error());
     if (!v1::SettlementAction_IsValid(request.action()) || request.action() == v1::SETTLEMENT_ACTION_UNSPECIFIED)
-        return to_status(base::invalid_argument("action: one of agent, fund, cap, close window, settle, credit, guarantee, repay"));
+        return to_status(base::invalid_argument(msg("action: one of agent, fund, cap, close window, settle, credit, guarantee, repay")));
     SettlementOrder asked{.action = static_cast<SettlementOrder::Action>(request.action()),
                           .currency = request.amount().currency(),
                           .cover = request.cover(),
@@ -103,13 +86,12 @@ grpc::Status order_settlement(Host& host, SettlementScheduler& scheduler, const 
         auto& out = *reply.add_payments();
         to_message(payment.result.xid, *out.mutable_xid());
         out.set_outcome(static_cast<v1::Outcome>(payment.result.outcome));
-        out.set_text(payment.result.text);
-        out.mutable_amount()->set_minor(payment.amount.minor);
-        out.mutable_amount()->set_currency(payment.amount.currency.code());
+        to_fields(payment.result.text, out.mutable_text(), out.mutable_text_ids());
+        to_message(payment.amount, *out.mutable_amount());
         out.set_window(payment.window);
         out.set_covers(payment.covers);
         for (const auto& bank : payment.lacking)
-            host.hub().with_view([&](const view::View& view) { fill_position(bank, payment.amount.currency, view, *out.add_lacking()); });
+            fill_position(position_of(host.hub().snapshot(), bank, payment.amount.currency), *out.add_lacking());
     }
     cover(host, *reply.mutable_coverage());
     return grpc::Status::OK;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "service/grpc/type_calls.h"
 
+#include "base/text.h"
 #include "payments/types/request_limits.h"
 #include "service/convert/convert.h"
 #include "service/grpc/coverage.h"
@@ -47,11 +48,11 @@ grpc::Status list_types(Host& host, TypeRegistry& type_registry, const v1::ListT
 grpc::Status load_types(Host& host, TypeRegistry& type_registry, const v1::LoadTypesRequest& request, v1::LoadTypesReply& reply) {
     auto by = note_of(requester_of(request), {});
     if (!by) return to_status(by.error());
-    if (by->reason.empty()) return to_status(base::invalid_argument("reason: say why the types change; the audit keeps it"));
+    if (by->reason.empty()) return to_status(base::invalid_argument(msg("reason: say why the types change; the audit keeps it")));
     const auto book = types::read_types(request.text(), types::built_in());
     if (!book) return to_status(book.error());
     host.hub().catch_up();
-    const view::View view = host.hub().with_view([](const view::View& now) { return now; });
+    const view::View view = host.hub().snapshot();
     if (auto checked = check_type_accounts(*book, host.facts().shape, view); !checked) return to_status(checked.error());
     if (auto loaded = type_registry.load(request.text(), std::move(by).value()); !loaded) return to_status(loaded.error());
     return tell_types(host, type_registry, reply);

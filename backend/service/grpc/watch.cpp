@@ -3,6 +3,7 @@
 #include <mutex>
 #include <optional>
 
+#include "base/text.h"
 #include "net/transport/status.h"
 #include "service/grpc/reactors.h"
 #include "wire/codec.h"
@@ -48,7 +49,7 @@ class Watcher : public grpc::ServerWriteReactor<v1::WatchReply> {
             return send(std::move(next));
         }
         Hub::Slice slice = m_hub.read(m_cursor);
-        if (slice.ended) return finish(transport::to_status(base::unavailable("the cluster has stopped")));
+        if (slice.ended) return finish(transport::to_status(base::unavailable(msg("the cluster has stopped"))));
         if (!m_whole_at && slice.end_hlc >= m_asked_hlc) m_whole_at = slice.end;
         const bool news = !m_whole && m_whole_at && slice.next >= *m_whole_at;  // that there are none is worth saying once
         if (slice.events == 0 && slice.restated.empty() && m_greeted && !news) return;
@@ -83,7 +84,7 @@ class Watcher : public grpc::ServerWriteReactor<v1::WatchReply> {
     static events::Event gap(const Hub::Slice& slice) {
         auto note = std::make_shared<events::Note>();
         note->count = slice.lost;
-        note->text = std::to_string(slice.lost) + " events were left out: this viewer fell behind; the state is told anew";  // released clients match the end
+        note->text = msg("%1 events were left out: this viewer fell behind; the state is told anew", slice.lost);  // released clients match the end
         note->topic = events::NoteTopic::state_resent;
         events::Event event;
         event.kind = events::EventKind::gap;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "wire/codec.h"
 
 namespace indoubt::operators {
@@ -61,7 +62,7 @@ Result<> LastFold::fold(const LogPlaces& begin, std::vector<events::Event>&& mar
     for (std::uint64_t count = 0;; ++count) {
         if (count % look_up_every == 0 && gone.load()) {
             forget();
-            return base::Error{base::ErrorCode::aborted, "nobody waits for this moment any more"};
+            return base::Error{base::ErrorCode::aborted, msg("nobody waits for this moment any more")};
         }
         const events::Event* next = cursor.peek();
         const bool over = !next || next->lsn >= lsn_at(begin, next->node);

@@ -181,18 +181,16 @@ bool LogCursor::fill_behind(Log& log) {
     return false;
 }
 
-std::string LogCursor::missing() const {
-    std::string words, names;
-    const auto say = [&words](const std::string& what) { words += (words.empty() ? "" : "; ") + what; };
-    for (const Damage& one : m_damaged) {
-        const std::string first = std::to_string(one.first), last = std::to_string(one.last), node = one.node.name();
-        if (one.first == one.last)
-            say("record " + first + " of node " + node + " is damaged and is missing here");
-        else
-            say("records " + first + " to " + last + " of node " + node + " are damaged and are missing here");
-    }
-    for (const NodeId node : m_unread) names += (names.empty() ? "" : ", ") + node.name();
-    if (!names.empty()) say("the logs of nodes that are not up are not read: " + names + "; what they wrote is missing here");
+Text LogCursor::missing() const {
+    Text words;
+    const auto say = [&words](const Text& what) { words = words.empty() ? what : msg("%1; %2", words, what); };
+    for (const Damage& one : m_damaged)
+        say(one.first == one.last
+                ? msg("record %1 of node %2 is damaged and is missing here", one.first, one.node.name())
+                : msg("records %1 to %2 of node %3 are damaged and are missing here", one.first, one.last, one.node.name()));
+    std::vector<Text> names;
+    for (const NodeId node : m_unread) names.push_back(base::verbatim(node.name()));
+    if (!names.empty()) say(msg("the logs of nodes that are not up are not read: %1; what they wrote is missing here", base::join(names)));
     return words;
 }
 

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "service/host/host.h"
 
 namespace indoubt::operators {
@@ -43,7 +44,7 @@ class LogCursor {
     std::uint64_t written() const;  // records on disk, of all logs
 
     std::uint64_t last_lsn(NodeId node) const;  // durable when the cursor was made or read last; 0: it is not read
-    std::string missing() const;                // in words: what could not be read; empty: nothing
+    Text missing() const;                       // in words: what could not be read; empty: nothing
 
   private:
     static constexpr std::size_t first_records = 50;  // who looks at a moment reads a few, who folds a log reads all

@@ -175,23 +175,27 @@ class PastSearch {
 
 }  // namespace
 
-std::string names_of(const std::vector<NodeId>& nodes) {
-    std::string names;
-    for (std::size_t i = 0; i < nodes.size(); ++i) names += (i == 0 ? "" : i + 1 == nodes.size() ? " and " : ", ") + nodes[i].name();
-    return names;
+Text names_of(const std::vector<NodeId>& nodes) {
+    std::vector<Text> names;
+    for (const NodeId node : nodes) names.push_back(base::verbatim(node.name()));
+    return base::join_and(names);
 }
 
-std::string whose_log_is_missing(const Host& host) {
+base::Error unknown_payment(const Xid& xid) { return base::not_found(msg("no payment %1 is known here", xid.short_text())); }
+
+std::string utc_second(std::int64_t hlc) { return view::utc_text(hlc).substr(0, 19).replace(10, 1, " ") + " UTC"; }
+
+Text whose_log_is_missing(const Host& host) {
     std::vector<NodeId> away;
     for (const auto& node : host.nodes())
         if (node.state != view::word(view::NodeState::up)) away.push_back(node.node);
-    if (away.empty()) return "not every node's log could be asked: the indexes of one are not ready";
-    if (away.size() == 1) return "not every node's log could be asked: " + names_of(away) + " is not up";
-    return "not every node's log could be asked: " + names_of(away) + " are not up";
+    if (away.empty()) return msg("not every node's log could be asked: the indexes of one are not ready");
+    if (away.size() == 1) return msg("not every node's log could be asked: %1 is not up", names_of(away));
+    return msg("not every node's log could be asked: %1 are not up", names_of(away));
 }
 
 base::Error not_all_asked(const Host& host) {
-    return base::unavailable("it is not in memory, and " + whose_log_is_missing(host) + "; try again in a few seconds");
+    return base::unavailable(msg("it is not in memory, and %1; try again in a few seconds", whose_log_is_missing(host)));
 }
 
 PastTransaction past_transaction(Host& host, const Xid& xid, bool wait) {
@@ -219,10 +223,7 @@ std::vector<Xid> past_places(const events::ClusterShape& shape, const Xid& below
 PastMatches past_matches(Host& host, const view::View& told, const view::Filter& filter, std::size_t limit, const std::vector<Xid>& before,
                          const Patience& patience) {
     PastMatches matches;
-    view::FilterContext context;
-    context.view = &told;
-    context.now_hlc = host.now_ns();
-    context.zone = view::local_zone;  // our client names the zone of whoever asks
+    const view::FilterContext context = filter_context(&told, host.now_ns());
     const auto query = view::archive_query(filter, context);
     if (!query.finished || limit == 0) return matches;
     if (const auto only = events::xid_named(query.xid, host.facts().shape)) {

@@ -6,8 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "service/host/host.h"
 #include "view/filter/filter.h"
+#include "view/fold/written_time.h"
 
 namespace indoubt::operators {
 
@@ -17,11 +19,16 @@ struct PastTransaction {
     std::vector<NodeId> missing;       // else: whose could not
 };
 PastTransaction past_transaction(Host& host, const Xid& xid, bool wait = true);
-std::string names_of(const std::vector<NodeId>& nodes);  // "A, B and C"
+Text names_of(const std::vector<NodeId>& nodes);  // "A, B and C"
 // Why a search is not complete: each node that is not up by its name.
-std::string whose_log_is_missing(const Host& host);
+Text whose_log_is_missing(const Host& host);
 // "No such payment" would be a claim about logs that were not asked.
 base::Error not_all_asked(const Host& host);
+base::Error unknown_payment(const Xid& xid);
+std::string utc_second(std::int64_t hlc);  // "2026-11-20 08:15:30 UTC"
+
+// The client writes times as instants, so the zone is only a default.
+inline view::FilterContext filter_context(const view::View* view, std::int64_t now_hlc) { return {view, now_hlc, view::local_zone, {}}; }
 
 // How long somebody waits who searches. `given_up`: he has gone, and the rest need not be looked for.
 using GivenUp = std::function<bool()>;

@@ -100,8 +100,8 @@ Result<PastState> moment_at(Host& host, const Keyframes& keyframes, std::int64_t
     std::uint64_t between = 0;
     for (const auto& place : begin) between += place.lsn - std::min(place.lsn, lsn_at(from, place.node));
     if (between > folded_records_max) {
-        moment.missing = "the state before these events is not known yet: the history is still being read, " + std::to_string(between) +
-                         " records are left up to here";
+        moment.missing =
+            msg("the state before these events is not known yet: the history is still being read, %1 records are left up to here", between);
     } else {
         if (goes_on)
             fold.go_on(earlier);
@@ -114,7 +114,8 @@ Result<PastState> moment_at(Host& host, const Keyframes& keyframes, std::int64_t
         if (fold.state().accounts() > kept_accounts_max || moment.events.empty() || !cursor.missing().empty()) fold.forget();
     }
     add_gap_markers(moment.events, std::move(lives));
-    if (const std::string unread = cursor.missing(); !unread.empty()) moment.missing += (moment.missing.empty() ? "" : ". ") + unread;
+    if (const Text unread = cursor.missing(); !unread.empty())
+        moment.missing = moment.missing.empty() ? unread : msg("%1. %2", moment.missing, unread);
     return moment;
 }
 

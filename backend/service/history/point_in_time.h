@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "service/history/keyframes.h"
 #include "service/history/last_fold.h"
 
@@ -16,7 +17,7 @@ struct PastState {
     std::vector<events::Event> events;  // in the one order
     std::int64_t from_hlc = 0, until_hlc = 0;
     bool first = false, last = false;  // nothing older, nothing newer is on disk
-    Text missing;               // in words
+    Text missing;                      // in words
 };
 // At most `most` events, about half of them before `at_hlc`. Gives up soon once `gone` is set: CANCELLED. `last`: of the moment that was
 // asked for before; this one goes on from there where it can, and leaves its own.

@@ -4,10 +4,10 @@
 namespace indoubt::operators {
 
 base::Error of_another_cluster(const Xid& xid, const events::ClusterShape& here) {
-    const std::string own =
-        here.tag() == 0 ? "have 32 digits" : "begin with " + Xid{here.coordinator, 1, 1, here.tag()}.text().substr(0, 8);
-    return base::invalid_argument("this XID belongs to another cluster: " + xid.text() + "; those of this one " + own +
-                                  "; name the cluster that issued it with --connect");
+    const Text own =
+        here.tag() == 0 ? msg("have 32 digits") : msg("begin with %1", Xid{here.coordinator, 1, 1, here.tag()}.text().substr(0, 8));
+    return base::invalid_argument(msg(
+        "this XID belongs to another cluster: %1; those of this one %2; name the cluster that issued it with --connect", xid.text(), own));
 }
 
 }  // namespace indoubt::operators

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/clock.h"
+#include "base/text.h"
 #include "events/likeness.h"
 #include "events/search_terms.h"
 #include "service/hub/hub.h"
@@ -42,6 +43,7 @@ struct Progress {
     std::shared_ptr<const events::EarlierPayment> earlier = nullptr;  // that a row of a file repeats
     std::string parked_until = {};  // applied, without an outcome: it is kept, and begins on this day
     base::ReasonCode reason = {};   // failed
+    base::Error error() const { return {code, text, reason}; }
 };
 using ProgressCallback = std::function<void(const Progress&)>;
 using AnswerCallback = std::function<void(const runtime::OutAnswer&)>;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "service/host/act_parts.h"
 
 namespace indoubt::operators {
@@ -17,18 +18,17 @@ std::optional<NodeId> writer_of(const Host& host, const view::Transaction* payme
     return node == facts.end() ? std::nullopt : std::optional(node->node);
 }
 
-std::string not_written_yet(NodeId node) { return "node " + node.name() + " has not written it down yet; look again before repeating it"; }
+base::Error not_written_yet(NodeId node) {
+    return {base::ErrorCode::deadline_exceeded, msg("node %1 has not written it down yet; look again before repeating it", node.name())};
+}
 
 Result<NodeId> write_down(Host& host, const Xid& xid, const view::Transaction* payment, events::OperatorNote note) {
     const auto node = writer_of(host, payment);
-    if (!node) return base::unavailable("no node that could write it down is up; start one first");
+    if (!node) return base::unavailable(msg("no node that could write it down is up; start one first"));
     auto first = first_answer();
     auto sent = host.remark(*node, xid, std::make_shared<events::OperatorNote>(std::move(note)), std::move(first.callback));
     if (!sent) return sent.error();
-    if (first.future.wait_for(order_answer_most) != std::future_status::ready)
-        return base::Error{base::ErrorCode::deadline_exceeded, not_written_yet(*node)};
-    const auto answer = first.future.get();
-    if (answer.code != base::ErrorCode::ok) return base::Error{answer.code, answer.text};
+    if (const auto answer = await_answer(first.future, order_answer_most, not_written_yet(*node)); !answer) return answer.error();
     return *node;
 }
 

@@ -10,7 +10,7 @@ namespace indoubt::operators {
 // The node whose log takes them: a coordinator that is up, else a branch of the payment, if that is known. Quick.
 std::optional<NodeId> writer_of(const Host& host, const view::Transaction* payment);
 
-std::string not_written_yet(NodeId node);
+base::Error not_written_yet(NodeId node);
 
 // On disk when it returns. `xid`: the payment that it is about, or none. Errors: UNAVAILABLE: no node is up; DEADLINE_EXCEEDED: it may come
 // yet.

@@ -7,9 +7,16 @@
 #include <string>
 #include <string_view>
 
+#include "base/result.h"
+#include "base/text.h"
 #include "events/event.h"
 
 namespace indoubt::operators {
+
+inline base::Error bad_page_token() { return base::invalid_argument(msg("page_token: give the next_page_token of the page before, as it was")); }
+inline constexpr std::size_t page_bytes_max = 3u << 20;  // gRPC's receive cap is 4 MiB
+// The number of rows in a page, given the limit of the request.
+inline std::size_t page_rows(std::uint64_t limit, std::size_t most = 100'000) { return limit == 0 ? 1000 : static_cast<std::size_t>(std::min<std::uint64_t>(limit, most)); }
 
 class PageToken {
   public:

@@ -9,7 +9,12 @@
 #include <thread>
 #include <vector>
 
+#include "base/result.h"
+#include "base/text.h"
+
 namespace indoubt::operators {
+
+inline base::Error cluster_stopping() { return base::unavailable(msg("the cluster is stopping")); }  // the answer if run() fails
 
 class Worker {
   public:

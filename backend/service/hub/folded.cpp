@@ -345,7 +345,7 @@ void Folded::restate_accounts(const Take& take) const {
         if (!row.bank.empty() && base::parts_of(row.account).bank.empty()) {  // a line that named it would be another account's
             auto record = std::make_shared<events::Record>();
             record->kind = events::RecordKind::account_set;
-            record->text = row.account;
+            record->text = base::verbatim(row.account);
             record->accounts = {view::line_of(row)};
             record->accounts.front().posted_minor = 0;
             record->accounts.front().bank = row.bank;

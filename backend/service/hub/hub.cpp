@@ -10,6 +10,7 @@
 
 #include "base/give_way.h"
 #include "base/prng.h"
+#include "base/text.h"
 #include "events/fetch_ahead.h"
 #include "view/fold/rejections.h"
 
@@ -39,7 +40,7 @@ void split(std::vector<events::Event>&& events, std::int64_t edge, std::vector<e
 events::Event overrun_gap(const events::Event& at, std::uint64_t count) {
     auto note = std::make_shared<events::Note>();
     note->count = count;
-    note->text = "the view fell behind: " + std::to_string(count) + " trace events were left out";
+    note->text = msg("the view fell behind: %1 trace events were left out", count);
     events::Event gap;
     gap.node = at.node;
     gap.incarnation = at.incarnation;

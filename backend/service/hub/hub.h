@@ -68,6 +68,9 @@ class Hub {
         std::lock_guard lock(m_view_mutex);
         return read(m_view);
     }
+    // A copy for long scans. It is cheap, and the hub goes on folding meanwhile.
+    view::View snapshot() const { return with_view([](const view::View& view) { return view; }); }
+    view::TransactionPtr find(const base::Xid& xid) const { return with_view([&](const view::View& view) { return view.find(xid); }); }
     std::vector<events::Event> events_of(const base::Xid& xid) const;
     // All that late subscribers are told from, as of now. It shares the batches.
     History history() const;

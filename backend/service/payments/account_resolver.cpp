@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/account_number.h"
+#include "base/text.h"
 #include "service/accounts/aliases.h"
 #include "service/host/act_parts.h"
 
@@ -53,10 +54,13 @@ Result<> pays_no_account_of_its_own(const events::Payment& payment) {
     for (const auto& from : payment.legs)
         for (const auto& to : payment.legs) {
             if (from.kind != events::LegKind::debit || from.node != to.node || from.account != to.account || from.bank != to.bank) continue;
-            const std::string account = "payment.legs: account " + from.name() + " at " + from.node.name();
-            if (to.kind == events::LegKind::credit) return base::invalid_argument(account + " would pay itself; name another creditor");
+            if (to.kind == events::LegKind::credit)
+                return base::invalid_argument(
+                    msg("payment.legs: account %1 at %2 would pay itself; name another creditor", from.name(), from.node.name()));
             if (to.kind == events::LegKind::fee)
-                return base::invalid_argument(account + " would pay the fee to itself; name another account for the fee");
+                return base::invalid_argument(
+                    msg("payment.legs: account %1 at %2 would pay the fee to itself; name another account for the fee", from.name(),
+                        from.node.name()));
         }
     return base::Ok{};
 }
@@ -133,16 +137,12 @@ Result<> settle_bank(Host& host, const view::AccountRow& account, const std::str
     events::AccountSettings settings;
     settings.bank = found->empty() ? named : "";
     for (const auto& bank : *found) *settings.bank += (settings.bank->empty() ? "" : " ") + bank;
-    events::OperatorNote note;
-    note.actor = "indoubtd";
-    note.action = "set account";
-    note.reason = found->empty() ? "the first payment that names its bank" : "the banks that its payments have named";
+    const auto note = daemon_note(
+        msg("set account"), found->empty() ? msg("the first payment that names its bank") : msg("the banks that its payments have named"));
     auto first = first_answer();
     if (auto sent = host.set_account(account.node, account.account, settings, note, std::move(first.callback)); !sent) return sent;
-    if (first.future.wait_for(answer_most) != std::future_status::ready)
-        return base::unavailable("node " + account.node.name() + " has not yet written down whose account " + account.account +
-                                 " is; try again");
-    if (const auto answer = first.future.get(); answer.code != base::ErrorCode::ok) return base::Error{answer.code, answer.text};
+    const Text late = msg("node %1 has not yet written down whose account %2 is; try again", account.node.name(), account.account);
+    if (const auto answer = await_answer(first.future, answer_most, base::unavailable(late)); !answer) return answer.error();
     host.hub().catch_up();
     return base::Ok{};
 }

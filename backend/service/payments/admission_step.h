@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "base/text.h"
 #include "service/host/host.h"
 
 namespace indoubt::operators {

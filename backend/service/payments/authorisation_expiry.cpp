@@ -82,7 +82,7 @@ bool AuthorisationExpiry::load() {
         if (batch.size() == expiry_batch) schedule_batch();
     };
     m_host.hub().catch_up();
-    const view::View seen = m_host.hub().with_view([](const view::View& now) { return now; });
+    const view::View seen = m_host.hub().snapshot();
     for (std::size_t i = 0; i < seen.size(); ++i)
         if (const auto& one = seen.at(i); one.payment && one.payment->expires_at_ns != 0) take(seen.find(one.xid));
     const auto stopping = [this] { return m_task.stopping(); };

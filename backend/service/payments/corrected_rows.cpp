@@ -18,9 +18,9 @@ std::string purpose_of(const Likeness& like) { return like.money.substr(0, like.
 
 }  // namespace
 
-std::vector<std::string> perhaps_replaced(const Hub& hub, const std::vector<Likeness>& file, const std::vector<Judged>& judged,
-                                          events::Day today) {
-    std::vector<std::string> words(file.size());
+std::vector<Text> perhaps_replaced(const Hub& hub, const std::vector<Likeness>& file, const std::vector<Judged>& judged,
+                                   events::Day today) {
+    std::vector<Text> words(file.size());
     std::unordered_multimap<std::string, std::size_t> rows;  // that are new, by purpose
     std::unordered_set<std::string_view> names;              // most payments are told apart by these, without a copy
     std::unordered_set<std::string> repeated;                // by key
@@ -31,23 +31,23 @@ std::vector<std::string> perhaps_replaced(const Hub& hub, const std::vector<Like
         names.insert(name_of(file[i]));
     }
     if (rows.empty()) return words;
-    const auto tell = [&](const events::Payment& payment, const std::string& what_became) {
+    const auto tell = [&](const events::Payment& payment, const Text& what_became) {
         const auto& refs = payment.refs;
         if (!names.contains(refs.reference.empty() ? refs.end_to_end_id : refs.reference) || repeated.contains(payment.idempotency_key))
             return;
         const auto [from, to] = rows.equal_range(purpose_of(events::likeness_of(payment)));
         for (auto row = from; row != to; ++row)
-            words[row->second] = "in addition to " + base::text(payment.amount) + " for the same account and reference, " + what_became;
+            words[row->second] = msg("in addition to %1 for the same account and reference, %2", base::text(payment.amount), what_became);
         rows.erase(from, to);  // one is enough, and ten thousand equal rows cost no more than others
     };
-    const view::View now = hub.with_view([](const view::View& view) { return view; });
+    const view::View now = hub.snapshot();
     for (const view::ScheduledRow& row : now.scheduled())
-        if (!row.over) tell(*row.payment(), "which waits until " + row.due() + ". Withdraw that one if this replaces it");
+        if (!row.over) tell(*row.payment(), msg("which waits until %1. Withdraw that one if this replaces it", row.due()));
     for (std::size_t i = now.size(); i-- > 0 && !rows.empty();) {
         const view::Transaction& one = now.at(i);
         if (!one.payment || one.decision != events::Outcome::commit) continue;
         const events::Day paid = events::day_of_ns(one.decided_hlc);
-        if (paid >= today - events::repeat_days) tell(*one.payment, "paid on " + events::date_text(paid));
+        if (paid >= today - events::repeat_days) tell(*one.payment, msg("paid on %1", events::date_text(paid)));
     }
     return words;
 }

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/text.h"
 #include "service/hub/hub.h"
 #include "service/payments/file_import.h"
 
@@ -13,7 +14,7 @@ namespace indoubt::operators {
 
 // Beside each row that is new: the payment with the same accounts and the same reference that waits for its day, or was paid in the last
 // days, in words. Empty: there is none that another row does not repeat.
-std::vector<std::string> perhaps_replaced(const Hub& hub, const std::vector<events::Likeness>& file, const std::vector<Judged>& judged,
-                                          events::Day today);
+std::vector<Text> perhaps_replaced(const Hub& hub, const std::vector<events::Likeness>& file, const std::vector<Judged>& judged,
+                                   events::Day today);
 
 }  // namespace indoubt::operators

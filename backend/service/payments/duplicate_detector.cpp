@@ -130,7 +130,7 @@ void DuplicateDetector::judge_file(Import& import, std::vector<FileRow> file) {
     const std::vector<Likeness> likes = likes_of(file);
     const auto judged = import.rows.judge_file(likes, std::move(found.earlier), m_host.today());
     const auto replaced = perhaps_replaced(m_host.hub(), likes, judged, m_host.today());
-    const view::View view = m_host.hub().with_view([](const view::View& now) { return now; });
+    const view::View view = m_host.hub().snapshot();
     for (std::size_t i = 0; i < file.size(); ++i) {
         Progress answer = answer_of(judged[i]);
         if (!replaced[i].empty()) answer.text = replaced[i];

@@ -10,6 +10,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
+#include "base/text.h"
 #include "events/record.h"
 
 namespace indoubt::operators {
@@ -113,10 +114,10 @@ class Pairing {
         const auto with_date = [](const EarlierPayment& paid) { return paid.like.date || stands_in(paid); };
         const auto without_date = [](const EarlierPayment& paid) { return !paid.like.date && !stands_in(paid); };
 
-        constexpr const char *other_date = "the same ids, accounts and amount, and an execution date at most 5 days away",
-                             *late = "the same ids, accounts and amount, and it was due before that payment was made",
-                             *no_date = "the same ids, accounts and amount, and no execution date that tells them apart",
-                             *same_row = "the same row of the same file, and no execution date that tells them apart";
+        constexpr const char *other_date = translatable("the same ids, accounts and amount, and an execution date at most 5 days away"),
+                             *late = translatable("the same ids, accounts and amount, and it was due before that payment was made"),
+                             *no_date = translatable("the same ids, accounts and amount, and no execution date that tells them apart"),
+                             *same_row = translatable("the same row of the same file, and no execution date that tells them apart");
         step(DuplicateKind::suspected, other_date, close, By::ids, dated, with_date);
         step(DuplicateKind::suspected, late, {1, any}, By::ids, dated, stands_in);
         step(DuplicateKind::suspected, no_date, whenever, By::ids, all, without_date);
@@ -133,9 +134,10 @@ class Pairing {
 
         // From here on the ids differ, or there are none. A file that was written anew has new instruction ids; without a reference the
         // end-to-end id stands for it.
-        constexpr const char *reference = "the same accounts, amount and reference within 5 days",
-                             *nothing = "the same accounts and amount within 5 days, and neither ids nor a reference that tell them apart",
-                             *repeated = "the same accounts and amount within 5 days, in a file that repeats an earlier one";
+        constexpr const char *reference = translatable("the same accounts, amount and reference within 5 days"),
+                             *nothing = translatable(
+                                 "the same accounts and amount within 5 days, and neither ids nor a reference that tell them apart"),
+                             *repeated = translatable("the same accounts and amount within 5 days, in a file that repeats an earlier one");
         const auto refers = [](const Likeness& like) { return !like.reference.empty(); };
         const auto no_reference = [](const Likeness& like) { return like.reference.empty(); };
         const auto no_ids = [](const Likeness& like) { return !like.has_ids(); };
@@ -239,7 +241,7 @@ class Pairing {
     // can be paired.
     void step(DuplicateKind repeat, const char* why, Window window, By by, const RowTest& row_fits, const PaidTest& paid_fits) {
         if (!m_at_any_bank) return pair(repeat, why, window, by, row_fits, paid_fits);
-        constexpr const char* no_bank = "the same account numbers and amount, and only one of the two names the bank";
+        constexpr const char* no_bank = translatable("the same account numbers and amount, and only one of the two names the bank");
         pair(repeat, no_bank, window, by, row_fits, [&](const EarlierPayment& paid) { return lacks_bank(paid.like) && paid_fits(paid); });
         pair(
             repeat, no_bank, window, by, [&](const Likeness& row) { return lacks_bank(row) && row_fits(row); }, paid_fits);

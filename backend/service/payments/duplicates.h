@@ -42,7 +42,7 @@ struct Verdict {
     static constexpr std::size_t npos = static_cast<std::size_t>(-1);
     DuplicateKind repeat = DuplicateKind::none;
     std::size_t earlier = npos;  // whom it repeats: an index into the payments that were made
-    const char* why = "";        // in words, behind "suspected duplicate: "
+    const char* why = "";        // a translatable() entry, shown after "suspected duplicate: "
 };
 
 using RepeatedFiles = std::set<std::string, std::less<>>;  // message ids

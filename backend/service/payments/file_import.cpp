@@ -18,14 +18,16 @@ Progress answer_of_scheduled(const Judged& judged) {
     if (judged.repeat == DuplicateKind::paid_before) {
         progress.parked_until = day;
         progress.duplicate = true;
-        progress.text = "it was taken before: kept until " + day + ", and paid on that day";
+        progress.text = msg("it was taken before: kept until %1, and paid on that day", day);
         return progress;
     }
     const std::string& name = earlier.like.reference.empty() ? earlier.like.key : earlier.like.reference;
     progress.outcome = events::Outcome::abort;
     progress.refusal = events::Refusal::suspected_duplicate;
-    progress.text = "suspected duplicate of \"" + name + "\", which waits until " + day +
-                    (earlier.file.empty() ? "" : ", from " + earlier.file) + ": " + judged.why;
+    const Text why = base::term(judged.why);
+    progress.text = earlier.file.empty()
+                        ? msg("suspected duplicate of \"%1\", which waits until %2: %3", name, day, why)
+                        : msg("suspected duplicate of \"%1\", which waits until %2, from %3: %4", name, day, earlier.file, why);
     return progress;
 }
 
@@ -37,22 +39,22 @@ Progress answer_of_over(const Judged& judged) {
     Progress progress;
     progress.stage = Progress::Stage::applied;
     if (judged.repeat == DuplicateKind::tried_before) {
-        progress.text = "a new try: on " + day + " it was not paid: " + over.text;
+        progress.text = msg("a new try: on %1 it was not paid: %2", day, over.text);
         return progress;
     }
     progress.earlier = judged.earlier;
     progress.outcome = events::Outcome::abort;
     progress.refusal = events::Refusal::suspected_duplicate;
     const std::string& name = earlier.like.reference.empty() ? earlier.like.key : earlier.like.reference;
-    progress.text = "suspected duplicate of \"" + name + "\" for " + day + ", " + withdrawn_words(over);
+    progress.text = msg("suspected duplicate of \"%1\" for %2, %3", name, day, withdrawn_words(over));
     return progress;
 }
 
 }  // namespace
 
-std::string withdrawn_words(const events::Record& over) {
-    if (!over.order) return "which may have been withdrawn: " + over.text;
-    return "withdrawn by " + over.order->actor + " on " + events::date_text(events::day_of_ns(over.at_ns)) + ": " + over.text;
+Text withdrawn_words(const events::Record& over) {
+    if (!over.order) return msg("which may have been withdrawn: %1", over.text);
+    return msg("withdrawn by %1 on %2: %3", over.order->actor, events::date_text(events::day_of_ns(over.at_ns)), over.text);
 }
 
 Progress answer_of(const Judged& judged) {
@@ -67,17 +69,19 @@ Progress answer_of(const Judged& judged) {
     if (!earlier.decided) {
         progress.stage = Progress::Stage::failed;
         progress.code = base::ErrorCode::unavailable;
-        progress.text = "this may be " + name + ", which is under way and not decided yet; nothing was paid now";
+        progress.text = msg("this may be %1, which is under way and not decided yet; nothing was paid now", name);
     } else if (judged.repeat == DuplicateKind::paid_before) {
         progress.xid = earlier.xid;
         progress.outcome = events::Outcome::commit;
         progress.duplicate = true;
-        progress.text = "this payment was made before";
+        progress.text = msg("this payment was made before");
     } else {
         progress.outcome = events::Outcome::abort;
         progress.refusal = events::Refusal::suspected_duplicate;
-        progress.text = "suspected duplicate of " + name + ", paid on " + events::date_text(earlier.paid) +
-                        (earlier.file.empty() ? "" : " from " + earlier.file) + ": " + judged.why;
+        const std::string day = events::date_text(earlier.paid);
+        const Text why = base::term(judged.why);
+        progress.text = earlier.file.empty() ? msg("suspected duplicate of %1, paid on %2: %3", name, day, why)
+                                             : msg("suspected duplicate of %1, paid on %2 from %3: %4", name, day, earlier.file, why);
     }
     return progress;
 }

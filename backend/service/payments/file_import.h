@@ -7,6 +7,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
+#include "base/text.h"
 #include "service/host/host.h"
 #include "service/payments/duplicates.h"
 
@@ -19,7 +20,7 @@ struct Judged {
 };
 // What whoever sent the row is told. Of a row that may be paid: `applied`, and no outcome.
 Progress answer_of(const Judged& judged);
-std::string withdrawn_words(const events::Record& over);  // "withdrawn by ana on 2026-12-20: paid in cash"
+Text withdrawn_words(const events::Record& over);  // "withdrawn by ana on 2026-12-20: paid in cash"
 
 class FileImport {
   public:

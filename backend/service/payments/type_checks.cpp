@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/nearest.h"
+#include "base/text.h"
 #include "payments/types/bank_books.h"
 #include "service/accounts/client_legs.h"
 
@@ -30,17 +31,17 @@ base::Result<> check_place(const types::Place& place, const std::vector<base::No
     if (place.own.empty()) return base::Ok{};
     const bool named = place.of == types::Place::Of::named;
     if (named && std::find(banks.begin(), banks.end(), place.node) == banks.end()) {
-        std::string names;
-        for (const base::NodeId bank : banks) names += (names.empty() ? "" : ", ") + bank.name();
-        return base::invalid_argument("there is no bank " + place.node.name() + "; the banks are " + names);
+        std::vector<Text> names;
+        for (const base::NodeId bank : banks) names.push_back(base::verbatim(bank.name()));
+        return base::invalid_argument(msg("there is no bank %1; the banks are %2", place.node.name(), base::join(names)));
     }
     const auto purposes = known_purposes(view, named ? std::vector{place.node} : banks);
     if (std::find(purposes.begin(), purposes.end(), place.own) != purposes.end()) return base::Ok{};
     const std::string owner = named ? place.node.name() : place.of == types::Place::Of::payer_bank ? "payer.bank" : "payee.bank";
     const std::string near = base::nearest(types::type_name(place.own), purposes), example = named ? owner : "BANK";
-    return base::invalid_argument(
-        "there is no account " + owner + "/" + place.own + (near.empty() ? ". " : "; did you mean " + owner + "/" + near + "? ") +
-        "To use a new account, open it first: indoubtctl account open " + example + "/" + place.own + " --at " + example + " --kind own");
+    const Text advice = msg("To use a new account, open it first: indoubtctl account open %1/%2 --at %1 --kind own", example, place.own);
+    return base::invalid_argument(near.empty() ? msg("there is no account %1/%2. %3", owner, place.own, advice)
+                                               : msg("there is no account %1/%2; did you mean %1/%3? %4", owner, place.own, near, advice));
 }
 
 }  // namespace
@@ -52,7 +53,7 @@ base::Result<> check_type_accounts(const types::Book& book, const events::Cluste
     for (const types::Type& type : book.types)
         for (const types::LegRule& leg : type.legs)
             if (auto checked = check_place(leg.place, banks, view); !checked)
-                return base::invalid_argument("type " + type.name + ": " + checked.error().message);
+                return base::invalid_argument(msg("type %1: %2", type.name, checked.error().message));
     return base::Ok{};
 }
 

@@ -8,6 +8,7 @@
 
 #include "base/account_number.h"
 #include "base/nearest.h"
+#include "base/text.h"
 #include "events/likeness.h"
 #include "events/references.h"
 #include "net/security/files.h"
@@ -33,7 +34,7 @@ Result<types::Account> account_at(const view::View& view, base::NodeId node, con
     auto chosen = view::choose_account(rows, bank);
     if (!chosen.row && in_name.empty()) chosen = view::choose_account(rows, "");
     if (!chosen.unclear.empty()) return base::invalid_argument(std::string(field) + ": " + chosen.unclear);
-    if (!chosen.row) return base::not_found("no participant has the account " + party.account);
+    if (!chosen.row) return base::not_found(msg("no participant has the account %1", party.account));
     const auto name = base::parts_of(chosen.row->account);
     const view::NodeRow* keeper = view.node(chosen.row->node);
     events::Party whole{party.name.empty() ? chosen.row->holder : party.name, name.number, party.bic};
@@ -86,8 +87,10 @@ types::Remainder left_before(const view::TransactionPtr& continued, std::vector<
 }
 
 base::Error key_was_used(const std::string& key, const Xid& other) {
-    return base::invalid_argument("idempotency_key: \"" + key + "\" was used for another payment, " + other.short_text() +
-                                  "; nothing was paid now. Look at that one before you pay again under a new key");
+    return base::invalid_argument(
+        msg("idempotency_key: \"%1\" was used for another payment, %2; nothing was paid now. Look at that one before you pay again under a "
+            "new key",
+            key, other.short_text()));
 }
 
 // The type that releases authorisations of the given type, or null.
@@ -101,27 +104,27 @@ const types::Type* release_type(const types::Book& book, std::string_view author
 // Rejects fields of the request that the type would otherwise ignore.
 Result<> uses_all_fields(const types::Book& book, const types::Type& type, const events::Payment& payment) {
     if (type.begins() && !type.asks_payer() && !payment.debtor.account.empty())
-        return base::invalid_argument("payment.debtor.account: the type " + type.name + " has no payer; leave it out");
+        return base::invalid_argument(msg("payment.debtor.account: the type %1 has no payer; leave it out", type.name));
     if (type.begins() && !type.asks_payee() && !payment.creditor.account.empty())
-        return base::invalid_argument("payment.creditor.account: the type " + type.name + " has no payee; leave it out");
+        return base::invalid_argument(msg("payment.creditor.account: the type %1 has no payee; leave it out", type.name));
     if (payment.expires_at_ns == 0) return base::Ok{};
     if (!type.begins() || !type.reserves() || !release_type(book, type.name))
-        return base::invalid_argument("payment.expires_at_ns: only an authorisation that can be released may have an expiry");
+        return base::invalid_argument(msg("payment.expires_at_ns: only an authorisation that can be released may have an expiry"));
     if (!payment.execution_date.empty())
-        return base::invalid_argument("payment.expires_at_ns: an authorisation cannot have both an execution date and an expiry");
+        return base::invalid_argument(msg("payment.expires_at_ns: an authorisation cannot have both an execution date and an expiry"));
     return base::Ok{};
 }
 
 // Why the type is not allowed on these accounts; empty: it is.
-std::string wants_a_wallet(const view::View& view, const types::Type& type, const types::Asked& asked) {
+Text wants_a_wallet(const view::View& view, const types::Type& type, const types::Asked& asked) {
     const auto is_none = [&](const std::optional<types::Account>& account) {
         const auto row = account ? view.account(account->node, events::account_name(account->party.account, account->bank)) : std::nullopt;
         return row && row->kind != events::AccountKind::wallet;
     };
     if (types::pays_a_wallet(type.name) && is_none(asked.payee))
-        return "a top-up goes to a wallet, and account " + asked.payee->party.account + " is none; make a transfer";
+        return msg("a top-up goes to a wallet, and account %1 is none; make a transfer", asked.payee->party.account);
     if (types::takes_from_a_wallet(type.name) && is_none(asked.payer))
-        return "a withdrawal comes from a wallet, and account " + asked.payer->party.account + " is none; make a transfer";
+        return msg("a withdrawal comes from a wallet, and account %1 is none; make a transfer", asked.payer->party.account);
     return {};
 }
 
@@ -166,8 +169,8 @@ Result<types::Book> TypeRegistry::read() {
     const auto text = security::read_private_file(m_path, types::file_bytes_max, security::Holds::settings);
     auto loaded = text ? types::read_types(*text, types::built_in()) : Result<types::Book>(text.error());
     if (!loaded)
-        return base::data_loss("the payment types in " + m_path + " cannot be read: " + loaded.error().message +
-                               "; `indoubtctl type load` with a right file mends it");
+        return base::data_loss(msg("the payment types in %1 cannot be read: %2; `indoubtctl type load` with a right file mends it", m_path,
+                                   loaded.error().message));
     return *(m_loaded = std::move(loaded).value());
 }
 
@@ -191,7 +194,7 @@ Result<> TypeRegistry::load(const std::string& text, events::OperatorNote by) {
     if (!loaded) return loaded.error();
     std::string names;
     for (const types::Type& type : loaded->types) names += (names.empty() ? "" : ", ") + type.name;
-    by.action = "load types: " + std::string(base::beginning(names, base::limits::text_bytes_max));
+    by.action = msg("load types: %1", base::beginning(names, base::limits::text_bytes_max));
     if (const auto written = write_down(m_host, {}, nullptr, std::move(by)); !written) return written.error();
     std::lock_guard lock(m_mutex);
     if (!m_path.empty())
@@ -208,16 +211,16 @@ void TypeRegistry::expand(events::Payment payment, std::optional<events::Protoco
         std::vector<std::string> names;
         for (const auto& one : types->types) names.push_back(one.name);
         const std::string near = base::nearest(payment.type, names);
-        return progress(
-            failed_with(base::invalid_argument("there is no payment type \"" + payment.type + "\"" +
-                                               (near.empty() ? "; `indoubtctl type list` has them" : "; did you mean " + near + "?"))));
+        return progress(failed_with(
+            base::invalid_argument(near.empty() ? msg("there is no payment type \"%1\"; `indoubtctl type list` has them", payment.type)
+                                                : msg("there is no payment type \"%1\"; did you mean %2?", payment.type, near))));
     }
     if (!types::is_reason_code(payment.reason_code))
-        return progress(failed_with(base::invalid_argument("reason_code: four letters or digits, such as AC04")));
+        return progress(failed_with(base::invalid_argument(msg("reason_code: four letters or digits, such as AC04"))));
     payment.type = type->name;
     if (type->begins() != payment.follows.empty())
-        return progress(failed_with(type->begins() ? base::invalid_argument(type->name + " continues no payment")
-                                                   : base::invalid_argument(type->name + " continues a payment: say which")));
+        return progress(failed_with(base::invalid_argument(type->begins() ? msg("%1 continues no payment", type->name)
+                                                                          : msg("%1 continues a payment: say which", type->name))));
     if (const auto used = uses_all_fields(*types, *type, payment); !used) return progress(failed_with(used.error()));
     Worker& worker = type->begins() ? m_worker : m_follow_ups;
     const bool begins = type->begins();
@@ -226,7 +229,7 @@ void TypeRegistry::expand(events::Payment payment, std::optional<events::Protoco
             begins ? begin(std::move(payment), std::move(protocol), progress) : go_on(std::move(payment), std::move(protocol), progress);
         if (!done) progress(failed_with(done.error()));
     });
-    if (!queued) progress(failed_with(base::unavailable("the cluster is stopping")));
+    if (!queued) progress(failed_with(cluster_stopping()));
 }
 
 Result<> TypeRegistry::begin(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
@@ -234,7 +237,7 @@ Result<> TypeRegistry::begin(events::Payment payment, std::optional<events::Prot
     const auto types = book();
     if (!types) return types.error();
     const types::Type* type = types->find(payment.type);
-    if (!type) return base::failed_precondition("the payment types have just changed; try again");
+    if (!type) return base::failed_precondition(msg("the payment types have just changed; try again"));
     const auto known =
         payment_with_key(m_host, payment.idempotency_key);  // where a log is away, the key itself keeps it from being paid twice
     if (known && *known && (*known)->whole_payment && outcome_of(**known) != events::Outcome::abort) {
@@ -248,11 +251,11 @@ Result<> TypeRegistry::begin(events::Payment payment, std::optional<events::Prot
         return key_was_used(payment.idempotency_key, (*known)->xid);
     }
     if (payment.expires_at_ns != 0 && payment.expires_at_ns <= m_host.now_ns())
-        return base::invalid_argument("payment.expires_at_ns: the expiry is in the past");
+        return base::invalid_argument(msg("payment.expires_at_ns: the expiry is in the past"));
     types::Asked asked;
     const auto person = [&](bool wanted, const events::Party& party, const char* field, std::optional<types::Account>& into) -> Result<> {
         if (!wanted) return base::Ok{};
-        if (party.account.empty()) return base::invalid_argument(std::string(field) + ": empty; " + type->name + " needs it");
+        if (party.account.empty()) return base::invalid_argument(msg("%1: empty; %2 needs it", field, type->name));
         auto account = m_host.hub().with_view([&](const view::View& view) { return account_at(view, {}, party, field); });
         if (!account) return account.error();
         const auto kind = &party == &payment.debtor ? events::LegKind::debit : events::LegKind::credit;
@@ -262,8 +265,7 @@ Result<> TypeRegistry::begin(events::Payment payment, std::optional<events::Prot
     };
     if (auto payer = person(type->asks_payer(), payment.debtor, "payment.debtor.account", asked.payer); !payer) return payer;
     if (auto payee = person(type->asks_payee(), payment.creditor, "payment.creditor.account", asked.payee); !payee) return payee;
-    if (std::string why = m_host.hub().with_view([&](const view::View& view) { return wants_a_wallet(view, *type, asked); });
-        !why.empty()) {
+    if (Text why = m_host.hub().with_view([&](const view::View& view) { return wants_a_wallet(view, *type, asked); }); !why.empty()) {
         progress(aborted_with(events::Refusal::type_not_allowed, std::move(why)));
         return base::Ok{};
     }
@@ -283,7 +285,7 @@ void TypeRegistry::release_expired(const ChainLink& authorisation) {
     release.type = type->name;
     release.follows = authorisation.transaction->payment->idempotency_key;
     release.idempotency_key = authorisation.left.next_key();
-    release.remark = "the authorisation expired";
+    release.remark = msg("the authorisation expired");
     auto [answered, notify] = first_progress({});
     expand(std::move(release), std::nullopt, notify);
     answered.wait_for(taken_most);  // one at a time, so that operators' follow-ups do not queue behind many releases
@@ -300,28 +302,28 @@ Result<> TypeRegistry::start_follow_up(const std::string& follows, const Progres
 Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::ProtocolChoice> protocol, const ProgressCallback& progress) {
     // One that waits for its day has not begun, so nobody would count it, and the rest could be taken twice.
     if (const auto day = events::day_of(payment.execution_date); day && *day > m_host.today())
-        return base::invalid_argument("execution_date: a payment that continues another one is made at once; leave out the date");
+        return base::invalid_argument(msg("execution_date: a payment that continues another one is made at once; leave out the date"));
     // What is left can be counted only from a view that shows every follow-up that was started.
     std::erase_if(m_unaccepted, [](const auto& one) { return one.second.wait_for(std::chrono::seconds(0)) == std::future_status::ready; });
     if (m_unaccepted.contains(payment.follows))
-        return base::unavailable("an earlier follow-up of this payment still waits for the coordinator; try again");
+        return base::unavailable(msg("an earlier follow-up of this payment still waits for the coordinator; try again"));
     const auto number = types::follow_up_number(payment.idempotency_key, payment.follows);
-    if (!m_host.hub().catch_up() && !number) return base::unavailable("the service is behind with its events; try again");
+    if (!m_host.hub().catch_up() && !number) return base::unavailable(msg("the service is behind with its events; try again"));
     const auto before = payment_with_key(m_host, payment.follows);
     if (!before) return before.error();
-    if (!*before) return base::not_found("follows: no payment has the idempotency key \"" + payment.follows + "\"");
+    if (!*before) return base::not_found(msg("follows: no payment has the idempotency key \"%1\"", payment.follows));
     const auto follow_ups = follow_ups_of(m_host, payment.follows, m_started_ns);
     if (!follow_ups) return follow_ups.error();
     const auto types = book();
     if (!types) return types.error();
     const types::Type* type = types->find(payment.type);
-    if (!type) return base::failed_precondition("the payment types have just changed; try again");
+    if (!type) return base::failed_precondition(msg("the payment types have just changed; try again"));
     const std::string follows = payment.follows;
     for (const auto& one : *follow_ups) {
         if (one->payment->idempotency_key != payment.idempotency_key || outcome_of(*one) == events::Outcome::abort) continue;
         if (!is_repeated(*type, payment, *one, left_before(*before, *follow_ups, *one)))
             return number ? base::failed_precondition(
-                                "somebody has continued this payment at the same moment; look at what is left of it, and try again")
+                                msg("somebody has continued this payment at the same moment; look at what is left of it, and try again"))
                           : key_was_used(payment.idempotency_key, one->xid);
         const auto as_duplicate = [progress, xid = one->xid](Progress answer) {
             answer.duplicate = answer.duplicate || answer.xid == xid;
@@ -332,8 +334,8 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     }
     const ChainLink link = with_rest(*before, *follow_ups);
     if (types::is_numbered_key(payment.idempotency_key) && (!number || *number > link.left.next))
-        return base::invalid_argument("payment.idempotency_key: the next payment that continues this one has the key \"" +
-                                      link.left.next_key() + "\"");
+        return base::invalid_argument(
+            msg("payment.idempotency_key: the next payment that continues this one has the key \"%1\"", link.left.next_key()));
     if (!number) {
         const auto other = payment_with_key(m_host, payment.idempotency_key);
         if (!other) return other.error();
@@ -345,8 +347,8 @@ Result<> TypeRegistry::go_on(events::Payment payment, std::optional<events::Prot
     for (const auto& [given, known] : {std::pair(&payment.debtor, back ? &continued.creditor : &continued.debtor),
                                        std::pair(&payment.creditor, back ? &continued.debtor : &continued.creditor)})
         if (!given->account.empty() && given->account != known->account)
-            return base::invalid_argument("payment.follows: a follow-up uses the accounts of the payment that it continues, not " +
-                                          given->account);
+            return base::invalid_argument(
+                msg("payment.follows: a follow-up uses the accounts of the payment that it continues, not %1", given->account));
     if (payment.amount.currency.empty()) payment.amount.currency = continued.amount.currency;
     if (payment.refs.reference.empty()) payment.refs.reference = continued.refs.reference;
     types::Asked asked;
@@ -387,8 +389,8 @@ Result<> TypeRegistry::pay(const events::Payment& payment, types::Type type, typ
         if (!events::takes(rule.kind) || !types::is_for_authorisations(place.own)) continue;
         const auto reserves = [&](const events::Leg& leg) { return events::gives(leg.kind) && leg.node == bank && leg.account == *own; };
         if (!asked.left || std::none_of(asked.left->payment->legs.begin(), asked.left->payment->legs.end(), reserves))
-            return base::failed_precondition(type.name + " takes from " + *own +
-                                             ", and continues no payment that has reserved money there");
+            return base::failed_precondition(
+                msg("%1 takes from %2, and continues no payment that has reserved money there", type.name, *own));
     }
     auto filled = types::fill(type, std::move(asked));
     if (!filled) return filled.error();

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "base/utf8.h"
 #include "events/likeness.h"
 #include "payments/clearing/accounts.h"
@@ -20,6 +21,7 @@
 #include "service/accounts/own_accounts.h"
 #include "service/host/act_parts.h"
 #include "service/host/operator_notes.h"
+#include "service/settlement/positions.h"
 #include "view/fold/account_line.h"
 
 namespace indoubt::operators {
@@ -36,8 +38,8 @@ constexpr std::int64_t again_after_ns = 5 * 60'000'000'000;
 
 Result<events::Amount> amount_to_move(const SettlementOrder& order) {
     const auto currency = Currency::parse(order.currency);
-    if (!currency) return base::invalid_argument("amount: " + currency.error().message);
-    if (order.amount_minor.value_or(0) <= 0) return base::invalid_argument("amount: it must be above zero");
+    if (!currency) return in_field("amount", currency.error());
+    if (order.amount_minor.value_or(0) <= 0) return base::invalid_argument(msg("amount: it must be above zero"));
     return events::Amount{*order.amount_minor, *currency};
 }
 
@@ -59,7 +61,7 @@ Result<> names_are_free(const view::View& view, NodeId agent) {
                   std::pair(agent, events::due_account(agent, bank, currency)),
                   std::pair(agent, events::money_account(agent, bank, currency))})
                 if (const auto row = view.account(node, name); row && !is_of_bank(row->kind))
-                    return base::failed_precondition("the bank needs the name " + name + " for itself, and a customer's account has it");
+                    return base::failed_precondition(msg("the bank needs the name %1 for itself, and a customer's account has it", name));
     return base::Ok{};
 }
 
@@ -84,11 +86,7 @@ void SettlementScheduler::open_missing() {
         const NodeId one = clearing::agent_of(view);
         return clearing::missing_accounts(view, one).empty() ? NodeId{} : one;
     });
-    events::OperatorNote by;
-    by.actor = "indoubtd";
-    by.action = "open accounts";
-    by.reason = "what settlement needs";
-    if (!agent.empty()) (void)open_accounts(agent, by);
+    if (!agent.empty()) (void)open_accounts(agent, daemon_note(msg("open accounts"), msg("what settlement needs")));
 }
 
 Result<> SettlementScheduler::open_accounts(NodeId agent, const events::OperatorNote& by) {
@@ -100,12 +98,9 @@ Result<> SettlementScheduler::open_accounts(NodeId agent, const events::Operator
     for (const auto& [node, lines] : missing) {
         auto first = first_answer();
         done = m_host.open_accounts(node, lines, by, std::move(first.callback));
-        if (done && first.future.wait_for(order_answer_most) != std::future_status::ready)
-            done = base::unavailable("node " + node.name() + " has not answered; the same call again opens only what is missing");
-        else if (done) {
-            const auto answer = first.future.get();
-            if (answer.code != base::ErrorCode::ok) done = base::Error{answer.code, answer.text};
-        }
+        if (!done) break;
+        const Text late = msg("node %1 has not answered; the same call again opens only what is missing", node.name());
+        if (const auto answer = await_answer(first.future, order_answer_most, base::unavailable(late)); !answer) done = answer.error();
         if (!done) break;
     }
     m_host.hub().catch_up();
@@ -116,9 +111,9 @@ Result<> SettlementScheduler::open_accounts(NodeId agent, const events::Operator
 Result<> SettlementScheduler::make_agent(NodeId agent, const events::OperatorNote& by) {
     const NodeId now = m_host.hub().with_view(clearing::agent_of);
     if (!now.empty() && now != agent)
-        return base::failed_precondition("the banks keep their settlement accounts at " + now.name() + " already, and money lies there");
+        return base::failed_precondition(msg("the banks keep their settlement accounts at %1 already, and money lies there", now.name()));
     if (!m_host.facts().shape.participates(agent))
-        return base::invalid_argument("bank: " + agent.name() + " keeps no accounts; name one of the participants");
+        return base::invalid_argument(msg("bank: %1 keeps no accounts; name one of the participants", agent.name()));
     if (auto free = m_host.hub().with_view([&](const view::View& view) { return names_are_free(view, agent); }); !free) return free.error();
     return open_accounts(agent, by);
 }
@@ -143,22 +138,9 @@ Progress SettlementScheduler::pay(events::Payment payment, const std::string& ac
     if (!sent) return failed_with(sent.error());
     std::unique_lock lock(shared->mutex);
     if (!shared->changed.wait_for(lock, payment_most, [&] { return shared->over; }) && shared->last.xid.empty())
-        return failed_with(base::unavailable("the coordinator has not answered, so it is unknown whether the settlement payment was made"));
+        return failed_with(
+            base::unavailable(msg("the coordinator has not answered, so it is unknown whether the settlement payment was made")));
     return shared->last;
-}
-
-// Windows may have been closed before this process started. Every bank that owed or was owed has a leg in the agent's log.
-std::vector<clearing::Window> closed_windows(Host& host, NodeId agent, Currency currency) {
-    view::View alone;
-    std::set<Xid> listed;
-    for (const NodeId bank : host.hub().with_view(clearing::banks_of)) {
-        const auto past = host.past_account(agent, events::due_account(agent, bank, currency), windows_listed * 2, 0);
-        std::set<Xid> news;
-        for (const auto& event : past.events)
-            if (!listed.contains(event.xid)) news.insert(event.xid), alone.fold(event);
-        listed.merge(news);
-    }
-    return clearing::windows_of(alone, currency);
 }
 
 Result<> SettlementScheduler::close(const clearing::Standing& standing, const std::string& actor, SettlementPayments& made) {
@@ -168,12 +150,12 @@ Result<> SettlementScheduler::close(const clearing::Standing& standing, const st
     int next = 1;
     for (const clearing::Window& window : closed_windows(m_host, standing.agent, standing.currency))
         if (window.number.starts_with(clearing::window_number(day, 0).substr(0, 8))) next = std::atoi(window.number.c_str() + 8) + 1;
-    if (next > windows_a_day) return base::failed_precondition("99 windows were closed today; the next one can be closed tomorrow");
+    if (next > windows_a_day) return base::failed_precondition(msg("99 windows were closed today; the next one can be closed tomorrow"));
     const std::string number = clearing::window_number(day, next);
     auto payment = clearing::close_window(standing.agent, standing.currency, number, due, standing.cut_hlc);
     const events::Amount amount = payment.amount;
     const Progress closed = pay(std::move(payment), actor);
-    if (closed.xid.empty()) return base::Error{closed.code, closed.text};
+    if (closed.xid.empty()) return closed.error();
     made.push_back({closed, amount, number});
     return base::Ok{};
 }
@@ -183,11 +165,11 @@ Result<> SettlementScheduler::settle(const clearing::Standing& standing, const s
     if (due.empty()) return base::Ok{};
     const auto closed = closed_windows(m_host, standing.agent, standing.currency);
     if (closed.empty())
-        return base::unavailable("the log of node " + standing.agent.name() + " does not tell which window is due; try again");
+        return base::unavailable(msg("the log of node %1 does not tell which window is due; try again", standing.agent.name()));
     auto payment = clearing::settle(standing.agent, standing.currency, closed.back().number, due);
     const events::Amount amount = payment.amount;
     const Progress paid = pay(std::move(payment), actor);
-    if (paid.xid.empty()) return base::Error{paid.code, paid.text};
+    if (paid.xid.empty()) return paid.error();
     made.push_back({paid, amount, closed.back().number});
     if (paid.outcome == events::Outcome::commit) return base::Ok{};
     if (paid.refusal != events::Refusal::insufficient_funds) return base::Ok{};
@@ -214,13 +196,13 @@ Result<bool> SettlementScheduler::cover_lack(const clearing::Standing& standing,
     const events::Amount amount{clearing::to_pay(lacking), standing.currency};
     if (order.amount_minor && order.currency != amount.currency.code()) return true;
     if (order.amount_minor && amount.minor > *order.amount_minor)
-        return base::failed_precondition("the banks lack " + base::text(amount, true) +
-                                         " by now, and that is more than the guarantee fund was to pay; look again");
+        return base::failed_precondition(
+            msg("the banks lack %1 by now, and that is more than the guarantee fund was to pay; look again", base::text(amount, true)));
     const auto accounts = guarantee(standing.agent, standing.currency, standing.short_of_money());
     if (!accounts) return accounts.error();
     const std::string key = "cover/" + amount.currency.code() + "/" + std::to_string(standing.cut_hlc);
     const Progress paid = pay(clearing::cover(*accounts, lacking, key), order.actor);
-    if (paid.xid.empty()) return base::Error{paid.code, paid.text};
+    if (paid.xid.empty()) return paid.error();
     made.push_back({.result = paid, .amount = amount, .covers = true});
     for (const auto& [bank, minor] : lacking) made.back().lacking.push_back(*standing.bank(bank));
     return paid.outcome == events::Outcome::commit;
@@ -238,7 +220,7 @@ Result<> SettlementScheduler::fund(const SettlementOrder& order, SettlementPayme
     const auto at_agent = own_account(m_host, agent, "outside", currency), at_bank = own_account(m_host, bank, "outside", currency);
     if (!at_agent || !at_bank) return at_agent ? at_bank.error() : at_agent.error();
     const Progress paid = pay(clearing::fund(agent, bank, *amount, {*at_agent, *at_bank}, *key), order.actor);
-    if (paid.xid.empty()) return base::Error{paid.code, paid.text};
+    if (paid.xid.empty()) return paid.error();
     made.push_back({paid, *amount});
     return base::Ok{};
 }
@@ -248,10 +230,10 @@ Result<> SettlementScheduler::pay_to_guarantee(NodeId bank, const SettlementOrde
     if (!amount) return amount.error();
     const Currency currency = amount->currency;
     m_host.hub().catch_up();
-    const auto view = m_host.hub().with_view([](const view::View& now) { return now; });
+    const auto view = m_host.hub().snapshot();
     if (clearing::agent_of(view).empty()) return not_set_up();
     const auto standing = clearing::standing_of(view, currency);
-    if (!standing) return base::failed_precondition("nobody has an account in " + currency.code());
+    if (!standing) return base::failed_precondition(msg("nobody has an account in %1", currency.code()));
     const auto key = key_of_order("guarantee/", order, m_host.now_ns());
     if (!key) return key.error();
     if (!bank.empty()) {
@@ -261,7 +243,7 @@ Result<> SettlementScheduler::pay_to_guarantee(NodeId bank, const SettlementOrde
         };
         const events::Amount owed{standing->bank(bank) ? standing->bank(bank)->owes_fund_minor : 0, currency};
         if (amount->minor > owed.minor && !paid_before())
-            return base::failed_precondition(bank.name() + " owes the guarantee fund only " + base::text(owed, true));
+            return base::failed_precondition(msg("%1 owes the guarantee fund only %2", bank.name(), base::text(owed, true)));
     }
     const auto accounts = guarantee(standing->agent, currency, bank.empty() ? std::vector<NodeId>() : std::vector{bank});
     if (!accounts) return accounts.error();
@@ -270,7 +252,7 @@ Result<> SettlementScheduler::pay_to_guarantee(NodeId bank, const SettlementOrde
     const Progress paid = pay(
         bank.empty() ? clearing::pay_in(*accounts, amount->minor, *outside, *key) : clearing::repay(*accounts, bank, amount->minor, *key),
         order.actor);
-    if (paid.xid.empty()) return base::Error{paid.code, paid.text};
+    if (paid.xid.empty()) return paid.error();
     made.push_back({paid, *amount});
     return base::Ok{};
 }
@@ -282,16 +264,16 @@ Result<> SettlementScheduler::set_bound(const SettlementOrder& order) {
     const std::int64_t bound_minor = order.amount_minor.value_or(0);
     events::OperatorNote by = order.note;
     const auto currency = Currency::parse(order.currency);
-    if (!currency) return base::invalid_argument("amount: " + currency.error().message);
-    if (bound_minor < 0) return base::invalid_argument("amount: it must not be below zero");
+    if (!currency) return in_field("amount", currency.error());
+    if (bound_minor < 0) return base::invalid_argument(msg("amount: it must not be below zero"));
     const NodeId agent = m_host.hub().with_view(clearing::agent_of);
     if (agent.empty()) return not_set_up();
     const bool cap = order.action == SettlementOrder::Action::set_cap;
-    if (!cap && by.reason.empty()) return base::invalid_argument("reason: name the collateral; the audit keeps it");
+    if (!cap && by.reason.empty()) return base::invalid_argument(msg("reason: name the collateral; the audit keeps it"));
     const NodeId keeper = cap ? bank : agent;
     const std::string account = cap ? events::clearing_account(bank, *currency) : events::money_account(agent, bank, *currency);
     const auto row = m_host.hub().with_view([&](const view::View& view) { return view.account(keeper, account); });
-    if (!row) return base::not_found("no participant has the account " + account);
+    if (!row) return base::not_found(msg("no participant has the account %1", account));
     events::AccountSettings settings;
     events::AccountLine line = view::line_of(*row);
     if (cap)
@@ -340,7 +322,7 @@ Result<SettlementPayments> SettlementScheduler::execute(const SettlementOrder& o
 }
 
 base::Error SettlementScheduler::not_set_up() {
-    return base::failed_precondition("nobody has set up settlement; `settle agent` names the bank where the others keep money for it");
+    return base::failed_precondition(msg("nobody has set up settlement; `settle agent` names the bank where the others keep money for it"));
 }
 
 SettlementScheduler::SettlementScheduler(Host& host, PaymentAdmission& admission)
@@ -381,18 +363,16 @@ void SettlementScheduler::close_by_itself(bool first_try) {
         const auto* unpaid = first_unpaid(made);
         if (done && !unpaid) return true;
         if (!first_try) return false;
-        events::OperatorNote note;
-        note.actor = "indoubtd";
-        note.action = "put off closing the window in " + currency.code();
-        note.reason = base::beginning(done ? unpaid->text : done.error().message, base::limits::reason_bytes_max);
-        (void)write_down(m_host, {}, nullptr, std::move(note));  // where no node is up, no log takes it
+        const Text why = cut_to(done ? unpaid->text : done.error().message, base::limits::reason_bytes_max);
+        const auto note = daemon_note(msg("put off closing the window in %1", currency.code()), why);
+        (void)write_down(m_host, {}, nullptr, note);  // where no node is up, no log takes it
         return false;
     });
 }
 
 Result<view::View> SettlementScheduler::view_to_act_on() {
-    if (!m_host.hub().catch_up()) return base::unavailable("the cluster is busy, and what is owed is not known up to now; try again");
-    auto view = m_host.hub().with_view([](const view::View& now) { return now; });
+    if (!m_host.hub().catch_up()) return base::unavailable(msg("the cluster is busy, and what is owed is not known up to now; try again"));
+    auto view = m_host.hub().snapshot();
     if (clearing::agent_of(view).empty()) return not_set_up();
     return view;
 }
@@ -402,10 +382,11 @@ Result<> SettlementScheduler::carry_out_in(const view::View& view, Currency curr
     const auto standing = clearing::standing_of(view, currency);
     if (!standing) return base::Ok{};
     if (standing->closing)
-        return base::unavailable("a window or a settlement in " + currency.code() +
-                                 " is under way, and nobody has decided it yet; try again");
+        return base::unavailable(
+            msg("a window or a settlement in %1 is under way, and nobody has decided it yet; try again", currency.code()));
     if (standing->apart)
-        return base::failed_precondition("what the banks owe in " + currency.code() + " does not sum to zero: records of a bank were lost");
+        return base::failed_precondition(
+            msg("what the banks owe in %1 does not sum to zero: records of a bank were lost", currency.code()));
     if (step == Step::close) return close(*standing, order.actor, made);
     const auto covered = cover_lack(*standing, order, made);
     if (!covered) return covered.error();
@@ -424,7 +405,7 @@ Result<> SettlementScheduler::carry_out(Step step, const SettlementOrder& order,
     m_host.hub().catch_up();
     if (step == Step::close && !failed && !first_unpaid(made)) m_unclosed.clear();  // a person has done what was put off
     if (failed && !made.empty())
-        return base::Error{failed->code, failed->message + ". That has not held up the rest: look at the positions"};
+        return base::Error{failed->code, msg("%1. That has not held up the rest: look at the positions", failed->message)};
     if (failed) return *failed;
     if (step == Step::settle && !first_unpaid(made)) m_again_at_ns = 0;
     return base::Ok{};

@@ -46,10 +46,6 @@ struct SettlementPayment {
 };
 using SettlementPayments = std::vector<SettlementPayment>;
 
-inline constexpr std::size_t windows_listed = 20;
-// The most recent closed windows, oldest first: at least windows_listed, if there are that many. Reads the agent's log.
-std::vector<clearing::Window> closed_windows(Host& host, NodeId agent, base::Currency currency);
-
 class SettlementScheduler {
   public:
     SettlementScheduler(Host& host, PaymentAdmission& admission);
