@@ -133,6 +133,11 @@ std::uint64_t hash_value(const Event& event);       // for trace hashes
 
 // One line for a person: "append PREPARED", "send YES to T", "receive COMMIT from T", "lock DE37 .. 1108".
 Text title(const Event& event);
+// For tables that show the rest in another column: the title without its free text, reason, actor and raft_detail().
+Text short_title(const Event& event);
+Text raft_detail(const Event& event);  // what a Raft message or record says: "has up to 7"; empty for other events
+// The name of a cluster or the title of a node. The shape stores it without ids, and only the defaults are the program's own words.
+Text stored_name(const std::string& name);
 // Records and operator acts are always kept; the rest is trace (sampled or all).
 // Trace: send, receive, durable, lock, unlock, apply, undo, timer, submit, answer, decide COMMIT, vote YES. All else is always published.
 bool is_trace(const Event& event);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "events/notes.h"
 
+#include <algorithm>
+#include <array>
 #include <utility>
 
 #include "base/limits.h"
@@ -106,8 +108,17 @@ bool facts_match_sentences(const OperatorNote& note) {
     return with_facts(note, note.facts) == note && (finding == ManagerLog{} || finding == legacy_manager_log(note.reason.english()));
 }
 
+bool is_fixed_reason(std::string_view reason) {
+    using namespace fixed_reason;
+    return std::ranges::any_of(std::array{asked_at_desk, asked_in_console, asked_for_all, passed_on, asked_to_refuse, unmasked},
+                               [reason](const char* fixed) { return reason == fixed; });
+}
+
+static bool has_fixed_reason(const OperatorNote& note) { return note.facts.kind <= NoteKind::action && is_fixed_reason(note.reason.english()); }
+
 OperatorNote as_given(const OperatorNote& written) {
     OperatorNote given = written;
+    if (has_fixed_reason(written)) given.reason = base::term(written.reason.english());
     if (written.facts.kind == NoteKind::withdrawal) given.action = base::term(phrase::withdraws);
     if (written.facts.kind == NoteKind::release) {
         given.action = base::term(word(OrderKind::release_claim));
@@ -118,7 +129,7 @@ OperatorNote as_given(const OperatorNote& written) {
 }
 
 std::shared_ptr<const OperatorNote> as_given(const std::shared_ptr<const OperatorNote>& written) {
-    const bool differs = written && (written->facts.kind == NoteKind::release || written->facts.kind == NoteKind::withdrawal);
+    const bool differs = written && (written->facts.kind == NoteKind::release || written->facts.kind == NoteKind::withdrawal || has_fixed_reason(*written));
     return differs ? std::make_shared<const OperatorNote>(as_given(*written)) : written;
 }
 

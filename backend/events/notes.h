@@ -21,6 +21,17 @@ bool facts_match_sentences(const OperatorNote& note);
 inline bool is_refused(const OperatorNote& note) { return note.facts.kind == NoteKind::rejection; }
 inline const Alert* alert_of(const OperatorNote& note) { return note.facts.kind == NoteKind::alert ? &note.facts.alert : nullptr; }
 
+// The reasons that the console gives where it does not ask the operator for one. The API carries them as plain strings.
+namespace fixed_reason {
+inline constexpr const char* asked_at_desk = translatable("asked again from the Desk");
+inline constexpr const char* asked_in_console = translatable("asked again from the console");
+inline constexpr const char* asked_for_all = translatable("asked again, all that is stuck");
+inline constexpr const char* passed_on = translatable("proved decision passed on");
+inline constexpr const char* asked_to_refuse = translatable("asked to refuse before voting");
+inline constexpr const char* unmasked = translatable("names and accounts shown in full in the console");
+}  // namespace fixed_reason
+bool is_fixed_reason(std::string_view reason);
+
 // A note as it is shown. For older versions, a release is stored as a claim without an actor, and a withdrawal as a decline.
 OperatorNote as_given(const OperatorNote& written);
 std::shared_ptr<const OperatorNote> as_given(const std::shared_ptr<const OperatorNote>& written);

@@ -61,15 +61,9 @@ Text group_words(MessageKind kind, const Agreement& says) {
 }
 
 Text record_head(EventKind kind, const Record& record) {
-    const Agreement* says = record.agreement.get();
-    if (says && record.kind == RecordKind::raft_term) {
-        const Text line = titled_data(kind, word(record) + " " + std::to_string(says->ballot));
-        return record.node.empty() ? line : msg("%1, %2", line, msg("votes for %1", record.node.name()));
-    }
-    Text line = titled_data(kind, word(record));
-    if (says && record.kind == RecordKind::raft_entries) return with_detail(line, entries_words(*says, says->index));
-    if (says && record.kind == RecordKind::raft_snapshot) return with_detail(line, msg("up to %1", says->index));
-    return line;
+    if (!record.agreement || record.kind != RecordKind::raft_term) return titled_data(kind, word(record));
+    const Text line = titled_data(kind, word(record) + " " + std::to_string(record.agreement->ballot));
+    return record.node.empty() ? line : msg("%1, %2", line, msg("votes for %1", record.node.name()));
 }
 
 Text transfer_words(const Event& event, const Message& message) {
@@ -84,13 +78,15 @@ Text transfer_words(const Event& event, const Message& message) {
     }
 }
 
+Text message_head(const Event& event, const Message& message) {
+    const Text line = transfer_words(event, message);
+    if (message.kind == MessageKind::peer_answer) return with_detail(line, base::term(word(message.knowledge)));
+    const Agreement* says = message.agreement.get();
+    return says && message.kind == MessageKind::raft_request_vote && !says->granted ? msg("%1 in term %2", line, says->ballot) : line;
+}
+
 Text message_title(const Event& event, const Message& message) {
-    Text line = transfer_words(event, message);
-    if (message.kind == MessageKind::peer_answer) line = with_detail(line, base::term(word(message.knowledge)));
-    if (const Agreement* says = message.agreement.get()) {
-        if (message.kind == MessageKind::raft_request_vote && !says->granted) line = msg("%1 in term %2", line, says->ballot);
-        line = with_detail(line, group_words(message.kind, *says));
-    }
+    Text line = with_detail(message_head(event, message), raft_detail(event));
     if (message.presumed) line = msg("%1, presumed", line);
     return message.repeat ? msg("%1, again", line) : line;
 }
@@ -98,7 +94,7 @@ Text message_title(const Event& event, const Message& message) {
 Text record_title(const Event& event, const Record& record) {
     if (event.kind == EventKind::balance)
         return record.accounts.size() == 1 ? msg("balance of 1 account") : msg("balance of %1 accounts", record.accounts.size());
-    const Text line = record_head(event.kind, record);
+    const Text line = with_detail(record_head(event.kind, record), raft_detail(event));
     if (record.kind != RecordKind::order || !record.order) return by_actor(line, record.order.get());
     const OperatorNote order = as_given(*record.order);
     return with_detail(msg("%1: %2 by %3", line, order.action, order.actor), order.reason);
@@ -147,6 +143,33 @@ Text title(const Event& event) {
     if (const Message* message = event.message()) return message_title(event, *message);
     if (const Record* record = event.record()) return record_title(event, *record);
     return event.note() ? note_title(event, *event.note()) : titled(event.kind);
+}
+
+Text short_title(const Event& event) {
+    if (const Message* message = event.message()) return message_head(event, *message);
+    if (const Record* record = event.record(); record && record->agreement) return record_head(event.kind, *record);
+    if (!event.note()) return title(event);
+    Note note = *event.note();
+    if (event.kind == EventKind::order && note.order) return titled(event.kind, as_given(*note.order).action);
+    note.text.clear();
+    note.refusal = Refusal::none;
+    note.order = nullptr;
+    return note_title(event, note);
+}
+
+Text raft_detail(const Event& event) {
+    if (const Message* message = event.message(); message && message->agreement) return group_words(message->kind, *message->agreement);
+    const Record* record = event.record();
+    if (!record || !record->agreement) return {};
+    if (record->kind == RecordKind::raft_entries) return entries_words(*record->agreement, record->agreement->index);
+    return record->kind == RecordKind::raft_snapshot ? msg("up to %1", record->agreement->index) : Text();
+}
+
+Text stored_name(const std::string& name) {
+    const std::string last = name.substr(name.rfind(' ') + 1);
+    for (const Text& own : {msg("Coordinator"), msg("Manager %1", last), msg("Participant %1", last), msg("Local %1", base::term(last))})
+        if (own == name) return own;
+    return base::verbatim(name);
 }
 
 }  // namespace indoubt::events

@@ -70,14 +70,6 @@ std::string party_name(const events::Party& party, const Reader& reader) {
     return party.name.empty() ? account_text(party.account, reader) : party.name;
 }
 
-// The name of a cluster or the title of a node. The shape stores it without ids, and only the defaults are the program's own words.
-static Text stored_name(const std::string& name) {
-    const std::string last = name.substr(name.rfind(' ') + 1);
-    for (const Text& own : {msg("Coordinator"), msg("Manager %1", last), msg("Participant %1", last), msg("Local %1", base::term(last))})
-        if (own == name) return own;
-    return verbatim(name);
-}
-
 Text state_text(const view::Transaction& t) {
     const Text state = t.contradictory()                         ? msg("ended both ways")
                        : t.state == view::PaymentState::in_doubt ? msg("in doubt")
@@ -89,7 +81,7 @@ Text state_text(const view::Transaction& t) {
 }
 
 void add_reader(Report& report, const view::View& view, const Reader& reader, bool has_accounts) {
-    report.facts.push_back({msg("cluster"), view.shape() ? stored_name(view.shape()->name) : Text()});
+    report.facts.push_back({msg("cluster"), view.shape() ? events::stored_name(view.shape()->name) : Text()});
     report.facts.push_back({msg("as of"), time_text(reader.now_hlc, reader.zone)});
     report.facts.push_back({msg("made for"), reader.name});
     if (has_accounts && !reader.unmasked) report.summary.push_back(msg("Account numbers are shortened."));
@@ -120,7 +112,7 @@ std::vector<Text> not_reached(const client::Coverages& coverage, view::Zone zone
 
 Text name_in(const view::View& view, base::NodeId node) {
     const auto* row = view.node(node);
-    return row && !row->title.empty() && row->title != node.name() ? msg("%1 (%2)", node.name(), stored_name(row->title))
+    return row && !row->title.empty() && row->title != node.name() ? msg("%1 (%2)", node.name(), events::stored_name(row->title))
                                                                    : verbatim(node.name());
 }
 

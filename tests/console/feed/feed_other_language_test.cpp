@@ -35,7 +35,7 @@ class FeedOtherLanguageTest : public QObject {
         QFETCH(QString, text);
         QFETCH(QString, other);
         const auto texts = [] {
-            QList<feed::SaidSentence> all;
+            QList<feed::Translation> all;
             for (const auto& [english, chinese] : {std::pair{"Desk", "工作台"},
                                                    {"Restart %1", "重启 %1"},
                                                    {"Restart the cluster at %1", "重启 %1 的集群"},
@@ -46,7 +46,7 @@ class FeedOtherLanguageTest : public QObject {
                                                    {"Suspend %1", "挂起 %1"},
                                                    {"suspended %1", "挂起 %1"},
                                                    {"%1 %2", "%2 %1"}})
-                all << feed::SaidSentence{{}, QString::fromLatin1(english), QString::fromUtf8(chinese)};
+                all << feed::Translation{QString::fromLatin1(english), QString::fromUtf8(chinese)};
             return all;
         };
         static const feed::OtherLanguage known(texts());

@@ -2,49 +2,74 @@
 #include "feed/text/localized.h"
 
 #include <QCoreApplication>
+#include <QFile>
 #include <QHash>
+#include <QXmlStreamReader>
+#include <map>
+#include <mutex>
+#include <span>
 
 #include "feed/text/fault_words.h"
-#include "feed/text/said_sentences.h"
 #include "feed/text/wording.h"
 
 namespace indoubt::console::feed {
 
 namespace {
 
-// The translation of this text names the catalog, such as "zh_CN".
-constexpr const char* english_catalog = QT_TRANSLATE_NOOP("Said", "en");
+using MessagePatterns = QHash<base::MessageId, std::string>;
+
+// Returns null if the console speaks English. A catalog is read on its first use and never changes afterwards.
+const MessagePatterns* translatedPatterns() {
+    const QString language = QCoreApplication::translate("Said", "en");  // The translation names the catalog, such as "zh_CN".
+    if (language == QLatin1String("en")) return nullptr;
+    static std::mutex mutex;
+    static std::map<QString, MessagePatterns> catalogs;
+    const std::lock_guard lock(mutex);
+    const auto [catalog, added] = catalogs.try_emplace(language);
+    if (added)
+        for (const auto& [english, other] : readTranslations(QStringLiteral("messages_") + language))
+            catalog->second.insert(base::message_id(english.toStdString()), other.toStdString());
+    return &catalog->second;
+}
 
 class MessageCatalog : public base::Catalog {
   public:
-    void load(const QString& language) {
-        if (language == m_language) return;
-        m_language = language;
-        m_patterns.clear();
-        for (const SaidSentence& entry : *saidSentences(language))
-            m_patterns.insert(base::message_id(entry.english.toStdString()), entry.other.toStdString());
-    }
+    explicit MessageCatalog(std::span<const Rewording> rewordings) : m_rewordings(rewordings) {}
 
     std::optional<std::string> pattern(base::MessageId id, std::string_view english) const override {
-        std::string found = id == base::fault_rule_id ? faultText(exact(english)).toStdString() : m_patterns.value(id);
+        for (const auto& [original, replacement] : m_rewordings)
+            if (id == base::message_id(original))
+                return m_patterns ? m_patterns->value(base::message_id(replacement), replacement) : std::string(replacement);
+        if (!m_patterns) return std::nullopt;
+        std::string found = id == base::fault_rule_id ? faultText(exact(english)).toStdString() : m_patterns->value(id);
         return found.empty() ? std::nullopt : std::optional(std::move(found));
     }
 
   private:
-    QString m_language;
-    QHash<base::MessageId, std::string> m_patterns;
+    const MessagePatterns* m_patterns = translatedPatterns();
+    std::span<const Rewording> m_rewordings;
 };
 
 }  // namespace
 
-QString localized(const Text& text) {
-    const QString language = QCoreApplication::translate("Said", english_catalog);
-    if (language == QLatin1String(english_catalog)) return qs(text.english());
-    thread_local MessageCatalog catalog;
-    catalog.load(language);
-    return qs(base::render(text, catalog));
+QString localized(const Text& text, std::initializer_list<Rewording> rewordings) {
+    return qs(text.ids().empty() ? text.english() : base::render(text, MessageCatalog(rewordings)));
 }
 
 QString listed(const QStringList& parts) { return parts.join(QCoreApplication::translate("Said", ", ")); }
+
+QList<Translation> readTranslations(const QString& name) {
+    QFile file(QStringLiteral(":/i18n/%1.ts").arg(name));
+    if (!file.open(QIODevice::ReadOnly)) return {};
+    QList<Translation> translations;
+    QString english;
+    for (QXmlStreamReader xml(&file); !xml.atEnd();) {
+        if (xml.readNext() != QXmlStreamReader::StartElement) continue;
+        if (xml.name() == QLatin1String("source")) english = xml.readElementText();
+        if (xml.name() != QLatin1String("translation")) continue;
+        if (const QString other = xml.readElementText(); !other.isEmpty()) translations << Translation{english, other};
+    }
+    return translations;
+}
 
 }  // namespace indoubt::console::feed

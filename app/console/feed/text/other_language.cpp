@@ -4,12 +4,12 @@
 namespace indoubt::console::feed {
 
 std::shared_ptr<const OtherLanguage> OtherLanguage::ofConsole() {
-    static const auto known = std::make_shared<const OtherLanguage>(*consoleTexts(QStringLiteral("zh_CN")));
+    static const auto known = std::make_shared<const OtherLanguage>(readTranslations(QStringLiteral("indoubt_zh_CN")));
     return known;
 }
 
-OtherLanguage::OtherLanguage(const QList<SaidSentence>& texts) {
-    for (const SaidSentence& one : texts) {
+OtherLanguage::OtherLanguage(const QList<Translation>& texts) {
+    for (const Translation& one : texts) {
         m_there.add(one.english, one.other);
         m_back.add(one.other, one.english);
     }

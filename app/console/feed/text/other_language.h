@@ -7,7 +7,7 @@
 #include <QStringList>
 #include <memory>
 
-#include "feed/text/said_sentences.h"
+#include "feed/text/localized.h"
 
 namespace indoubt::console::feed {
 
@@ -16,7 +16,7 @@ class OtherLanguage {
     // From all texts of the console. The first call reads them: not on the GUI thread.
     static std::shared_ptr<const OtherLanguage> ofConsole();
 
-    explicit OtherLanguage(const QList<SaidSentence>& texts);
+    explicit OtherLanguage(const QList<Translation>& texts);
     // "Restart T" -> "重启 T", "重启 T" -> "Restart T", whatever the console speaks; several, with blanks between, where one text means
     // several. Empty: it is not known.
     QString of(const QString& text) const;

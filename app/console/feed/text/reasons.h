@@ -1,27 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Why an order was given, where no person was asked for words: the console's own. They go into the durable log, in English for whoever
-// reads it later and in whatever language; a screen shows reasonText().
+// The parts of an operator note as a screen shows them.
 #pragma once
 #include <QString>
 #include <string_view>
 
 #include "base/text.h"
-#include "events/note_facts.h"
+#include "events/notes.h"
 
 namespace indoubt::console::feed {
 
-namespace reason {
-inline constexpr const char* asked_at_desk = QT_TRANSLATE_NOOP("Reasons", "asked again from the Desk");
-inline constexpr const char* asked_in_console = QT_TRANSLATE_NOOP("Reasons", "asked again from the console");
-inline constexpr const char* asked_for_all = QT_TRANSLATE_NOOP("Reasons", "asked again, all that is stuck");
-inline constexpr const char* passed_on = QT_TRANSLATE_NOOP("Reasons", "proved decision passed on");
-inline constexpr const char* asked_to_refuse = QT_TRANSLATE_NOOP("Reasons", "asked to refuse before voting");
-inline constexpr const char* unmasked = QT_TRANSLATE_NOOP("Reasons", "names and accounts shown in full in the console");
-}  // namespace reason
+namespace reason = events::fixed_reason;
 
 // The reason of a note, as_given(). The program's part is translated, and the operator's words are shown as they are. Any thread.
-QString reasonText(const events::NoteFacts& facts, std::string_view reason);
-// The same for a reason without its note, as in a finished report.
+QString reasonText(const events::NoteFacts& facts, const Text& reason);
+// The same for a reason that has no ids, as in a request.
 QString reasonText(std::string_view reason);
 // Who ordered it: "Ana Ruiz", "rule Too slow".
 QString actorText(const events::NoteFacts& facts, std::string_view actor);

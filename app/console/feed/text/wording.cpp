@@ -14,6 +14,7 @@
 #include "engine/commit/machine.h"
 #include "events/references.h"
 #include "feed/text/localized.h"
+#include "view/advice/foreign.h"
 #include "view/fold/damage.h"
 #include "view/fold/forced_outcomes.h"
 
@@ -165,7 +166,7 @@ QString exactDurationText(std::int64_t ns) { return translatedDuration(base::exa
 QString endText(const view::Transaction& t, std::int64_t nowHlc) {
     if (t.contradictory()) {
         QStringList ends;
-        for (const view::Branch& branch : t.branches) ends << QStringLiteral("%1 %2").arg(qs(branch.node.name()), localized(view::word(branch.phase)));
+        for (const view::Branch& branch : t.branches) ends << QStringLiteral("%1 %2").arg(qs(branch.node.name()), localized(base::term(view::word(branch.phase))));
         return listed(ends);
     }
     const QString age = ageText(t.age_ns(nowHlc));
@@ -255,7 +256,7 @@ QString accountText(std::string_view account, const Session& session) {
 
 QString partiesText(const view::Transaction& t) {
     if (!t.payment) return Wording::tr("not seen yet");
-    if (t.payment->legs.empty() && t.payment->creditor == events::Party{}) return localized(t.payment->debtor.name);  // it pays nobody: who has made it
+    if (t.payment->legs.empty() && t.payment->creditor == events::Party{}) return localized(advice::made_by(t));  // it pays nobody: who has made it
     return partiesText(t.payment->debtor, t.payment->creditor);
 }
 
@@ -276,14 +277,14 @@ QString referenceText(const events::References& refs) { return qs(refs.reference
 
 QString nodeTitle(const view::View& view, base::NodeId node) {
     const view::NodeRow* row = view.node(node);
-    return row && !row->title.empty() ? localized(row->title) : qs(node.name());
+    return row && !row->title.empty() ? localized(events::stored_name(row->title)) : qs(node.name());
 }
 
 QString otherProtocol(const view::View& view) {
     const auto* shape = view.shape();
     if (!shape || shape->protocol.name.starts_with("2pc")) return {};
     const auto own = commit::find_protocol(shape->protocol.name);
-    return own.ok() ? localized((*own)->title) : qs(shape->protocol.name);
+    return own.ok() ? localized(base::term((*own)->title)) : qs(shape->protocol.name);
 }
 
 QString ended(const QString& sentence) {
