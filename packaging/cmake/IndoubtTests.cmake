@@ -67,9 +67,15 @@ function(indoubt_tests path)
       set(timeout ${CMAKE_MATCH_1})
       set(cost ${timeout})  # the longest begin first, so that none is left alone at the end
     endif()
+    # Simulations only compute. At normal priority they delay the tests beside them, which wait for real processes and timers.
+    set(launcher "")
+    if("simulation" IN_LIST labels)
+      set(launcher nice -n 10)
+      math(EXPR timeout "${timeout} * 3")
+    endif()
     # Qt Test ends a function after five minutes of its own accord, whatever ctest allows.
     math(EXPR timeout_ms "${timeout} * 1000")
-    add_test(NAME ${folder}.${stem} COMMAND test_${folder} --only ${class})
+    add_test(NAME ${folder}.${stem} COMMAND ${launcher} $<TARGET_FILE:test_${folder}> --only ${class})
     set_tests_properties(${folder}.${stem} PROPERTIES LABELS "${labels}" TIMEOUT ${timeout} COST ${cost}
       ENVIRONMENT "LC_ALL=C.UTF-8;QT_QPA_PLATFORM=offscreen;QT_STYLE_OVERRIDE=Fusion;INDOUBT_BIN=${PROJECT_BINARY_DIR}/bin;QTEST_FUNCTION_TIMEOUT=${timeout_ms}")
     if(hints MATCHES "serial")

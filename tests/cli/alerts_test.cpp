@@ -47,6 +47,9 @@ class AlertsTest : public QObject {
         QCOMPARE(daemon.ctl({"submit", "--first"}).code, 1);
         QCOMPARE(daemon.ctl({"fault", "add", "cut T to B"}).code, 0);
         QCOMPARE(daemon.ctl({"node", "restart", "T"}).code, 0);
+        // Until the payment is stuck, the alert counts it only while an inquiry is unanswered.
+        QTRY_COMPARE_WITH_TIMEOUT(daemon.json({"tx", "list", "--filter", "is:stuck age>3s"}).json().value("transactions").toArray().size(),
+                                  1, 15'000);
         QTRY_COMPARE_WITH_TIMEOUT(alerts(daemon).at(0).toObject().value("kind").toString(), QString("cut-link"), 15'000);
         const Answer notified = daemon.ctl({"alerts"});
         QVERIFY2(notified.code == 1 && notified.out.contains("the link from T to B is cut: B does not hear T") &&
@@ -74,11 +77,10 @@ class AlertsTest : public QObject {
         QCOMPARE(daemon.ctl({"fault", "add", "cut T and B"}).code, 0);
         const Answer sent = daemon.ctl({"submit", "--first", "--wait", "none"});
         QCOMPARE(sent.code, 0);
-        // The cut is an alert at once, and the payment waits for it only after a while.
-        QTRY_COMPARE_WITH_TIMEOUT(alerts(daemon).at(0).toObject().value("payments").toArray().size(), 1, 15'000);
-        // The alert stays after the cut only for what is stuck by then.
+        // Until the payment is stuck, the alert counts it only while an inquiry is unanswered, and would not outlast the cut.
         QTRY_COMPARE_WITH_TIMEOUT(daemon.json({"tx", "list", "--filter", "is:stuck age>3s"}).json().value("transactions").toArray().size(),
                                   1, 15'000);
+        QCOMPARE(alerts(daemon).at(0).toObject().value("payments").toArray().size(), 1);
         QCOMPARE(daemon.ctl({"fault", "clear"}).code, 0);
         Answer notified;
         QTRY_VERIFY2_WITH_TIMEOUT(

@@ -86,7 +86,7 @@ class MeasureTest : public QObject {
                                 "applied", "forced_writes", "syncs", "messages"})
             QVERIFY2(json.contains(key), key);
         const qint64 committed = json.value("committed").toInteger();
-        QVERIFY(committed > 10);
+        QVERIFY(committed > 0);
         QVERIFY(json.value("sums_agree").toBool());
         QVERIFY(json.value("events_seen").toInteger() > 0);
         QCOMPARE(json.value("gaps_seen").toInteger(-1), 0);

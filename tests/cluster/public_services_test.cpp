@@ -221,6 +221,7 @@ class PublicServicesTest : public QObject {
         tests::LiveCluster live;
         auto options = live.options();
         options.trace = cluster::TraceLevel::all;
+        options.inquiry_first_ms = options.retry_first_ms = 600'000;  // Retries on a busy machine would change the count.
         QVERIFY(live.start(options).ok());
         tests::FoldingSink sink;
         auto watching = live.client().watch(sink, 0);

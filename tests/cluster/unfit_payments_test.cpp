@@ -26,7 +26,13 @@ class UnfitPaymentsTest : public QObject {
         if (!reply) return error(reply);
         return reply->outcome == events::Outcome::commit ? QString("paid") : QString::fromStdString(reply->text);
     }
-    Reply send(const events::Payment& payment) { return m_live->client().submit(payment, std::nullopt, client::Wait::applied); }
+    // The service answers UNAVAILABLE while its view or an index is behind, and a client then retries with the same key.
+    Reply send(const events::Payment& payment) {
+        for (const QDeadlineTimer deadline(10'000);; QTest::qWait(50)) {
+            Reply reply = m_live->client().submit(payment, std::nullopt, client::Wait::applied);
+            if (reply || reply.error().code != base::ErrorCode::unavailable || deadline.hasExpired()) return reply;
+        }
+    }
     events::Payment typed(const char* type, const char* from, const char* to, std::int64_t minor) {
         events::Payment payment;
         payment.type = type;

@@ -87,7 +87,11 @@ class FeedPositionTest : public QObject {
         auto& feed = m_fed.feed();
         const auto xid = m_fed.pay("P-5");
         QVERIFY(m_fed.untilKnown(xid));
-        QTRY_VERIFY(feed.newest().find(xid)->ended);  // nothing more is told of it
+        QTRY_VERIFY(feed.newest().find(xid)->ended);
+        // Each node's events arrive in order, so those of P-5 are complete once a later payment has ended.
+        const auto later = m_fed.pay("P-50");
+        QVERIFY(m_fed.untilKnown(later));
+        QTRY_VERIFY(feed.newest().find(later)->ended);
         std::vector<quint64> wanted, seen;
         for (const auto row : feed.rows().rows_of(xid)) wanted.push_back(feed.rows().position_of(row) + 1);
         const auto watching = connect(&feed, &Feed::advanced, this, [&] {

@@ -148,7 +148,7 @@ class WatchRulesTest : public QObject {
         QVERIFY(console.press(QStringLiteral("rule.keep")));
         QTRY_VERIFY(console.row(QStringLiteral("rulesTable"), QStringLiteral("Open for long")).contains(QStringLiteral("over 2 min")));
         QTRY_VERIFY2(!console.find<QWidget>(QStringLiteral("suggested.age")), "what is kept is suggested no more");
-        QVERIFY(console.find<QWidget>(QStringLiteral("suggested.refused")) && console.find<QWidget>(QStringLiteral("suggested.took")));
+        QTRY_VERIFY(console.find<QWidget>(QStringLiteral("suggested.refused")) && console.find<QWidget>(QStringLiteral("suggested.took")));
     }
 
     void the_alerts_of_a_restored_copy_are_let_out_by_a_button() {
