@@ -23,7 +23,7 @@ batch::Summary summaryOf(const view::View& view, const std::vector<base::Xid>& p
     return summary;
 }
 
-void ManyOrders::LeftOut::add(const std::string& reason, std::size_t count) {
+void ManyOrders::LeftOut::add(const Text& reason, std::size_t count) {
     payments += count;
     const auto known = std::find_if(reasons.begin(), reasons.end(), [&](const auto& one) { return one.first == reason; });
     if (known == reasons.end())

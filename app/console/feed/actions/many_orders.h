@@ -7,7 +7,6 @@
 #include <QTimer>
 #include <atomic>
 #include <memory>
-#include <string>
 #include <utility>
 #include <vector>
 
@@ -31,8 +30,8 @@ class ManyOrders : public QObject {
     // Of those that were asked for: nobody is to take them for done. What is over needs no order, and does not count.
     struct LeftOut {
         std::size_t payments = 0;
-        std::vector<std::pair<std::string, std::size_t>> reasons;  // and for how many each holds
-        void add(const std::string& reason, std::size_t count);
+        std::vector<std::pair<Text, std::size_t>> reasons;  // and for how many each holds
+        void add(const Text& reason, std::size_t count);
         QString why() const;  // "Ben has claimed it (2); T is down (1)"
     };
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "feed/actions/reports.h"
 
-#include "feed/text/localized.h"
 #include "feed/text/reasons.h"
 #include "feed/text/wording.h"
 #include "ui/widgets/typed_text.h"
@@ -19,7 +18,7 @@ report::Reader readerOf(const Context& context) {
 void sayReport(report::Report& report) {
     const auto plain = [](const QString& text) { return widgets::withoutIsolates(text).toStdString(); };
     report::translate(
-        report, [&](const std::string& text) { return plain(orderText(text)); },
+        report, [&](const Text& text) { return plain(orderText(text)); },
         [&](const std::string& text) { return plain(reasonText(text)); });
     report.language = QCoreApplication::translate("Reports", "en", "the language of a page, as HTML names it").toStdString();
 }
@@ -43,7 +42,7 @@ std::optional<report::Report> reportNow(const Context& context, const base::Xid&
     report::Report made = report::of_payment(known, *payment, readerOf(context));
     sayReport(made);
     if (const QString notKnown = feed.notKnownThen(); !notKnown.isEmpty())
-        made.summary.insert(made.summary.begin(), widgets::withoutIsolates(notKnown).toStdString());
+        made.summary.insert(made.summary.begin(), base::verbatim(widgets::withoutIsolates(notKnown).toStdString()));
     return made;
 }
 

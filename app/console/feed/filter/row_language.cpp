@@ -10,11 +10,11 @@ namespace {
 
 class RowLanguage : public widgets::FilterLanguage {
   public:
-    using Problem = std::string (*)(const std::string& text);  // empty: there is none
+    using Problem = Text (*)(const std::string& text);  // empty: there is none
     explicit RowLanguage(Problem problem) : m_problem(problem) {}
 
     widgets::FilterVerdict check(const QString& text) const override {
-        const std::string problem = m_problem(text.toStdString());
+        const Text problem = m_problem(text.toStdString());
         if (problem.empty()) return {};
         // The words before the first that brings this problem are not marked.
         qsizetype from = 0;
@@ -32,14 +32,14 @@ class RowLanguage : public widgets::FilterLanguage {
 }  // namespace
 
 const widgets::FilterLanguage* accountsLanguage() {
-    static const RowLanguage language([](const std::string& text) { return view::AccountWords(text).problem(); });
+    static const RowLanguage language([](const std::string& text) -> Text { return view::AccountWords(text).problem(); });
     return &language;
 }
 
 const widgets::FilterLanguage* positionsLanguage() {
     static const RowLanguage language([](const std::string& text) {
         const auto filter = view::RowFilter::parse(text, view::RowsOf::positions);
-        return filter ? std::string() : filter.error().message;
+        return filter ? Text() : filter.error().message;
     });
     return &language;
 }

@@ -64,7 +64,7 @@ QString told(const char* text) { return QCoreApplication::translate("Invariants"
 
 QString invariantName(const std::string& name) {
     const Words* found = wordsOf(name);
-    return found ? told(found->shown) : localized(name);
+    return found ? told(found->shown) : qs(name);
 }
 
 QString invariantRule(const std::string& name) {

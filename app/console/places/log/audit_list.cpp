@@ -64,7 +64,7 @@ view::GivenOrder headOf(const view::BulkAction& press, const view::GivenOrder& f
     if (press.results.size() == 1) return head;
     QStringList results;
     for (const auto& [result, count] : press.results) results << Audit::tr("%1: %2").arg(feed::localized(result), feed::countText(count));
-    head.result = feed::listed(results).toStdString();
+    head.result = base::verbatim(feed::listed(results).toStdString());
     return head;
 }
 
@@ -124,7 +124,7 @@ AuditListPtr auditJoined(const AuditList& before, const client::OrderList& answe
                      newerOrder(answer.orders.back(), before.orders.front());
     const bool anew = gap || before.orders.empty();
     list->more = older || anew ? answer.more : before.more;
-    list->missing = qs(answer.missing);
+    list->missing = answer.missing;
     list->opened = before.opened;
     std::set<std::pair<base::NodeId, std::uint64_t>> known;
     for (const auto& order : answer.orders) known.insert({order.node, order.lsn});

@@ -27,7 +27,7 @@ struct AuditList {
     std::vector<std::uint32_t> shown;      // places in `orders`, and behind its end in `heads`
     std::set<std::string> opened;          // of these heads the orders are shown, too: auditHeadKey()
     bool more = false;                     // there are older ones
-    QString missing;                       // in words: what may not be in it
+    Text missing;                          // in words: what may not be in it
 };
 using AuditListPtr = std::shared_ptr<const AuditList>;
 
@@ -35,7 +35,7 @@ inline bool auditIsHead(const AuditList& list, std::uint32_t place) { return pla
 inline const view::GivenOrder& auditOrderAt(const AuditList& list, std::uint32_t place) {
     return auditIsHead(list, place) ? list.heads[place - list.orders.size()] : list.orders[place];
 }
-inline std::string auditHeadKey(const view::GivenOrder& head) { return head.press + '\n' + head.action; }
+inline std::string auditHeadKey(const view::GivenOrder& head) { return head.press + '\n' + head.action.english(); }
 
 // With an answer of the cluster: it may repeat what `before` has, and then it knows better. `older`: it goes on where that ended.
 AuditListPtr auditJoined(const AuditList& before, const client::OrderList& answer, bool older, AuditSort sort);

@@ -51,7 +51,7 @@ AuditModel::AuditModel(const feed::Context& context, QObject* parent) : ColumnsM
     });
     connect(context.session, &feed::Session::preferencesChanged, this, &AuditModel::repaint);
     new feed::AskAgain(
-        context.feed, [this] { return m_active && !m_held && !m_asking && !m_list->missing.isEmpty(); }, [this] { ask(Part::Anew); }, this);
+        context.feed, [this] { return m_active && !m_held && !m_asking && !m_list->missing.empty(); }, [this] { ask(Part::Anew); }, this);
 }
 
 AuditLook AuditModel::look() const { return {m_context.session->zone(), m_context.session->unmasked(), m_context.feed->liveHlc()}; }

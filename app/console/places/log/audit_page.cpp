@@ -27,11 +27,8 @@ namespace {
 
 constexpr std::size_t exportedAtOnce = 2'000;
 
-// "the log of A cannot be read; ...": each sentence is known by itself.
-QString saidEach(const QString& text) {
-    QStringList sentences = text.split(QStringLiteral("; "), Qt::SkipEmptyParts);
-    for (QString& sentence : sentences) sentence = feed::localized(sentence);
-    QString all = sentences.join(QStringLiteral("; "));
+QString missingText(const Text& text) {
+    QString all = feed::localized(text);
     if (!all.isEmpty()) all[0] = all[0].toUpper();
     return all;
 }
@@ -152,13 +149,13 @@ void AuditPage::showList() {
     showButton();
     const QString count = feed::counted(list.orders.size(), tr("1 order"), tr("%1 orders"));
     m_counts->setText(list.orders.empty() ? QString() : list.more ? tr("the newest %1").arg(feed::countText(list.orders.size())) : count);
-    m_missing->setText(saidEach(list.missing));
-    m_missing->setVisible(!list.missing.isEmpty());
+    m_missing->setText(missingText(list.missing));
+    m_missing->setVisible(!list.missing.empty());
     m_export->setEnabled(!list.orders.empty());
     m_empty->setVisible(list.orders.empty());
     if (!m_rows->problem().isEmpty())
         m_empty->setText(tr("The orders cannot be listed now."), m_rows->problem(), theme::Glyph::Undetermined);
-    else if (!list.missing.isEmpty())
+    else if (!list.missing.empty())
         m_empty->setText(tr("No order is found in what can be read now."), {}, theme::Glyph::Undetermined);
     else if (!m_rows->filter().isEmpty())
         m_empty->setText(tr("0 match."));
@@ -195,7 +192,7 @@ feed::CsvTable AuditPage::asTable() const {
                 if (known.emplace(order.node, order.lsn).second) add(auditCells(columns, order, look));
             more = page->more && known.size() > before;
             if (!page->orders.empty()) question.until_hlc = page->orders.back().hlc + 1;
-            if (!page->missing.empty()) missing = saidEach(feed::qs(page->missing));
+            if (!page->missing.empty()) missing = missingText(page->missing);
         }
         return missing;
     };

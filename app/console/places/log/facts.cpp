@@ -17,8 +17,8 @@ namespace {
 
 using events::EventKind;
 using feed::countText;
+using feed::localized;
 using feed::qs;
-using feed::said;
 using theme::Glyph;
 
 struct Words {
@@ -28,7 +28,16 @@ feed::Zone zoneOf(const feed::Session* session) { return session ? session->zone
 QString id(base::NodeId node) { return qs(node.name()); }
 
 // Further lines are for programs (events/at_server.h).
-QString forPeople(const events::Note& note) { return qs(note.text.substr(0, note.text.find('\n'))); }
+QString forPeople(const events::Event& event) {
+    const Text& text = event.note()->text;
+    if (event.kind == EventKind::fault_on || event.kind == EventKind::fault_off) return localized(base::fault_rule(text.english()));
+    return localized(text.substr(0, text.english().find('\n')));
+}
+
+template <class Enum>
+QString termText(Enum value) {
+    return localized(base::term(events::word(value)));
+}
 
 QString account(const std::string& text, const feed::Session* session) {
     return session ? feed::accountText(text, *session) : qs(events::mask_account(text));
@@ -50,12 +59,9 @@ class Lines {
 
   private:
     void heading(const QString& name, const QString& value, bool closed = false) {
-        Fact fact;
-        fact.name = name;
-        fact.value = value;
+        Fact& fact = row(name, value);
         fact.heading = true;
         fact.closed = closed;
-        out << fact;
     }
     Fact& row(const QString& name, const QString& value, const QString& path = {}, const QString& filter = {}) {
         Fact fact;
@@ -120,6 +126,13 @@ class Lines {
         if (!e.peer.empty()) row(Words::tr("peer"), nodeText(e.peer), QStringLiteral("peer"));
     }
 
+    void refusal(events::Refusal value, const QString& at) {
+        if (value != events::Refusal::none) row(Words::tr("reason"), termText(value), at + QStringLiteral(".refusal"));
+    }
+    void heuristic(events::Heuristic value, const QString& at) {
+        if (value != events::Heuristic::none) row(Words::tr("heuristic"), termText(value), at + QStringLiteral(".heuristic"));
+    }
+
     void enrolled(const std::vector<events::Enrolled>& list, const QString& path) {
         QStringList names;
         for (const events::Enrolled& one : list)
@@ -142,17 +155,17 @@ class Lines {
             const bool takes = events::takes(leg.kind);
             row(Words::tr("leg"),
                 Words::tr("%1 %2 %3 %4 at %5")
-                    .arg(said(events::word(leg.kind)), feed::amountText(leg.amount.minor, leg.amount.currency),
+                    .arg(termText(leg.kind), feed::amountText(leg.amount.minor, leg.amount.currency),
                          takes ? Words::tr("from") : Words::tr("to"), account(leg.account, c.session), id(leg.node)),
                 path + QStringLiteral(".legs[%1]").arg(i));
         }
-        rowIf(Words::tr("remark"), qs(p->remark), path + QStringLiteral(".remark"));
+        rowIf(Words::tr("remark"), localized(p->remark), path + QStringLiteral(".remark"));
     }
 
     void order(const events::OperatorNote& written, const QString& path) {
         const events::OperatorNote o = events::as_given(written);
         row(Words::tr("ordered by"), feed::actorText(o.facts, o.actor), path, feed::filterTerm("by", o.actor));
-        rowIf(Words::tr("order", "an operator's"), said(o.action), path + QStringLiteral(".action"));
+        rowIf(Words::tr("order", "an operator's"), localized(o.action), path + QStringLiteral(".action"));
         rowIf(Words::tr("reason"), feed::reasonText(o.facts, o.reason), path + QStringLiteral(".reason"));
         rowIf(Words::tr("ticket"), qs(o.ticket), path + QStringLiteral(".ticket"));
     }
@@ -165,10 +178,9 @@ class Lines {
         payment(r.payment, at + QStringLiteral(".payment"));
         enrolled(r.enrolled, at + QStringLiteral(".enrolled"));
         if (r.outcome != events::Outcome::none) row(Words::tr("outcome"), qs(events::word(r.outcome)), at + QStringLiteral(".outcome"));
-        if (r.refusal != events::Refusal::none) row(Words::tr("reason"), said(events::word(r.refusal)), at + QStringLiteral(".refusal"));
-        rowIf(Words::tr("in words"), said(r.text), at + QStringLiteral(".text"));
-        if (r.heuristic != events::Heuristic::none)
-            row(Words::tr("heuristic"), said(events::word(r.heuristic)), at + QStringLiteral(".heuristic"));
+        refusal(r.refusal, at);
+        rowIf(Words::tr("in words"), localized(r.text), at + QStringLiteral(".text"));
+        heuristic(r.heuristic, at);
         rowIf(Words::tr("key"), qs(r.idempotency_key), at + QStringLiteral(".idempotency_key"));
         if (r.proof_lsn)
             row(Words::tr("proof"), Words::tr("record %1 of %2").arg(countText(r.proof_lsn), id(e.xid.coordinator)),
@@ -178,7 +190,7 @@ class Lines {
             row(Words::tr("incarnation"), QString::number(r.incarnation), at + QStringLiteral(".incarnation"));
         if (r.shape)
             row(Words::tr("cluster"),
-                feed::listed({said(r.shape->name), said(r.shape->environment), feed::counted(r.shape->members.size(), Words::tr("1 node"), Words::tr("%1 nodes"))}),
+                feed::listed({localized(events::stored_name(r.shape->name)), localized(base::term(r.shape->environment)), feed::counted(r.shape->members.size(), Words::tr("1 node"), Words::tr("%1 nodes"))}),
                 at + QStringLiteral(".shape"));
         if (!r.accounts.empty()) {
             row(Words::tr("accounts"), countText(r.accounts.size()), at + QStringLiteral(".accounts"));
@@ -210,17 +222,16 @@ class Lines {
         if (m.kind == events::MessageKind::prepare)
             row(Words::tr("protocol"), qs(m.protocol.name) + (m.protocol.cooperative ? Words::tr(", cooperative termination") : QString()),
                 at + QStringLiteral(".protocol"));
-        if (m.refusal != events::Refusal::none) row(Words::tr("reason"), said(events::word(m.refusal)), at + QStringLiteral(".refusal"));
-        rowIf(Words::tr("in words"), said(m.text), at + QStringLiteral(".text"));
+        refusal(m.refusal, at);
+        rowIf(Words::tr("in words"), localized(m.text), at + QStringLiteral(".text"));
         if (m.proof_lsn)
             row(Words::tr("proves"), Words::tr("record %1 of %2").arg(countText(m.proof_lsn), id(m.from)),
                 at + QStringLiteral(".proof_lsn"));
         if (m.presumed)
             row(Words::tr("presumed"), Words::tr("answered from no information: unknown means abort"), at + QStringLiteral(".presumed"));
         if (m.knowledge != events::Knowledge::unknown)
-            row(Words::tr("knows"), said(events::word(m.knowledge)), at + QStringLiteral(".knowledge"));
-        if (m.heuristic != events::Heuristic::none)
-            row(Words::tr("heuristic"), said(events::word(m.heuristic)), at + QStringLiteral(".heuristic"));
+            row(Words::tr("knows"), termText(m.knowledge), at + QStringLiteral(".knowledge"));
+        heuristic(m.heuristic, at);
         if (m.to_incarnation)
             row(Words::tr("for"), Words::tr("incarnation %1 of %2").arg(m.to_incarnation).arg(id(m.to)),
                 at + QStringLiteral(".to_incarnation"));
@@ -232,7 +243,7 @@ class Lines {
         const QString at = QStringLiteral("note");
         const qsizetype before = out.size();
         heading(Words::tr("Note"), {});
-        rowIf(Words::tr("in words"), said(forPeople(n)), at + QStringLiteral(".text"));
+        rowIf(Words::tr("in words"), forPeople(e), at + QStringLiteral(".text"));
         if (!n.account.empty())
             row(Words::tr("account"), account(n.account, c.session), at + QStringLiteral(".account"),
                 feed::filterTerm("account", n.account));
@@ -244,9 +255,8 @@ class Lines {
         if (n.held_minor) row(Words::tr("on hold"), feed::amountText(n.held_minor, n.amount.currency), at + QStringLiteral(".held_minor"));
         if (n.vote != events::Vote::none) row(Words::tr("vote"), qs(events::word(n.vote)), at + QStringLiteral(".vote"));
         if (n.outcome != events::Outcome::none) row(Words::tr("outcome"), qs(events::word(n.outcome)), at + QStringLiteral(".outcome"));
-        if (n.refusal != events::Refusal::none) row(Words::tr("reason"), said(events::word(n.refusal)), at + QStringLiteral(".refusal"));
-        if (n.heuristic != events::Heuristic::none)
-            row(Words::tr("heuristic"), said(events::word(n.heuristic)), at + QStringLiteral(".heuristic"));
+        refusal(n.refusal, at);
+        heuristic(n.heuristic, at);
         if (!n.other.empty())
             row(Words::tr("behind"), qs(n.other.short_text()), at + QStringLiteral(".other"),
                 QStringLiteral("xid:") + qs(n.other.text()));
@@ -280,33 +290,14 @@ class Lines {
 
 QList<Fact> factsOf(const events::Event& event, const FactContext& context) { return Lines(event, context).run(); }
 
-QString titleText(const events::Event& event) { return said(events::title(event)); }
+QString titleText(const events::Event& event) { return localized(events::title(event)); }
 
 // The kind and what it is about; free text stands in the column beside it.
-// What the replicas of a decision log say to each other or write down: "send RAFT-APPEND to T2: 7 COMMIT 3f2a" has long words, and its
-// end belongs where there is room for it.
-static std::pair<QString, QString> groupTexts(const events::Event& event) {
-    const QString title = qs(events::title(event)).remove(QStringLiteral("RAFT-"));
-    const qsizetype end = title.indexOf(QStringLiteral(": "));
-    return end < 0 ? std::pair(title, QString()) : std::pair(title.first(end), title.sliced(end + 2));
-}
-
 QString kindText(const events::Event& event) {
-    if (events::of_group(event)) return said(groupTexts(event).first);
     if (const auto payments = view::turned_away(event))  // as reports have it
-        return said(payments == 1 ? QStringLiteral("turned away 1 payment") : QStringLiteral("turned away %1 payments").arg(payments));
-    QString title = qs(events::title(event));
-    for (const char* ending : {", again", ", presumed"})
-        if (event.message() && title.endsWith(QLatin1String(ending))) title.chop(static_cast<qsizetype>(qstrlen(ending)));
-    const events::Note* note = event.note();
-    if (!note) return said(title);
-    if (note->order)
-        if (const auto by = title.indexOf(QStringLiteral(" by ")); by > 0) title.truncate(by);
-    const QString text = note->text.empty() ? note->refusal == events::Refusal::none ? QString() : qs(events::word(note->refusal)) : forPeople(*note);
-    if (text.isEmpty() || !title.endsWith(text) || title.size() <= text.size() + 1) return said(title);
-    title.chop(text.size());
-    while (title.endsWith(u' ') || title.endsWith(u':')) title.chop(1);
-    return said(title);
+        return localized(payments == 1 ? msg("turned away 1 payment") : msg("turned away %1 payments", payments));
+    QString title = localized(events::short_title(event));
+    return events::of_group(event) ? title.remove(QStringLiteral("RAFT-")) : title;  // the column is narrow
 }
 
 QString causalOrderText() { return Words::tr("Not sorted by columns: events stand in causal order, each below what led to it."); }
@@ -339,13 +330,13 @@ QString detailText(const events::Event& e, const feed::Session* session) {
     QStringList parts;
     if (e.lsn && e.kind != EventKind::sync) parts << Words::tr("record %1").arg(countText(e.lsn));
     if (events::of_group(e))
-        if (const QString says = groupTexts(e).second; !says.isEmpty()) parts << QStringLiteral("Raft: ") + said(says);
+        if (const Text says = events::raft_detail(e); !says.empty()) parts << QStringLiteral("Raft: ") + localized(says);
     const auto ofRecord = [&](const events::Record& r) {
         if (e.kind == EventKind::append && !r.forced) parts << Words::tr("with the next group");
         if (!r.text.empty())
-            parts << said(r.text);
+            parts << localized(r.text);
         else if (r.refusal != events::Refusal::none)
-            parts << Words::tr("reason \"%1\"").arg(said(events::word(r.refusal)));
+            parts << Words::tr("reason \"%1\"").arg(termText(r.refusal));
         if (!r.accounts.empty()) parts << feed::counted(r.accounts.size(), Words::tr("1 account"), Words::tr("%1 accounts"));
         if (r.order) parts << byText(*r.order);
     };
@@ -353,9 +344,9 @@ QString detailText(const events::Event& e, const feed::Session* session) {
         if (m.proof_lsn) parts << Words::tr("proves record %1 of %2").arg(countText(m.proof_lsn)).arg(id(m.from));
         if (m.presumed) parts << Words::tr("presumed");
         if (!m.text.empty())
-            parts << Words::tr("reason \"%1\"").arg(said(m.text));
+            parts << Words::tr("reason \"%1\"").arg(localized(m.text));
         else if (m.refusal != events::Refusal::none)
-            parts << Words::tr("reason \"%1\"").arg(said(events::word(m.refusal)));
+            parts << Words::tr("reason \"%1\"").arg(termText(m.refusal));
         if (m.kind == events::MessageKind::prepare && m.to_incarnation) parts << Words::tr("for incarnation %1").arg(m.to_incarnation);
         if (m.repeat) parts << Words::tr("sent before");
     };
@@ -367,12 +358,12 @@ QString detailText(const events::Event& e, const feed::Session* session) {
         if (!n.amount.currency.empty() && n.amount.minor && e.kind != EventKind::unlock)
             parts << feed::amountText(n.amount.minor, n.amount.currency, e.kind == EventKind::apply);
         if (e.kind == EventKind::apply) parts << Words::tr("balance %1").arg(feed::amountText(n.balance_minor, n.amount.currency));
-        if (!n.other.empty()) parts << Words::tr("behind %1").arg(said(events::text(events::lock_blockers(n))));
+        if (!n.other.empty()) parts << Words::tr("behind %1").arg(localized(events::text(events::lock_blockers(n))));
         if (!n.text.empty())
-            parts << said(forPeople(n));
+            parts << forPeople(e);
         else if (n.refusal != events::Refusal::none)
-            parts << Words::tr("reason \"%1\"").arg(said(events::word(n.refusal)));
-        if (e.kind == EventKind::restart && n.text.find(std::to_string(n.count)) == std::string::npos) parts << feed::counted(n.count, Words::tr("1 record replayed"), Words::tr("%1 records replayed"));
+            parts << Words::tr("reason \"%1\"").arg(termText(n.refusal));
+        if (e.kind == EventKind::restart && n.text.english().find(std::to_string(n.count)) == std::string::npos) parts << feed::counted(n.count, Words::tr("1 record replayed"), Words::tr("%1 records replayed"));
         if (e.kind == EventKind::gap) parts << (n.topic == events::NoteTopic::folded || !view::tried_again(e).empty() ? feed::counted(n.count, Words::tr("1 event"), Words::tr("%1 events")) : feed::counted(n.count, Words::tr("1 event missing"), Words::tr("%1 events missing")));
         if (e.kind == EventKind::vote && n.vote == events::Vote::yes) parts << Words::tr("in doubt from the durable record on");
         if (n.order) parts << byText(*n.order);

@@ -98,7 +98,7 @@ feed::CsvTable LogActions::asTable() const {
             });
         if (!missing) return missing.error();
         QStringList sentences;
-        for (const std::string& sentence : *missing) sentences << feed::localized(sentence);
+        for (const Text& sentence : *missing) sentences << feed::localized(sentence);
         return sentences.join(QStringLiteral("; "));
     };
     return {view::event_heads(), rows};

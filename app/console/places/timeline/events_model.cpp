@@ -130,9 +130,10 @@ QString EventsModel::onDisk(int row) const {
         case EventKind::crash:
         case EventKind::timer:
         case EventKind::ask:
-        case EventKind::fault_on:
         case EventKind::vote:
             return e.note() ? feed::localized(e.note()->text) : QString();
+        case EventKind::fault_on:
+            return e.note() ? feed::localized(base::fault_rule(e.note()->text.english())) : QString();
         case EventKind::order:
             return e.note() && e.note()->order ? feed::reasonText(e.note()->order->facts, events::as_given(*e.note()->order).reason) : QString();
         default:
@@ -143,9 +144,9 @@ QString EventsModel::onDisk(int row) const {
 QString EventsModel::title(const events::Event& e) const {
     // "crash fault: crash before force COMMIT at T": the sign and the plate say half of it.
     if (e.kind == EventKind::crash && e.topic() == events::NoteTopic::injected_crash)
-        return qs(e.note()->detail()).section(QStringLiteral(" at "), 0, 0);
+        return qs(e.note()->detail().english()).section(QStringLiteral(" at "), 0, 0);
     // Which votes it rests on stands beside it.
-    if (e.kind == EventKind::decide && e.note() && e.note()->outcome == events::Outcome::commit) return feed::localized(qs(events::title(e)).section(QLatin1Char(':'), 0, 0));
+    if (e.kind == EventKind::decide && e.note() && e.note()->outcome == events::Outcome::commit) return log::kindText(e);
     return log::titleText(e);
 }
 

@@ -26,7 +26,7 @@ QString doneText(const events::Payment& payment) {
 }
 
 QString reasonCodeText(const std::string& code) {
-    const std::string words = types::reason_words(code);
+    const Text words = types::reason_words(code);
     return words.empty() ? qs(code) : feed::listed({qs(code), feed::localized(words)});
 }
 

@@ -77,7 +77,7 @@ bool isDrawn(const events::Event& e) {
 SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& model, bool down, bool databases) {
     SceneLane out;
     out.id = qs(lane.node.name());
-    out.name = feed::localized(lane.title);
+    out.name = feed::localized(events::stored_name(lane.title));
     out.muted = down;
     if (lane.node == view::own_node) {
         out.role = Words::tr("keeps the decisions");
@@ -93,7 +93,7 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
             out.word = Words::tr("no answer");
         }
     } else if (lane.role == view::LaneRole::manager) {  // has no branch, casts no vote
-        out.role = feed::localized(view::word(lane.role));
+        out.role = feed::localized(base::term(view::word(lane.role)));
         if (down) out.word = Words::tr("no answer");
     } else if (databases) {
         // What was done against the decision stays done, whatever is written down later.
@@ -101,7 +101,7 @@ SceneLane laneOf(const view::TimelineLane& lane, const view::TimelineModel& mode
         const bool over = lane.heuristic != events::Heuristic::none || lane.outcome != events::Outcome::none;
         out.role = !over ? Words::tr("has it prepared") : commits ? Words::tr("has committed") : Words::tr("has rolled back");
     } else {
-        out.role = feed::localized(view::word(lane.role));
+        out.role = feed::localized(base::term(view::word(lane.role)));
         if (!lane.amount.currency.empty())
             out.amount = qs(base::decimal_text(lane.amount.minor, lane.amount.currency.minor_digits(), true));
         switch (lane.vote) {
@@ -187,7 +187,7 @@ void addSpans(const view::TimelineModel& model, Scene& scene, bool databases) {
                 scene.spans.push_back({SceneSpan::Kind::Sync, write.lane, write.append, write.durable, {}});
         }
         if (write.durable >= 0) scene.marks.push_back({SceneMark::Kind::Durable, write.durable, {}});
-        if (write.durable >= 0 && write.surplus) scene.marks.push_back({SceneMark::Kind::Note, write.durable, QLatin1Char('+') + qs(write.label)});
+        if (write.durable >= 0 && write.surplus) scene.marks.push_back({SceneMark::Kind::Note, write.durable, QLatin1Char('+') + feed::localized(write.label)});
     }
     for (const view::TimelineBand& band : model.bands) {
         if (band.begin < 0) continue;

@@ -39,7 +39,7 @@ QString legsText(const events::Payment& payment) {
     for (const events::Leg& leg : payment.legs) {
         if (leg.amount.currency != payment.amount.currency) return {};
         if (leg.kind != events::LegKind::credit && leg.kind != events::LegKind::fee) continue;
-        gives << QStringLiteral("%1 %2").arg(qs(base::decimal_text(leg.amount.minor, leg.amount.currency.minor_digits(), true)), feed::localized(events::word(leg.kind)));
+        gives << QStringLiteral("%1 %2").arg(qs(base::decimal_text(leg.amount.minor, leg.amount.currency.minor_digits(), true)), feed::localized(base::term(events::word(leg.kind))));
         given += leg.amount.minor;
     }
     if (gives.size() < 2 || given != payment.amount.minor) return {};

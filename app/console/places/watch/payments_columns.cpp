@@ -51,7 +51,7 @@ PaymentsModel::Columns referenceColumns() {
             return cell.payment.payment ? qs(cell.payment.payment->refs.*member) : QString();
         };
         columns << widgets::TextColumn<Cell>{
-            {kind.id.data(), feed::localized(kind.title), width, Qt::AlignLeft, isUetr ? Tone::MonoMuted : Tone::Text, true}, text};
+            {kind.id.data(), feed::localized(base::term(kind.title)), width, Qt::AlignLeft, isUetr ? Tone::MonoMuted : Tone::Text, true}, text};
     }
     return columns;
 }

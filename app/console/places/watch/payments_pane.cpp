@@ -541,7 +541,7 @@ QString PaymentsPane::whatMayFollow() const {
     QStringList set;
     if (!m_context.feed->isPast())
         for (const view::FaultRow& fault : view::faults_at(m_context.feed->view(), m_filter.section(u':', 1).toStdString()))
-            set << feed::localized(fault.rule);
+            set << feed::localized(base::fault_rule(fault.rule));
     return set.isEmpty() ? tr("\"Clear\" shows all payments.")
                          : tr("Payments may get stuck again: %1 is still set.").arg(feed::listed(set));
 }

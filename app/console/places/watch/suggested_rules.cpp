@@ -37,7 +37,7 @@ void SuggestedRules::offer(const std::vector<rules::Rule>& rules) {
         button->setObjectName(QStringLiteral("suggested.") + QString::fromStdString(rule.when).section(u'>', 0, 0));
         m_line->insertWidget(m_line->count() - 1, button);
         m_buttons << button;
-        rule.name = feed::localized(rule.name).toStdString();
+        rule.name = feed::localized(base::term(rule.name)).toStdString();
         connect(button, &QPushButton::clicked, this, [this, rule] { emit chosen(rule); });
     }
     setVisible(!rules.empty());
