@@ -81,9 +81,7 @@ base::Result<> Cluster::Impl::start() {
     if (m_members.shape().managers().size() > 1)
         m_admission = std::make_unique<KeyAdmission>(m_members, m_clock, [this](Submission admitted) { return begin_or_count(std::move(admitted)); });
     if (auto done = serve(); !done) return done;
-    m_repairer = std::make_unique<LogRepairer>(LogRepairer::Cluster{m_members.all(), [this](const Node& lost) { return m_lost_records.witnesses_of(lost); },
-                                                        [this](base::NodeId id) { return m_members.shape().managers().size() == 1 || !m_members.shape().manages(id); },
-                                                        [this](const std::string& line) { m_log(line, Remark::trouble); }});
+    m_repairer = std::make_unique<LogRepairer>(m_members, m_lost_records, m_log);
     if (m_history_replay.lacks_claims()) m_given_orders.once_all_known([this](const SaidPlaces& said) { return m_history_replay.tell_late_claims(said); });
     m_given_orders.start();
     m_directory.remember(m_started);  // what was refused is no preference

@@ -13,10 +13,6 @@ constexpr std::chrono::milliseconds between_offers{20};
 
 LeaderDesk::LeaderDesk(std::vector<Node*> managers, std::int64_t patience_ms) : m_managers(std::move(managers)), m_patience(patience_ms) {}
 
-LeaderDesk::~LeaderDesk() { stop(); }
-
-void LeaderDesk::stop() { m_worker.stop(); }
-
 base::Result<> LeaderDesk::submit(Payment payment) { return offer(std::make_shared<Payment>(std::move(payment))); }
 
 base::Result<> LeaderDesk::offer(const std::shared_ptr<Payment>& payment) {

@@ -25,11 +25,10 @@ class LeaderDesk {
         std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
     };
     LeaderDesk(std::vector<Node*> managers, std::int64_t patience_ms);
-    ~LeaderDesk();
 
     // Errors: no manager is up. All else comes by `progress`.
     base::Result<> submit(Payment payment);
-    void stop();
+    void stop() { m_worker.stop(); }
 
   private:
     base::Result<> offer(const std::shared_ptr<Payment>& payment);

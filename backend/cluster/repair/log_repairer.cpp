@@ -53,13 +53,16 @@ bool settled(const storage::SqliteLog& log) {
 
 }  // namespace
 
-LogRepairer::LogRepairer(Cluster cluster)
-    : m_cluster(std::move(cluster)), m_task(base::real_clock(), "log-repair", between_looks, [this] { run(); }) {
+LogRepairer::LogRepairer(const Members& members, const LostRecords& lost_records, ProgramLog log)
+    : m_members(members),
+      m_lost_records(lost_records),
+      m_log(std::move(log)),
+      m_task(base::real_clock(), "log-repair", between_looks, [this] { run(); }) {
     m_task.start();
 }
 
 void LogRepairer::run() {
-    for (Node* node : m_cluster.nodes) {
+    for (Node* node : m_members.all()) {
         const auto life = node->reach();
         if (!life) continue;
         RepairState& state = m_states[node];
@@ -70,9 +73,9 @@ void LogRepairer::run() {
 
 void LogRepairer::repair(Node& node, Life& life, RepairState& state) {
     const std::uint64_t unbooked = life.figures().unbooked;  // lost payments that it was asked to commit
-    const auto known = m_cluster.witnesses_of(node);
+    const auto known = m_lost_records.witnesses_of(node);
     bool asked = false;
-    for (Node* witness : m_cluster.nodes) {
+    for (Node* witness : m_members.all()) {
         const bool is_witness = std::find(known.begin(), known.end(), witness) != known.end();
         if (!state.unread.contains(witness->id()) && !(is_witness && unbooked > state.unbooked[witness->id()])) continue;
         if (!ask(*witness, node, life, state)) continue;
@@ -91,7 +94,7 @@ void LogRepairer::repair(Node& node, Life& life, RepairState& state) {
                 " were committed on its vote, and nobody knows what they were to book there, the first is " +
                 state.unproved.begin()->short_text();
     state.unproved.clear();
-    m_cluster.log(what);
+    m_log(what, Remark::trouble);
 }
 
 bool LogRepairer::ask(Node& witness, Node& node, Life& life, RepairState& state) {
@@ -116,7 +119,7 @@ std::vector<base::NodeId> LogRepairer::others_to_ask(const Life& witness, const 
                                                      const RepairState& state) const {
     std::vector<base::NodeId> others;
     if (!witness.losses().any()) return others;
-    for (const Node* other : m_cluster.nodes)
+    for (const Node* other : m_members.all())
         if (other != &node && !life.losses().asked(other->id()) && !state.read.contains(other->id()) && !state.unread.contains(other->id()))
             others.push_back(other->id());
     return others;
@@ -131,10 +134,10 @@ std::optional<std::uint64_t> LogRepairer::read_through(Life& witness, Life& life
             return found ? std::move(found->events) : std::vector<events::Event>{};
         },
         [this](base::NodeId id) {
-            const auto node =
-                std::find_if(m_cluster.nodes.begin(), m_cluster.nodes.end(), [&](const Node* one) { return one->id() == id; });
-            const auto other = node == m_cluster.nodes.end() ? nullptr : (*node)->life();
-            return other && !other->losses().any() && m_cluster.knows_all(id);
+            const Node* node = m_members.find(id);
+            const auto other = node ? node->life() : nullptr;
+            // One of several managers does not know all decisions.
+            return other && !other->losses().any() && (m_members.shape().managers().size() == 1 || !m_members.shape().manages(id));
         });
     std::uint64_t added = 0;
     std::vector<events::RecordPtr> records;
@@ -160,7 +163,7 @@ std::uint64_t LogRepairer::suppose(const Node& node, Life& life, RepairState& st
     std::uint64_t all = 0;
     for (auto xid = state.unproved.begin(); xid != state.unproved.end();) {
         std::vector<events::Event> records;
-        for (const Node* other : m_cluster.nodes) {
+        for (const Node* other : m_members.all()) {
             const auto there = other == &node ? nullptr : other->life();
             if (!there) continue;
             if (auto found = there->log().payment(*xid)) std::move(found->events.begin(), found->events.end(), std::back_inserter(records));

@@ -2,24 +2,17 @@
 // Recovers a node's lost records from the other nodes' logs: a participant's payments, and a coordinator's idempotency keys. It reads page
 // by page on one thread while the cluster runs. Until it has finished, the node accepts no new payments, because its ledger is incomplete.
 #pragma once
-#include <functional>
 #include <map>
 #include <set>
 
 #include "base/periodic_task.h"
-#include "cluster/node/node.h"
+#include "cluster/repair/lost_records.h"
 
 namespace indoubt::cluster {
 
 class LogRepairer {
   public:
-    struct Cluster {
-        std::vector<Node*> nodes;
-        std::function<std::vector<Node*>(const Node&)> witnesses_of;  // the nodes whose logs may prove its lost records
-        std::function<bool(base::NodeId)> knows_all;                  // it knows all its decisions, or is not a manager
-        std::function<void(const std::string& line)> log;
-    };
-    explicit LogRepairer(Cluster cluster);
+    LogRepairer(const Members& members, const LostRecords& lost_records, ProgramLog log);
     void stop() { m_task.stop(); }
 
   private:
@@ -43,7 +36,9 @@ class LogRepairer {
     // Records payments that no log proves as heuristic damage, inferred from all logs, for an operator to resolve. Returns their number.
     std::uint64_t suppose(const Node& node, Life& life, RepairState& state);
 
-    const Cluster m_cluster;
+    const Members& m_members;
+    const LostRecords& m_lost_records;
+    const ProgramLog m_log;
     std::map<const Node*, RepairState> m_states;  // used by m_task only
     base::PeriodicTask m_task;
 };

@@ -25,29 +25,25 @@ Keeping keeping(const Maker& maker) {
                     msg("it looks at its start and every minute, and settles what bears its own server id")};
         case Manager::seata:
             return {msg("in the tables global_table and branch_table of its store"),
-                    msg("that says nothing: rows of finished transactions are deleted, so ask whoever runs the coordinator"),
-                    {}};
+                    msg("that says nothing: rows of finished transactions are deleted, so ask whoever runs the coordinator")};
         case Manager::citus:
             return {msg("in the table pg_dist_transaction of the node that began it"),
                     msg("without a row there, and once that transaction no longer runs: ROLLBACK"), msg("it looks every minute")};
         case Manager::postgres_fdw_plus:
             return {msg("in the table pgfdw_plus.xact_commits of the server that began it"),
-                    msg("that alone says nothing: look there how the transaction ended"),
-                    {}};
+                    msg("that alone says nothing: look there how the transaction ended")};
         case Manager::npgsql:
             return {msg("in the log of MSDTC on the Windows machine that began it"),
-                    msg("a missing record proves nothing, because Npgsql reports success to MSDTC even if its commit failed"),
-                    {}};
+                    msg("a missing record proves nothing, because Npgsql reports success to MSDTC even if its commit failed")};
         case Manager::msdtc:
             return {msg("in the log of MSDTC on the Windows machine that began it"),
                     msg("without a record there it never decided to commit: ROLLBACK"),
                     msg("MSDTC settles it once it reaches this server again")};
         case Manager::websphere:
             return {msg("in its transaction log (the directory tranlog, or a database)"),
-                    msg("that is not known: ask whoever runs the application server"),
-                    {}};
+                    msg("that is not known: ask whoever runs the application server")};
         case Manager::weblogic:
-            return {msg("in its transaction log"), msg("that is not known: ask whoever runs the application server"), {}};
+            return {msg("in its transaction log"), msg("that is not known: ask whoever runs the application server")};
         case Manager::subscription:
             return {msg("at the server that it was copied from"), msg("that says nothing"),
                     msg("the subscription settles it as soon as the publisher has, and stops for good if somebody else does")};
@@ -55,7 +51,7 @@ Keeping keeping(const Maker& maker) {
         case Manager::unknown:
             break;
     }
-    return {msg("nowhere but in the application that made it"), msg("ask whoever runs the application"), {}};
+    return {msg("nowhere but in the application that made it"), msg("ask whoever runs the application")};
 }
 
 std::string session_text(const Held::Session& session) {
