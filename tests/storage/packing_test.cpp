@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "base/text.h"
 #include "formats/unpack.h"
 #include "storage/log/log_copy.h"
 #include "storage/log_support.h"
@@ -209,6 +210,40 @@ class PackingTest : public QObject {
         QCOMPARE(log.recovered().tail.size(), std::size_t(packed_records));
         log.append_samples(packed_records + 8);
         QVERIFY(log.wait_synced(packed_records + 7));
+    }
+
+    // Equality ignores message ids, so they are compared by themselves, at each depth at which a record has a text.
+    void packed_records_keep_their_message_ids() {
+        const auto text_of = [](std::uint64_t lsn) { return msg("node %1: %2", "A", msg("record %1 is damaged", lsn)); };
+        const std::string file = path("ids.db");
+        {
+            WaitedLog log(file);
+            QVERIFY(log.ok());
+            for (std::uint64_t lsn = 1; lsn <= packed_records; ++lsn) {
+                auto event = std::make_shared<events::Event>(*sample_record(lsn));
+                auto record = std::make_shared<events::Record>(*event->record());
+                auto payment = std::make_shared<events::Payment>(*sample_record(1)->record()->payment);
+                auto order = std::make_shared<events::OperatorNote>();
+                record->text = payment->remark = order->reason = text_of(lsn);
+                record->payment = std::move(payment);
+                record->order = std::move(order);
+                event->payload = events::RecordPtr(std::move(record));
+                log.log().append(event, true);
+            }
+            QVERIFY(log.wait_synced(packed_records));
+            log.log().close();
+        }
+        QVERIFY(pack_log(file) > packed_records - 30);
+        const WaitedLog log(file);
+        QVERIFY(log.ok());
+        QCOMPARE(log.recovered().tail.size(), std::size_t(packed_records));
+        for (const auto& event : log.recovered().tail) {
+            const std::string ids = text_of(event->lsn).ids();
+            QVERIFY(!ids.empty());
+            QCOMPARE(event->record()->text.ids(), ids);
+            QCOMPARE(event->record()->payment->remark.ids(), ids);
+            QCOMPARE(event->record()->order->reason.ids(), ids);
+        }
     }
 
     void indexes_can_be_made_anew_from_blocks() {
