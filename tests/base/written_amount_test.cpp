@@ -9,7 +9,7 @@ class WrittenAmountTest : public QObject {
     Q_OBJECT
     static QString read(const char* written, const char* code) {
         const auto amount = typed_amount(written, Currency::of(code));
-        return QString::fromStdString(amount ? text(*amount) : amount.error().message);
+        return QString::fromStdString(amount ? text(*amount) : amount.error().message.english());
     }
 
   private slots:

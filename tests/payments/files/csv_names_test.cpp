@@ -137,7 +137,7 @@ class CsvNamesTest : public QObject {
             const auto file =
                 workload::read_csv("ID;IBAN;Betrag\n" + first + ";" + to_iban + ";1,50\n" + second + ";" + to_iban + ";2,50\n", "list.csv",
                                    nullptr, {from_iban, {}, {}});
-            return file ? file->orders[0].refs.end_to_end_id : file.error().message;
+            return file ? file->orders[0].refs.end_to_end_id : file.error().message.english();
         };
         QCOMPARE(first_id("1", "2"), std::string("NOTPROVIDED"));
         QCOMPARE(first_id("1", "4711"), std::string("1"));

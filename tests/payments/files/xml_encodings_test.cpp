@@ -34,7 +34,7 @@ class XmlEncodingsTest : public QObject {
     Q_OBJECT
     static QString payee(const std::string& text) {
         const auto file = workload::read_pain001(text, "test.xml");
-        return QString::fromStdString(file ? file->orders.front().creditor.name : "refused: " + file.error().message);
+        return QString::fromStdString(file ? file->orders.front().creditor.name : "refused: " + file.error().message.english());
     }
 
   private slots:
