@@ -36,7 +36,7 @@ constexpr std::string_view weekdays =
     "lunedi martedi mercoledi giovedi venerdi sabato domenica maandag dinsdag woensdag donderdag vrijdag zaterdag zondag "
     "segunda terca quarta quinta sexta feira";
 constexpr std::string_view chinese_year = "年", chinese_units[] = {"月", "日", "号", "星", "周"};  // and weekdays
-constexpr std::string_view words_between = "de del di of the den der le el er st nd rd th ter";
+constexpr std::string_view words_between = " de del di of the den der le el er st nd rd th ter ";
 
 constexpr int first_likely_year = 2020;  // no program like this one paid anything before
 constexpr std::int64_t half_a_year_ns = 182 * std::int64_t{86'400'000'000'000};
@@ -99,11 +99,6 @@ bool is_one_of(std::string_view word, std::string_view list, std::size_t least) 
     for (std::size_t at = list.find(word); at != list.npos; at = list.find(word, at + 1))
         if (at == 0 || list[at - 1] == ' ') return true;
     return false;
-}
-
-bool is_word_of(std::string_view word, std::string_view list) {
-    const std::string whole = " " + std::string(list) + " ";
-    return whole.find(" " + std::string(word) + " ") != whole.npos;
 }
 
 int month_named(std::string_view word) {
@@ -186,9 +181,7 @@ DateReadings read_date(std::string_view written) {
     int month = 0;
     bool maybe_weekday = false;  // "mar 18 dic 2026"
     bool year_named = false;     // "26年12月28日"
-    for (std::size_t from = 0, end = 0; from < words.size(); from = end + 1) {
-        end = std::min(words.find(' ', from), words.size());
-        const std::string_view word = std::string_view(words).substr(from, end - from);
+    for (const std::string_view word : words_of(words)) {
         if (word[0] >= '0' && word[0] <= '9') {
             if (word.size() > 8) return {};
             numbers.push_back({std::stoi(std::string(word)), word.size()});
@@ -197,7 +190,7 @@ DateReadings read_date(std::string_view written) {
             maybe_weekday = numbers.empty();
         } else if (word == chinese_year) {
             year_named = numbers.size() == 1;
-        } else if (!is_word_of(word, words_between) && !(numbers.empty() && is_one_of(word, weekdays, 2)) &&
+        } else if (!lists_word(words_between, word) && !(numbers.empty() && is_one_of(word, weekdays, 2)) &&
                    std::none_of(std::begin(chinese_units), std::end(chinese_units),
                                 [word](std::string_view unit) { return word.starts_with(unit); })) {
             return {};

@@ -19,11 +19,8 @@ constexpr std::string_view only_digits = "0123456789", digits_and_marks = "01234
 // "Summe Dezember 2026" is a sum whatever the month.
 std::string without_months(std::string_view words) {
     std::string out;
-    for (std::size_t from = 0, end = 0; from < words.size(); from = end + 1) {
-        end = std::min(words.find(' ', from), words.size());
-        const std::string word(words.substr(from, end - from));
-        if (read_date("1 " + word + " 2000").either().empty()) out += (out.empty() ? "" : " ") + word;
-    }
+    for (const std::string_view word : words_of(words))
+        if (read_date("1 " + std::string(word) + " 2000").either().empty()) out.append(out.empty() ? "" : " ").append(word);
     return out;
 }
 

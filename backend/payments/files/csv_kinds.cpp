@@ -32,10 +32,6 @@ constexpr std::string_view transfer_words =
 constexpr std::string_view time_columns =
     " time executiontime paymenttime uhrzeit ausfuhrungszeit ausfuehrungszeit heure heuredexecution hora horadeejecucion ora tijd ";
 
-bool lists_word(std::string_view list, std::string_view word) {
-    return !word.empty() && list.find(" " + std::string(word) + " ") != std::string_view::npos;
-}
-
 bool contains_any(const std::string& text, std::initializer_list<std::string_view> parts) {
     return std::any_of(parts.begin(), parts.end(), [&text](std::string_view part) { return text.find(part) != std::string::npos; });
 }
@@ -48,12 +44,7 @@ std::string joined_name(std::string_view name) {
 }
 
 bool says_transfer(std::string_view cell) {
-    const std::string words = folded(cell);
-    for (std::size_t from = 0, end = 0; from < words.size(); from = end + 1) {
-        end = std::min(words.find(' ', from), words.size());
-        if (!lists_word(transfer_words, std::string_view(words).substr(from, end - from))) return false;
-    }
-    return true;
+    return std::ranges::all_of(words_of(folded(cell)), [](std::string_view word) { return lists_word(transfer_words, word); });
 }
 
 }  // namespace

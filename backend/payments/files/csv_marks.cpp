@@ -32,8 +32,6 @@ constexpr std::string_view phrases[] = {" do not pay ",   " don t pay ", " nicht
                                         "不要付",         "勿付",        "不付款"};
 constexpr std::string_view words_for_no = " no nein non nee nao n false falsch faux falso onwaar none null na 否 不 无 未 ";
 
-bool is_among(std::string_view words, const std::string& word) { return !word.empty() && words.find(" " + word + " ") != words.npos; }
-
 // Without its numbers and blanks: "storniert 12.12.2026", "on hold".
 std::string mark_in(std::string_view cell) {
     std::string word = folded(cell);
@@ -49,21 +47,21 @@ bool forbids(std::string_view cell) {
 // "storniert am 12.12.2026", "paid in cash", "已取消（退货）", "on hold until January".
 bool begins_with_mark(std::string_view cell) {
     const std::string text = folded(cell), first = text.substr(0, text.find(' '));
-    return is_among(words_cancelled, first) || is_among(words_not_to_pay, first) || text.starts_with("on hold ");
+    return lists_word(words_cancelled, first) || lists_word(words_not_to_pay, first) || text.starts_with("on hold ");
 }
 
 }  // namespace
 
 std::optional<std::size_t> marked_in(const CsvHeader& header, const CsvRow& row) {
     for (const std::size_t i : header.at[reference])
-        if (is_among(words_cancelled, mark_in(row.fields[i])) || forbids(row.fields[i])) return i;
+        if (lists_word(words_cancelled, mark_in(row.fields[i])) || forbids(row.fields[i])) return i;
     for (const std::size_t i : header.unused) {
         const std::string word = mark_in(row.fields[i]), name = mark_in(header.written[i]);
-        if (is_among(words_cancelled, word) || is_among(words_not_to_pay, word)) return i;
+        if (lists_word(words_cancelled, word) || lists_word(words_not_to_pay, word)) return i;
         if (begins_with_mark(row.fields[i]) || forbids(row.fields[i])) return i;
         // "Cancelled": "x", "yes", a day.
-        const bool marked = row.fields[i].find_first_not_of(" 0.,-") != std::string::npos && !is_among(words_for_no, word);
-        if (marked && (is_among(words_cancelled, name) || is_among(names_of_marks, name))) return i;
+        const bool marked = row.fields[i].find_first_not_of(" 0.,-") != std::string::npos && !lists_word(words_for_no, word);
+        if (marked && (lists_word(words_cancelled, name) || lists_word(names_of_marks, name))) return i;
     }
     return std::nullopt;
 }

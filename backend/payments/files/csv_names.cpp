@@ -43,9 +43,7 @@ const Stems& stems() {
     static const Stems made = [] {
         Stems out;
         const auto add = [&out](std::string_view words, std::uint64_t sense, std::string_view clearing) {
-            for (std::size_t from = 0, end = 0; from < words.size(); from = end + 1) {
-                end = std::min(words.find(' ', from), words.size());
-                std::string_view word = words.substr(from, end - from);
+            for (std::string_view word : words_of(words)) {
                 const auto place = word.starts_with('=')   ? Stem::Place::whole_word
                                    : word.starts_with('~') ? Stem::Place::inside
                                                            : Stem::Place::anywhere;

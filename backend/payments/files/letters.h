@@ -3,6 +3,7 @@
 #pragma once
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace indoubt::workload {
 
@@ -17,5 +18,9 @@ std::string_view typed_in_cell(std::string_view cell);
 // For comparing words: small letters without accents, words and numbers parted by single blanks, also in "EndToEndId" and
 // "18.Dez.2026", other signs gone. Chinese words stay together, in simplified characters.
 std::string folded(std::string_view text);
+// The words of a text that has one blank between them, as views into it.
+std::vector<std::string_view> words_of(std::string_view text);
+// Whether `word` is in a list that has a blank before and after each of its words.
+bool lists_word(std::string_view list, std::string_view word);
 
 }  // namespace indoubt::workload

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "base/limits.h"
-#include "base/utf8.h"
 #include "payments/files/csv_dates.h"
 #include "payments/files/execution_time.h"
 #include "payments/files/message_names.h"

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
 #include <ctime>
 
 #include "base/utf8.h"
@@ -103,15 +102,11 @@ std::string date_of_ns(std::int64_t utc_ns) {
 }
 
 std::string date_time_of_ns(std::int64_t utc_ns) {
-    using namespace std::chrono;
-    const auto seconds_since = floor<seconds>(nanoseconds(utc_ns));
-    const auto days_since = floor<days>(seconds_since);
-    const year_month_day date{sys_days(days_since)};
-    const hh_mm_ss time(seconds_since - days_since);
-    char buffer[64];
-    std::snprintf(buffer, sizeof buffer, "%04d-%02u-%02uT%02d:%02d:%02dZ", static_cast<int>(date.year()),
-                  static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()), static_cast<int>(time.hours().count()),
-                  static_cast<int>(time.minutes().count()), static_cast<int>(time.seconds().count()));
+    const std::time_t at = std::chrono::floor<std::chrono::seconds>(std::chrono::nanoseconds(utc_ns)).count();
+    std::tm utc{};
+    ::gmtime_r(&at, &utc);
+    char buffer[32];
+    std::strftime(buffer, sizeof buffer, "%Y-%m-%dT%H:%M:%SZ", &utc);
     return buffer;
 }
 

@@ -14,7 +14,7 @@ const std::string footer_list = "Name;IBAN;Betrag (EUR)\nVelo Atelier;" + to_iba
 // How many payments there are, and what is said of the other rows; or why the file was refused.
 std::string read_with(const std::string& below, const std::string& list = footer_list) {
     const auto file = workload::read_csv(list + below + "\n", "list.csv", nullptr, {from_iban, {}, {}});
-    return file ? std::to_string(file->orders.size()) + " " + tests::joined(file->remarks) : file.error().message;
+    return file ? std::to_string(file->orders.size()) + " " + tests::joined(file->remarks) : file.error().message.english();
 }
 
 }  // namespace

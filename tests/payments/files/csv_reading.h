@@ -9,9 +9,9 @@ namespace indoubt::tests {
 
 inline const std::string from_iban = "DE24900000010000990001", to_iban = "LU479990000000990002";
 
-inline std::string joined(const std::vector<std::string>& lines) {
+inline std::string joined(const std::vector<Text>& lines) {
     std::string all;
-    for (const std::string& line : lines) all += (all.empty() ? "" : " | ") + line;
+    for (const Text& line : lines) all += (all.empty() ? "" : " | ") + line.english();
     return all;
 }
 
@@ -32,7 +32,7 @@ inline std::string said(const std::string& text, const workload::Readings& readi
 
 inline std::string remarks_of(const std::string& text, const workload::Readings& readings = {}) {
     const auto file = workload::read_csv(text, "test.csv", nullptr, readings);
-    return file ? joined(file->remarks) : file.error().message;
+    return file ? joined(file->remarks) : file.error().message.english();
 }
 
 }  // namespace indoubt::tests
