@@ -19,7 +19,7 @@ namespace {
 // What words alone answer, printed, with the exit code; nothing: the console is to open.
 std::optional<int> answer(const indoubt::base::Result<shell::Options>& parsed) {
     if (!parsed.ok()) {
-        std::fprintf(stderr, "indoubt: %s\nTry 'indoubt --help'.\n", parsed.error().message.c_str());
+        std::fprintf(stderr, "indoubt: %s\nTry 'indoubt --help'.\n", parsed.error().message.english().c_str());
         return 2;
     }
     if (!parsed->help && !parsed->version) return std::nullopt;

@@ -70,7 +70,7 @@ void AccountBox::addAccounts(const feed::Context& context, const std::vector<vie
         addItem(QStringLiteral("%1  %2  %3  %4")
                     .arg(qs(row.node.name()), qs(row.holder), feed::accountText(view::full_name(row), *context.session),
                          row.state == events::AccountState::open ? feed::amountText(row.available_minor(), row.currency)
-                                                                 : feed::localized(events::word(row.state))),
+                                                                 : feed::localized(base::term(events::word(row.state)))),
                 i++);
 }
 

@@ -17,15 +17,6 @@ namespace indoubt::console::imports {
 using feed::qs;
 using widgets::Tone;
 
-namespace {
-
-// "line 14" of "line 14, PmtInf[1]/CdtTrfTxInf[2]".
-QString placeIn(const workload::PaymentOrder& order) {
-    return feed::localized(std::string_view(order.where).substr(0, order.where.find(',')));
-}
-
-}  // namespace
-
 FileRows::FileRows(const feed::Context& context, FileRun& run, QObject* parent) : ColumnsModel(parent), m_context(context), m_run(run) {
     m_columns = describe();
     connect(&run, &FileRun::changed, this, &FileRows::arrange);
@@ -116,7 +107,8 @@ std::optional<Standing> FileRows::headAt(int row) const {
 int FileRows::rowCount(const QModelIndex& parent) const { return parent.isValid() ? 0 : static_cast<int>(m_rows.size()); }
 
 QString FileRows::whyText(std::size_t order) const {
-    std::string code, reason, remark;
+    std::string code;
+    Text reason, remark;
     if (const auto* result = m_run.result(order)) {
         reason = result->reason;
         code = result->code;
@@ -129,10 +121,11 @@ QString FileRows::whyText(std::size_t order) const {
     // Which payment it repeats stands beside it; why that is thought comes last.
     const auto& earlier = m_run.earlier(order);
     if (m_run.standing(order) == Standing::PaidBefore) reason.clear();
-    if (const auto last = reason.rfind(": "); m_run.standing(order) == Standing::Suspected && earlier && last != reason.npos)
-        reason.erase(0, last + 2);
+    if (const auto last = reason.english().rfind(": ");
+        m_run.standing(order) == Standing::Suspected && earlier && last != std::string::npos)
+        reason = reason.substr(last + 2);
     const bool withdrawn = m_run.standing(order) == Standing::Suspected && earlier && !earlier->withdrawn_by.empty();
-    QString text = withdrawn ? tr("withdrawn by %1: %2").arg(qs(earlier->withdrawn_by), qs(earlier->withdrawn_reason))  // a person's words
+    QString text = withdrawn ? tr("withdrawn by %1: %2").arg(qs(earlier->withdrawn_by), feed::localized(earlier->withdrawn_reason))
                              : feed::localized(reason.empty() ? remark : reason);
     const auto& one = m_run.file()->orders[order];
     for (const auto* party : {&one.debtor, &one.creditor})  // masked here, too
@@ -165,7 +158,8 @@ FileRows::Columns FileRows::describe() const {
     const auto day =
         of([](const Order& one, const Session&) { return one.execution_date.empty() ? QString() : feed::dayShort(one.execution_date); });
     return {{{"state", tr("what happens"), 116}, [this](std::size_t order) { return wordOf(m_run.standing(order)); }},
-            {{"row", tr("in the file"), 68, left, Tone::Muted}, of([](const Order& one, const Session&) { return placeIn(one); })},
+            {{"row", tr("in the file"), 68, left, Tone::Muted},
+             of([](const Order& one, const Session&) { return feed::localized(msg("line %1", one.line)); })},
             {{"reference", tr("reference"), 140, left, Tone::Reference}, reference},
             {{"parties", tr("debtor → creditor"), -1}, parties},
             {{"creditor_account", tr("creditor's account"), 176, left, Tone::MonoMuted}, account},

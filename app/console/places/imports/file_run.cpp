@@ -11,7 +11,6 @@
 #include <thread>
 
 #include "client/import/status_report.h"
-#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "view/queries/iso_status.h"
 
@@ -360,7 +359,8 @@ void FileRun::saveReport(const QString& path) {
     if (m_stage == Stage::Refused)
         return m_context.executor->background(
             this, tr("save the status report"),
-            [write, refusal = m_refusal, why = m_error.message] { return write(workload::status_report(refusal, why, nowNs())); }, done);
+            [write, refusal = m_refusal, why = m_error.message.english()] { return write(workload::status_report(refusal, why, nowNs())); },
+            done);
     // Decided is not booked: that is looked up when the report is wanted, and waited for a moment.
     auto work = [write, file = m_file, done = m_report, view = m_context.feed->newest()](client::OperatorClient& client) -> Answer {
         workload::ImportReport report = *done;

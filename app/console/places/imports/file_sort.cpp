@@ -30,7 +30,7 @@ feed::SortKey sortKeyOf(const FileContent& content, std::size_t order, int colum
         case FileRows::Day:
             return {one.execution_date, 0, one.execution_date.empty()};
         case FileRows::Why:
-            return letters(known([](const auto& row) { return row.reason; }));
+            return letters(known([](const auto& row) { return row.reason.english(); }));
         case FileRows::Earlier:
             return letters(known([](const auto& row) { return row.earlier ? row.earlier->reference : std::string(); }));
         default:

@@ -14,6 +14,35 @@ namespace {
 struct PaymentFile {
     Q_DECLARE_TR_FUNCTIONS(PaymentFile)
 };
+
+struct StandingLook {
+    Glyph glyph = Glyph::None;
+    QString word = {}, group = {};
+};
+
+StandingLook lookOf(Standing standing) {
+    switch (standing) {
+        case Standing::Refused:
+            return {Glyph::Aborted, PaymentFile::tr("refused"), PaymentFile::tr("Refused: nothing moves")};
+        case Standing::Unclear:
+            return {Glyph::Undetermined, PaymentFile::tr("not clear"), PaymentFile::tr("Not clear yet")};
+        case Standing::Suspected:
+            return {Glyph::Copy, PaymentFile::tr("suspected"), PaymentFile::tr("Suspected duplicates: not paid, unless you tick them")};
+        case Standing::NotBegun:
+            return {Glyph::Pause, PaymentFile::tr("not begun"), PaymentFile::tr("Not begun: stopped before")};
+        case Standing::PaidBefore:
+            return {Glyph::Check, PaymentFile::tr("paid before"), PaymentFile::tr("Paid before: not paid again")};
+        case Standing::Ahead:
+            return {Glyph::Clock, PaymentFile::tr("on its day"), PaymentFile::tr("Kept, and paid on their day")};
+        case Standing::Kept:
+            return {Glyph::Clock, PaymentFile::tr("kept"), PaymentFile::tr("Kept until their day")};
+        case Standing::Now:
+            return {Glyph::Send, PaymentFile::tr("paid now"), PaymentFile::tr("Paid now")};
+        case Standing::Paid:
+            return {Glyph::Committed, PaymentFile::tr("paid"), PaymentFile::tr("Paid")};
+    }
+    return {};
+}
 }  // namespace
 
 Standing standingOf(const workload::PreviewRow& row) {
@@ -48,52 +77,9 @@ Standing standingOf(const workload::OrderResult& result) {
     return Standing::Unclear;
 }
 
-Glyph glyphOf(Standing standing) {
-    switch (standing) {
-        case Standing::Refused:
-            return Glyph::Aborted;
-        case Standing::Unclear:
-            return Glyph::Undetermined;
-        case Standing::Suspected:
-            return Glyph::Copy;
-        case Standing::NotBegun:
-            return Glyph::Pause;
-        case Standing::PaidBefore:
-            return Glyph::Check;
-        case Standing::Ahead:
-        case Standing::Kept:
-            return Glyph::Clock;
-        case Standing::Now:
-            return Glyph::Send;
-        case Standing::Paid:
-            return Glyph::Committed;
-    }
-    return Glyph::None;
-}
+Glyph glyphOf(Standing standing) { return lookOf(standing).glyph; }
 
-QString wordOf(Standing standing) {
-    switch (standing) {
-        case Standing::Refused:
-            return PaymentFile::tr("refused");
-        case Standing::Unclear:
-            return PaymentFile::tr("not clear");
-        case Standing::Suspected:
-            return PaymentFile::tr("suspected");
-        case Standing::NotBegun:
-            return PaymentFile::tr("not begun");
-        case Standing::PaidBefore:
-            return PaymentFile::tr("paid before");
-        case Standing::Ahead:
-            return PaymentFile::tr("on its day");
-        case Standing::Kept:
-            return PaymentFile::tr("kept");
-        case Standing::Now:
-            return PaymentFile::tr("paid now");
-        case Standing::Paid:
-            return PaymentFile::tr("paid");
-    }
-    return {};
-}
+QString wordOf(Standing standing) { return lookOf(standing).word; }
 
 QString totalWordOf(Standing standing) {
     if (standing == Standing::Suspected) return PaymentFile::tr("suspected duplicates");
@@ -102,28 +88,7 @@ QString totalWordOf(Standing standing) {
 }
 
 QString groupWordOf(Standing standing, bool over) {
-    switch (standing) {
-        case Standing::Refused:
-            return PaymentFile::tr("Refused: nothing moves");
-        case Standing::Unclear:
-            return PaymentFile::tr("Not clear yet");
-        case Standing::Suspected:
-            return over ? PaymentFile::tr("Suspected duplicates: not paid")
-                        : PaymentFile::tr("Suspected duplicates: not paid, unless you tick them");
-        case Standing::NotBegun:
-            return PaymentFile::tr("Not begun: stopped before");
-        case Standing::PaidBefore:
-            return PaymentFile::tr("Paid before: not paid again");
-        case Standing::Ahead:
-            return PaymentFile::tr("Kept, and paid on their day");
-        case Standing::Kept:
-            return PaymentFile::tr("Kept until their day");
-        case Standing::Now:
-            return PaymentFile::tr("Paid now");
-        case Standing::Paid:
-            return PaymentFile::tr("Paid");
-    }
-    return {};
+    return standing == Standing::Suspected && over ? PaymentFile::tr("Suspected duplicates: not paid") : lookOf(standing).group;
 }
 
 QString payWords(const Doing& doing) {

@@ -4,7 +4,6 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QFormLayout>
-#include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QSpinBox>
@@ -370,7 +369,7 @@ void ExplorePage::showSteps() {
     const bool scenario = !one.scenario.isEmpty();
     m_replay->setEnabled(scenario);
     m_copy->setEnabled(scenario);
-    const QString why = !one.any || scenario ? QString() : one.steps.empty() ? tr("No way there was found near the beginning.") : QString();
+    const QString why = one.any && !scenario && one.steps.empty() ? tr("No way there was found near the beginning.") : QString();
     m_replay->setToolTip(why);
     m_stepsHead->setRemark(!why.isEmpty() ? why : one.shortest ? tr("a shortest one, step by step") : tr("step by step; it may not be the shortest"));
     for (const auto& step : one.steps) rows << CellRow{{{QString::number(rows.size() + 1)}, {feed::localized(step)}}};

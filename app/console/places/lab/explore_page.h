@@ -53,7 +53,7 @@ class ExplorePage : public widgets::Surface {
     struct Finding {                         // a violation, or who is blocked
         bool any = false;
         QString words;
-        std::vector<std::string> steps;      // a way there; none: not found
+        std::vector<Text> steps;             // a way there; none: not found
         QString scenario;
         bool shortest = true;                // else a shorter way may exist
     };

@@ -53,7 +53,7 @@ int rowOf(Phase phase) {
 
 }  // namespace
 
-QString phaseWord(Phase phase) { return phase == Phase::none ? PhaseCanvas::tr("no machine") : feed::localized(commit::word(phase)); }
+QString phaseWord(Phase phase) { return phase == Phase::none ? PhaseCanvas::tr("no machine") : feed::localized(base::term(commit::word(phase))); }
 
 theme::Glyph phaseGlyph(Phase phase) {
     using theme::Glyph;

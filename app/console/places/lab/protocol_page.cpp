@@ -91,7 +91,7 @@ QComboBox* protocolBox(QWidget* parent) {
     auto* box = new WideListBox(parent);
     box->setAccessibleName(ProtocolPage::tr("Commit protocol"));
     box->setMaxVisibleItems(20);
-    for (const auto& one : commit::protocols()) box->addItem(QStringLiteral("%1  %2").arg(qs(one.name), feed::localized(one.title)), qs(one.name));
+    for (const auto& one : commit::protocols()) box->addItem(QStringLiteral("%1  %2").arg(qs(one.name), feed::localized(base::term(one.title))), qs(one.name));
     const auto tell = [box] { box->setToolTip(box->currentText()); };
     QObject::connect(box, &QComboBox::currentIndexChanged, box, tell);
     tell();
@@ -244,12 +244,12 @@ void ProtocolPage::showProtocol() {
     m_stop = std::make_shared<std::atomic<bool>>(false);
     const auto* row = protocolOf(protocol());
     if (!row) return;
-    const auto said = [](const std::vector<std::string_view>& sentences) {
+    const auto said = [](const std::vector<Text>& sentences) {
         QStringList list;
-        for (const std::string_view one : sentences) list << feed::localized(one);
+        for (const Text& one : sentences) list << feed::localized(one);
         return list;
     };
-    m_title->setText(feed::localized(row->title));
+    m_title->setText(feed::localized(base::term(row->title)));
     {  // what several managers are for shows with three of them
         const QSignalBlocker quiet(m_faults);
         m_faults->setValue(row->opens || row->make_group ? 1 : 0);
@@ -260,7 +260,7 @@ void ProtocolPage::showProtocol() {
     m_blocks->setText(said(row->explained.blocks).join(u' '));
     m_found->setText(tr("Looking for it: two branches, one crash, one restart ..."));
     const QString breaks = said(row->explained.breaks).join(u' ');
-    m_breaks->setText(row->assumptions.empty() ? breaks : tr("It rests on this: %1. %2").arg(feed::localized(row->assumptions), breaks));
+    m_breaks->setText(row->assumptions.empty() ? breaks : tr("It rests on this: %1. %2").arg(feed::localized(base::term(row->assumptions)), breaks));
     derive();
     measure();
     lookForBlocking();
@@ -311,7 +311,7 @@ void ProtocolPage::compare() {
         if (!one.payments) continue;
         const bool several = one.opens || one.make_group;
         Cell name, formula, here, alone;
-        name.text = feed::localized(one.title);
+        name.text = feed::localized(base::term(one.title));
         if (qs(one.name) == protocol()) name.glyph = theme::Glyph::Check;
         formula.text = qs(one.declared.formula);
         if (const auto due = commit::cost_due(std::string(one.name), n, several ? f : 0, 0, 0)) here.text = figures(*due);

@@ -23,9 +23,7 @@ QString settingsText(const view::AccountRow& row) {
     events::AccountLine line = view::line_of(row);
     line.alone = false;  // a switch tells that
     if (line == events::AccountLine{line.account, line.holder, line.currency, line.posted_minor, line.limit_minor}) return {};
-    QStringList parts;
-    for (const QString& part : qs(view::settings_words(line)).split(QStringLiteral("; "))) parts << feed::localized(part);
-    return feed::listed(parts);
+    return feed::localizedAs(view::settings_words(line), "%1; %2", translatable("%1, %2"));
 }
 
 AccountBar::AccountBar(const feed::Context& context, QWidget* parent) : QWidget(parent), m_context(context) {

@@ -19,7 +19,6 @@ namespace indoubt::console::money {
 
 using events::AccountState;
 using feed::qs;
-using widgets::Markup;
 
 namespace {
 
@@ -38,6 +37,13 @@ QString listedReferences(const std::vector<std::string>& references) {
 }
 
 }  // namespace
+
+base::Result<std::int64_t> typedMinor(const QLineEdit* field, base::Currency currency) {
+    const std::string text = field->text().trimmed().toStdString();
+    if (text.empty()) return std::int64_t{0};
+    const auto amount = base::typed_amount(text, currency);
+    return amount ? base::Result<std::int64_t>(amount->minor) : amount.error();
+}
 
 // ---- changing ----
 
@@ -96,13 +102,8 @@ base::Result<events::AccountSettings> ChangeAccountDialog::wanted() const {
     const auto state = std::array{AccountState::open, AccountState::no_payments_out,
                                   AccountState::frozen}[static_cast<std::size_t>(m_state->currentIndex())];
     if (state != m_row.state) settings.state = state;
-    const auto typed = [this](const QLineEdit* field) -> base::Result<std::int64_t> {
-        const std::string text = field->text().trimmed().toStdString();
-        if (text.empty()) return std::int64_t{0};
-        const auto amount = base::typed_amount(text, m_row.currency);
-        return amount ? base::Result<std::int64_t>(amount->minor) : amount.error();
-    };
-    const auto credit = typed(m_credit), ceiling = typed(m_ceiling), dayLimit = typed(m_dayLimit);
+    const auto credit = typedMinor(m_credit, m_row.currency), ceiling = typedMinor(m_ceiling, m_row.currency),
+               dayLimit = typedMinor(m_dayLimit, m_row.currency);
     for (const auto* one : {&credit, &ceiling, &dayLimit})
         if (!*one) return one->error();
     if (*credit != -std::min<std::int64_t>(m_row.floor_minor, 0)) settings.floor_minor = -*credit;
@@ -119,13 +120,10 @@ void ChangeAccountDialog::review() {
         return setBlockedWhy(feed::localized(settings.error().message));
     }
     const auto amount = [this](std::int64_t minor) { return feed::amountText(minor, m_row.currency); };
-    const view::AccountRow after = [&] {
-        view::AccountRow row = m_row;
-        row.state = settings->state.value_or(row.state);
-        row.floor_minor = settings->floor_minor.value_or(row.floor_minor);
-        row.ceiling_minor = settings->ceiling_minor.value_or(row.ceiling_minor);
-        return row;
-    }();
+    view::AccountRow after = m_row;
+    after.state = settings->state.value_or(after.state);
+    after.floor_minor = settings->floor_minor.value_or(after.floor_minor);
+    after.ceiling_minor = settings->ceiling_minor.value_or(after.ceiling_minor);
     QStringList words;
     if (after.state == AccountState::frozen) words << tr("Nothing goes in or out.");
     if (after.state == AccountState::no_payments_out) words << tr("It can be paid, and pays nobody.");

@@ -11,6 +11,9 @@ class AccountBox;
 
 namespace indoubt::console::money {
 
+// The amount in a field, in minor units. An empty field is 0.
+base::Result<std::int64_t> typedMinor(const QLineEdit* field, base::Currency currency);
+
 class ChangeAccountDialog : public widgets::DialogFrame {
     Q_OBJECT
   public:

@@ -78,7 +78,7 @@ static theme::Glyph stateSign(const view::AccountRow& row) {
 
 // Nothing is available of an account that pays nobody: its state stands there.
 static QString availableText(const view::AccountRow& row) {
-    if (row.state != events::AccountState::open) return feed::localized(events::word(row.state));
+    if (row.state != events::AccountState::open) return feed::localized(base::term(events::word(row.state)));
     return events::has_floor(row.kind) ? feed::amountText(row.available_minor(), row.currency) : AccountsModel::tr("any amount");
 }
 

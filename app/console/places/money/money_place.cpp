@@ -7,7 +7,6 @@
 #include <QPushButton>
 #include <QResizeEvent>
 #include <QScrollBar>
-#include <QSettings>
 #include <QSplitter>
 #include <QStackedWidget>
 #include <QVBoxLayout>
@@ -438,26 +437,20 @@ QList<QWidget*> MoneyPlace::regions() const {
 }
 
 // The selected account's bookings, newest first. Scrolling loads older ones from the logs.
-
-using feed::qs;
-using widgets::Tone;
-
 namespace {
 
 constexpr std::size_t shown_first = 1000, shown_ahead = 50, shown_step = 1000;  // an account that pays wages books thousands a second
+
+Cell timeCell(std::int64_t hlc, const feed::Context& context) {
+    return {.text = feed::timeText(hlc, context.session->zone(), feed::Precision::Seconds), .tone = Tone::MonoMuted, .number = hlc};
+}
 
 Line changeLine(const view::GivenOrder& change, const feed::Context& context) {
     Line line;
     line.key = QString::number(change.hlc) + u' ' + QString::number(change.lsn);
     QStringList words{feed::localized(change.action)};
-    if (!change.reason.empty()) words << qs(change.reason);
-    line.cells = {{feed::timeText(change.hlc, context.session->zone(), feed::Precision::Seconds),
-                   Tone::MonoMuted,
-                   theme::Glyph::None,
-                   {},
-                   {},
-                   {},
-                   change.hlc},
+    if (!change.reason.empty()) words << feed::localized(change.reason);
+    line.cells = {timeCell(change.hlc, context),
                   {feed::listed(words), Tone::Muted, theme::Glyph::None, {}, qs(change.actor)},
                   {qs(change.actor), Tone::Muted},
                   {},
@@ -541,13 +534,7 @@ void MoneyPlace::showHistory() {
             const bool pays = has(events::LegKind::debit) || (it->amount_minor < 0 && !has(events::LegKind::credit));
             other = qs(pays ? t->payment->creditor.name : t->payment->debtor.name);
         }
-        line.cells = {{feed::timeText(it->hlc, context().session->zone(), feed::Precision::Seconds),
-                       Tone::MonoMuted,
-                       theme::Glyph::None,
-                       {},
-                       {},
-                       {},
-                       it->hlc},
+        line.cells = {timeCell(it->hlc, context()),
                       {t ? feed::referenceText(*t) : qs(it->xid.short_text()), Tone::Reference},
                       {other},
                       amountCell(it->amount_minor, row->currency),

@@ -7,10 +7,10 @@
 #include <QVBoxLayout>
 
 #include "base/account_number.h"
-#include "base/written_amount.h"
 #include "client/api/open_account.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
+#include "places/money/account_dialogs.h"
 #include "ui/widgets/labels.h"
 #include "ui/widgets/segmented_control.h"
 
@@ -71,11 +71,9 @@ base::Result<events::AccountLine> OpenAccountDialog::wanted() const {
     line.kind = m_kind->currentIndex() == 1 ? AccountKind::wallet : AccountKind::current;
     for (const auto& [field, minor] :
          {std::pair{m_credit, &line.floor_minor}, {m_ceiling, &line.ceiling_minor}, {m_dayLimit, &line.day_limit_minor}}) {
-        const std::string text = field->text().trimmed().toStdString();
-        if (text.empty()) continue;
-        const auto amount = base::typed_amount(text, *currency);
-        if (!amount) return amount.error();
-        *minor = amount->minor;
+        const auto typed = typedMinor(field, *currency);
+        if (!typed) return typed.error();
+        *minor = *typed;
     }
     line.floor_minor = -line.floor_minor;
     return line;

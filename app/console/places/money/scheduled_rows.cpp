@@ -60,7 +60,7 @@ feed::SortKey scheduledKey(const view::ScheduledRow& row, int column) {
         case ScheduledRows::Day:
             return {row.due(), 0, false};
         default:
-            return letters(row.over ? row.actor() + ' ' + row.reason() : payment.refs.file);
+            return letters(row.over ? row.actor() + ' ' + row.reason().english() : payment.refs.file);
     }
 }
 

@@ -19,7 +19,6 @@
 #include "shell/dialogs/day_field.h"
 #include "places/timeline/legs_preview.h"
 #include "payments/types/words.h"
-#include "view/fold/account_choice.h"
 #include "view/filter/written_due.h"
 #include "ui/widgets/environment_band.h"
 #include "ui/widgets/labels.h"
@@ -36,14 +35,14 @@ static events::Party partyOf(const view::AccountRow& account, const view::View& 
 }
 
 base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const view::View& view, const std::string& key) {
-    if (draft.from.account.empty() || draft.to.account.empty()) return base::invalid_argument("choose both accounts");
-    if (draft.from.node == draft.to.node && draft.from.account == draft.to.account) return base::invalid_argument("the accounts must differ");
-    if (draft.from.currency != draft.to.currency) return base::invalid_argument("both accounts must have the same currency");
-    if (draft.amountMinor <= 0) return base::invalid_argument("the amount must be more than nothing");
-    if (draft.feeMinor < 0 || draft.feeMinor >= draft.amountMinor) return base::invalid_argument("the fee must be less than the amount");
-    if (draft.feeMinor > 0 && draft.fee.account.empty()) return base::invalid_argument("choose the account that takes the fee");
-    if (draft.feeMinor > 0 && draft.fee.node == draft.from.node && draft.fee.account == draft.from.account) return base::invalid_argument("whoever pays cannot take the fee: choose another account for it");
-    if (draft.feeMinor > 0 && draft.fee.currency != draft.from.currency) return base::invalid_argument("the fee's account must have the same currency");
+    if (draft.from.account.empty() || draft.to.account.empty()) return base::invalid_argument(msg("choose both accounts"));
+    if (draft.from.node == draft.to.node && draft.from.account == draft.to.account) return base::invalid_argument(msg("the accounts must differ"));
+    if (draft.from.currency != draft.to.currency) return base::invalid_argument(msg("both accounts must have the same currency"));
+    if (draft.amountMinor <= 0) return base::invalid_argument(msg("the amount must be more than nothing"));
+    if (draft.feeMinor < 0 || draft.feeMinor >= draft.amountMinor) return base::invalid_argument(msg("the fee must be less than the amount"));
+    if (draft.feeMinor > 0 && draft.fee.account.empty()) return base::invalid_argument(msg("choose the account that takes the fee"));
+    if (draft.feeMinor > 0 && draft.fee.node == draft.from.node && draft.fee.account == draft.from.account) return base::invalid_argument(msg("whoever pays cannot take the fee: choose another account for it"));
+    if (draft.feeMinor > 0 && draft.fee.currency != draft.from.currency) return base::invalid_argument(msg("the fee's account must have the same currency"));
     events::Payment payment;
     payment.idempotency_key = key;
     payment.refs.reference = draft.reference;
@@ -64,11 +63,11 @@ base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const view::V
 }
 
 base::Result<events::Payment> paymentOf(const PaymentDraft& draft, const client::PaymentType& type, const view::View& view, const std::string& key) {
-    if ((type.asks_payer && draft.from.account.empty()) || (type.asks_payee && draft.to.account.empty())) return base::invalid_argument("choose both accounts");
-    if (draft.amountMinor <= 0) return base::invalid_argument("the amount must be more than nothing");
+    if ((type.asks_payer && draft.from.account.empty()) || (type.asks_payee && draft.to.account.empty())) return base::invalid_argument(msg("choose both accounts"));
+    if (draft.amountMinor <= 0) return base::invalid_argument(msg("the amount must be more than nothing"));
     const bool both = type.asks_payer && type.asks_payee;
-    if (both && draft.from.node == draft.to.node && draft.from.account == draft.to.account) return base::invalid_argument("the accounts must differ");
-    if (both && draft.from.currency != draft.to.currency) return base::invalid_argument("both accounts must have the same currency");
+    if (both && draft.from.node == draft.to.node && draft.from.account == draft.to.account) return base::invalid_argument(msg("the accounts must differ"));
+    if (both && draft.from.currency != draft.to.currency) return base::invalid_argument(msg("both accounts must have the same currency"));
     events::Payment payment;
     payment.type = type.name;
     payment.idempotency_key = key;
@@ -274,12 +273,12 @@ NewPaymentDialog::Accounts NewPaymentDialog::accounts() const {
 void NewPaymentDialog::fillProtocols() {
     QString own = qs(m_usual.name);
     for (const auto& one : commit::protocols())
-        if (one.name == m_usual.name) own = feed::localized(one.title);
+        if (one.name == m_usual.name) own = feed::localized(base::term(one.title));
     if (m_usual.cooperative) own += tr(", branches ask each other");
     m_protocol->addItem(tr("as the cluster: %1").arg(own), QString());
     for (const auto& one : commit::protocols()) {
         if (!one.payments || one.make_group || one.name == m_usual.name) continue;
-        m_protocol->addItem(QStringLiteral("%1  (%2)").arg(feed::localized(one.title), qs(std::string(one.name))), qs(std::string(one.name)));
+        m_protocol->addItem(QStringLiteral("%1  (%2)").arg(feed::localized(base::term(one.title)), qs(one.name)), qs(one.name));
     }
 }
 
@@ -331,7 +330,7 @@ QString NewPaymentDialog::warning(const PaymentDraft& draft) const {
     using State = events::AccountState;
     const auto* other = type();
     const auto stopped = [](const view::AccountRow& row) {
-        return tr("The account of %1 is marked \"%2\": the participant will probably refuse.").arg(qs(row.holder), feed::localized(events::word(row.state)));
+        return tr("The account of %1 is marked \"%2\": the participant will probably refuse.").arg(qs(row.holder), feed::localized(base::term(events::word(row.state))));
     };
     const auto takesNothing = [](const view::AccountRow& row) { return row.state != State::open && row.state != State::no_payments_out; };
     if (!m_from->isHidden() && draft.from.state != State::open) return stopped(draft.from);
@@ -385,7 +384,7 @@ void NewPaymentDialog::review() {
         if (expiry.ok() && *expiry > 0) expiresNs = *expiry;
         else if (problem.isEmpty()) problem = tr("Expires: enter a time in the future, such as 7d or tomorrow 9:00.");
     }
-    base::Result<events::Payment> payment = base::invalid_argument("");
+    base::Result<events::Payment> payment = base::invalid_argument({});
     events::Payment withLegs;
     if (problem.isEmpty()) {
         if (m_accounts.empty()) problem = tr("There is no account yet: \"Generate traffic\" in Ctrl+K opens some.");

@@ -5,7 +5,6 @@
 
 #include "feed/stream/nodes_shown.h"
 #include "feed/text/cause_words.h"
-#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/frame/place_stack.h"
 #include "ui/widgets/alert_bar.h"
@@ -118,7 +117,7 @@ void ClusterStatus::showHealth() {
     if (lost) {
         const QString at = feed::timeText(m_feed.liveHlc(), m_session.zone(), feed::Precision::Seconds);
         if (m_feed.rejectedCount())
-            m_noContact->setText(tr("The cluster no longer lets you in."), feed::localized(m_feed.connection()));
+            m_noContact->setText(tr("The cluster no longer lets you in."), m_feed.connection());
         else
             m_noContact->setText(tr("No contact with the cluster."),
                                  m_feed.newest().last_hlc() == 0

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "events/note_facts.h"
+#include "feed/text/localized.h"
 #include "feed/text/reasons.h"
 #include "feed/text/wording.h"
 #include "places/desk/request_box.h"
@@ -166,7 +167,7 @@ void ApprovalNotifier::tellAnswer(const view::Transaction& payment, std::int64_t
     const auto answer = answeredRequest(*m_context.feed, payment, asked);
     if (answer && answer->ended_by == m_context.session->actor()) return;  // withdrawn
     if (answer) {
-        const QString by = qs(answer->ended_by), why = qs(answer->ended_reason);
+        const QString by = qs(answer->ended_by), why = feed::localized(answer->ended_reason);
         const QString text = answer->end == view::ForceRequest::End::approved
                                  ? (why.isEmpty() ? tr("%1 has approved what you asked for, for %2.").arg(by, reference)
                                                   : tr("%1 has approved what you asked for, for %2: %3").arg(by, reference, why))

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "events/order.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/notifications/notification_groups.h"
 #include "shell/notifications/taken_over.h"
@@ -84,20 +85,21 @@ void HandedTo::ask() {
 
 void HandedTo::take(const client::OrderList& answer) {
     const std::string me = m_context.session->actor();
-    const std::string* remark = nullptr;  // thousands that were released together have one
+    const Text* remark = nullptr;  // thousands that were released together have one
     bool names = false;
     NotificationGroups news;
     std::int64_t newest = 0;
     for (const view::GivenOrder& order : answer.orders) {
         if (order.facts.kind != events::NoteKind::release || order.actor == me || order.xid.empty()) continue;
-        if (!remark || *remark != order.reason) names = namesPerson(qs(order.reason), qs(me));
+        if (!remark || *remark != order.reason) names = namesPerson(qs(order.reason.english()), qs(me));
         remark = &order.reason;
         if (!names) continue;
         if (order.hlc <= m_notified || !m_seen.emplace(order.node, order.lsn).second) continue;
         newest = std::max(newest, order.hlc);
         const auto payment = m_context.feed->newest().find(order.xid);
         if (payment && !payment->claimed_by.empty()) continue;  // somebody has it by now
-        news.add(order.actor, qs(order.reason), order.xid, qs(order.payment.empty() ? order.xid.short_text() : order.payment), order.hlc);
+        news.add(order.actor, feed::localized(order.reason), order.xid, qs(order.payment.empty() ? order.xid.short_text() : order.payment),
+                 order.hlc);
     }
     if (newest == 0) return;
     QSettings().setValue(m_key, qlonglong(std::max<std::int64_t>(newest, QSettings().value(m_key).toLongLong())));

@@ -6,6 +6,7 @@
 
 #include "events/note_facts.h"
 #include "events/order.h"
+#include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/notifications/notification_groups.h"
 #include "shell/notifications/open_look.h"
@@ -31,9 +32,9 @@ LastClaim lastClaim(const feed::Feed& feed, const view::Transaction& payment) {
     for (const auto& event : feed.eventsOf(payment.xid)) {
         const auto order = view::given_order(event);
         if (order && order->facts.kind == claim && order->actor == payment.claimed_by && event.hlc >= last.hlc)
-            last = {qs(order->facts.comment), event.hlc};
+            last = {feed::localized(order->facts.comment), event.hlc};
     }
-    if (last.hlc == 0 && payment.order && payment.order->facts.kind == claim) last.why = qs(payment.order->facts.comment);
+    if (last.hlc == 0 && payment.order && payment.order->facts.kind == claim) last.why = feed::localized(payment.order->facts.comment);
     return last;
 }
 

@@ -51,7 +51,7 @@ std::vector<Trouble> troublesOf(std::vector<Event> marks, const view::View& newe
     for (auto mark = marks.begin(); mark != marks.end(); ++mark) {
         const bool fault = mark->kind == EventKind::fault_on && mark->note();
         if (!fault && mark->kind != EventKind::crash && mark->kind != EventKind::suspend) continue;
-        if (fault && !view::cut_of(mark->note()->text)) {
+        if (fault && !view::cut_of(mark->note()->text.english())) {
             troubles.push_back({mark->hlc, mark->hlc, false});
             continue;
         }

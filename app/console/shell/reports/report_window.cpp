@@ -244,10 +244,8 @@ void ReportWindow::stopOrGoOn() {
     auto begun = std::move(m_begun);
     wait(tr("The reading was stopped."));
     if (begun) {
-        begun->summary.insert(begun->summary.begin(),
-                              tr("The reading was stopped: what was wrong, and which payments had to wait, is not in "
-                                 "this report.")
-                                  .toStdString());
+        const QString stopped = tr("The reading was stopped: what was wrong, and which payments had to wait, is not in this report.");
+        begun->summary.insert(begun->summary.begin(), base::verbatim(stopped.toStdString()));
         m_report = std::move(begun);
         showPage(*m_report);
         for (auto* button : std::as_const(m_uses)) button->setEnabled(true);
@@ -277,7 +275,9 @@ void ReportWindow::take(const base::Result<report::Report>& made) {
     else if (m_of == ReportOf::Payment)
         m_report = feed::reportNow(m_context, m_xid);  // what the console has heard before, and it says so
     if (!m_report) return m_page->setWords(tr("There is no report. %1").arg(feed::errorText(made.error())));
-    if (!made) m_report->summary.insert(m_report->summary.begin(), widgets::withoutIsolates(feed::errorText(made.error())).toStdString());
+    if (!made)
+        m_report->summary.insert(m_report->summary.begin(),
+                                 base::verbatim(widgets::withoutIsolates(feed::errorText(made.error())).toStdString()));
     showPage(*m_report);
     for (auto* button : std::as_const(m_uses)) button->setEnabled(true);
 }

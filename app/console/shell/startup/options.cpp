@@ -17,7 +17,7 @@ struct OptionTexts {
     Q_DECLARE_TR_FUNCTIONS(Options)
 };
 constexpr int memory_mb_min = 300, memory_mb_max = 1'000'000;
-base::Error wrong(const QString& text) { return base::invalid_argument(text.toStdString()); }
+base::Error wrong(const QString& text) { return base::invalid_argument(base::verbatim(text.toStdString())); }
 }  // namespace
 
 QString defaultDataDirectory() { return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + QStringLiteral("/indoubt/sandbox"); }
@@ -77,7 +77,7 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     options.cooperative = parser.isSet(cooperative);
     options.protocolGiven = parser.isSet(protocol);
     const auto known = commit::find_protocol(options.protocol);
-    if (!known.ok()) return wrong(OptionTexts::tr("--protocol: %1").arg(QString::fromStdString(known.error().message)));
+    if (!known.ok()) return wrong(OptionTexts::tr("--protocol: %1").arg(QString::fromStdString(known.error().message.english())));
     if (!(*known)->payments) return wrong(OptionTexts::tr("--protocol: '%1' is a counter-example for the Lab and never carries a payment").arg(parser.value(protocol)));
     options.faultsGiven = parser.isSet(faults);
     options.faults = parser.value(faults).toInt(&number);

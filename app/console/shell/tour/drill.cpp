@@ -23,7 +23,7 @@ void Drill::begin() {
     do reference = QStringLiteral("DRILL-%1").arg(++m_number, 2, 10, QLatin1Char('0'));
     while (!m_context.feed->newest().search(reference.toStdString(), 1).empty());
     auto payment = storyPayment(*accounts, m_context.feed->newest(), reference, "drill-" + feed::newKey());
-    payment.remark = "drill";
+    payment.remark = base::verbatim("drill");
     payment.by = m_context.session->actor();
     auto work = [payment, protocol = storyProtocol(m_context.feed->newest()), actor = m_context.session->actor()](client::OperatorClient& c) -> base::Result<base::Xid> {
         const auto fault = c.add_fault("crash after force COMMIT at T", actor);

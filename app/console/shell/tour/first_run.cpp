@@ -238,7 +238,7 @@ void FirstRun::act() {
 void FirstRun::pay(const QString& reference, bool bad) {
     const auto accounts = storyAccounts(m_context.feed->newest());
     if (!accounts) {
-        problem(base::failed_precondition("the story needs three participants with its accounts: start the sandbox with --participants 3 and an empty directory"));
+        problem(base::failed_precondition(msg("the story needs three participants with its accounts: start the sandbox with --participants 3 and an empty directory")));
         return;
     }
     m_key = "story-" + feed::newKey();

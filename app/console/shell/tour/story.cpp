@@ -42,7 +42,7 @@ events::Payment storyPayment(const StoryAccounts& accounts, const view::View& vi
     payment.legs = {{accounts.mara.node, events::LegKind::debit, accounts.mara.account, {12'000, euro}},
                     {accounts.velo.node, events::LegKind::credit, accounts.velo.account, {11'940, euro}},
                     {accounts.fees.node, events::LegKind::fee, accounts.fees.account, {60, euro}}};
-    payment.remark = "a mended wheel";
+    payment.remark = base::verbatim("a mended wheel");
     return payment;
 }
 
