@@ -8,6 +8,7 @@
 #include <QSignalBlocker>
 #include <QVBoxLayout>
 
+#include "events/event.h"
 #include "feed/actions/may_order.h"
 #include "feed/stream/nodes_shown.h"
 #include "feed/text/localized.h"
@@ -106,7 +107,7 @@ void NodesPane::refresh() {
         const auto number = [](quint64 n) { return Cell{feed::countText(n)}; };
         Cell plate, name, state;
         plate.plate = qs(node.node.name());
-        name.text = node.title.empty() ? plate.plate : feed::localized(node.title);
+        name.text = node.title.empty() ? plate.plate : feed::localized(events::stored_name(node.title));
         if (const QString role = tr("coordinator"); node.leads_term > 0) name.tail = tr("leads, term %1").arg(node.leads_term);
         else if (view.shape() && view.shape()->coordinator == node.node && name.text.compare(role, Qt::CaseInsensitive) != 0) name.tail = role;
         switch (node.state) {

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "events/event.h"
 #include "feed/queries/vote_time.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
@@ -103,7 +104,8 @@ void ClusterConnection::nameCluster() {
     const auto& info = m_host->info();
     m_parts.session.setEndsWithWindow(bundled());
     feed::setVoteTime(m_parts.session, info.prepare_timeout_ms);
-    m_parts.session.setCluster(environmentOf(info.shape.environment), feed::localized(info.shape.name), info.faults_allowed);
+    m_parts.session.setCluster(environmentOf(info.shape.environment), feed::localized(events::stored_name(info.shape.name)),
+                               info.faults_allowed);
 }
 
 void ClusterConnection::attach() {

@@ -8,6 +8,7 @@
 #include <QVBoxLayout>
 
 #include "base/reason_code.h"
+#include "events/event.h"
 #include "feed/text/localized.h"
 #include "feed/text/wording.h"
 #include "shell/startup/options.h"
@@ -169,7 +170,7 @@ void StartPage::showRunning(const std::vector<client::Running>& clusters, bool o
     QPushButton* first = nullptr;
     for (const auto& cluster : clusters) {
         const int row = rows->rowCount();
-        const QString name = feed::localized(cluster.name), directory = feed::qs(cluster.data_directory);
+        const QString name = feed::localized(events::stored_name(cluster.name)), directory = feed::qs(cluster.data_directory);
         auto* words = new QVBoxLayout;
         words->setSpacing(0);
         words->addWidget(new widgets::ElidedLabel(name + QStringLiteral(" · ") + widgets::EnvironmentBand::environmentWord(environmentOf(cluster.environment)), theme::TextRole::Body, widgets::Ink::Text, m_running));
